@@ -44,6 +44,7 @@ final class Certificates {
               .addSanIpAddress("127.0.0.1")
               .addSanDnsName("localhost")
               .addSanDnsName("leader")
+              .addSanDnsName("*.quorate-nodes") // in Kubernetes
               .addExtendedKeyUsageServerAuth()
               .addExtendedKeyUsageClientAuth();
       IntStream.rangeClosed(1, MOST_FOLLOWERS)

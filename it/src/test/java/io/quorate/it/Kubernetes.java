@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -93,15 +94,19 @@ final class Kubernetes implements AutoCloseable {
     String closed = open.replace("# components:", "components:");
     assertThat(closed).isNotEqualTo(open);
     Files.writeString(kustomization, closed);
-    secret("quorate-certificate", "tls.crt=cert.pem", "tls.key=key.pem", "ca.crt=ca.pem");
-    secret("quorate-clients", "clients=auth");
+    Map<String, String> made = Access.variables(Access.FILES.toString());
+    secret(
+        "quorate-certificate",
+        "tls.crt=" + made.get("TLS_CERT"),
+        "tls.key=" + made.get("TLS_KEY"),
+        "ca.crt=" + made.get("TLS_CA"));
+    secret("quorate-clients", "clients=" + made.get("AUTH_FILE"));
   }
 
-  private void secret(String name, String... keys) {
+  private void secret(String name, String... files) {
     List<String> arguments = new ArrayList<>(List.of("create", "secret", "generic", name));
-    for (String key : keys) {
-      String[] file = key.split("=", 2);
-      arguments.add("--from-file=" + file[0] + "=" + Access.FILES.resolve(file[1]));
+    for (String file : files) {
+      arguments.add("--from-file=" + file);
     }
     run(arguments.toArray(String[]::new));
   }
