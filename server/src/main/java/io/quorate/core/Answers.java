@@ -59,7 +59,8 @@ final class Answers {
       roles.stepDown(nowNanos);
     }
     if (asks) {
-      Reply reply = withNewerMembers(reply(Reply.Verdict.ACCEPTED, nowNanos), address, members);
+      Reply held = withRole(follower.onHeartbeat(heartbeat, nowNanos), nowNanos);
+      Reply reply = withNewerMembers(held, address, members);
       persisting.then(() -> answer.accept(reply));
       return;
     }
@@ -165,7 +166,10 @@ final class Answers {
   }
 
   private Reply reply(Reply.Verdict verdict, long nowNanos) {
-    Reply reply = follower.reply(verdict, nowNanos);
+    return withRole(follower.reply(verdict, nowNanos), nowNanos);
+  }
+
+  private Reply withRole(Reply reply, long nowNanos) {
     return roles.isLeading(nowNanos) ? reply.ofLeader() : withCandidacy(reply);
   }
 }

@@ -7,6 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -50,6 +51,9 @@ final class MembersCommand implements Callable<Integer> {
   public Integer call() {
     CommandLine line = spec.commandLine();
     NodeRequest request = new NodeRequest(url, "/v1/members");
+    if (add == null && remove == null && timeout != null) {
+      throw new ParameterException(line, "--timeout is for --add and --remove");
+    }
     if (add == null && remove == null) {
       return request.get("URL", access, line);
     }

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -197,8 +196,7 @@ final class LeaderReports {
 
   /** Which names of nodes there are. */
   String noMember() {
-    return "no node of this cluster has this id or URL; choose "
-        + links.stream().map(FollowerLink::nodeId).collect(Collectors.joining(" or "));
+    return withChoice("no node of this cluster has this id or URL");
   }
 
   /** Which follower does not know that nodes come and go, in words; null if all do. */
@@ -218,12 +216,15 @@ final class LeaderReports {
         name.equals(identity.id())
             || HttpUrl.areSame(name, identity.advertiseUrl())
             || HttpUrl.areSame(name, ownUrl());
-    String reason = itself ? "this node leads already" : "no follower has this id or URL";
-    if (links.isEmpty()) {
-      return reason + "; this leader has no followers";
-    }
+    return withChoice(itself ? "this node leads already" : "no follower has this id or URL");
+  }
+
+  private String withChoice(String reason) {
     List<String> ids = links.stream().map(FollowerLink::nodeId).toList();
-    return reason + "; choose " + String.join(" or ", ids);
+    return reason
+        + (ids.isEmpty()
+            ? "; this leader has no followers"
+            : "; choose " + String.join(" or ", ids));
   }
 
   /** What keeps a follower from taking over, worded to follow its name. */
