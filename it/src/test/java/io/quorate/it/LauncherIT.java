@@ -112,6 +112,15 @@ final class LauncherIT {
   }
 
   @Test
+  void launcherKnowsTheCommandForMembers() throws Exception {
+    Files.createDirectories(checkout.target());
+    Files.copy(Jars.SERVER, checkout.jar(), StandardCopyOption.REPLACE_EXISTING);
+    Map<String, String> java = Map.of("JAVA_HOME", System.getProperty("java.home"));
+    Ended ended = checkout.run(checkout.root(), java, "./quorate", "members", "--help");
+    assertThat(ended.printed()).contains("--remove");
+  }
+
+  @Test
   void launcherTakesOverAStaleLockEvenIfItsProcessIdIsInUse() throws Exception {
     Path target = Files.createDirectory(checkout.root().resolve("target"));
     Files.writeString(
