@@ -67,8 +67,11 @@ public record NodeStatus(
     return role.equals("leader");
   }
 
-  public boolean allStreaming() {
-    return followers.stream().allMatch(Follower::isStreaming);
+  /** Whether it streams to all of these nodes that are its followers. */
+  public boolean streamsTo(List<NodeUrl> nodes) {
+    return followers.stream()
+        .filter(follower -> nodes.contains(follower.url()))
+        .allMatch(Follower::isStreaming);
   }
 
   /** Parses a JSON body; null if it is not the status of a Quorate node. */

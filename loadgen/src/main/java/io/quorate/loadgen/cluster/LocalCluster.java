@@ -207,7 +207,7 @@ public final class LocalCluster implements AutoCloseable {
     }
     return reader.isReady(leader())
         && (shape.data() == null || reader.isLeader(leader()))
-        && reader.ownLeader(leader()).allStreaming();
+        && reader.ownLeader(leader()).streamsTo(followers); // not to nodes that were added
   }
 
   /** Finds the current leader, which may not be the node that led first. */

@@ -3,6 +3,7 @@ package io.quorate.loadgen.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,9 @@ final class NodeStatusTest {
     assertThat(status.isLeader()).isTrue();
     assertThat(status.minDelayMs()).isEqualTo(0.1);
     assertThat(status.maxDelayMs()).isEqualTo(1.0);
-    assertThat(status.allStreaming()).isFalse();
+    assertThat(status.followers())
+        .extracting(follower -> status.streamsTo(List.of(follower.url())))
+        .containsExactlyInAnyOrder(true, false);
     assertThat(status.followers())
         .containsExactly(
             new NodeStatus.Follower(
