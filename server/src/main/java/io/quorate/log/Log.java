@@ -12,10 +12,12 @@ import io.quorate.core.state.StateHead;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's journal on its disk. Appending only adds a record to memory; {@link #drain} writes and
@@ -62,6 +64,9 @@ public final class Log implements Disk {
   /** Whether the log says which nodes count, and the directory does not say so yet. */
   private volatile boolean hasNewVotes;
 
+  /** Records that wait for that; null if none do. Owned by the thread that drains. */
+  private @Nullable ByteBuffer withheld;
+
   /** Creates a log without reading or writing anything. Call {@link #replay} next. */
   public Log(
       DataDirectory directory, LogSettings settings, LongSupplier nanoTime, Listener listener) {
@@ -70,7 +75,8 @@ public final class Log implements Disk {
     this.nanoTime = nanoTime;
     this.queue = new RecordQueue(settings.segmentBytes());
     this.segments = new SegmentWriter(directory, settings.segmentBytes(), nanoTime);
-    this.commit = new GroupCommit(segments, settings.fsync(), nanoTime, listener, queue::take);
+    this.commit =
+        new GroupCommit(segments, settings.fsync(), nanoTime, listener, this::takeRecords);
     this.plan = new SnapshotPlan(settings.snapshotBytes());
   }
 
@@ -109,22 +115,28 @@ public final class Log implements Disk {
    *     0: at once
    */
   public long drain() {
-    return noteVotes() ? commit.drain() : AGAIN_NANOS;
+    long nextNanos = commit.drain();
+    return withheld == null || commit.hasFailed() ? nextNanos : Math.min(nextNanos, AGAIN_NANOS);
   }
 
-  /** Returns false if the disk has no room for that: then the log has to wait, too. */
+  /** The next records to write. Those that say which nodes count wait until the directory does. */
+  private ByteBuffer takeRecords() {
+    ByteBuffer records = withheld == null ? queue.take() : withheld;
+    withheld = hasNewVotes && !noteVotes() ? records : null;
+    return withheld == null ? records : ByteBuffer.allocate(0);
+  }
+
   private boolean noteVotes() {
-    if (hasNewVotes && !commit.hasFailed()) {
-      try {
-        directory.noteVotes();
-        hasNewVotes = false;
-      } catch (NoSpaceException full) {
-        return false;
-      } catch (IOException wrong) {
-        commit.fail(wrong);
-      }
+    try {
+      directory.noteVotes();
+      hasNewVotes = false;
+      return true;
+    } catch (NoSpaceException full) {
+      return false;
+    } catch (IOException wrong) {
+      commit.fail(wrong);
+      return false;
     }
-    return true;
   }
 
   /** Whether the log has grown so much that it should be replaced by a snapshot. */
@@ -209,9 +221,7 @@ public final class Log implements Disk {
    * Persists and forces all appended records, and closes the directory. Called on the log's thread.
    */
   public void close() throws IOException {
-    if (noteVotes()) {
-      commit.close();
-    }
+    commit.close();
     segments.close();
     directory.close();
   }
