@@ -54,16 +54,7 @@ interface Cluster {
    * Waits until a leader streams to all other nodes, however often the leader changes until then.
    */
   default Cluster awaitSettled() {
-    NodeHandle found =
-        Eventually.present(
-            "a leader that streams to all others",
-            () ->
-                nodes().stream()
-                    .filter(Leading::serves)
-                    .filter(Leading::streamsToAll)
-                    .max(Comparator.comparingLong(Leading::epochOf))
-                    .orElse(null));
-    return ledBy(found);
+    return ledBy(Leading.awaitSettled(nodes(), Eventually.LIMIT));
   }
 
   /** How the leader sees one follower. */

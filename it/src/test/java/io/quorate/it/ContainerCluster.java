@@ -45,21 +45,11 @@ final class ContainerCluster implements Cluster {
       Path logs,
       Supplier<EngineVolume> volumes,
       Consumer<NodeHandle> made) {
-    long memoryBytes = plan.heapMegabytes() * MEMORY_PER_HEAP;
     List<ContainerNode> followers = new ArrayList<>();
     for (int number = 1; number <= plan.followers(); number++) {
-      String name = "follower-" + number;
       List<EngineNetwork> itsInside =
           List.of(insides.get((number - 1) * insides.size() / plan.followers()));
-      ContainerPlace place =
-          new ContainerPlace(name, FIRST_PORT + number, FreePorts.next(), outside, itsInside);
-      followers.add(
-          new ContainerNode(
-              place,
-              plan.variablesOfFollower(),
-              memoryBytes,
-              logs.resolve(name + ".log"),
-              plan.disks() ? volumes.get() : null));
+      followers.add(follower(number, plan, outside, itsInside, logs, volumes));
     }
     List<String> urls = followers.stream().map(ContainerNode::url).toList();
     ContainerPlace place =
@@ -68,12 +58,29 @@ final class ContainerCluster implements Cluster {
         new ContainerNode(
             place,
             plan.variablesOfLeader(urls),
-            memoryBytes,
+            plan.heapMegabytes() * MEMORY_PER_HEAP,
             logs.resolve("leader.log"),
             plan.disks() ? volumes.get() : null);
     made.accept(leader);
     followers.forEach(made);
     return new ContainerCluster(leader, followers, insides);
+  }
+
+  /** Creates one follower without starting it. */
+  static ContainerNode follower(
+      int number,
+      ClusterPlan plan,
+      EngineNetwork outside,
+      List<EngineNetwork> insides,
+      Path logs,
+      Supplier<EngineVolume> volumes) {
+    String name = "follower-" + number;
+    return new ContainerNode(
+        new ContainerPlace(name, FIRST_PORT + number, FreePorts.next(), outside, insides),
+        plan.variablesOfFollower(),
+        plan.heapMegabytes() * MEMORY_PER_HEAP,
+        logs.resolve(name + ".log"),
+        plan.disks() ? volumes.get() : null);
   }
 
   /** Starts all nodes at once; waits until all listen. */

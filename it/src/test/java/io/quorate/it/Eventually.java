@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Waits for conditions, each for a bounded time. A node that does not answer is asked again. */
 final class Eventually {
 
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  static final Duration LIMIT = Duration.ofSeconds(30);
   private static final Duration POLL = Duration.ofMillis(20);
   private static final Duration RARE_POLL = Duration.ofMillis(500);
 

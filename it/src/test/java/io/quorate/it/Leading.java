@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** What nodes say about their leadership, and their promotion. */
@@ -37,6 +38,20 @@ final class Leading {
     } catch (UncheckedIOException unanswered) {
       return false;
     }
+  }
+
+  /** Waits until one of these nodes leads, and streams to the others and no more. Returns it. */
+  static <N extends NodeAddress> N awaitSettled(List<N> nodes, Duration limit) {
+    return Eventually.present(
+        limit,
+        "a leader of " + nodes.size() + " nodes",
+        () ->
+            nodes.stream()
+                .filter(Leading::serves)
+                .filter(Leading::streamsToAll)
+                .filter(node -> status(node).path("followers").size() == nodes.size() - 1)
+                .max(Comparator.comparingLong(Leading::epochOf))
+                .orElse(null));
   }
 
   static boolean isLeader(NodeAddress node) {

@@ -10,12 +10,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes come and go while their cluster serves. */
+@OnBothKinds
 final class MembersIT {
 
   private static final String TIMEOUT = "&timeout=20s";
@@ -26,10 +29,10 @@ final class MembersIT {
   @Test
   void clusterServesWhileAllItsFollowersAreReplacedAndThenElectsOneOfTheNew() {
     ClusterPlan plan = patient(2);
-    Cluster old = nodes.processes(plan);
+    Cluster old = nodes.cluster(plan);
     NodeHandle leader = old.leader();
-    NodeHandle comes = spare("comes", plan);
-    NodeHandle replaces = spare("replaces", plan);
+    NodeHandle comes = nodes.newcomer(plan);
+    NodeHandle replaces = nodes.newcomer(plan);
     Cluster all = new LedBy(leader, List.of(old.follower(1), old.follower(2), comes, replaces));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 50, 2, 1, 2).withDeletes(20);
     History history = new History();
@@ -84,13 +87,6 @@ final class MembersIT {
         .everywhere("WRITE_QUORUM", "1");
   }
 
-  /** A running node in no cluster. */
-  private ProcessNode spare(String name, ClusterPlan plan) {
-    ProcessNode node = nodes.unstarted(name, plan);
-    node.start();
-    return node;
-  }
-
   private static void change(NodeHandle leader, String query) {
     Answer answer = leader.client().changeMembers(query + TIMEOUT);
     System.out.println("nodes changed: " + answer);
@@ -136,8 +132,64 @@ final class MembersIT {
     assertThat(promoted.detail()).contains(REMOVED);
   }
 
+  /** A paused node draws the change out, because the leader waits a while for its answer. */
+  @Test
+  @Tag("processes")
+  void leaderStaysTheLeaderToItsClientsAndKeepsItsSettingsWhileTheNodesChange() {
+    Cluster cluster = nodes.processes(patient(2));
+    NodeClient leader = cluster.leader().client();
+    String own = "{\"" + cluster.follower(2).id() + "\":{\"min_delay_ms\":1,\"max_delay_ms\":2}}";
+    Answer set = leader.patchConfig("{\"write_timeout_ms\":9000,\"followers\":" + own + "}");
+    assertThat(set.status()).isEqualTo(200);
+    assertThat(leader.put("key", "value", "").status()).isEqualTo(200);
+    cluster.follower(1).pause();
+
+    CompletableFuture<Void> changed =
+        CompletableFuture.runAsync(
+            () -> change(cluster.leader(), "remove=" + cluster.follower(1).id()));
+    Eventually.asserted(
+        () -> assertThat(changed.isDone() || !Leading.isLeader(cluster.leader())).isTrue());
+    CompletableFuture<Answer> read = CompletableFuture.supplyAsync(() -> leader.read("key", ""));
+
+    assertThat(leader.put("other", "value", "w=all").status()).isEqualTo(200);
+    assertThat(read.join().status()).isEqualTo(200);
+    changed.join();
+    assertThat(leader.ask("/v1/config").json()).isEqualTo(set.json());
+  }
+
+  @Test
+  @Tag("processes")
+  void defaultQuorumStaysAMajorityWhenTheFirstNodeRestarts() {
+    ClusterPlan plan = patient(1);
+    Cluster first = nodes.processes(plan);
+    NodeHandle comes = nodes.newcomer(plan);
+    change(first.leader(), "add=" + comes.url());
+    Cluster grown = new LedBy(first.leader(), List.of(first.follower(1), comes));
+    grown.awaitStreaming();
+    assertThat(first.leader().client().switchover(comes.url(), "").status()).isEqualTo(200);
+    grown.awaitSettled();
+
+    first.leader().kill();
+    first.leader().start();
+
+    Eventually.asserted(
+        () -> assertThat(first.leader().printed()).contains("takes over this node"));
+    assertThat(Leading.status(comes).path("write_quorum").asInt()).isEqualTo(2);
+  }
+
+  @Test
+  @Tag("processes")
+  void defaultQuorumDoesNotFallBelowTheLeastOne() {
+    Cluster cluster =
+        nodes.processes(
+            patient(4).everywhere("MIN_WRITE_QUORUM", "3").everywhere("WRITE_QUORUM", "3"));
+    change(cluster.leader(), "remove=" + cluster.follower(4).id());
+    assertThat(cluster.leader().client().put("key", "value", "").acknowledged()).isEqualTo(3);
+  }
+
   /** One of them is away when it is removed, and comes back when no leader knows it any more. */
   @Test
+  @Tag("processes")
   void removedNodesStayOutsideAfterARestartAndDisturbNobody() {
     Cluster cluster = nodes.processes(patient(3));
     NodeHandle leader = cluster.leader();
@@ -173,6 +225,7 @@ final class MembersIT {
   }
 
   @Test
+  @Tag("processes")
   void impossibleChangesAreRefusedInOneLine() throws Exception {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(1));
     NodeHandle leader = cluster.leader();
@@ -203,6 +256,7 @@ final class MembersIT {
   }
 
   @Test
+  @Tag("processes")
   void nodesOfAClusterInMemoryStay() {
     Cluster cluster = nodes.processes(ClusterPlan.of(2));
     assertRefused(cluster.leader(), "remove=" + cluster.follower(1).id(), 409, "DATA_DIR");
@@ -210,17 +264,21 @@ final class MembersIT {
   }
 
   @Test
-  void nodeThatDoesNotAnswerIsNotAdded() {
+  @Tag("processes")
+  void nodeThatDoesNotAnswerOrIsThereUnderAnotherNameIsNotAdded() {
     ClusterPlan plan = patient(1);
     Cluster cluster = nodes.processes(plan);
     NodeHandle silent = nodes.unstarted("silent", plan);
-    assertRefused(cluster.leader(), "add=" + silent.url(), 409, silent.id());
+    assertRefused(cluster.leader(), "add=" + silent.url() + "&timeout=2s", 409, silent.id());
+    String twin = cluster.follower(1).url().replace("127.0.0.1", "localhost");
+    assertRefused(cluster.leader(), "add=" + twin, 409, "under another name");
     assertFollowers(cluster.leader(), cluster.follower(1));
     assertThat(cluster.leader().client().put("key", "value", "w=all").status()).isEqualTo(200);
   }
 
   /** The injected delay holds up each part of the data, of which the others have all. */
   @Test
+  @Tag("processes")
   void nodeThatDoesNotCatchUpOnlyLearnsAndCanBeTakenBack() {
     ClusterPlan plan = patient(1);
     Cluster cluster = nodes.processes(plan);
@@ -231,13 +289,14 @@ final class MembersIT {
     }
     String slow = "{\"min_delay_ms\":1000,\"max_delay_ms\":1000}";
     assertThat(leader.client().patchConfig(slow).status()).isEqualTo(200);
-    NodeHandle learner = spare("learner", plan);
+    NodeHandle learner = nodes.newcomer(plan);
 
     Answer late = leader.client().changeMembers("add=" + learner.url() + "&timeout=5s");
 
     assertThat(late.status()).as("%s", late).isEqualTo(503);
     assertThat(late.json().path("outcome").asText()).isEqualTo("unknown");
     assertThat(late.detail()).contains(learner.url(), "has not caught up yet");
+    assertThat(leader.client().switchover(learner.url(), "").detail()).contains("still learns");
     learner.kill();
     assertThat(members(leader)).contains("learner " + learner.url()).hasSize(3);
     assertThat(leader.client().put("key", "without it", "w=all").status()).isEqualTo(200);
@@ -249,6 +308,7 @@ final class MembersIT {
 
   /** All nodes have the same settings, and each is stopped in turn, whoever leads. */
   @Test
+  @Tag("processes")
   void equallyConfiguredNodesStartInAnyOrderAndHandOverWhenTheyStop() {
     Cluster cluster = alike(3);
     List<NodeHandle> order = new ArrayList<>(cluster.nodes());

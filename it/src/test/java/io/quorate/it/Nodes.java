@@ -117,6 +117,27 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
     return unstarted(name, plan.nodeVariables(), disk);
   }
 
+  /**
+   * One more running node with a disk, which the cluster of this test reaches and does not know.
+   */
+  NodeHandle newcomer(ClusterPlan plan) {
+    int number = started.size();
+    NodeHandle node =
+        switch (Kind.ofThisRun()) {
+          case PROCESSES -> unstarted("follower-" + number, plan);
+          case CONTAINERS -> {
+            List<EngineNetwork> insides = List.copyOf(networks.subList(1, networks.size()));
+            ContainerNode made =
+                ContainerCluster.follower(
+                    number, plan, networks.get(0), insides, logs, this::volume);
+            started.add(made);
+            yield made;
+          }
+        };
+    node.start();
+    return node;
+  }
+
   /** A directory for the files of this test. */
   Path directory() {
     try {

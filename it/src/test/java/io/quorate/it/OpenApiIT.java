@@ -144,6 +144,9 @@ final class OpenApiIT {
     expect(described, first, "POST", "/v1/switchover?to=" + second.id(), NOTHING, 200);
     cluster.ledBy(second).awaitStreaming();
     expect(described, first, "POST", "/v1/promote?timeout=10s", NOTHING, 200);
+    cluster.awaitStreaming();
+    expect(described, first, "POST", "/v1/members?remove=" + first.id(), NOTHING, 409);
+    expect(described, first, "POST", "/v1/members?remove=" + second.id(), NOTHING, 200);
   }
 
   /** A follower that no leader ever contacted. */
@@ -157,6 +160,7 @@ final class OpenApiIT {
             "/v1/convergence",
             "/v1/config",
             "/v1/figures",
+            "/v1/members",
             "/v1/snapshot",
             "/readyz");
     for (String method : List.of("GET", "HEAD")) {
@@ -171,6 +175,7 @@ final class OpenApiIT {
     expect(described, alone, "DELETE", KEY, NOTHING, 503);
     expect(described, batch(alone, "", "value"), 503);
     expect(described, alone, "POST", "/v1/switchover?to=nobody:1", NOTHING, 503);
+    expect(described, alone, "POST", "/v1/members?remove=nobody:1", NOTHING, 503);
     expect(described, alone, "POST", "/v1/promote", NOTHING, 409);
     byte[] patch = "{}".getBytes(StandardCharsets.US_ASCII);
     Map<String, String> json = Map.of("Content-Type", "application/json");

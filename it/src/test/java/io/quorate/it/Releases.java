@@ -40,7 +40,8 @@ final class Releases {
     return cluster;
   }
 
-  private static ProcessNode node(
+  /** Starts a node with a disk. */
+  static ProcessNode node(
       Nodes nodes, String name, Release release, Map<String, String> variables) {
     DiskDirectory disk = new DiskDirectory(nodes.directory().resolve(name + ".disk"));
     ProcessNode node = nodes.unstarted(name, variables, disk);

@@ -57,6 +57,10 @@ final class ReleasesIT {
     Cluster cluster = Releases.start(nodes, Release.THIS, Release.THIS);
     assertThat(Leading.status(cluster.leader()).path("failover").asText()).isEqualTo("automatic");
     assertThat(cluster.leader().client().put("key", "value", "w=2").status()).isEqualTo(200);
+    NodeHandle old = Releases.node(nodes, "old", Release.BEFORE, Map.of());
+    Answer added = cluster.leader().client().changeMembers("add=" + old.url());
+    assertThat(added.status()).isEqualTo(409);
+    assertThat(added.detail()).contains("is of an earlier release");
     Cluster led = Releases.changeAll(cluster, Release.BEFORE);
     assertThat(led.leader().client().get("key", "").map(Held::value)).contains("value");
   }

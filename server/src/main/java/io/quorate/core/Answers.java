@@ -60,7 +60,7 @@ final class Answers {
     }
     if (asks) {
       Reply held = withRole(follower.onHeartbeat(heartbeat, nowNanos), nowNanos);
-      Reply reply = withNewerMembers(held, address, members);
+      Reply reply = withNewerMembers(roles.isRemoved() ? held.ofRemoved() : held, address, members);
       persisting.then(() -> answer.accept(reply));
       return;
     }

@@ -96,6 +96,14 @@ final class Electorate {
     return Votes.has(members.votes().now() | members.votes().before(), node);
   }
 
+  /** Whether this is the process of this node, or has answered for another that has a say. */
+  boolean hasSay(ProcessIdentity other) {
+    return other.equals(process)
+        || peers.stream()
+            .filter(this::votes)
+            .anyMatch(peer -> peer.lastReply != null && peer.lastReply.process().equals(other));
+  }
+
   boolean allAnswered() {
     return peers.stream().allMatch(peer -> peer.lastReply != null);
   }

@@ -25,6 +25,9 @@ record MemberRules(boolean durable, int minWriteQuorum) {
       return tooFewToElect(leading.spareNodes(nowNanos));
     } else if (!durable) {
       return "nodes come and go only where all have a DATA_DIR";
+    } else if (votes.size() == 1) {
+      // With an empty disk, it would know of no node to ask, and begin a second cluster.
+      return "a node without followers stays alone: restore its backup in a new cluster";
     } else if (votes.learner() != Votes.NOBODY) {
       return UNDER_WAY
           + ": "

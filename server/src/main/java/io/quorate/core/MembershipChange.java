@@ -190,7 +190,7 @@ final class MembershipChange {
   private void goOn(Membership members, Leader serving, long nowNanos) {
     // This node could not lead on if too few nodes were there to elect it.
     Step due = serving.spareNodes(nowNanos) < 0 ? null : due(members, serving, nowNanos);
-    if (due != null && members.votes().replaced() == members.self()) {
+    if (due != null && !due.members().countsSelf()) {
       // The node that is to leave was elected meanwhile: another has to lead for it to go.
       int heir = serving.heir(nowNanos);
       againNanos = nowNanos + limits.linkTimeoutNanos();
@@ -205,13 +205,14 @@ final class MembershipChange {
   /** The step that an order or a learner still needs; null if there is none. */
   private @Nullable Step due(Membership members, Leader serving, long nowNanos) {
     int learner = members.votes().learner();
-    if (learner != Votes.NOBODY) {
+    Asked waiting = asked;
+    // With a learner, the only order without a new node is to give the learner up.
+    if (learner != Votes.NOBODY && (waiting == null || waiting.order().comes() != null)) {
       int follower = members.followerOf(learner);
       return serving.isStreaming(follower, nowNanos)
           ? new Step(members.withLearnerCounting(), follower)
           : null;
     }
-    Asked waiting = asked;
     return waiting == null || waiting.order().isDone(members)
         ? null
         : new Step(waiting.order().firstStep(members), Votes.NOBODY);

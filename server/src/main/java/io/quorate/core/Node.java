@@ -437,6 +437,11 @@ public final class Node {
         : Optional.ofNullable(follower.leaderAddress());
   }
 
+  /** Whether it ends its leadership, or has ended it, only to lead on with other nodes. */
+  public boolean leadsOn() {
+    return change.isUnderWay();
+  }
+
   /** Whether there will soon be a leader, although this node knows of none. */
   public boolean expectsLeader() {
     return switchover.isUnderWay() || change.isUnderWay() || roles.expectsLeader();

@@ -152,10 +152,13 @@ final class PreVote {
       return learner.name + " " + learner.silence();
     } else if (reply.verdict() != Reply.Verdict.ACCEPTED) {
       return learner.name + " " + Peer.refusal(reply);
+    } else if (electorate.hasSay(reply.process())) {
+      return learner.name + " is in this cluster already, under another name";
     } else if (reply.leading()) {
       return learner.name + " leads a cluster itself";
     }
-    return reply.isUninitialised() || state.descendsFrom(reply.leadership())
+    // Nobody needs what a removed node holds, and it may have left more epochs ago than are known.
+    return reply.isUninitialised() || reply.removed() || state.descendsFrom(reply.leadership())
         ? null
         : learner.name + " holds data of another cluster: empty its DATA_DIR first";
   }

@@ -68,6 +68,8 @@ final class Switchover {
       answer.accept(HandoverOutcome.refused(roles.obstacle().orElse("")));
     } else if (!leading.isConnected(to, nowNanos)) {
       answer.accept(HandoverOutcome.refused("the follower is out of reach"));
+    } else if (leading.followers(nowNanos).get(to).learns()) {
+      answer.accept(HandoverOutcome.refused("the follower still learns"));
     } else if (leading.spareNodes(nowNanos) < 0) {
       answer.accept(
           HandoverOutcome.refused(

@@ -99,17 +99,23 @@ final class RouteTable {
     ToLeader redirect = new ToLeader(follower);
     Action toLeader = redirect;
     Action figures = redirect;
+    // Clients that took this node for the leader were right: their requests wait for its next
+    // epoch.
+    boolean leadsOn = follower.leadsOn();
     if (forwarding != null) {
       ForwardToLeader forward =
           new ForwardToLeader(follower, forwarding.connections(), forwarding.bodies());
-      toLeader = forwarding.always() ? forward : new AsAsked(redirect, forward);
+      toLeader = forwarding.always() || leadsOn ? forward : new AsAsked(redirect, forward);
       figures = forward; // a browser cannot ask for it here, and would not follow a redirect
     }
     int most = options.maxValueBytes();
     ReceivedBytes bodies = forwarding == null ? null : budgets.clientBodies();
     return byBoth(follower, options, credentials, budgets)
-        .get(Paths.KEYS, Needs.READ_KEY, new FollowerRead(follower, toLeader))
-        .get(Paths.KEY_LIST, Needs.READ_KEYS, new KeyListOfFollower(follower, toLeader))
+        .get(Paths.KEYS, Needs.READ_KEY, leadsOn ? toLeader : new FollowerRead(follower, toLeader))
+        .get(
+            Paths.KEY_LIST,
+            Needs.READ_KEYS,
+            leadsOn ? toLeader : new KeyListOfFollower(follower, toLeader))
         .taking(HttpMethod.PUT, Paths.KEYS, Needs.WRITE_KEY, toLeader, most, bodies)
         .on(HttpMethod.DELETE, Paths.KEYS, Needs.WRITE_KEY, toLeader)
         .taking(HttpMethod.POST, Paths.BATCH, Needs.WRITE_FOUND_KEYS, toLeader, most, bodies)
@@ -135,10 +141,10 @@ final class RouteTable {
                 new ReplicationAction(replica),
                 options.maxReplicationBytes(),
                 budgets.replicationBodies())
-            .get("/v1/status", Needs.METRICS, node::status)
+            .get(Paths.STATUS, Needs.METRICS, node::status)
             .get("/v1/digest", Needs.READ_ALL, node::digest)
             .get(Paths.LIVE, Needs.NOTHING, NodeActions::live)
-            .get("/readyz", Needs.NOTHING, node::ready)
+            .get(Paths.READY, Needs.NOTHING, node::ready)
             .get(
                 "/metrics",
                 Needs.METRICS,

@@ -10,6 +10,7 @@ import io.quorate.access.UnusableFileException;
 import io.quorate.core.state.NodeState;
 import io.quorate.http.HttpServer;
 import io.quorate.http.forward.LeaderConnections;
+import io.quorate.http.forward.Spare;
 import io.quorate.http.forward.StartSettings;
 import io.quorate.log.ReadProgress;
 import io.quorate.node.config.HeapShares;
@@ -192,12 +193,23 @@ final class Node {
     if (config.role() == Role.LEADER && disk != null) {
       new StartSettings(
               config.settings(),
+              config.followerUrls().size(),
               addresses.forNodes(),
               failover,
               live.leaderSearch(),
               toLeader,
               owner)
           .tell();
+    }
+    if (!config.spareFor().isEmpty()) {
+      new Spare(
+              config.spareFor(),
+              addresses.forNodes(),
+              config.leaseNanos(),
+              live.leaderSearch(),
+              toLeader,
+              owner)
+          .watch();
     }
     return new Node(config, loops, http, live, disk, stopping, addresses.listening());
   }

@@ -18,15 +18,18 @@ import org.jspecify.annotations.Nullable;
 final class FollowerNode implements FollowerReplica {
 
   private final LiveNode live;
+  private final boolean leadsOn;
 
   private volatile boolean caughtUp;
   private volatile boolean removed;
+  private volatile boolean joining;
 
   /** Why no leader is known; null when one is. */
   private volatile @Nullable String leaderless = "no leader has made contact";
 
   FollowerNode(LiveNode live) {
     this.live = live;
+    this.leadsOn = live.core().leadsOn();
   }
 
   /** Updates what other threads read. Runs on the loop. */
@@ -34,6 +37,8 @@ final class FollowerNode implements FollowerReplica {
     Node core = live.core();
     caughtUp = core.isCaughtUp();
     removed = core.isRemoved();
+    Membership members = core.state().membership();
+    joining = members != null && members.isJoining();
     leaderless =
         leaderUrl().isPresent()
             ? null
@@ -71,6 +76,11 @@ final class FollowerNode implements FollowerReplica {
   }
 
   @Override
+  public boolean leadsOn() {
+    return leadsOn;
+  }
+
+  @Override
   public boolean isRemoved() {
     return removed;
   }
@@ -81,7 +91,11 @@ final class FollowerNode implements FollowerReplica {
     if (inTheWay != null) {
       return Optional.of(inTheWay);
     }
-    return isCaughtUp() ? Optional.empty() : Optional.of("catching up with the leader");
+    if (!isCaughtUp()) {
+      return Optional.of("catching up with the leader");
+    }
+    // An update stops the next node as soon as this one is ready.
+    return joining ? Optional.of("this node does not count yet") : Optional.empty();
   }
 
   @Override

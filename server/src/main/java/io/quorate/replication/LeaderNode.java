@@ -22,7 +22,9 @@ import io.quorate.replication.convergence.ComparedNodes;
 import io.quorate.replication.convergence.ConvergenceCheck;
 import io.quorate.replication.convergence.ConvergenceWait;
 import io.quorate.replication.link.FollowerLink;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -77,6 +79,22 @@ final class LeaderNode implements LeaderReplica {
       int which = follower;
       links.get(follower).onAnswer(nowNanos -> samples.answered(which, nowNanos));
     }
+  }
+
+  /** The settings of this node's next leadership, with those that no other leader takes over. */
+  Settings passOn(Settings next, List<FollowerLink> nextLinks) {
+    List<HttpUrl> urls = nextLinks.stream().map(FollowerLink::url).toList();
+    Map<Integer, Settings.Delay> delays = new HashMap<>();
+    settings
+        .ownDelays()
+        .forEach((follower, delay) -> delays.put(urls.indexOf(links.get(follower).url()), delay));
+    delays.remove(-1); // of a node that has left
+    return new Settings(
+        next.writeQuorum(),
+        next.minDelayNanos(),
+        next.maxDelayNanos(),
+        settings.writeTimeoutNanos(),
+        delays);
   }
 
   /** Whether this object shows that leadership. */
@@ -336,13 +354,13 @@ final class LeaderNode implements LeaderReplica {
       changeMembers(order, now + timeoutNanos, ended);
     } else {
       // The change itself stops all writes for a moment: not for a node that nobody can reach.
-      live.answers(add, now + Math.min(timeoutNanos, ARRIVAL_NANOS))
+      live.arrival(add, now + Math.min(timeoutNanos, ARRIVAL_NANOS))
           .thenAccept(
-              answers -> {
-                if (answers) {
+              unfit -> {
+                if (unfit.isEmpty()) {
                   changeMembers(order, now + timeoutNanos, ended);
                 } else {
-                  ended.complete(new Transition.Refused(add + " does not answer"));
+                  ended.complete(new Transition.Refused(add + " " + unfit.get()));
                 }
               });
     }

@@ -33,6 +33,7 @@ import io.quorate.replication.api.WatchStart;
 import io.quorate.replication.convergence.Digests;
 import io.quorate.replication.format.LeaderCard;
 import io.quorate.replication.link.Links;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
@@ -70,6 +71,10 @@ public final class LiveNode implements NodeServices {
   private final Requests requests;
   private final Consumer<Replica> serving;
   private final long writeTimeoutNanos;
+
+  /** The leadership that ended only for the nodes to change; null once the next has begun. */
+  private @Nullable LeaderNode leadsOnFrom;
+
   private final Digests digests;
   private final StateExport export;
   private final Watches watches;
@@ -172,17 +177,20 @@ public final class LiveNode implements NodeServices {
     LeaderNode before = leader;
     if (before != null && (leading == null || !before.shows(leading))) {
       before.end("this node no longer leads");
+      leadsOnFrom = core.leadsOn() ? before : null;
     }
     if (leading == null) {
       leader = null;
       if (follower == null) {
-        FollowerNode shown = new FollowerNode(this);
-        follower = shown;
-        serving.accept(shown);
+        showFollower();
       }
     } else if (leader == null || !leader.shows(leading)) {
       follower = null;
       Settings settings = settings(core.state().membership());
+      if (leadsOnFrom != null) {
+        settings = leadsOnFrom.passOn(settings, links.present().subList(0, leading.known()));
+        leadsOnFrom = null;
+      }
       links.change(settings);
       if (terms.durable() && core.state().epochState().ancestors().isEmpty()) {
         failover.learnFirst(true); // the first leadership of a new cluster
@@ -194,11 +202,18 @@ public final class LiveNode implements NodeServices {
     note();
   }
 
+  private void showFollower() {
+    FollowerNode shown = new FollowerNode(this);
+    follower = shown;
+    serving.accept(shown);
+  }
+
+  /** Once nodes have left, a majority of the followers may be less than the least write quorum. */
   private Settings settings(@Nullable Membership members) {
     return members == null
         ? new Settings(0, 0, 0, writeTimeoutNanos)
         : new Settings(
-            members.writeQuorum(),
+            members.writeQuorum() == 0 ? 0 : Math.max(members.writeQuorum(), minWriteQuorum()),
             members.minDelayNanos(),
             members.maxDelayNanos(),
             writeTimeoutNanos);
@@ -235,6 +250,10 @@ public final class LiveNode implements NodeServices {
       leading.note(now);
     }
     leaderKnowledge.note(core, now);
+    if (follower != null && follower.leadsOn() && !core.leadsOn()) {
+      leadsOnFrom = null; // another node was elected
+      showFollower();
+    }
     FollowerNode following = follower;
     if (following != null) {
       following.note();
@@ -439,10 +458,10 @@ public final class LiveNode implements NodeServices {
     return terms.minWriteQuorum();
   }
 
-  /** Whether the node at this URL answers, which is not in the cluster yet. Runs on the loop. */
-  CompletionStage<Boolean> answers(HttpUrl newcomer, long deadlineNanos) {
+  /** Why the node at this URL cannot come; empty once it has answered. Runs on the loop. */
+  CompletionStage<Optional<String>> arrival(HttpUrl newcomer, long deadlineNanos) {
     Heartbeat asking = Heartbeat.asking(terms.minWriteQuorum(), terms.leaseNanos());
-    return links.answers(newcomer, asking, deadlineNanos);
+    return links.arrival(newcomer, asking, deadlineNanos);
   }
 
   Store store() {

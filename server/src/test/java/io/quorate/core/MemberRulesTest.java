@@ -89,7 +89,11 @@ final class MemberRulesTest {
     assertThat(obstacle(NEW, null, cluster(3))).isNull();
     assertThat(obstacle(null, "http://n2", cluster(3))).isNull();
     assertThat(obstacle(NEW, "http://n2", cluster(3))).isNull();
-    assertThat(obstacle(NEW, null, cluster(1))).isNull();
+  }
+
+  @Test
+  void nodeThatBeganAloneStaysAlone() {
+    assertThat(obstacle(NEW, null, cluster(1))).startsWith("a node without followers stays alone");
   }
 
   @Test

@@ -59,6 +59,11 @@ public final class TestFollower implements FollowerReplica {
   }
 
   @Override
+  public boolean leadsOn() {
+    return false;
+  }
+
+  @Override
   public boolean isRemoved() {
     return false;
   }

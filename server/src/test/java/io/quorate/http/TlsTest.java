@@ -105,9 +105,11 @@ final class TlsTest {
         assertThat(answer.text()).contains("this port takes HTTPS only");
       }
     }
-    try (Socket socket = Loopback.connect(port)) {
-      Loopback.send(socket, Wire.request("GET", "/livez", "", "Connection: close"));
-      assertThat(Loopback.untilClosed(socket).get(0).status()).isEqualTo(200);
+    for (String health : new String[] {"/livez", "/readyz"}) {
+      try (Socket socket = Loopback.connect(port)) {
+        Loopback.send(socket, Wire.request("GET", health, "", "Connection: close"));
+        assertThat(Loopback.untilClosed(socket).get(0).status()).isEqualTo(200);
+      }
     }
   }
 

@@ -378,6 +378,14 @@ class NodeConfigTest {
     assertClusterRefused(FIVE, Map.of("NODE_URL", "http://a:1", "FOLLOWER_URLS", "http://b:1"));
   }
 
+  @Test
+  void spareNeedsADisk() {
+    assertThatThrownBy(() -> NodeConfig.read(new Environment(Map.of("SPARE_FOR", "http://a:1"))))
+        .isInstanceOf(WrongVariableException.class)
+        .hasMessageStartingWith("SPARE_FOR: got \"http://a:1\"; takes ")
+        .hasMessageEndingWith("only with DATA_DIR");
+  }
+
   private static void assertClusterRefused(String urls, Map<String, String> others) {
     Map<String, String> values = new HashMap<>(others);
     values.put("CLUSTER_URLS", urls);

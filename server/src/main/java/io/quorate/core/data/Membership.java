@@ -118,6 +118,11 @@ public record Membership(
     return self == NOBODY;
   }
 
+  /** Whether this node learns, or counts by a change that can still be undone. */
+  public boolean isJoining() {
+    return votes.stays(self) && !Votes.has(votes.before(), self);
+  }
+
   /** Whether this node counts. */
   public boolean countsSelf() {
     return Votes.has(votes.now(), self);

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param complete whether it holds all that it ever acknowledged
  * @param leading whether it leads itself
  * @param standing whether it asks to lead
+ * @param removed whether it was removed from its cluster; told only to candidates
  * @param leaseLeftNanos how long it still grants nothing, because a leader holds a lease from it
  * @param install progress of the snapshot that is arriving
  * @param acknowledged the versions of an append that it has applied, or skipped because it has
@@ -30,6 +31,7 @@ public record Reply(
     boolean complete,
     boolean leading,
     boolean standing,
+    boolean removed,
     long leaseLeftNanos,
     Install install,
     VersionRanges acknowledged,
@@ -117,6 +119,7 @@ public record Reply(
         complete,
         leading,
         false,
+        false,
         leaseLeftNanos,
         install,
         acknowledged,
@@ -125,20 +128,26 @@ public record Reply(
 
   /** The same, of a node that leads. */
   public Reply ofLeader() {
-    return with(true, false, members);
+    return with(true, false, removed, members);
   }
 
   /** The same, of a node that asks to lead. */
   public Reply ofCandidate() {
-    return with(false, true, members);
+    return with(false, true, removed, members);
+  }
+
+  /** The same, of a node that was removed from its cluster. */
+  public Reply ofRemoved() {
+    return with(leading, standing, true, members);
   }
 
   /** The same, which tells the one that asks of a change of the cluster's nodes. */
   public Reply with(Membership newer) {
-    return with(leading, standing, newer);
+    return with(leading, standing, removed, newer);
   }
 
-  private Reply with(boolean nowLeading, boolean nowStanding, @Nullable Membership newer) {
+  private Reply with(
+      boolean nowLeading, boolean nowStanding, boolean nowRemoved, @Nullable Membership newer) {
     return new Reply(
         verdict,
         process,
@@ -149,6 +158,7 @@ public record Reply(
         complete,
         nowLeading,
         nowStanding,
+        nowRemoved,
         leaseLeftNanos,
         install,
         acknowledged,

@@ -96,7 +96,8 @@ public final class Guard {
 
   /** The health check of the image, which speaks no TLS. */
   private static boolean isHealthCheck(Exchange exchange) {
-    return exchange.target().path().equals(Paths.LIVE) && exchange.caller().isLocal();
+    String path = exchange.target().path();
+    return (path.equals(Paths.LIVE) || path.equals(Paths.READY)) && exchange.caller().isLocal();
   }
 
   private static Answer plain(Exchange exchange) {

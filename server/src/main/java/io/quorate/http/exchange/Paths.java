@@ -9,6 +9,7 @@ public final class Paths {
   public static final String KEYS = KEY_LIST + "/";
   public static final String BATCH = "/v1/batch";
   public static final String WRITES = "/v1/writes/";
+  public static final String STATUS = "/v1/status";
   public static final String CONFIG = "/v1/config";
   public static final String CONVERGENCE = "/v1/convergence";
   public static final String PROMOTE = "/v1/promote";
@@ -20,6 +21,9 @@ public final class Paths {
 
   /** Answers 200 if the process works. */
   public static final String LIVE = "/livez";
+
+  /** Answers 200 if the node can serve. */
+  public static final String READY = "/readyz";
 
   /** Prefix of the paths that nodes use among themselves. */
   public static final String REPLICATION = "/v1/replication/";

@@ -36,10 +36,12 @@ final class LeaderConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     /** There will be no answer. The leader may have carried out the request. */
     void broken(String why);
-  }
 
-  /** A longer body goes on to the client while it comes. */
-  private static final int MOST_BYTES_AT_ONCE = 64 << 10;
+    /** A longer body is passed on while it comes. */
+    default int mostBytesAtOnce() {
+      return 64 << 10;
+    }
+  }
 
   private static final String EVENTS = Answer.EVENTS.toString();
 
@@ -170,7 +172,8 @@ final class LeaderConnection extends SimpleChannelInboundHandler<HttpObject> {
     } else {
       collected.writeBytes(content.content());
       boolean events = begun.headers().get(HttpHeaderNames.CONTENT_TYPE, "").equals(EVENTS);
-      if (!last && (events || collected.readableBytes() > MOST_BYTES_AT_ONCE)) {
+      int mostBytes = receiver == null ? 0 : receiver.mostBytesAtOnce();
+      if (!last && (events || collected.readableBytes() > mostBytes)) {
         body = new ComingBody(ctx.channel(), length(begun), events, this::fail);
         body.add(collected);
         collected = Unpooled.EMPTY_BUFFER;

@@ -1,15 +1,11 @@
 package io.quorate.http.forward;
 
-import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpVersion;
 import io.quorate.core.LeaderAddress;
-import io.quorate.http.exchange.Answer;
+import io.quorate.core.data.Membership;
+import io.quorate.http.exchange.Paths;
 import io.quorate.http.text.JsonText;
 import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.HttpUrl;
@@ -19,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * elected another leader meanwhile, that one takes them over, so that a restart with other values
  * changes them whoever leads. Owned by one loop.
  */
-public final class StartSettings implements LeaderConnection.Receiver {
+public final class StartSettings {
 
   private static final Logger LOG = LoggerFactory.getLogger(StartSettings.class);
 
@@ -42,33 +37,38 @@ public final class StartSettings implements LeaderConnection.Receiver {
           HttpResponseStatus.FORBIDDEN,
           HttpResponseStatus.UPGRADE_REQUIRED);
 
-  private final byte[] patch;
+  private final String patch;
   private final String ownUrl;
   private final Failover failover;
   private final LeaderSearch search;
   private final LeaderConnections connections;
   private final EventLoop loop;
 
-  /** Where it was sent last. */
-  private String asked = "";
-
   /**
+   * @param followers how many the settings were made for: a majority of them stays a majority
    * @param ownUrl where other nodes reach this one
    */
   public StartSettings(
       Settings settings,
+      int followers,
       String ownUrl,
       Failover failover,
       LeaderSearch search,
       LeaderConnections connections,
       EventLoop loop) {
     this.patch =
-        JsonText.object(
-            json -> {
-              json.writeNumberField("write_quorum", settings.writeQuorum());
-              JsonText.millis(json, "min_delay_ms", settings.minDelayNanos());
-              JsonText.millis(json, "max_delay_ms", settings.maxDelayNanos());
-            });
+        new String(
+            JsonText.object(
+                json -> {
+                  if (settings.writeQuorum() == Membership.majority(followers)) {
+                    json.writeStringField("write_quorum", "majority");
+                  } else {
+                    json.writeNumberField("write_quorum", settings.writeQuorum());
+                  }
+                  JsonText.millis(json, "min_delay_ms", settings.minDelayNanos());
+                  JsonText.millis(json, "max_delay_ms", settings.maxDelayNanos());
+                }),
+            StandardCharsets.UTF_8);
     this.ownUrl = ownUrl;
     this.failover = failover;
     this.search = search;
@@ -89,49 +89,19 @@ public final class StartSettings implements LeaderConnection.Receiver {
     }
     String url = found.get().forNodes();
     if (url != null && !HttpUrl.areSame(url, ownUrl) && failover.isAutomatic()) {
-      asked = url;
-      connections.take(loop, url, false, this::send);
+      new OwnRequest(
+              HttpMethod.PATCH, Paths.CONFIG, patch, (status, body) -> told(url, status, body))
+          .send(url, connections, loop);
     }
   }
 
-  private void send(@Nullable LeaderConnection taken, @Nullable Throwable failure) {
-    if (taken == null) {
-      tell();
-    } else {
-      taken.send(request(taken.host()), this);
-    }
-  }
-
-  private FullHttpRequest request(String host) {
-    FullHttpRequest request =
-        new DefaultFullHttpRequest(
-            HttpVersion.HTTP_1_1, HttpMethod.PATCH, "/v1/config", Unpooled.wrappedBuffer(patch));
-    request
-        .headers()
-        .set(HttpHeaderNames.HOST, host)
-        .set(HttpHeaderNames.CONTENT_LENGTH, patch.length);
-    String authorization = connections.authorization();
-    if (!authorization.isEmpty()) {
-      request.headers().set(HttpHeaderNames.AUTHORIZATION, authorization);
-    }
-    return request;
-  }
-
-  @Override
-  public void answered(Answer answer) {
-    String body = answer.body().toString(StandardCharsets.UTF_8);
-    answer.release();
-    if (answer.status().equals(HttpResponseStatus.OK)) {
+  private void told(String asked, HttpResponseStatus status, String body) {
+    if (status.equals(HttpResponseStatus.OK)) {
       LOG.info("{} leads, and takes over this node's settings: {}", asked, body);
-    } else if (REFUSALS.contains(answer.status())) {
+    } else if (REFUSALS.contains(status)) {
       LOG.warn("{} leads, and does not take over this node's settings: {}", asked, body);
     } else {
       tell(); // it no longer leads
     }
-  }
-
-  @Override
-  public void broken(String why) {
-    tell();
   }
 }

@@ -85,7 +85,8 @@ final class WriteAnswers {
                   : HttpResponseStatus.TEMPORARY_REDIRECT;
           case CONDITION_UNMET -> HttpResponseStatus.PRECONDITION_FAILED;
           case OTHER_PAYLOAD -> HttpResponseStatus.UNPROCESSABLE_ENTITY;
-          case IMPOSSIBLE_QUORUM -> HttpResponseStatus.BAD_REQUEST;
+          // It was possible when the request was read: a node has left since.
+          case IMPOSSIBLE_QUORUM -> HttpResponseStatus.SERVICE_UNAVAILABLE;
           case NOT_LEADING, TOO_FEW_CONNECTED, CONDITION_UNCERTAIN ->
               HttpResponseStatus.SERVICE_UNAVAILABLE;
           case TOO_MANY_WAITING, TOO_MANY_RECEIPTS -> HttpResponseStatus.TOO_MANY_REQUESTS;
@@ -112,7 +113,7 @@ final class WriteAnswers {
     return switch (refusal.kind()) {
       case MOVED ->
           refusal.location() == null ? RequestOutcome.NOT_LEADING : RequestOutcome.REDIRECTED;
-      case IMPOSSIBLE_QUORUM -> RequestOutcome.BAD_REQUEST;
+      case IMPOSSIBLE_QUORUM -> RequestOutcome.UNAVAILABLE;
       case NOT_LEADING -> RequestOutcome.NOT_LEADING;
       case TOO_FEW_CONNECTED -> RequestOutcome.TOO_FEW_CONNECTED;
       case TOO_MANY_WAITING, TOO_MANY_RECEIPTS -> RequestOutcome.TOO_MANY_WAITING;

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
  * @param nodeId empty: host and port
  * @param nodeUrl where other nodes reach it; empty: made from the node's id
  * @param advertiseUrl where clients reach it; other nodes do not use it; empty: the node's URL
+ * @param spareFor nodes of a cluster in which it takes the place of a lost one; may be empty
  * @param handsOver whether it hands the leadership over before it stops
  * @param settings for a leader of {@code followerUrls}; a promoted follower takes over those of the
  *     previous leader
@@ -44,6 +45,7 @@ public record NodeConfig(
     Optional<HttpUrl> nodeUrl,
     Optional<HttpUrl> advertiseUrl,
     List<HttpUrl> followerUrls,
+    List<HttpUrl> spareFor,
     boolean handsOver,
     int minWriteQuorum,
     Settings settings,
@@ -107,6 +109,7 @@ public record NodeConfig(
         environment.nodeUrl(Variable.NODE_URL),
         environment.clientUrl(Variable.ADVERTISE_URL),
         followerUrls,
+        spareFor(environment),
         isFirst || role == Role.FOLLOWER,
         minWriteQuorum(environment, role, followerUrls.size()),
         settings(environment, role, followerUrls.size()),
@@ -135,6 +138,14 @@ public record NodeConfig(
     if (urls.size() == 1 || (!urls.isEmpty() && !isAlone)) {
       throw new WrongVariableException(
           Variable.CLUSTER_URLS, environment.text(Variable.CLUSTER_URLS));
+    }
+    return urls;
+  }
+
+  private static List<HttpUrl> spareFor(Environment environment) throws WrongVariableException {
+    List<HttpUrl> urls = environment.nodeUrls(Variable.SPARE_FOR, Leader.MAX_FOLLOWERS + 1);
+    if (!urls.isEmpty() && environment.path(Variable.DATA_DIR).isEmpty()) {
+      throw new WrongVariableException(Variable.SPARE_FOR, environment.text(Variable.SPARE_FOR));
     }
     return urls;
   }

@@ -31,6 +31,10 @@ public enum Variable {
       "2 to 64 different http or https URLs without a path, comma-separated; only with NODE_URL, and"
           + " without ROLE and FOLLOWER_URLS",
       "the nodes of a new cluster, the same on each: the first one leads first"),
+  SPARE_FOR(
+      "none",
+      "up to 64 different http or https URLs without a path, comma-separated; only with DATA_DIR",
+      "nodes of a cluster in which this node takes the place of one that is lost"),
   WRITE_QUORUM(
       "majority",
       "0, MIN_WRITE_QUORUM to the number of followers, majority or all",

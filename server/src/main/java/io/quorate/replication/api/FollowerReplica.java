@@ -15,6 +15,12 @@ public interface FollowerReplica extends Replica {
   /** Whether it was removed from its cluster, so that it never catches up. */
   boolean isRemoved();
 
+  /**
+   * Whether it is between two leaderships of its own, because the nodes change. To its clients it
+   * stays the leader. The same for as long as this object is shown.
+   */
+  boolean leadsOn();
+
   /** The URL that the leader advertises to clients; empty when none is known. */
   default Optional<String> leaderUrl() {
     return node().leaderSearch().found().map(LeaderAddress::forClients);

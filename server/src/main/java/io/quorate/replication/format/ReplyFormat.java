@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *  reply     u8 format | u8 verdict | process | leadership entered | leadership granted
  *            | i64 applied version | i64 last version | u8 flags (1 complete, 2 leading,
- *            4 standing)
+ *            4 standing, 8 removed)
  *            | i64 lease left ns | i64 attempt of the snapshot that arrives | i32 its next chunk
  *            | i32 count | acknowledged range ... | text node id | fields
  *
@@ -70,7 +70,10 @@ public final class ReplyFormat {
     Bytes.writeLeadership(out, reply.granted());
     out.writeLong(reply.appliedVersion()).writeLong(reply.lastVersion());
     out.writeByte(
-        (reply.complete() ? 1 : 0) | (reply.leading() ? 2 : 0) | (reply.standing() ? 4 : 0));
+        (reply.complete() ? 1 : 0)
+            | (reply.leading() ? 2 : 0)
+            | (reply.standing() ? 4 : 0)
+            | (reply.removed() ? 8 : 0));
     out.writeLong(reply.leaseLeftNanos());
     out.writeLong(reply.install().attempt()).writeInt(reply.install().nextNumber());
     VersionRanges acknowledged = reply.acknowledged();
@@ -122,6 +125,7 @@ public final class ReplyFormat {
             (flags & 1) != 0,
             (flags & 2) != 0,
             (flags & 4) != 0,
+            (flags & 8) != 0,
             leaseLeftNanos,
             install,
             acknowledged,

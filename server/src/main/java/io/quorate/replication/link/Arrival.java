@@ -2,7 +2,10 @@ package io.quorate.replication.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.ReplicationFormat;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -20,8 +23,8 @@ final class Arrival implements LinkConnection.Exchange {
   private final Supplier<ByteBuf> question;
   private final long deadlineNanos;
 
-  /** Completes with true once the node has answered, whatever that was, or else with false. */
-  private final CompletableFuture<Boolean> answers = new CompletableFuture<>();
+  /** Completes with why the node cannot come, worded to follow its URL, or else empty. */
+  private final CompletableFuture<Optional<String>> answers = new CompletableFuture<>();
 
   Arrival(EventLoop loop, LinkPool pool, Supplier<ByteBuf> question, long deadlineNanos) {
     this.loop = loop;
@@ -30,7 +33,7 @@ final class Arrival implements LinkConnection.Exchange {
     this.deadlineNanos = deadlineNanos;
   }
 
-  CompletableFuture<Boolean> await() {
+  CompletableFuture<Optional<String>> await() {
     pool.send(ReplicationFormat.HEARTBEAT, question.get(), this);
     loop.schedule(this::look, AGAIN_NANOS, TimeUnit.NANOSECONDS);
     return answers;
@@ -43,8 +46,8 @@ final class Arrival implements LinkConnection.Exchange {
     }
   }
 
-  private void end(boolean answered) {
-    if (answers.complete(answered)) {
+  private void end(Optional<String> unfit) {
+    if (answers.complete(unfit)) {
       pool.closeAll();
     }
   }
@@ -59,13 +62,23 @@ final class Arrival implements LinkConnection.Exchange {
 
   @Override
   public void answered(int status, ByteBuf body) {
-    end(true);
+    if (status != HttpResponseStatus.OK.code() || !body.isReadable()) {
+      again("answers " + status + ", not as a node that this one may lead");
+    } else if (Formats.knowsThatNodesChange(body.readUnsignedByte())) {
+      end(Optional.empty());
+    } else {
+      end(Optional.of("is of an earlier release: upgrade it first"));
+    }
   }
 
   @Override
   public void failed(Throwable cause) {
+    again("does not answer");
+  }
+
+  private void again(String unfit) {
     if (System.nanoTime() + AGAIN_NANOS >= deadlineNanos) {
-      end(false);
+      end(Optional.of(unfit));
     } else {
       loop.schedule(
           () -> pool.send(ReplicationFormat.HEARTBEAT, question.get(), this),

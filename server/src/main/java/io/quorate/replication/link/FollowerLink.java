@@ -72,6 +72,7 @@ public final class FollowerLink {
   FollowerLink(
       int follower,
       HttpUrl url,
+      String nodeId,
       EventLoop loop,
       Node core,
       Supplier<Leader> leading,
@@ -104,7 +105,7 @@ public final class FollowerLink {
             precedence);
     this.failover = failover;
     this.timeoutNanos = timeoutNanos;
-    this.nodeId = url.authority();
+    this.nodeId = nodeId;
   }
 
   /** The follower's id, or the host and port of its URL until the follower has sent its id. */

@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
@@ -56,6 +57,9 @@ public final class Links implements Outbox {
 
   /** What each node was last found to speak: a next leadership or candidacy goes on with it. */
   private final Map<HttpUrl, SpokenFormat> formats = new HashMap<>();
+
+  /** What each node last called itself, so that one that is gone can be removed by that. */
+  private final Map<HttpUrl, String> ids = new HashMap<>();
 
   /** Nodes that this one must not reach, for tests and demonstrations. */
   private final Set<HttpUrl> cut = new HashSet<>();
@@ -122,6 +126,7 @@ public final class Links implements Outbox {
           new FollowerLink(
               links.size(),
               url,
+              ids.getOrDefault(url, url.authority()),
               loop,
               core(),
               this::leader,
@@ -152,6 +157,7 @@ public final class Links implements Outbox {
   public void close() {
     List<FollowerLink> closed = List.copyOf(links);
     links.clear();
+    closed.forEach(link -> ids.put(link.url(), link.nodeId()));
     closed.forEach(FollowerLink::close);
   }
 
@@ -192,12 +198,13 @@ public final class Links implements Outbox {
   }
 
   /**
-   * Whether the node at this URL answers, which is not in the cluster yet. Completes once it does,
+   * Why the node at this URL cannot come; empty if it can be asked to. Completes once it answers,
    * or at the deadline.
    *
    * @param asking what a candidate asks
    */
-  public CompletionStage<Boolean> answers(HttpUrl newcomer, Heartbeat asking, long deadlineNanos) {
+  public CompletionStage<Optional<String>> arrival(
+      HttpUrl newcomer, Heartbeat asking, long deadlineNanos) {
     HttpUrl url = reached(newcomer);
     LinkPool pool =
         new LinkPool(

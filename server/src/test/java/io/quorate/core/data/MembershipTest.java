@@ -55,6 +55,14 @@ final class MembershipTest {
   }
 
   @Test
+  void nodeJoinsUntilItsComingCannotBeUndone() {
+    assertThat(THREE.withLearner(D, NOBODY).seenBy(D).isJoining()).isTrue();
+    assertThat(withOneMore(THREE).seenBy(D).isJoining()).isTrue();
+    assertThat(withOneMore(THREE).settled().seenBy(D).isJoining()).isFalse();
+    assertThat(withOneMore(THREE).isJoining()).isFalse();
+  }
+
+  @Test
   void learnerCountsInTheNextStep() {
     Membership counting = withOneMore(THREE);
     assertThat(counting.urls()).containsExactly(A, B, C, D);

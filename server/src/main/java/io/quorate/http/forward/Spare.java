@@ -1,0 +1,174 @@
+package io.quorate.http.forward;
+
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.QueryStringEncoder;
+import io.quorate.http.exchange.Paths;
+import io.quorate.replication.api.HttpUrl;
+import io.quorate.replication.api.LeaderSearch;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches a cluster while no leader makes contact with this node, and asks for the place of a node
+ * that stays lost. It sends what an operator would, so a wrong guess costs a copy of the data and
+ * never a write. Owned by one loop.
+ */
+public final class Spare {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Spare.class);
+
+  private static final long PAUSE_MILLIS = 1_000;
+
+  /** A node that only restarts keeps its place: it may be away for this many leases. */
+  private static final int LOST_LEASES = 5;
+
+  private static final int MOST_LOGGED_CHARACTERS = 400;
+
+  private final List<HttpUrl> cluster;
+  private final String ownUrl;
+  private final long patienceNanos;
+  private final LeaderSearch search;
+  private final LeaderConnections connections;
+  private final EventLoop loop;
+
+  /** Index of the URL that is asked next. */
+  private int turn;
+
+  /** The node that the leader has missed at each look since {@link #lostSinceNanos}. */
+  private ClusterSight.@Nullable Follower lost;
+
+  private long lostSinceNanos;
+
+  /** What was logged last. */
+  private String said = "";
+
+  /** How many looks in a row have found no leader, up to one for each URL: those are logged. */
+  private int inVain;
+
+  /**
+   * @param cluster where nodes of the cluster may be; not empty
+   * @param ownUrl where they reach this one
+   */
+  public Spare(
+      List<HttpUrl> cluster,
+      String ownUrl,
+      long leaseNanos,
+      LeaderSearch search,
+      LeaderConnections connections,
+      EventLoop loop) {
+    this.cluster = List.copyOf(cluster);
+    this.ownUrl = ownUrl;
+    this.patienceNanos = LOST_LEASES * leaseNanos;
+    this.search = search;
+    this.connections = connections;
+    this.loop = loop;
+  }
+
+  /** Looks again and again, for as long as the node runs: it may be replaced itself one day. */
+  public void watch() {
+    loop.schedule(this::look, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void look() {
+    if (search.found().isPresent()) {
+      lost = null;
+      said = "";
+      watch();
+    } else {
+      ask(cluster.get(turn), this::findLeader);
+    }
+  }
+
+  /** The leader is asked itself, because a node that forwards passes on no certificate. */
+  private void findLeader(String status) {
+    HttpUrl leader = ClusterSight.read(status).leader();
+    if (leader == null) {
+      askNext(cluster.get(turn) + " knows no leader");
+    } else {
+      ask(leader, its -> judge(leader, ClusterSight.read(its)));
+    }
+  }
+
+  private void judge(HttpUrl leader, ClusterSight sight) {
+    if (sight.followers() == null) {
+      askNext(leader + " no longer leads");
+      return;
+    }
+    inVain = 0;
+    ClusterSight.Follower missed = sight.lostFor(ownUrl).orElse(null);
+    long nowNanos = System.nanoTime();
+    if (missed == null) {
+      say("no place is free in the cluster of " + leader);
+    } else if (!missed.equals(lost)) {
+      lostSinceNanos = nowNanos;
+    }
+    lost = missed;
+    if (missed != null && nowNanos - lostSinceNanos >= patienceNanos) {
+      replace(leader, missed);
+    } else {
+      watch();
+    }
+  }
+
+  private void replace(HttpUrl leader, ClusterSight.Follower missed) {
+    lost = null; // each attempt may hold up writes for a moment, so the next one waits again
+    QueryStringEncoder order = new QueryStringEncoder(Paths.MEMBERS);
+    order.addParam("remove", missed.url());
+    if (!missed.learns()) {
+      order.addParam("add", ownUrl);
+    }
+    // If this node needs longer to catch up, the leader goes on by itself.
+    order.addParam("timeout", OwnRequest.LIMIT_SECONDS / 2 + "s");
+    new OwnRequest(
+            HttpMethod.POST,
+            leader.path() + order,
+            "",
+            (status, body) -> {
+              say("asked for the place of " + missed.url() + ": " + shown(status, body));
+              watch();
+            })
+        .send(leader.toString(), connections, loop);
+  }
+
+  private void ask(HttpUrl node, Consumer<String> then) {
+    new OwnRequest(
+            HttpMethod.GET,
+            node.path() + Paths.STATUS,
+            "",
+            (status, body) -> {
+              if (status.equals(HttpResponseStatus.OK)) {
+                then.accept(body);
+              } else {
+                askNext(node + ": " + shown(status, body));
+              }
+            })
+        .send(node.toString(), connections, loop);
+  }
+
+  private void askNext(String why) {
+    if (inVain < cluster.size()) {
+      inVain++;
+      say(why);
+    }
+    turn = (turn + 1) % cluster.size();
+    watch();
+  }
+
+  private static String shown(HttpResponseStatus status, String body) {
+    String line = body.lines().findFirst().orElse("");
+    return status.code() + " " + line.substring(0, Math.min(line.length(), MOST_LOGGED_CHARACTERS));
+  }
+
+  private void say(String news) {
+    if (!news.equals(said)) {
+      said = news;
+      LOG.info("SPARE_FOR: {}", news);
+    }
+  }
+}
