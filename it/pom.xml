@@ -15,6 +15,7 @@
   <properties>
     <skipProcesses>false</skipProcesses>
     <skipContainers>false</skipContainers>
+    <openContainers>containers &amp; both</openContainers>
   </properties>
 
   <dependencies>
@@ -179,7 +180,7 @@
             <configuration>
               <skipITs>${skipContainers}</skipITs>
               <!-- The others run on closed clusters only, below. -->
-              <groups>containers &amp; both</groups>
+              <groups>${openContainers}</groups>
               <reportsDirectory>${project.build.directory}/failsafe-reports-containers</reportsDirectory>
               <systemPropertyVariables>
                 <quorate.nodes>containers</quorate.nodes>
@@ -212,7 +213,7 @@
             </goals>
             <configuration>
               <skipITs>${skipContainers}</skipITs>
-              <groups>(cluster | containers) &amp; !processes</groups>
+              <groups>(cluster | containers) &amp; !processes &amp; !swarm</groups>
               <reportsDirectory>${project.build.directory}/failsafe-reports-closed-containers</reportsDirectory>
               <systemPropertyVariables>
                 <quorate.nodes>containers</quorate.nodes>
@@ -241,4 +242,13 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>soak</id>
+      <properties>
+        <openContainers>containers &amp; (both | swarm)</openContainers>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -87,7 +87,11 @@ final class WriteLoad implements AutoCloseable {
   }
 
   static WriteLoad start(Writable leader, Shape shape, History history) {
-    WriteLoad load = new WriteLoad(new Writer(leader, history), shape);
+    return start(new Writer(leader, history), shape);
+  }
+
+  static WriteLoad start(Writer writer, Shape shape) {
+    WriteLoad load = new WriteLoad(writer, shape);
     for (int client = 0; client < shape.clients(); client++) {
       SplittableRandom random = new SplittableRandom(shape.seed() + client);
       load.running.add(load.clients.submit(() -> load.write(random)));

@@ -19,7 +19,14 @@ final class Writer {
   private final History history;
 
   Writer(Writable node, History history) {
-    this.node = node.within(LIMIT);
+    this(node, LIMIT, history);
+  }
+
+  /**
+   * @param limit time after which a write counts as not answered
+   */
+  Writer(Writable node, Duration limit, History history) {
+    this.node = node.within(limit);
     this.history = history;
   }
 

@@ -1,0 +1,55 @@
+package io.quorate.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
+
+/** How a command ended, and what it printed. */
+record Command(int status, String printed) {
+
+  /** Runs a command that must succeed, and returns what it printed. Its errors are shown. */
+  static String output(ProcessBuilder command) {
+    Command ended = run(command.redirectError(Redirect.INHERIT));
+    assertThat(ended.status()).as("status of %s", command.command()).isZero();
+    return ended.printed();
+  }
+
+  /** Whether there is such a program, and it succeeds. */
+  static boolean succeeds(ProcessBuilder command) {
+    try {
+      return run(command.redirectError(Redirect.DISCARD)).status() == 0;
+    } catch (UncheckedIOException missing) {
+      return false;
+    }
+  }
+
+  /** Runs a command to its end. */
+  static Command run(ProcessBuilder command) {
+    Process process = start(command);
+    try {
+      byte[] printed = process.getInputStream().readAllBytes();
+      return new Command(process.waitFor(), new String(printed, StandardCharsets.UTF_8));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new AssertionError("interrupted during " + command.command(), interrupted);
+    } finally {
+      LeftOver.kill(process);
+    }
+  }
+
+  /** Starts a command that ends with this process at the latest. */
+  static Process start(ProcessBuilder command) {
+    try {
+      Process process = command.start();
+      LeftOver.killIfWeEnd(process);
+      return process;
+    } catch (IOException cannotRun) {
+      throw new UncheckedIOException(cannotRun);
+    }
+  }
+}

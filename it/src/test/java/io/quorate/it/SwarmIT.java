@@ -1,0 +1,136 @@
+package io.quorate.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.loadgen.history.History;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.opentest4j.TestAbortedException;
+
+/** The shipped stack on three machines and a spare. Nobody tells the nodes anything. */
+@OnContainers
+@Tag("swarm")
+@Isolated
+final class SwarmIT {
+
+  /** Three times the median after a killed leader, in {@code bench/published/failover.json}. */
+  private static final Duration LONGEST_PAUSE = Duration.ofMillis(3 * 2_150);
+
+  /** After this long, a client asks another machine. */
+  private static final Duration CLIENT_LIMIT = Duration.ofSeconds(1);
+
+  private static final String NEXT_IMAGE = "quorate:next";
+
+  private final History history = new History();
+
+  @Test
+  @Timeout(value = 40, unit = TimeUnit.MINUTES)
+  void anyMachineCanVanishAndTheSpareTakesItsPlace(@TempDir Path files) throws IOException {
+    Optional<String> absence = Swarm.absence();
+    if (absence.isPresent()) {
+      System.out.println("the test on Swarm is skipped: " + absence.get());
+      throw new TestAbortedException(absence.get());
+    }
+    try (Swarm swarm = new Swarm(files)) {
+      List<Machine> all =
+          swarm.start(List.of("alfa", "bravo", "charlie", "delta"), NodeImage.name());
+      List<Machine> first = all.subList(0, 3);
+      first.forEach(swarm::label);
+      swarm.deploy(NodeImage.name(), first);
+      Timed.run("deployed until healthy", () -> awaitNodes(first, NodeImage.name()));
+      swarm.label(all.get(3));
+      assertOneAddressTakesWrites(all.get(3));
+      changeUnderLoad(swarm, all, first);
+
+      List<Machine> nodes = awaitNodes(all, NEXT_IMAGE);
+      NodeClient leader = Leading.awaitSettled(nodes, Swarm.PATIENCE).client();
+      assertThat(leader.convergence("20s").toString()).contains("\"converged\":true");
+      assertThat(leader.read("first", "consistency=confirmed").status()).isEqualTo(200);
+      assertThat(nodes).noneMatch(Leading::isUnclean);
+      Histories.assertHolds(nodes, history);
+      System.out.println(history.operations().size() + " operations hold");
+    }
+  }
+
+  private void changeUnderLoad(Swarm swarm, List<Machine> all, List<Machine> first) {
+    WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 1_000, 2, 1).withDeletes(10);
+    ClusterClient client = ClusterClient.of(all.stream().map(Machine::client).toList());
+    try (WriteLoad load = WriteLoad.start(new Writer(client, CLIENT_LIMIT, history), shape);
+        Readers readers = Readers.ofAnyLeader(all, shape, history)) {
+      Steps steps = new Steps(load, history);
+      // The first spare is empty. Each later one has the volume of the node that it once was.
+      for (Machine lost : first) {
+        List<Machine> left = all.stream().filter(machine -> !machine.equals(lost)).toList();
+        String role = Leading.status(lost).path("role").asText();
+        Duration pause =
+            steps.take(
+                lost.name() + ", " + role + ", cut off and replaced",
+                () -> {
+                  swarm.cutOff(lost);
+                  awaitNodes(left, NodeImage.name());
+                });
+        assertThat(pause).isLessThan(LONGEST_PAUSE);
+        steps.take(lost.name() + " back as the spare", () -> swarm.bringBack(lost));
+      }
+      Duration lease = Duration.ofMillis(Leading.status(all.get(0)).path("lease_ms").asLong());
+      assertThat(steps.take("image rolled", () -> update(swarm, all, first)))
+          .as("a leader that hands over lets nobody wait for its lease")
+          .isLessThan(lease);
+      load.stop();
+      readers.stop();
+    }
+  }
+
+  private static void update(Swarm swarm, List<Machine> all, List<Machine> first) {
+    all.forEach(machine -> machine.docker("tag", NodeImage.name(), NEXT_IMAGE));
+    swarm.deploy(NEXT_IMAGE, first);
+    awaitNodes(all, NEXT_IMAGE);
+  }
+
+  /** A client in the swarm finds three nodes under one name, and each takes its write. */
+  private static void assertOneAddressTakesWrites(Machine machine) {
+    String client =
+        """
+        for address in $(getent ahostsv4 quorate | cut -d ' ' -f 1 | sort -u); do
+          exec 3<>/dev/tcp/$address/8080
+          printf 'PUT /v1/kv/first HTTP/1.1\\r\\nHost: quorate\\r\\nContent-Length: 1\\r\\n\\r\\n1' >&3
+          read -r _ status _ <&3 && echo $status
+        done
+        """;
+    String[] run = {
+      "run",
+      "--rm",
+      "--network=quorate_clients",
+      "--entrypoint=bash",
+      NodeImage.name(),
+      "-c",
+      client
+    };
+    Eventually.asserted(
+        Swarm.PATIENCE,
+        () -> assertThat(machine.docker(run).lines()).containsExactly("200", "200", "200"));
+  }
+
+  /** Waits until three of the machines run this image, and they alone are the cluster. */
+  private static List<Machine> awaitNodes(List<Machine> machines, String image) {
+    Eventually.asserted(Swarm.PATIENCE, () -> assertThat(running(machines, image)).hasSize(3));
+    List<Machine> nodes = running(machines, image);
+    assertThat(Leading.awaitSettled(nodes, Swarm.PATIENCE).client().members())
+        .extracting(member -> member.path("url").asText())
+        .containsExactlyInAnyOrderElementsOf(nodes.stream().map(Machine::url).toList());
+    return nodes;
+  }
+
+  private static List<Machine> running(List<Machine> machines, String image) {
+    return machines.stream().filter(one -> one.healthyImages().equals(List.of(image))).toList();
+  }
+}
