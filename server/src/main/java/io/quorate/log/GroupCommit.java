@@ -3,6 +3,7 @@ package io.quorate.log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +32,14 @@ final class GroupCommit {
   private final LongSupplier nanoTime;
   private final Log.Listener listener;
   private final Supplier<ByteBuffer> records;
+  private final BooleanSupplier formatAllows;
   private final AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
 
   /** Records taken from the queue that found no room yet. */
   private ByteBuffer rest = NO_RECORDS;
+
+  /** Whether records wait until the directory has a newer format, for which there is no room. */
+  private boolean awaitsFormat;
 
   /** Null once the log's end is repaired. */
   private @Nullable Mending mending;
@@ -55,12 +60,14 @@ final class GroupCommit {
       Fsync fsync,
       LongSupplier nanoTime,
       Log.Listener listener,
-      Supplier<ByteBuffer> records) {
+      Supplier<ByteBuffer> records,
+      BooleanSupplier formatAllows) {
     this.segments = segments;
     this.fsync = fsync;
     this.nanoTime = nanoTime;
     this.listener = listener;
     this.records = records;
+    this.formatAllows = formatAllows;
   }
 
   /**
@@ -104,10 +111,14 @@ final class GroupCommit {
         return MEND_AGAIN_NANOS;
       }
       long before = segments.written();
-      if (!rest.hasRemaining()) {
+      awaitsFormat = !formatAllows.getAsBoolean();
+      if (!awaitsFormat && !rest.hasRemaining()) {
         rest = records.get();
+        awaitsFormat = !formatAllows.getAsBoolean(); // for a record that was appended just now
       }
-      segments.write(rest);
+      if (!awaitsFormat) {
+        segments.write(rest);
+      }
       long now = nanoTime.getAsLong();
       if (isForceDue(now)) {
         segments.force();
@@ -115,7 +126,7 @@ final class GroupCommit {
       reportPersisted();
       segments.prepareSpare(Math.max(LEAST_SLICE_BYTES, 2 * (segments.written() - before)), now);
       segments.publishRoom();
-      return nextNanos(now);
+      return awaitsFormat ? MEND_AGAIN_NANOS : nextNanos(now);
     } catch (IOException wrong) {
       fail(wrong);
       return NOTHING_TO_DO;
@@ -127,7 +138,7 @@ final class GroupCommit {
    * appended.
    */
   boolean lacksRoom() {
-    return mending != null || rest.hasRemaining() || segments.shortageNanos() > 0;
+    return awaitsFormat || mending != null || rest.hasRemaining() || segments.shortageNanos() > 0;
   }
 
   private boolean isForceDue(long now) {

@@ -12,12 +12,10 @@ import io.quorate.core.state.StateHead;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A node's journal on its disk. Appending only adds a record to memory; {@link #drain} writes and
@@ -35,9 +33,6 @@ public final class Log implements Disk {
 
   /** Room reserved for records other than mutations, which may always be appended. */
   private static final int RESERVE_BYTES = 64 << 10;
-
-  /** When a full disk is tried again. */
-  private static final long AGAIN_NANOS = 100_000_000;
 
   /** Learns of progress and failure, on the thread that calls {@link #drain}. */
   public interface Listener {
@@ -64,9 +59,6 @@ public final class Log implements Disk {
   /** Whether the log says which nodes count, and the directory does not say so yet. */
   private volatile boolean hasNewVotes;
 
-  /** Records that wait for that; null if none do. Owned by the thread that drains. */
-  private @Nullable ByteBuffer withheld;
-
   /** Creates a log without reading or writing anything. Call {@link #replay} next. */
   public Log(
       DataDirectory directory, LogSettings settings, LongSupplier nanoTime, Listener listener) {
@@ -76,7 +68,8 @@ public final class Log implements Disk {
     this.queue = new RecordQueue(settings.segmentBytes());
     this.segments = new SegmentWriter(directory, settings.segmentBytes(), nanoTime);
     this.commit =
-        new GroupCommit(segments, settings.fsync(), nanoTime, listener, this::takeRecords);
+        new GroupCommit(
+            segments, settings.fsync(), nanoTime, listener, queue::take, this::noteVotes);
     this.plan = new SnapshotPlan(settings.snapshotBytes());
   }
 
@@ -115,21 +108,16 @@ public final class Log implements Disk {
    *     0: at once
    */
   public long drain() {
-    long nextNanos = commit.drain();
-    return withheld == null || commit.hasFailed() ? nextNanos : Math.min(nextNanos, AGAIN_NANOS);
+    return commit.drain();
   }
 
-  /** The next records to write. Those that say which nodes count wait until the directory does. */
-  private ByteBuffer takeRecords() {
-    ByteBuffer records = withheld == null ? queue.take() : withheld;
-    withheld = hasNewVotes && !noteVotes() ? records : null;
-    return withheld == null ? records : ByteBuffer.allocate(0);
-  }
-
+  /** Whether the directory has a format that allows all appended records, or could be given one. */
   private boolean noteVotes() {
     try {
-      directory.noteVotes();
-      hasNewVotes = false;
+      if (hasNewVotes) {
+        directory.noteVotes();
+        hasNewVotes = false;
+      }
       return true;
     } catch (NoSpaceException full) {
       return false;
