@@ -187,6 +187,20 @@ final class MembersIT {
     assertThat(cluster.leader().client().put("key", "value", "").acknowledged()).isEqualTo(3);
   }
 
+  /** Slow followers are still on their way into the epoch when the first change is answered. */
+  @Test
+  @Tag("processes")
+  void nextChangeMayFollowAtOnce() {
+    Cluster cluster = nodes.processes(patient(4));
+    String slow = "{\"min_delay_ms\":500,\"max_delay_ms\":500}";
+    for (NodeHandle follower : cluster.followers().subList(0, 2)) {
+      String patch = "{\"followers\":{\"" + follower.id() + "\":" + slow + "}}";
+      assertThat(cluster.leader().client().patchConfig(patch).status()).isEqualTo(200);
+    }
+    change(cluster.leader(), "remove=" + cluster.follower(4).id());
+    change(cluster.leader(), "remove=" + cluster.follower(3).id());
+  }
+
   /** One of them is away when it is removed, and comes back when no leader knows it any more. */
   @Test
   @Tag("processes")

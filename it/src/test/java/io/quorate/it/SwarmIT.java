@@ -67,6 +67,7 @@ final class SwarmIT {
     try (WriteLoad load = WriteLoad.start(new Writer(client, CLIENT_LIMIT, history), shape);
         Readers readers = Readers.ofAnyLeader(all, shape, history)) {
       Steps steps = new Steps(load, history);
+      load.awaitConfirmed(shape.keys());
       // The first spare is empty. Each later one has the volume of the node that it once was.
       for (Machine lost : first) {
         List<Machine> left = all.stream().filter(machine -> !machine.equals(lost)).toList();

@@ -2,7 +2,6 @@ package io.quorate.replication;
 
 import io.netty.channel.EventLoop;
 import io.quorate.core.HandoverOutcome;
-import io.quorate.core.MemberOrder;
 import io.quorate.core.data.Token;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
@@ -28,15 +27,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What a node shows to clients while it leads. Passes writes to the core's loop. */
 final class LeaderNode implements LeaderReplica {
-
-  /** How long a node that is to come has to answer: it may only just have been started. */
-  private static final long ARRIVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final LiveNode live;
   private final EventLoop loop;
@@ -46,6 +41,7 @@ final class LeaderNode implements LeaderReplica {
   private final List<FollowerLink> links;
 
   private final LeaderReports reports;
+  private final MemberOrders orders;
   private final WriteSamples samples;
   private final Background comparisons = new Background("convergence");
 
@@ -74,6 +70,7 @@ final class LeaderNode implements LeaderReplica {
     this.links = live.links().present().subList(0, leader.known());
     this.followerIds = links.stream().map(FollowerLink::nodeId).toList();
     this.reports = new LeaderReports(live, leader, links);
+    this.orders = new MemberOrders(live, leader, reports);
     this.samples = new WriteSamples(leader, links.size());
     for (int follower = 0; follower < links.size(); follower++) {
       int which = follower;
@@ -330,61 +327,8 @@ final class LeaderNode implements LeaderReplica {
   public CompletionStage<Transition> changeMembers(
       @Nullable HttpUrl add, @Nullable String remove, long timeoutNanos) {
     CompletableFuture<Transition> ended = new CompletableFuture<>();
-    loop.execute(() -> changeMembers(add, remove, timeoutNanos, ended));
+    loop.execute(() -> orders.take(add, remove, timeoutNanos, ended));
     return ended;
-  }
-
-  private void changeMembers(
-      @Nullable HttpUrl add,
-      @Nullable String remove,
-      long timeoutNanos,
-      CompletableFuture<Transition> ended) {
-    String leaves = remove == null ? null : reports.urlOf(remove);
-    long now = System.nanoTime();
-    if (remove != null && leaves == null) {
-      ended.complete(new Transition.UnknownTarget(reports.noMember()));
-      return;
-    }
-    MemberOrder order = new MemberOrder(add == null ? null : add.toString(), leaves);
-    String old = reports.tooOldForChanges(now);
-    String obstacle = old == null ? live.core().obstacle(order, now) : old;
-    if (obstacle != null) {
-      ended.complete(new Transition.Refused(obstacle));
-    } else if (add == null) {
-      changeMembers(order, now + timeoutNanos, ended);
-    } else {
-      // The change itself stops all writes for a moment: not for a node that nobody can reach.
-      live.arrival(add, now + Math.min(timeoutNanos, ARRIVAL_NANOS))
-          .thenAccept(
-              unfit -> {
-                if (unfit.isEmpty()) {
-                  changeMembers(order, now + timeoutNanos, ended);
-                } else {
-                  ended.complete(new Transition.Refused(add + " " + unfit.get()));
-                }
-              });
-    }
-  }
-
-  private void changeMembers(
-      MemberOrder order, long deadlineNanos, CompletableFuture<Transition> ended) {
-    live.core()
-        .changeMembers(
-            order,
-            deadlineNanos,
-            outcome -> {
-              live.note();
-              ended.complete(changed(outcome));
-            },
-            System.nanoTime());
-  }
-
-  private static Transition changed(HandoverOutcome outcome) {
-    return switch (outcome.kind()) {
-      case DONE -> new Transition.Reformed(outcome.epoch(), outcome.pausedNanos());
-      case REFUSED -> new Transition.Refused(outcome.reason());
-      case UNKNOWN -> new Transition.TimedOut(outcome.reason());
-    };
   }
 
   private int followerOf(String to) {

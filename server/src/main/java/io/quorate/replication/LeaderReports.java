@@ -178,7 +178,9 @@ final class LeaderReports {
 
   private String ownUrl() {
     Membership members = live.core().state().membership();
-    return members == null ? identity.advertiseUrl() : members.urls().get(members.self());
+    return members == null || members.isRemoved()
+        ? identity.advertiseUrl()
+        : members.urls().get(members.self());
   }
 
   /** Where other nodes reach the node with this id or URL; null if there is none. */
