@@ -5,7 +5,6 @@ import io.quorate.core.data.Reply;
 import io.quorate.core.sim.PromiseBroken.Promise;
 import io.quorate.core.store.Entry;
 import java.util.Collection;
-import java.util.Set;
 
 /** Checks the conditions under which a leadership may begin and serve. */
 final class LeadershipCheck {
@@ -65,7 +64,7 @@ final class LeadershipCheck {
     if (!world.plan.durable() || serving.unclean) {
       return;
     }
-    requireOneChange(serving, world.oracle.ledgers());
+    world.oracle.members.serves(world, serving);
     if (serving.late) {
       throw new PromiseBroken(
           Promise.ONE_LEADERSHIP, serving.leadership + " serves, and began after a later one");
@@ -73,7 +72,7 @@ final class LeadershipCheck {
     requireNoLease(world, serving);
   }
 
-  private static boolean isEarlier(Ledger one, Ledger other) {
+  static boolean isEarlier(Ledger one, Ledger other) {
     return one.leadership.epoch() < other.leadership.epoch();
   }
 
@@ -118,28 +117,6 @@ final class LeadershipCheck {
               + " grants, "
               + counted
               + " of them counted");
-    }
-  }
-
-  /** Nodes come and go one at a time: at most one of each since the last leadership that served. */
-  private static void requireOneChange(Ledger serving, Collection<Ledger> others) {
-    Ledger last = null;
-    for (Ledger other : others) {
-      if (other.served && isEarlier(other, serving) && (last == null || isEarlier(last, other))) {
-        last = other;
-      }
-    }
-    if (last == null) {
-      return;
-    }
-    Set<String> came = serving.voters();
-    Set<String> left = last.voters();
-    came.removeAll(last.voters());
-    left.removeAll(serving.voters());
-    if (came.size() > 1 || left.size() > 1) {
-      throw new PromiseBroken(
-          Promise.ONE_CHANGE,
-          serving.leadership + " serves, " + came + " came and " + left + " left");
     }
   }
 

@@ -16,13 +16,18 @@ final class MemberMutants {
             "if ((counting >> follower & 1) != 0) {",
             "if (follower >= 0) {"),
         Mutant.of(
-            "a node that learns or was removed has a say in elections",
+            "a node that learns has a say in elections",
             "Electorate.java",
             List.of(
                 "nodes += Votes.has(voters, members.nodeOf(peer.follower)) ? 1 : 0;",
                 "nodes += voters != 0 ? 1 : 0;",
                 "          && votes(peer)\n          && reply.counts()",
                 "          && reply.counts()")),
+        Mutant.of(
+            "a node that was removed votes",
+            "Electorate.java",
+            "nodes += Votes.has(voters, members.nodeOf(peer.follower)) ? 1 : 0;",
+            "nodes += Votes.has(voters | members.votes().before(), members.nodeOf(peer.follower)) ? 1 : 0;"),
         Mutant.of(
             "two nodes leave at once",
             "Membership.java",

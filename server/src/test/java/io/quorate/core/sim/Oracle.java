@@ -47,6 +47,7 @@ final class Oracle {
   final ExpiryCheck expiries;
   final TogetherCheck together = new TogetherCheck(this);
   final RepeatCheck repeats;
+  final MembersCheck members = new MembersCheck();
   private final AppendedCheck appended;
   final OwnReads ownReads;
 
@@ -85,10 +86,7 @@ final class Oracle {
 
   /** Called after each step of a node. */
   void notice(SimNode node) {
-    if (node.node().isRemoved()) {
-      tally().note(Happening.REMOVED_TOLD);
-      requireSilence(node);
-    }
+    members.notice(node);
     noticeLeadership(node);
     noticeAppended(node);
     node.watch().check();
@@ -101,13 +99,6 @@ final class Oracle {
       }
     }
     noteEntered(node);
-  }
-
-  /** A node that was removed serves nothing, and does not ask to lead. */
-  private static void requireSilence(SimNode node) {
-    if (node.serves() || node.node().isCaughtUp() || node.node().isCandidate()) {
-      throw new PromiseBroken(Promise.REMOVED, node + " serves, or asks to lead");
-    }
   }
 
   /** A node may have begun to lead. */
@@ -124,8 +115,8 @@ final class Oracle {
     for (Key key : keys) {
       inherited.add(state.store().newest(key));
     }
-    Membership members = Objects.requireNonNull(state.membership());
-    Ledger begun = new Ledger(epochState, node, members, inherited, world.plan);
+    Membership led = Objects.requireNonNull(state.membership());
+    Ledger begun = new Ledger(epochState, node, led, inherited, world.plan);
     LeadershipCheck.begins(world, begun, ledgers.values());
     ledgers.put(epochState.leadership(), begun);
     together.inherited(begun);

@@ -69,6 +69,8 @@ final class PromiseBroken extends AssertionError {
     REMOVED,
     /** Between two leaderships that serve, at most one node comes and one leaves. */
     ONE_CHANGE,
+    /** Once changed nodes serve, nobody who has missed the change can be elected. */
+    CHANGE_STAYS,
     /** A leadership begins above all versions that it takes over. */
     VERSIONS_RISE,
     /** A node that has entered an epoch holds nothing that the epoch's leader did not. */

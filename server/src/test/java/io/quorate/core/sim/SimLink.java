@@ -132,7 +132,9 @@ final class SimLink {
     Request request = asks(number);
     this.<Reply>transmit(
         request,
-        (node, answer) -> node.onGrant(message, answer, target.nowNanos()),
+        (node, answer) ->
+            MembersCheck.asksForGrant(
+                node, message, () -> node.onGrant(message, answer, target.nowNanos())),
         reply -> {
           target.answers(reply);
           target.watch().answersGrant(message.candidate(), reply);
