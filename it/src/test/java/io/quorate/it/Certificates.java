@@ -44,11 +44,13 @@ final class Certificates {
               .addSanIpAddress("127.0.0.1")
               .addSanDnsName("localhost")
               .addSanDnsName("leader")
-              .addSanDnsName("*.quorate-nodes") // in Kubernetes
               .addExtendedKeyUsageServerAuth()
               .addExtendedKeyUsageClientAuth();
       IntStream.rangeClosed(1, MOST_FOLLOWERS)
           .forEach(follower -> builder.addSanDnsName("follower-" + follower));
+      // The builder takes no wildcard.
+      IntStream.rangeClosed(0, MOST_FOLLOWERS)
+          .forEach(pod -> builder.addSanDnsName("quorate-" + pod + ".quorate-nodes"));
       X509Bundle node = builder.buildIssuedBy(ca);
       write(directory.resolve("key.pem"), node.getPrivateKeyPEM());
       write(directory.resolve("cert.pem"), node.getCertificatePEM());
