@@ -15,11 +15,15 @@ record Machine(String name, String address, Path files, Namespaces inside) imple
   private static final int PORT = 8080;
 
   /**
-   * The engine needs the sysfs of its own network, with the control groups in it, and must not see
-   * the files of another engine.
+   * Starts the engine, once the machine has its network device. It needs the sysfs of its own
+   * network, with the control groups in it, and must not see the files of another engine.
    */
-  private static final String START =
-      """
+  void start() {
+    inside.run(
+        String.format(
+            Locale.ROOT,
+            """
+      mkdir -p '%3$s'
       hostname %1$s
       ip address add %2$s/24 dev eth0
       ip link set eth0 up
@@ -32,12 +36,10 @@ record Machine(String name, String address, Path files, Namespaces inside) imple
       dockerd --data-root '%3$s/data' --host 'unix://%3$s/socket' --dns 127.0.0.1 \\
         --exec-opt native.cgroupdriver=cgroupfs &
       trap "kill $!; wait; rm -rf '%3$s/data'" EXIT
-      """;
-
-  /** Starts the engine. The machine must have its network device. */
-  void start() {
-    inside.run("mkdir -p '" + files + "'");
-    inside.run(String.format(Locale.ROOT, START, name, address, files));
+      """,
+            name,
+            address,
+            files));
   }
 
   /** Runs a command of Docker that must succeed, and returns what it printed. */

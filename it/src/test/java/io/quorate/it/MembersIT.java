@@ -83,8 +83,7 @@ final class MembersIT {
         .electing()
         .everywhere("LINK_TIMEOUT_MS", "4000")
         .everywhere("LEASE_MS", "3000")
-        .everywhere("WRITE_TIMEOUT_MS", "7000")
-        .everywhere("WRITE_QUORUM", "1");
+        .everywhere("WRITE_TIMEOUT_MS", "7000");
   }
 
   private static void change(NodeHandle leader, String query) {
@@ -160,11 +159,14 @@ final class MembersIT {
   @Test
   @Tag("processes")
   void defaultQuorumStaysAMajorityWhenTheFirstNodeRestarts() {
-    ClusterPlan plan = patient(1);
+    ClusterPlan plan = patient(3).with("WRITE_QUORUM", "majority");
     Cluster first = nodes.processes(plan);
     NodeHandle comes = nodes.newcomer(plan);
     change(first.leader(), "add=" + comes.url());
-    Cluster grown = new LedBy(first.leader(), List.of(first.follower(1), comes));
+    Cluster grown =
+        new LedBy(
+            first.leader(),
+            List.of(first.follower(1), first.follower(2), first.follower(3), comes));
     grown.awaitStreaming();
     assertThat(first.leader().client().switchover(comes.url(), "").status()).isEqualTo(200);
     grown.awaitSettled();
@@ -174,15 +176,14 @@ final class MembersIT {
 
     Eventually.asserted(
         () -> assertThat(first.leader().printed()).contains("takes over this node"));
-    assertThat(Leading.status(comes).path("write_quorum").asInt()).isEqualTo(2);
+    assertThat(Leading.status(comes).path("write_quorum").asInt()).isEqualTo(3);
   }
 
   @Test
   @Tag("processes")
   void defaultQuorumDoesNotFallBelowTheLeastOne() {
     Cluster cluster =
-        nodes.processes(
-            patient(4).everywhere("MIN_WRITE_QUORUM", "3").everywhere("WRITE_QUORUM", "3"));
+        nodes.processes(patient(4).everywhere("MIN_WRITE_QUORUM", "3").with("WRITE_QUORUM", "3"));
     change(cluster.leader(), "remove=" + cluster.follower(4).id());
     assertThat(cluster.leader().client().put("key", "value", "").acknowledged()).isEqualTo(3);
   }

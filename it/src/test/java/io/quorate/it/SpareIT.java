@@ -16,8 +16,7 @@ final class SpareIT {
       ClusterPlan.withDisks(2)
           .electing()
           .everywhere("LEASE_MS", "1500")
-          .everywhere("LINK_TIMEOUT_MS", "4000")
-          .everywhere("WRITE_QUORUM", "1");
+          .everywhere("LINK_TIMEOUT_MS", "4000");
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 

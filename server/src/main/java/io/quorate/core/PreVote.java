@@ -124,7 +124,9 @@ final class PreVote {
       reason = leased();
       return Verdict.OPEN;
     }
-    if (settings.automatic() || !certain) {
+    // A change hurries past nodes that it can do without, and gives those that it needs their time.
+    boolean mayAnswer = !electorate.allTried() && nowNanos - sinceNanos < limits.linkTimeoutNanos();
+    if (settings.automatic() || !certain || mayAnswer) {
       return Verdict.OPEN;
     }
     grants = reachable;

@@ -40,9 +40,10 @@ public record Membership(
    * followers there is one here, too.
    */
   public Membership withSettingsOf(Membership other) {
-    boolean isMajority = other.writeQuorum == majority(other.votes.size() - 1);
     return with(
-        isMajority ? majority(votes.size() - 1) : other.writeQuorum,
+        isMajority(other.writeQuorum, other.votes.size() - 1)
+            ? majority(votes.size() - 1)
+            : other.writeQuorum,
         other.minDelayNanos,
         other.maxDelayNanos);
   }
@@ -204,7 +205,7 @@ public record Membership(
   private Membership changed(long now, int leaves) {
     int followers = Long.bitCount(now) - 1;
     int quorum =
-        writeQuorum == majority(votes.size() - 1)
+        isMajority(writeQuorum, votes.size() - 1)
             ? majority(followers)
             : Math.min(writeQuorum, followers);
     Votes next = new Votes(votes.epoch(), now, votes.now(), NOBODY, NOBODY);
@@ -212,6 +213,14 @@ public record Membership(
         IntStream.range(0, urls.size()).filter(node -> node != leaves && !next.isGone(node));
     return new Membership(urls, self, quorum, minDelayNanos, maxDelayNanos, next)
         .ordered(leaves == NOBODY ? others : IntStream.concat(others, IntStream.of(leaves)));
+  }
+
+  /**
+   * Whether a write quorum is taken to mean a majority of the followers. One of one is not: as two
+   * of two, it would let no node fail.
+   */
+  public static boolean isMajority(int writeQuorum, int followers) {
+    return followers > 1 && writeQuorum == majority(followers);
   }
 
   /** The write quorum that is a majority of the followers; 0 if there are none. */

@@ -60,7 +60,7 @@ public final class StartSettings {
         new String(
             JsonText.object(
                 json -> {
-                  if (settings.writeQuorum() == Membership.majority(followers)) {
+                  if (Membership.isMajority(settings.writeQuorum(), followers)) {
                     json.writeStringField("write_quorum", "majority");
                   } else {
                     json.writeNumberField("write_quorum", settings.writeQuorum());

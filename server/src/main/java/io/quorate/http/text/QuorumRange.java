@@ -1,5 +1,7 @@
 package io.quorate.http.text;
 
+import io.quorate.core.data.Membership;
+
 /**
  * Which quorums a leader takes: 0, and {@code least} to {@code followers}.
  *
@@ -9,7 +11,7 @@ public record QuorumRange(int followers, int least) {
 
   /** {@code majority} of the followers; 0 where there are none. */
   public int majority() {
-    return followers == 0 ? 0 : followers / 2 + 1;
+    return Membership.majority(followers);
   }
 
   public boolean takes(long quorum) {

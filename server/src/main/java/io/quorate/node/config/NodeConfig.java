@@ -1,6 +1,7 @@
 package io.quorate.node.config;
 
 import io.quorate.access.Credentials;
+import io.quorate.core.data.Membership;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.http.exchange.HttpOptions;
@@ -249,7 +250,7 @@ public record NodeConfig(
 
   private static int quorum(String text, int followers) {
     return switch (text) {
-      case MAJORITY -> followers == 0 ? 0 : followers / 2 + 1;
+      case MAJORITY -> Membership.majority(followers);
       case ALL -> followers;
       default -> Integer.parseInt(text);
     };

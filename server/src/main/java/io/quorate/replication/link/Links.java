@@ -209,7 +209,9 @@ public final class Links implements Outbox {
     LinkPool pool =
         new LinkPool(
             loop, channelType, new NameResolver(timeoutNanos), url, credentials, timeoutNanos);
-    HeartbeatMessage question = new HeartbeatMessage(asking, card(newcomer.toString()), 0);
+    // An earlier release reads no card that is for nobody, and no node keeps that of a question.
+    LeaderCard own = card(members().urls().get(members().self()));
+    HeartbeatMessage question = new HeartbeatMessage(asking, own, 0);
     return new Arrival(
             loop,
             pool,

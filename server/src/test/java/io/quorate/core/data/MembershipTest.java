@@ -184,7 +184,7 @@ final class MembershipTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1, 0, 1", // a majority
+    "2, 1, 1", // one of one
     "3, 2, 2", // a majority
     "3, 0, 0", "4, 2, 3", // a majority
     "4, 3, 3", // all before
