@@ -124,21 +124,53 @@ final class Kubernetes implements AutoCloseable {
     run("rollout", "status", "statefulset/quorate", TIMEOUT);
   }
 
+  /** Waits for this pod itself: the controller may still count the one before it as ready. */
+  void awaitReady(Pod pod) {
+    await("pod/" + pod.name(), ".status.containerStatuses[0].ready", "true");
+  }
+
   void scale(int nodes) {
     run("scale", "statefulset/quorate", "--replicas=" + nodes);
   }
 
   /** Waits until the node in this pod listens, even if it is not ready. */
   void awaitStarted(Pod pod) {
-    String started = "--output=jsonpath={.status.containerStatuses[0].started}";
+    await("pod/" + pod.name(), ".status.containerStatuses[0].started", "true");
+  }
+
+  /** Waits until the scheduler has found a machine for this pod, or that there is none. */
+  void awaitScheduler(Pod pod) {
+    await("pod/" + pod.name(), ".status.conditions[?(@.type=='PodScheduled')].status", "True", "False");
+  }
+
+  /** Waits until the disruption budget lets so many pods be evicted. */
+  void awaitBudget(int pods) {
+    await("poddisruptionbudget/quorate", ".status.disruptionsAllowed", Integer.toString(pods));
+  }
+
+  void awaitGone(Pod pod) {
+    await("pod/" + pod.name(), ".metadata.name", "");
+  }
+
+  private void await(String object, String path, String... anyOf) {
     Eventually.asserted(
         PATIENCE,
-        () -> assertThat(run("get", "pod", pod.name(), started)).as(pod.name()).isEqualTo("true"));
+        () -> assertThat(field(object, path)).as("%s of %s", path, object).isIn(List.of(anyOf)));
   }
 
   /** The machine where the pod runs. */
   String machineOf(Pod pod) {
-    return run("get", "pod", pod.name(), "--output=jsonpath={.spec.nodeName}");
+    return field("pod/" + pod.name(), ".spec.nodeName");
+  }
+
+  /** What tells the pod's volume from any that it had before. */
+  String volumeOf(Pod pod) {
+    return field(pod.claim(), ".metadata.uid");
+  }
+
+  /** Empty if there is no such object or field. */
+  private String field(String object, String path) {
+    return run("get", object, "--ignore-not-found", "--output=jsonpath={" + path + "}");
   }
 
   /**

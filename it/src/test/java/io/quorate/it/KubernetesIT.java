@@ -67,9 +67,11 @@ final class KubernetesIT {
   private void changeUnderLoad(Kubernetes kubernetes, List<Pod> first) {
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, CLIENTS, 1, 1, 2).withDeletes(10);
     ClusterClient client = ClusterClient.of(first.stream().map(Pod::client).toList());
-    awaitSettled(first);
+    awaitService(kubernetes, awaitSettled(first));
     try (WriteLoad load = WriteLoad.start(client, shape, history);
         Readers readers = Readers.ofAnyLeader(first, shape, history)) {
+      scale(kubernetes, first, load, shape);
+      // Now the added pods find the volumes of removed nodes.
       scale(kubernetes, first, load, shape);
       step(load, "the leader's pod deleted", () -> delete(kubernetes, awaitSettled(first)));
       step(load, "the leader's pod killed", () -> kill(kubernetes, awaitSettled(first)));
@@ -118,6 +120,12 @@ final class KubernetesIT {
     return longest;
   }
 
+  /** Waits until the service for clients answers a pod, which asks with the image's health check. */
+  private static void awaitService(Kubernetes kubernetes, Pod asking) {
+    Eventually.asserted(Kubernetes.PATIENCE,
+        () -> kubernetes.run("exec", asking.name(), "--", "env", "BIND_ADDRESS=quorate", "/opt/quorate/livez"));
+  }
+
   private void scale(
       Kubernetes kubernetes, List<Pod> first, WriteLoad load, WriteLoad.Shape shape) {
     List<Pod> more = IntStream.range(FIRST_NODES, MOST_NODES).mapToObj(Pod::of).toList();
@@ -136,11 +144,13 @@ final class KubernetesIT {
     kubernetes.scale(MOST_NODES);
     for (Pod added : pods.subList(FIRST_NODES, MOST_NODES)) {
       kubernetes.awaitStarted(added);
-      // It is refused while the leader has not heard from the new node.
-      Eventually.asserted(Kubernetes.PATIENCE, () -> change(pods.get(0), "add=" + added.url()));
+      kubernetes.awaitBudget(0);
+      change(pods.get(0), "add=" + added.url());
     }
     kubernetes.awaitReady();
+    kubernetes.awaitBudget(1);
     awaitSettled(pods);
+    assertThat(pods.stream().map(kubernetes::machineOf)).doesNotHaveDuplicates();
   }
 
   private static void scaleDown(Kubernetes kubernetes, List<Pod> pods) {
@@ -152,34 +162,44 @@ final class KubernetesIT {
     }
     removed.forEach(pod -> change(pods.get(0), "remove=" + pod.url()));
     kubernetes.scale(FIRST_NODES);
+    removed.forEach(kubernetes::awaitGone);
     kubernetes.awaitReady();
     awaitSettled(pods.subList(0, FIRST_NODES));
   }
 
+  /** Asks again while it is refused: a new name takes time to resolve, and followers to enter the epoch of the change before. */
   private static void change(Pod asked, String members) {
-    Answer changed = asked.client().post("/v1/members?timeout=25s&" + members, new byte[0]);
+    Answer changed = Eventually.present(Kubernetes.PATIENCE, members, () -> {
+      Answer answer = asked.client().post("/v1/members?timeout=25s&" + members, new byte[0]);
+      return answer.status() == 409 ? null : answer;
+    });
     assertThat(changed.status()).as("%s: %s", members, changed).isEqualTo(200);
   }
 
   private static void delete(Kubernetes kubernetes, Pod pod) {
     kubernetes.run("delete", "pod", pod.name());
-    kubernetes.awaitReady();
+    kubernetes.awaitReady(pod);
   }
 
   private static void kill(Kubernetes kubernetes, Pod pod) {
     kubernetes.run("delete", "pod", pod.name(), "--force", "--grace-period=0");
-    kubernetes.awaitReady();
+    kubernetes.awaitReady(pod);
   }
 
   private static void drain(Kubernetes kubernetes, Pod pod) {
     String machine = kubernetes.machineOf(pod);
+    String volume = kubernetes.volumeOf(pod);
     kubernetes.run("label", "pods", "--all", Kubernetes.LABEL);
     try {
       kubernetes.run("drain", machine, "--pod-selector=" + Kubernetes.LABEL, Kubernetes.TIMEOUT);
+      // The pod moves, unless its volume is bound to the machine.
+      kubernetes.awaitScheduler(pod);
     } finally {
       kubernetes.run("uncordon", machine);
     }
-    kubernetes.awaitReady();
+    kubernetes.awaitReady(pod);
+    assertThat(kubernetes.volumeOf(pod)).isEqualTo(volume);
+    System.out.println(pod.name() + " ran on " + machine + ", and runs on " + kubernetes.machineOf(pod));
   }
 
   private static void update(Kubernetes kubernetes) {
@@ -192,8 +212,10 @@ final class KubernetesIT {
   }
 
   private static void loseVolume(Kubernetes kubernetes, Pod pod) {
-    kubernetes.run("delete", "persistentvolumeclaim", "data-" + pod.name(), "--wait=false");
+    String lost = kubernetes.volumeOf(pod);
+    kubernetes.run("delete", pod.claim(), "--wait=false");
     delete(kubernetes, pod);
+    assertThat(kubernetes.volumeOf(pod)).isNotEqualTo(lost);
   }
 
   /** Waits until one of these pods leads, and streams to all others. Returns that one. */

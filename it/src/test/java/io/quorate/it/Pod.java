@@ -15,6 +15,11 @@ record Pod(String name, PortForward port) implements NodeAddress, AutoCloseable 
     return new Pod(name, new PortForward(name, NODE_PORT));
   }
 
+  /** The claim to its volume, as kubectl takes it. */
+  String claim() {
+    return "persistentvolumeclaim/data-" + name;
+  }
+
   @Override
   public String url() {
     return Access.scheme() + name + ".quorate-nodes:" + NODE_PORT;
