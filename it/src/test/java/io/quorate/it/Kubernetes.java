@@ -140,7 +140,11 @@ final class Kubernetes implements AutoCloseable {
 
   /** Waits until the scheduler has found a machine for this pod, or that there is none. */
   void awaitScheduler(Pod pod) {
-    await("pod/" + pod.name(), ".status.conditions[?(@.type=='PodScheduled')].status", "True", "False");
+    await(
+        "pod/" + pod.name(),
+        ".status.conditions[?(@.type=='PodScheduled')].status",
+        "True",
+        "False");
   }
 
   /** Waits until the disruption budget lets so many pods be evicted. */

@@ -120,10 +120,11 @@ final class KubernetesIT {
     return longest;
   }
 
-  /** Waits until the service for clients answers a pod, which asks with the image's health check. */
+  /** Waits until a pod can connect to the service for clients, by its name. */
   private static void awaitService(Kubernetes kubernetes, Pod asking) {
-    Eventually.asserted(Kubernetes.PATIENCE,
-        () -> kubernetes.run("exec", asking.name(), "--", "env", "BIND_ADDRESS=quorate", "/opt/quorate/livez"));
+    Eventually.asserted(
+        Kubernetes.PATIENCE,
+        () -> kubernetes.run("exec", asking.name(), "--", "bash", "-c", "</dev/tcp/quorate/8080"));
   }
 
   private void scale(
@@ -145,7 +146,8 @@ final class KubernetesIT {
     for (Pod added : pods.subList(FIRST_NODES, MOST_NODES)) {
       kubernetes.awaitStarted(added);
       kubernetes.awaitBudget(0);
-      change(pods.get(0), "add=" + added.url());
+      // It is refused while the leader has not heard from the new node.
+      Eventually.asserted(Kubernetes.PATIENCE, () -> change(pods.get(0), "add=" + added.url()));
     }
     kubernetes.awaitReady();
     kubernetes.awaitBudget(1);
@@ -167,12 +169,8 @@ final class KubernetesIT {
     awaitSettled(pods.subList(0, FIRST_NODES));
   }
 
-  /** Asks again while it is refused: a new name takes time to resolve, and followers to enter the epoch of the change before. */
   private static void change(Pod asked, String members) {
-    Answer changed = Eventually.present(Kubernetes.PATIENCE, members, () -> {
-      Answer answer = asked.client().post("/v1/members?timeout=25s&" + members, new byte[0]);
-      return answer.status() == 409 ? null : answer;
-    });
+    Answer changed = asked.client().post("/v1/members?timeout=25s&" + members, new byte[0]);
     assertThat(changed.status()).as("%s: %s", members, changed).isEqualTo(200);
   }
 
@@ -199,7 +197,8 @@ final class KubernetesIT {
     }
     kubernetes.awaitReady(pod);
     assertThat(kubernetes.volumeOf(pod)).isEqualTo(volume);
-    System.out.println(pod.name() + " ran on " + machine + ", and runs on " + kubernetes.machineOf(pod));
+    System.out.println(
+        pod.name() + " ran on " + machine + ", and runs on " + kubernetes.machineOf(pod));
   }
 
   private static void update(Kubernetes kubernetes) {
