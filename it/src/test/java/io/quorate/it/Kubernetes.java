@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +52,7 @@ final class Kubernetes implements AutoCloseable {
     }
     try {
       ProcessBuilder question = command("get", "--raw", "/readyz", "--request-timeout=10s");
-      return end(question.redirectError(Redirect.DISCARD)).status() == 0
+      return Command.run(question.redirectError(Redirect.DISCARD)).status() == 0
           ? Optional.empty()
           : Optional.of("no cluster answers at KUBECONFIG=" + named);
     } catch (UncheckedIOException missing) {
@@ -182,9 +181,7 @@ final class Kubernetes implements AutoCloseable {
    * those of this process.
    */
   String run(String... arguments) {
-    Ended ended = end(command(arguments).redirectError(Redirect.INHERIT));
-    assertThat(ended.status()).as("status of %s %s", KUBECTL, List.of(arguments)).isZero();
-    return ended.printed();
+    return Command.output(command(arguments));
   }
 
   /** A command of kubectl in the namespace, to be started. */
@@ -192,28 +189,6 @@ final class Kubernetes implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of(KUBECTL, "--namespace", NAMESPACE));
     command.addAll(List.of(arguments));
     return new ProcessBuilder(command);
-  }
-
-  /** How a command ended, and what it printed. */
-  private record Ended(int status, String printed) {}
-
-  private static Ended end(ProcessBuilder command) {
-    Process process = null;
-    try {
-      process = command.start();
-      LeftOver.killIfWeEnd(process);
-      byte[] printed = process.getInputStream().readAllBytes();
-      return new Ended(process.waitFor(), new String(printed, StandardCharsets.UTF_8));
-    } catch (IOException cannotRun) {
-      throw new UncheckedIOException(cannotRun);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted while kubectl ran", interrupted);
-    } finally {
-      if (process != null) {
-        LeftOver.kill(process);
-      }
-    }
   }
 
   /** Deletes the namespace with all that is in it. */

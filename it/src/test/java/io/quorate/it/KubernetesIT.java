@@ -3,13 +3,8 @@ package io.quorate.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.loadgen.history.History;
-import io.quorate.loadgen.history.Operation;
-import io.quorate.loadgen.history.Operation.Kind;
-import io.quorate.loadgen.history.Operation.Outcome;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -37,9 +32,6 @@ final class KubernetesIT {
   private static final int MOST_NODES = 5;
   private static final int CLIENTS = 2;
 
-  /** More than the clients can have under way: at least one of them was sent after the step. */
-  private static final int WRITES_AFTER = 5;
-
   private final History history = new History();
 
   @Test
@@ -51,10 +43,8 @@ final class KubernetesIT {
       throw new TestAbortedException(absence.get());
     }
     try (Kubernetes kubernetes = new Kubernetes(files)) {
-      long begun = System.nanoTime();
       kubernetes.apply(IMAGE);
-      kubernetes.awaitReady();
-      System.out.printf(Locale.ROOT, "applied until ready: %.1f s%n", seconds(begun));
+      Timed.run("applied until ready", kubernetes::awaitReady);
       List<Pod> first = IntStream.range(0, FIRST_NODES).mapToObj(Pod::of).toList();
       try {
         changeUnderLoad(kubernetes, first);
@@ -70,54 +60,23 @@ final class KubernetesIT {
     awaitService(kubernetes, awaitSettled(first));
     try (WriteLoad load = WriteLoad.start(client, shape, history);
         Readers readers = Readers.ofAnyLeader(first, shape, history)) {
-      scale(kubernetes, first, load, shape);
+      Steps steps = new Steps(load, history);
+      scale(kubernetes, first, steps, shape);
       // Now the added pods find the volumes of removed nodes.
-      scale(kubernetes, first, load, shape);
-      step(load, "the leader's pod deleted", () -> delete(kubernetes, awaitSettled(first)));
-      step(load, "the leader's pod killed", () -> kill(kubernetes, awaitSettled(first)));
-      step(load, "the leader's machine drained", () -> drain(kubernetes, awaitSettled(first)));
-      step(load, "image rolled", () -> update(kubernetes));
+      scale(kubernetes, first, steps, shape);
+      steps.take("the leader's pod deleted", () -> delete(kubernetes, awaitSettled(first)));
+      steps.take("the leader's pod killed", () -> kill(kubernetes, awaitSettled(first)));
+      steps.take("the leader's machine drained", () -> drain(kubernetes, awaitSettled(first)));
+      steps.take("image rolled", () -> update(kubernetes));
       // It begins a new cluster, unless the others tell it of theirs.
-      step(load, "the first node's volume lost", () -> loseVolume(kubernetes, first.get(0)));
-      step(load, "the leader's volume lost", () -> loseVolume(kubernetes, awaitSettled(first)));
+      steps.take("the first node's volume lost", () -> loseVolume(kubernetes, first.get(0)));
+      steps.take("the leader's volume lost", () -> loseVolume(kubernetes, awaitSettled(first)));
       load.stop();
       readers.stop();
     }
     String proof = awaitSettled(first).client().convergence("20s").toString();
     assertThat(proof).contains("\"converged\":true");
     Histories.assertHolds(first, history);
-  }
-
-  /** Takes a step, waits until writes go on, and prints how long it took and disturbed them. */
-  private void step(WriteLoad load, String name, Runnable change) {
-    load.awaitConfirmed(WRITES_AFTER);
-    long begunNanos = history.now();
-    change.run();
-    load.awaitConfirmed(WRITES_AFTER);
-    long endedNanos = history.now();
-    System.out.printf(
-        Locale.ROOT,
-        "%s: %.1f s; longest time without a confirmed write: %.1f s%n",
-        name,
-        (endedNanos - begunNanos) / 1e9,
-        longestPauseNanos(begunNanos) / 1e9);
-  }
-
-  private long longestPauseNanos(long sinceNanos) {
-    List<Long> confirmed =
-        history.operations().stream()
-            .filter(done -> done.kind() == Kind.PUT && done.outcome() == Outcome.OK)
-            .map(Operation::completedNanos)
-            .filter(completed -> completed >= sinceNanos)
-            .sorted()
-            .toList();
-    long longest = 0;
-    long last = sinceNanos;
-    for (long next : confirmed) {
-      longest = Math.max(longest, next - last);
-      last = next;
-    }
-    return longest;
   }
 
   /** Waits until a pod can connect to the service for clients, by its name. */
@@ -127,14 +86,13 @@ final class KubernetesIT {
         () -> kubernetes.run("exec", asking.name(), "--", "bash", "-c", "</dev/tcp/quorate/8080"));
   }
 
-  private void scale(
-      Kubernetes kubernetes, List<Pod> first, WriteLoad load, WriteLoad.Shape shape) {
+  private void scale(Kubernetes kubernetes, List<Pod> first, Steps steps, WriteLoad.Shape shape) {
     List<Pod> more = IntStream.range(FIRST_NODES, MOST_NODES).mapToObj(Pod::of).toList();
     List<Pod> all = Stream.concat(first.stream(), more.stream()).toList();
     try (Readers readers = Readers.ofAnyLeader(more, shape, history)) {
-      step(load, "scaled to five", () -> scaleUp(kubernetes, all));
+      steps.take("scaled to five", () -> scaleUp(kubernetes, all));
       more.forEach(pod -> readers.awaitReads(pod, 1));
-      step(load, "scaled to three", () -> scaleDown(kubernetes, all));
+      steps.take("scaled to three", () -> scaleDown(kubernetes, all));
       readers.stop();
     } finally {
       more.forEach(Pod::close);
@@ -217,21 +175,7 @@ final class KubernetesIT {
     assertThat(kubernetes.volumeOf(pod)).isNotEqualTo(lost);
   }
 
-  /** Waits until one of these pods leads, and streams to all others. Returns that one. */
   private static Pod awaitSettled(List<Pod> pods) {
-    return Eventually.present(
-        Kubernetes.PATIENCE,
-        "a leader of " + pods.size() + " nodes",
-        () ->
-            pods.stream()
-                .filter(Leading::serves)
-                .filter(Leading::streamsToAll)
-                .filter(pod -> Leading.status(pod).path("followers").size() == pods.size() - 1)
-                .max(Comparator.comparingLong(Leading::epochOf))
-                .orElse(null));
-  }
-
-  private static double seconds(long sinceNanos) {
-    return (System.nanoTime() - sinceNanos) / 1e9;
+    return Leading.awaitSettled(pods, Kubernetes.PATIENCE);
   }
 }

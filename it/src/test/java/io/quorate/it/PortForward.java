@@ -2,7 +2,6 @@ package io.quorate.it;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -56,13 +55,8 @@ final class PortForward implements AutoCloseable {
     if (closed) {
       return null;
     }
-    try {
-      running = command.start();
-      LeftOver.killIfWeEnd(running);
-      return running;
-    } catch (IOException cannotRun) {
-      throw new UncheckedIOException(cannotRun);
-    }
+    running = Command.start(command);
+    return running;
   }
 
   @Override
