@@ -41,6 +41,9 @@ final class Faults {
       recur("lost grant", 1, 33, plots::replaceAndWipe);
       if (world.plan.spares() > 0) {
         recur("change of the nodes", 12, 33, this::changeMembers);
+        if (world.randomFor("hidden changes").nextInt(3) == 0) {
+          recur(world.randomFor("hidden change"), Plan.MILLI / 2, plots::hideChange);
+        }
       }
     } else if (world.plan.leaderRestarts()) {
       SplittableRandom random = world.randomFor("restart of the leader");

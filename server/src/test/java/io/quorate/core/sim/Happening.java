@@ -43,6 +43,7 @@ enum Happening {
   MEMBER_REPLACED("node took the place of another"),
   MEMBERS_REFUSED("change of the nodes refused"),
   MEMBERS_UNCERTAIN("change of the nodes not done in time"),
+  CHANGE_HIDDEN("change of the nodes hidden from the old ones"),
   REMOVED_TOLD("node learned that it was removed"),
   WRITE_HELD("write waited until its leader served"),
   CONDITION_HELD("conditional write appended"),

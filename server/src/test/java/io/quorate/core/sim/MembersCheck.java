@@ -2,7 +2,6 @@ package io.quorate.core.sim;
 
 import io.quorate.core.Node;
 import io.quorate.core.data.GrantRequest;
-import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Votes;
 import io.quorate.core.sim.PromiseBroken.Promise;
@@ -36,14 +35,9 @@ final class MembersCheck {
     }
   }
 
-  /** Delivers a request for a grant. A node grants nothing to one that has missed a change. */
-  static void asksForGrant(Node node, GrantRequest request, Runnable delivery) {
-    boolean isOutdated = request.membersEpoch() < membersEpoch(node);
-    Leadership before = node.state().granted();
-    delivery.run();
-    if (isOutdated
-        && !before.equals(request.candidate())
-        && node.state().granted().equals(request.candidate())) {
+  /** A node has granted an epoch, which it must not to a candidate that has missed a change. */
+  static void granted(Node node, GrantRequest request) {
+    if (request.membersEpoch() < membersEpoch(node)) {
       throw new PromiseBroken(Promise.CHANGE_STAYS, "granted, with outdated nodes: " + request);
     }
   }

@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.data.Membership;
 import java.util.SplittableRandom;
 
 /** Sequences of faults and orders that chance alone would produce too rarely. */
@@ -8,6 +9,9 @@ final class Plots {
   private final SimWorld world;
   private final Operator operator;
   private final DiskFaults disks;
+
+  /** Of the latest change of the nodes that was hidden. */
+  private long hiddenEpoch;
 
   Plots(SimWorld world, Operator operator, DiskFaults disks) {
     this.world = world;
@@ -78,6 +82,26 @@ final class Plots {
           cut(leader, false);
           cut(heir, false);
         });
+  }
+
+  /** Cuts a node that has just won with a newcomer off from all others, before it can tell them. */
+  void hideChange(SplittableRandom random) {
+    for (SimNode winner : world.nodes) {
+      Membership members =
+          winner.isRunning() && winner.node().isCandidate()
+              ? winner.node().state().membership()
+              : null;
+      if (members != null
+          && members.votes().epoch() > hiddenEpoch
+          && (members.votes().now() & ~members.votes().before()) != 0) {
+        hiddenEpoch = members.votes().epoch();
+        world.tally.note(Happening.CHANGE_HIDDEN);
+        world.trace(() -> winner + " reaches only the node that comes");
+        world.nodes.forEach(
+            other -> cut(winner, other, other.isIn(members, members.votes().before())));
+        world.timeline.after(upTo(160, random), () -> cut(winner, false));
+      }
+    }
   }
 
   private static long upTo(int mostMillis, SplittableRandom random) {

@@ -44,6 +44,7 @@ final class SimLink {
   private record Delayed(long dueNanos, List<Mutation> write) {}
 
   private final SimNode home;
+  private final int grantsAtOpening;
   private final int boot;
   private final SimWorld world;
   private final SimNode target;
@@ -75,6 +76,7 @@ final class SimLink {
 
   SimLink(SimNode home, SimWorld world, SimNode target, int peer) {
     this.home = home;
+    this.grantsAtOpening = home.grantsToOthers;
     this.boot = home.boot();
     this.world = world;
     this.target = target;
@@ -102,6 +104,10 @@ final class SimLink {
   }
 
   void heartbeat(long number, Heartbeat message) {
+    if (home.node().standsByItself() && home.grantsToOthers > grantsAtOpening) {
+      throw new PromiseBroken(
+          PromiseBroken.Promise.LEADER_STAYS, home + " goes on asking, and has granted another");
+    }
     snapshotInterrupted = false;
     Request request = asks(number);
     String url = SimNode.url(home.index);
@@ -132,9 +138,15 @@ final class SimLink {
     Request request = asks(number);
     this.<Reply>transmit(
         request,
-        (node, answer) ->
-            MembersCheck.asksForGrant(
-                node, message, () -> node.onGrant(message, answer, target.nowNanos())),
+        (node, answer) -> {
+          Leadership before = node.state().granted();
+          node.onGrant(message, answer, target.nowNanos());
+          if (!before.equals(message.candidate())
+              && node.state().granted().equals(message.candidate())) {
+            target.grantsToOthers++;
+            MembersCheck.granted(node, message);
+          }
+        },
         reply -> {
           target.answers(reply);
           target.watch().answersGrant(message.candidate(), reply);

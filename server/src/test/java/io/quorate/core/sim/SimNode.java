@@ -57,6 +57,9 @@ final class SimNode implements Outbox {
   /** Since when, by its clock, enough followers have heard this leader; null if they do not. */
   private @Nullable Long heardSinceNanos;
 
+  /** How many epochs it has granted to candidates. */
+  int grantsToOthers;
+
   SimNode(SimWorld world, int index) {
     this.world = world;
     this.index = index;
