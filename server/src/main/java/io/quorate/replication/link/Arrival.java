@@ -62,7 +62,10 @@ final class Arrival implements LinkConnection.Exchange {
 
   @Override
   public void answered(int status, ByteBuf body) {
-    if (status != HttpResponseStatus.OK.code() || !body.isReadable()) {
+    // A node with other settings refuses with a reply, and the election says which they are.
+    boolean replies =
+        status == HttpResponseStatus.OK.code() || status == HttpResponseStatus.CONFLICT.code();
+    if (!replies || !body.isReadable()) {
       again("answers " + status + ", not as a node that this one may lead");
     } else if (Formats.knowsThatNodesChange(body.readUnsignedByte())) {
       end(Optional.empty());
