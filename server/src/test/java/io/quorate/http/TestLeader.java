@@ -22,7 +22,6 @@ import io.quorate.replication.api.Convergence;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Measures;
-import io.quorate.replication.api.Members;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Role;

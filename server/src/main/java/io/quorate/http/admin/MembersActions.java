@@ -10,7 +10,7 @@ import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentCode;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderReplica;
-import io.quorate.replication.api.Members;
+import io.quorate.replication.api.LeaderReplica.Members;
 import io.quorate.replication.api.Transition;
 import java.util.Locale;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import io.quorate.http.Response;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
-import io.quorate.replication.api.Members;
+import io.quorate.replication.api.LeaderReplica.Members;
 import io.quorate.replication.api.Transition;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
