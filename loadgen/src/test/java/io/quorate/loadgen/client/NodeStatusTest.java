@@ -28,9 +28,8 @@ final class NodeStatusTest {
     assertThat(status.isLeader()).isTrue();
     assertThat(status.minDelayMs()).isEqualTo(0.1);
     assertThat(status.maxDelayMs()).isEqualTo(1.0);
-    assertThat(status.followers())
-        .extracting(follower -> status.streamsTo(List.of(follower.url())))
-        .containsExactlyInAnyOrder(true, false);
+    assertThat(status.streamsTo(List.of(new NodeUrl("b", 2, false)))).isFalse();
+    assertThat(status.streamsTo(List.of(new NodeUrl("c", 2, false)))).isTrue();
     assertThat(status.followers())
         .containsExactly(
             new NodeStatus.Follower(
