@@ -8,8 +8,20 @@ import java.util.List;
  * @param rare whether only one in many thousands of seeds shows it, so that only the soak looks for
  *     it
  * @param edits replacements of exact texts, each of which must occur exactly once
+ * @param firstSeed the seed to try before all others
  */
-public record Mutant(String name, boolean rare, List<Edit> edits) {
+public record Mutant(String name, boolean rare, List<Edit> edits, long firstSeed) {
+
+  public Mutant(String name, boolean rare, List<Edit> edits) {
+    this(name, rare, edits, 1);
+  }
+
+  /**
+   * The same with a seed that has shown it. That only saves the search, as long as it still does.
+   */
+  public Mutant shownBy(long seed) {
+    return new Mutant(name, rare, edits, seed);
+  }
 
   /** Replaces {@code text} by {@code replacement} in {@code file}, named without its folder. */
   public record Edit(String file, String text, String replacement) {}

@@ -51,10 +51,11 @@ final class FeedMutants {
             "      history.lose(lastVersion);\n",
             ""),
         Mutant.of(
-            "a follower enters write by write though the history has lost some meanwhile",
-            "SnapshotReader.java",
-            " && !writes.holds(nextVersion);",
-            " && nextVersion < 0;"),
+                "a follower enters write by write though the history has lost some meanwhile",
+                "SnapshotReader.java",
+                " && !writes.holds(nextVersion);",
+                " && nextVersion < 0;")
+            .shownBy(157),
         Mutant.of(
             "what was applied before its turn is not put in its place",
             "History.java",

@@ -56,30 +56,35 @@ final class LeadershipMutants {
             "roles.onGranted(nowNanos);\n    persisting.then(() -> answer.accept(reply));",
             "roles.onGranted(nowNanos);\n    answer.accept(reply);"),
         Mutant.of(
-            "appends of an older epoch are taken",
-            "Follower.java",
-            "\n        || !append.leadership().equals(state.granted())) {",
-            ") {"),
+                "appends of an older epoch are taken",
+                "Follower.java",
+                "\n        || !append.leadership().equals(state.granted())) {",
+                ") {")
+            .shownBy(20),
         Mutant.of(
-            "versions are compared without their epochs",
-            "Token.java",
-            "return epoch != otherEpoch ? epoch > otherEpoch : version > otherVersion;",
-            "return version != otherVersion ? version > otherVersion : epoch > otherEpoch;"),
+                "versions are compared without their epochs",
+                "Token.java",
+                "return epoch != otherEpoch ? epoch > otherEpoch : version > otherVersion;",
+                "return version != otherVersion ? version > otherVersion : epoch > otherEpoch;")
+            .shownBy(230),
         Mutant.of(
-            "what nodes of other epochs hold is merged",
-            "StatePull.java",
-            "if (grant.leadership().equals(state.epochState().leadership())) {",
-            "if (grant.counts()) {"),
+                "what nodes of other epochs hold is merged",
+                "StatePull.java",
+                "if (grant.leadership().equals(state.epochState().leadership())) {",
+                "if (grant.counts()) {")
+            .shownBy(51),
         Mutant.of(
-            "nothing is merged but the state of the furthest",
-            "StatePull.java",
-            "if (grant.lastVersion() > through) {",
-            "if (grant.lastVersion() < 0) {"),
+                "nothing is merged but the state of the furthest",
+                "StatePull.java",
+                "if (grant.lastVersion() > through) {",
+                "if (grant.lastVersion() < 0) {")
+            .shownBy(62),
         Mutant.of(
-            "the state of whoever granted first is taken",
-            "StatePull.java",
-            "|| isFurther(grant, best.leadership(), best.appliedVersion())) {",
-            ") {"),
+                "the state of whoever granted first is taken",
+                "StatePull.java",
+                "|| isFurther(grant, best.leadership(), best.appliedVersion())) {",
+                ") {")
+            .shownBy(263),
         Mutant.of(
             "a node that lost its data counts",
             "Reply.java",
@@ -101,20 +106,23 @@ final class LeadershipMutants {
             "caughtUpVersion == UNKNOWN && heartbeat.process().equals(process)",
             "caughtUpVersion == UNKNOWN"),
         Mutant.of(
-            "half a snapshot is gone on with, whichever it was",
-            "CatchUp.java",
-            "\n        || reply.install().attempt() != snapshot.head().attempt()",
-            ""),
+                "half a snapshot is gone on with, whichever it was",
+                "CatchUp.java",
+                "\n        || reply.install().attempt() != snapshot.head().attempt()",
+                "")
+            .shownBy(62),
         Mutant.of(
-            "half a snapshot is gone on with though deletes were forgotten",
-            "CatchUp.java",
-            "\n        || retention.tombstoneFloor() > snapshot.tombstonesNeededAbove()",
-            ""),
+                "half a snapshot is gone on with though deletes were forgotten",
+                "CatchUp.java",
+                "\n        || retention.tombstoneFloor() > snapshot.tombstonesNeededAbove()",
+                "")
+            .shownBy(313),
         Mutant.of(
-            "a chunk of another snapshot is taken for the one that is awaited",
-            "SnapshotInstall.java",
-            "return is(chunk.head()) && chunk.number() == nextNumber;",
-            "return chunk.number() == nextNumber;"),
+                "a chunk of another snapshot is taken for the one that is awaited",
+                "SnapshotInstall.java",
+                "return is(chunk.head()) && chunk.number() == nextNumber;",
+                "return chunk.number() == nextNumber;")
+            .shownBy(162),
         Mutant.of(
             "nobody stands by itself",
             "Roles.java",
@@ -176,20 +184,22 @@ final class LeadershipMutants {
             "return leaseNanos + leaseNanos / RATE_PART;",
             "return leaseNanos;"),
         Mutant.of(
-            "a lease is no hindrance",
-            "Follower.java",
-            "} else if (!request.force()) {",
-            "} else if (nowNanos < 0) {"),
+                "a lease is no hindrance",
+                "Follower.java",
+                "} else if (!request.force()) {",
+                "} else if (nowNanos < 0) {")
+            .shownBy(112),
         Mutant.of(
             "deletes that were forgotten are missing in a difference",
             "NodeState.java",
             " || collected > through) {",
             ") {"),
         Mutant.of(
-            "a difference is sent to one that holds more than its leader",
-            "NodeState.java",
-            "if (!merged && other.lastVersion() > through) {",
-            "if (!merged && other.lastVersion() < 0) {"),
+                "a difference is sent to one that holds more than its leader",
+                "NodeState.java",
+                "if (!merged && other.lastVersion() > through) {",
+                "if (!merged && other.lastVersion() < 0) {")
+            .shownBy(72),
         Mutant.of(
             "a difference is sent to one that went further than was taken over",
             "NodeState.java",
@@ -206,10 +216,11 @@ final class LeadershipMutants {
             "state.incoming().takeShown(mutation);",
             "state.incoming().show(mutation);"),
         Mutant.of(
-            "what is left of a snapshot that came to nothing stays beside another's",
-            "NodeState.java",
-            "        leaveEpoch();\n",
-            ""),
+                "what is left of a snapshot that came to nothing stays beside another's",
+                "NodeState.java",
+                "        leaveEpoch();\n",
+                "")
+            .shownBy(92),
         Mutant.rare(
             "what a snapshot has shown beyond its version does not count as seen",
             "IncomingSnapshot.java",
@@ -221,15 +232,17 @@ final class LeadershipMutants {
             "return !settings.granted()\n",
             "return sinceNanos != 0\n        || !settings.granted()\n"),
         Mutant.of(
-            "one that granted to a loser never follows the winner",
-            "Follower.java",
-            "boolean won =\n",
-            "boolean won =\n          epoch < 0 &&\n"),
+                "one that granted to a loser never follows the winner",
+                "Follower.java",
+                "boolean won =\n",
+                "boolean won =\n          epoch < 0 &&\n")
+            .shownBy(254),
         Mutant.of(
-            "an old leader does not give way",
-            "Roles.java",
-            "leading.settings().granted() && leading.newer() != null",
-            "leading.newer() != null && nowNanos < 0"),
+                "an old leader does not give way",
+                "Roles.java",
+                "leading.settings().granted() && leading.newer() != null",
+                "leading.newer() != null && nowNanos < 0")
+            .shownBy(181),
         Mutant.of(
             "what was taken over counts as confirmed before it is served",
             "Leader.java",

@@ -16,11 +16,12 @@ final class ReplicationMutants {
             "acknowledgedBy |= 1L << follower;",
             "acknowledgedBy |= 1L << ((acknowledgedBy >> follower & 1) == 0 ? follower : 63);"),
         Mutant.of(
-            "an acknowledgement of a dead incarnation counts",
-            "Replicator.java",
-            "if (follower.hasLeft(reply.process())) {\n      return false;",
-            "if (follower.hasLeft(reply.process())) {\n"
-                + "      return reply.verdict() == Reply.Verdict.ACCEPTED;"),
+                "an acknowledgement of a dead incarnation counts",
+                "Replicator.java",
+                "if (follower.hasLeft(reply.process())) {\n      return false;",
+                "if (follower.hasLeft(reply.process())) {\n"
+                    + "      return reply.verdict() == Reply.Verdict.ACCEPTED;")
+            .shownBy(723),
         Mutant.of(
             "a dead incarnation is believed, and a lost heartbeat",
             "Replicator.java",
@@ -124,10 +125,11 @@ final class ReplicationMutants {
             "entered && head.version() <= state.applied().through();",
             "entered && head.version() < 0;"),
         Mutant.of(
-            "acknowledgements of pending writes outlive a reset",
-            "Replicator.java",
-            "writes.withdraw(follower.follower);",
-            ""),
+                "acknowledgements of pending writes outlive a reset",
+                "Replicator.java",
+                "writes.withdraw(follower.follower);",
+                "")
+            .shownBy(18),
         Mutant.of(
             "the acknowledged versions outlive a reset",
             "FollowerProgress.java",
@@ -144,10 +146,11 @@ final class ReplicationMutants {
             "follower.next = follower.acknowledged.through() + 1;",
             "follower.next = writes.lastVersion() + 1;"),
         Mutant.of(
-            "a follower merges data of another leadership",
-            "Follower.java",
-            "(newer && (heartbeat.granted() || state.isEmpty()))",
-            "newer"),
+                "a follower merges data of another leadership",
+                "Follower.java",
+                "(newer && (heartbeat.granted() || state.isEmpty()))",
+                "newer")
+            .shownBy(454),
         Mutant.of(
             "a restarted leader leads over data of others",
             "LeadershipClaim.java",
@@ -182,10 +185,11 @@ final class ReplicationMutants {
         Mutant.of(
             "the backlog knows no limit", "Backlog.java", "    dropBeyond(limitBytes);\n", ""),
         Mutant.of(
-            "a range of acknowledgements runs over a gap",
-            "VersionRanges.java",
-            "bounds[used - 1] + 1 == first",
-            "bounds[used - 1] < first"),
+                "a range of acknowledgements runs over a gap",
+                "VersionRanges.java",
+                "bounds[used - 1] + 1 == first",
+                "bounds[used - 1] < first")
+            .shownBy(75),
         Mutant.of(
             "versions between two ranges count as held",
             "VersionSet.java",

@@ -104,14 +104,14 @@ final class SimulationTest {
 
   private static boolean isCaught(
       Mutant mutant, long seeds, LongFunction<@Nullable String> runner) {
-    String broken = null;
-    long seed = 0;
-    while (broken == null && seed < seeds) {
-      seed++;
-      broken = runner.apply(seed);
+    long seed = mutant.firstSeed();
+    String broken = runner.apply(seed);
+    for (long next = 1; broken == null && next <= seeds; next++) {
+      seed = next;
+      broken = seed == mutant.firstSeed() ? null : runner.apply(seed);
     }
     System.out.printf(
-        Locale.ROOT, "  caught after %4d seeds by %-24s %s%n", seed, broken, mutant.name());
+        Locale.ROOT, "  caught in seed %4d by %-24s %s%n", seed, broken, mutant.name());
     return broken != null;
   }
 }

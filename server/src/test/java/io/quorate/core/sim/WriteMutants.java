@@ -36,20 +36,23 @@ final class WriteMutants {
             "    look(nowNanos);\n    certain = true;",
             "    set(wall.millis(nowNanos), nowNanos);\n    certain = true;"),
         Mutant.of(
-            "a follower ignores its leader's time",
-            "Node.java",
-            "clock.follow(clusterMillis, nowNanos);",
-            ""),
+                "a follower ignores its leader's time",
+                "Node.java",
+                "clock.follow(clusterMillis, nowNanos);",
+                "")
+            .shownBy(136),
         Mutant.of(
-            "a leader that knows no time asks nobody",
-            "ClusterClock.java",
-            "    if (!certain) {\n      follow(",
-            "    if (clusterMillis == 0) {\n      follow("),
+                "a leader that knows no time asks nobody",
+                "ClusterClock.java",
+                "    if (!certain) {\n      follow(",
+                "    if (clusterMillis == 0) {\n      follow(")
+            .shownBy(302),
         Mutant.of(
-            "the time that was kept is forgotten at a restart",
-            "ClusterClock.java",
-            "set(wall.millis(nowNanos) + known.aheadMillis(), nowNanos);",
-            "set(wall.millis(nowNanos), nowNanos);"),
+                "the time that was kept is forgotten at a restart",
+                "ClusterClock.java",
+                "set(wall.millis(nowNanos) + known.aheadMillis(), nowNanos);",
+                "set(wall.millis(nowNanos), nowNanos);")
+            .shownBy(24),
         Mutant.of(
             "a value is deleted with no quorum",
             "Leader.java",
@@ -73,15 +76,17 @@ final class WriteMutants {
                 + "            outbox.append(follower.follower, processOf(follower),"
                 + " List.of(each)));"),
         Mutant.of(
-            "a follower stores the mutations of a write apart",
-            "NodeState.java",
-            "applied.through());\n      disk.storedTogether(write);",
-            "applied.through());\n      write.forEach(disk::stored);"),
+                "a follower stores the mutations of a write apart",
+                "NodeState.java",
+                "applied.through());\n      disk.storedTogether(write);",
+                "applied.through());\n      write.forEach(disk::stored);")
+            .shownBy(41),
         Mutant.of(
-            "a leader stores the mutations of a write apart",
-            "NodeState.java",
-            "    } else {\n      disk.storedTogether(write);",
-            "    } else {\n      write.forEach(disk::stored);"),
+                "a leader stores the mutations of a write apart",
+                "NodeState.java",
+                "    } else {\n      disk.storedTogether(write);",
+                "    } else {\n      write.forEach(disk::stored);")
+            .shownBy(132),
         Mutant.of(
             "a follower applies the end of a write only",
             "Follower.java",
@@ -103,10 +108,11 @@ final class WriteMutants {
             "      for (Key key : keysAgain) {",
             "      for (Key key : Set.<Key>of()) {"),
         Mutant.of(
-            "too much to stage is there before it is complete",
-            "IncomingSnapshot.java",
-            "    state.setComplete(false);\n    arriving.putStaged(state.store());",
-            "    arriving.putStaged(state.store());"),
+                "too much to stage is there before it is complete",
+                "IncomingSnapshot.java",
+                "    state.setComplete(false);\n    arriving.putStaged(state.store());",
+                "    arriving.putStaged(state.store());")
+            .shownBy(74),
         Mutant.of(
             "the receipt of a skipped mutation is not kept",
             "NodeState.java",
@@ -129,10 +135,11 @@ final class WriteMutants {
             "write.size() == 1 && write.get(0).attributes().receipt() == null;",
             "write.size() == 1;"),
         Mutant.of(
-            "receipts of a copy of the state are left out",
-            "StateReplay.java",
-            "      state.store().receipts().add(mutation);\n    } else {",
-            "      state.isUninitialised();\n    } else {"),
+                "receipts of a copy of the state are left out",
+                "StateReplay.java",
+                "      state.store().receipts().add(mutation);\n    } else {",
+                "      state.isUninitialised();\n    } else {")
+            .shownBy(41),
         Mutant.of(
             "a repeat is carried out again under a later leadership",
             "AppendedWrites.java",
@@ -150,15 +157,17 @@ final class WriteMutants {
             "    if (write != null) {\n      repeated",
             "    if (write != null && asked.required() < 0) {\n      repeated"),
         Mutant.of(
-            "a repeat of what was taken over is confirmed by one follower fewer than it asks for",
-            "RepeatedWrites.java",
-            "return first.attributes().required() <= mostHolders;",
-            "return first.attributes().required() <= mostHolders + 1;"),
+                "a repeat of what was taken over is confirmed by one follower fewer than it asks for",
+                "RepeatedWrites.java",
+                "return first.attributes().required() <= mostHolders;",
+                "return first.attributes().required() <= mostHolders + 1;")
+            .shownBy(20),
         Mutant.of(
-            "a repeat of what was taken over is confirmed at once",
-            "RepeatedWrites.java",
-            "return first.attributes().required() <= mostHolders;",
-            "return first != null;"),
+                "a repeat of what was taken over is confirmed at once",
+                "RepeatedWrites.java",
+                "return first.attributes().required() <= mostHolders;",
+                "return first != null;")
+            .shownBy(20),
         Mutant.of(
             "what a repeat asks for is not compared",
             "AppendedWrites.java",
