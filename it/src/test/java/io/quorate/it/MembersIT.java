@@ -358,7 +358,7 @@ final class MembersIT {
 
   /** Nodes with CLUSTER_URLS, none of them started. */
   private Cluster alike(int count) {
-    ClusterPlan plan = patient(count - 1);
+    ClusterPlan plan = patient(count - 1).everywhere("WRITE_QUORUM", "1");
     List<ProcessNode> alike =
         IntStream.rangeClosed(1, count)
             .mapToObj(number -> nodes.unstarted("node-" + number, plan))
