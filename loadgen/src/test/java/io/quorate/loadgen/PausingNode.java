@@ -17,6 +17,9 @@ import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.quorate.loadgen.client.NodeUrl;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -25,7 +28,7 @@ public final class PausingNode implements AutoCloseable {
   private final EventLoopGroup group =
       new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final Channel listening;
-  private volatile long requests;
+  private final List<Long> arrivalNanos = Collections.synchronizedList(new ArrayList<>());
   private volatile long pauseAt = -1;
   private volatile long pauseNanos;
   private volatile long answerNanos;
@@ -54,8 +57,9 @@ public final class PausingNode implements AutoCloseable {
     return new NodeUrl("127.0.0.1", ((InetSocketAddress) listening.localAddress()).getPort());
   }
 
-  public long requests() {
-    return requests;
+  /** When each request was taken up, by {@link System#nanoTime}, in order. */
+  public List<Long> arrivalNanos() {
+    return List.copyOf(arrivalNanos);
   }
 
   /** Pauses for {@code millis} when request {@code number} arrives. */
@@ -84,8 +88,8 @@ public final class PausingNode implements AutoCloseable {
   private final class Answering extends SimpleChannelInboundHandler<FullHttpRequest> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-      long number = requests + 1;
-      requests = number;
+      arrivalNanos.add(System.nanoTime());
+      long number = arrivalNanos.size();
       if (number == pauseAt) {
         standStill(pauseNanos);
       } else if (answerNanos > 0) {

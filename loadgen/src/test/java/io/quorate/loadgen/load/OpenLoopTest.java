@@ -11,12 +11,17 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class OpenLoopTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final long PAUSE_MILLIS = 1_000;
   private static final int RATE = 1_000;
   private static final int WRITES = 3_500;
+
+  /** A histogram keeps only the first digits. */
+  private static final double ROUNDING = 1.01;
 
   private final HttpClient client = new HttpClient();
   private final PausingNode node = new PausingNode();
@@ -32,33 +37,40 @@ final class OpenLoopTest {
   /**
    * A request that is due t after the pause began waits for 1 s - t: of 1,000 requests a second 900
    * wait for more than 0.1 s, 500 for more than 0.5 s, 100 for more than 0.9 s. How many more do,
-   * until the node has caught up, depends on the machine; but 2,000 come after the pause, and 500
-   * before it.
+   * until the node has caught up, depends on the machine.
    */
-  @Test
-  void everyRequestDueDuringAPauseRecordsItsWait() {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 100})
+  void everyRequestDueDuringAPauseRecordsItsWait(int lanes) {
     node.pauseAtRequest(500, PAUSE_MILLIS);
-    RunEnd end = open(100, RATE, Quota.ofWrites(WRITES));
-    assertPauseRecorded();
-    Histogram latencies = recording.writes().histogram();
-    assertThat(latencies.getMaxValue()).isGreaterThan(950_000_000L);
+    long begunNanos = System.nanoTime();
+    RunEnd end = open(lanes, RATE, Quota.ofWrites(WRITES));
+
     assertThat(end.cutShort()).isNull();
-    assertThat(node.requests()).isEqualTo(WRITES);
-  }
-
-  @Test
-  void singleConnectionRecordsTheSamePause() {
-    node.pauseAtRequest(500, PAUSE_MILLIS);
-    open(1, RATE, Quota.ofWrites(WRITES));
-    assertPauseRecorded();
-  }
-
-  private void assertPauseRecorded() {
+    assertThat(node.arrivalNanos()).hasSize(WRITES);
     Histogram latencies = recording.writes().histogram();
     assertThat(latencies.getTotalCount()).isEqualTo(WRITES);
-    assertThat(countLongerThan(latencies, 100)).isBetween(850L, 2_000L);
-    assertThat(countLongerThan(latencies, 500)).isBetween(460L, 1_600L);
-    assertThat(countLongerThan(latencies, 900)).isBetween(80L, 1_200L);
+    assertThat(countLongerThan(latencies, 100)).isGreaterThanOrEqualTo(850);
+    assertThat(countLongerThan(latencies, 500)).isGreaterThanOrEqualTo(460);
+    assertThat(countLongerThan(latencies, 900)).isGreaterThanOrEqualTo(80);
+    assertThat(latencies.getMaxValue()).isGreaterThan(950_000_000L);
+    assertThat(latencies.getMean()).isLessThan(ROUNDING * highestMeanNanos(lanes, begunNanos));
+  }
+
+  /**
+   * The highest mean latency that fits what the node saw, on a machine of any speed: when it gets
+   * request number n + lanes, n requests have ended.
+   */
+  private double highestMeanNanos(int lanes, long begunNanos) {
+    long nowNanos = System.nanoTime();
+    List<Long> arrivals = node.arrivalNanos();
+    long sumNanos = 0;
+    for (int n = 0; n < WRITES; n++) {
+      long endedNanos = n + lanes < WRITES ? arrivals.get(n + lanes) : nowNanos;
+      long dueNanos = begunNanos + TimeUnit.SECONDS.toNanos(n) / RATE;
+      sumNanos += endedNanos - dueNanos;
+    }
+    return (double) sumNanos / WRITES;
   }
 
   @Test
