@@ -73,19 +73,7 @@ final class ComposeProject implements AutoCloseable {
   private static boolean isThere(List<String> command) {
     List<String> version = new ArrayList<>(command);
     version.add("version");
-    try {
-      Process child =
-          new ProcessBuilder(version)
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      return child.waitFor() == 0;
-    } catch (IOException notInstalled) {
-      return false;
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted in " + version, interrupted);
-    }
+    return Command.succeeds(new ProcessBuilder(version));
   }
 
   /** Sets a variable of the environment for all later commands. */

@@ -50,14 +50,7 @@ final class SetWallClock {
   private static boolean compiles(Path source, Path library) {
     List<String> command =
         List.of("cc", "-shared", "-fPIC", "-o", library.toString(), source.toString());
-    try {
-      return new ProcessBuilder(command).inheritIO().start().waitFor() == 0;
-    } catch (IOException notInstalled) {
-      return false;
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted in " + command, interrupted);
-    }
+    return Command.succeeds(new ProcessBuilder(command));
   }
 
   /** From now on the clock is this many seconds ahead of the machine's. */

@@ -5,7 +5,6 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.opentest4j.TestAbortedException;
 
 /** A small file system in memory. Only root can mount it; for other users the test is skipped. */
@@ -29,7 +28,7 @@ final class SmallDisk implements AutoCloseable {
       throw new UncheckedIOException(failed);
     }
     String size = "size=" + megabytes + "m";
-    if (run("mount", "-t", "tmpfs", "-o", size, "quorate-it", place.toString()) != 0) {
+    if (!run("mount", "-t", "tmpfs", "-o", size, "quorate-it", place.toString())) {
       String line = "a disk that gets full is not tried: no tmpfs can be mounted here";
       System.out.println(line);
       throw new TestAbortedException(line);
@@ -37,19 +36,8 @@ final class SmallDisk implements AutoCloseable {
     return new SmallDisk(place);
   }
 
-  private static int run(String... command) {
-    try {
-      return new ProcessBuilder(List.of(command))
-          .redirectErrorStream(true)
-          .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-          .start()
-          .waitFor();
-    } catch (IOException notInstalled) {
-      return -1;
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted in " + List.of(command), interrupted);
-    }
+  private static boolean run(String... command) {
+    return Command.succeeds(new ProcessBuilder(command));
   }
 
   /** Puts a node's directory on this disk, with a link to it at the usual path. */
@@ -90,7 +78,7 @@ final class SmallDisk implements AutoCloseable {
   /** Unmounts the disk, once the last node on it has ended. */
   @Override
   public void close() {
-    if (run("umount", place.toString()) != 0) {
+    if (!run("umount", place.toString())) {
       run("umount", "--lazy", place.toString());
     }
   }
