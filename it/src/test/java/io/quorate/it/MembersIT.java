@@ -1,18 +1,13 @@
 package io.quorate.it;
 
+import static io.quorate.it.Members.assertFollowers;
+import static io.quorate.it.Members.change;
+import static io.quorate.it.Members.patient;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.loadgen.history.History;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,7 +16,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @OnBothKinds
 final class MembersIT {
 
-  private static final String TIMEOUT = "&timeout=20s";
   private static final String REMOVED = "this node was removed from its cluster";
 
   @RegisterExtension private final Nodes nodes = new Nodes();
@@ -72,45 +66,6 @@ final class MembersIT {
     Replicas.assertConverged(led);
     Histories.assertHolds(led, history);
     old.followers().forEach(MembersIT::awaitRemoved);
-  }
-
-  /**
-   * Nodes that elect their leader. They are patient, because a change of the nodes needs answers
-   * from most of them within the link timeout, even on a busy machine.
-   */
-  private static ClusterPlan patient(int followers) {
-    return ClusterPlan.withDisks(followers)
-        .electing()
-        .everywhere("LINK_TIMEOUT_MS", "4000")
-        .everywhere("LEASE_MS", "3000")
-        .everywhere("WRITE_TIMEOUT_MS", "7000");
-  }
-
-  private static void change(NodeHandle leader, String query) {
-    Answer answer = leader.client().changeMembers(query + TIMEOUT);
-    System.out.println("nodes changed: " + answer);
-    assertThat(answer.status()).as("%s: %s", query, answer).isEqualTo(200);
-    assertThat(answer.json().path("epoch").asLong()).isEqualTo(Leading.epochOf(leader));
-  }
-
-  /** Asserts that the leader has these followers and no other, in its status and its list. */
-  private static void assertFollowers(NodeHandle leader, NodeHandle... followers) {
-    List<String> urls = Arrays.stream(followers).map(NodeHandle::url).toList();
-    assertThat(Leading.status(leader).path("followers"))
-        .extracting(seen -> seen.path("url").asText())
-        .containsExactlyInAnyOrderElementsOf(urls);
-    List<String> members = new ArrayList<>(List.of("leader " + leader.url()));
-    urls.forEach(url -> members.add("follower " + url));
-    assertThat(members(leader)).containsExactlyInAnyOrderElementsOf(members);
-  }
-
-  /** Role and URL of each node. */
-  private static List<String> members(NodeHandle leader) {
-    List<String> members = new ArrayList<>();
-    for (JsonNode member : leader.client().members()) {
-      members.add(member.path("role").asText() + " " + member.path("url").asText());
-    }
-    return members;
   }
 
   /** Waits until the node says that it was removed. From then on it serves nothing. */
@@ -237,134 +192,5 @@ final class MembersIT {
     Cluster rejoined = new LedBy(next, List.of(leader, told));
     rejoined.awaitStreaming();
     Replicas.assertConverged(rejoined);
-  }
-
-  @Test
-  @Tag("processes")
-  void impossibleChangesAreRefusedInOneLine() throws Exception {
-    Cluster cluster = nodes.processes(ClusterPlan.withDisks(1));
-    NodeHandle leader = cluster.leader();
-    NodeHandle follower = cluster.follower(1);
-    assertRefused(leader, "remove=nobody:1", 400, "no node of this cluster has this id or URL");
-    assertRefused(leader, "add=" + follower.url(), 409, "is in this cluster already");
-    assertRefused(leader, "add=" + leader.url(), 409, "is in this cluster already");
-    assertRefused(leader, "remove=" + leader.id(), 409, "this node leads");
-    assertRefused(leader, "remove=" + follower.id(), 409, "0 followers would be left");
-    assertFollowers(leader, follower);
-
-    JarRun command =
-        JarRun.of(
-            Jars.SERVER,
-            Access.forCommands(),
-            "members",
-            follower.url(),
-            "--remove=" + follower.id());
-    assertThat(command.exitStatus()).isEqualTo(1);
-    assertThat(command.printed().lines()).singleElement().asString().contains("MIN_WRITE_QUORUM");
-  }
-
-  private static void assertRefused(NodeHandle leader, String query, int status, String why) {
-    Answer refused = leader.client().changeMembers(query);
-    assertThat(refused.status()).as("%s: %s", query, refused).isEqualTo(status);
-    assertThat(refused.json().path("outcome").asText()).isEqualTo("not_applied");
-    assertThat(refused.detail().lines()).singleElement().asString().contains(why);
-  }
-
-  @Test
-  @Tag("processes")
-  void nodesOfAClusterInMemoryStay() {
-    Cluster cluster = nodes.processes(ClusterPlan.of(2));
-    assertRefused(cluster.leader(), "remove=" + cluster.follower(1).id(), 409, "DATA_DIR");
-    assertFollowers(cluster.leader(), cluster.follower(1), cluster.follower(2));
-  }
-
-  @Test
-  @Tag("processes")
-  void nodeThatDoesNotAnswerOrIsThereUnderAnotherNameIsNotAdded() {
-    ClusterPlan plan = patient(1);
-    Cluster cluster = nodes.processes(plan);
-    NodeHandle silent = nodes.unstarted("silent", plan);
-    assertRefused(cluster.leader(), "add=" + silent.url() + "&timeout=2s", 409, silent.id());
-    String twin = cluster.follower(1).url().replace("127.0.0.1", "localhost");
-    assertRefused(cluster.leader(), "add=" + twin, 409, "under another name");
-    assertFollowers(cluster.leader(), cluster.follower(1));
-    assertThat(cluster.leader().client().put("key", "value", "w=all").status()).isEqualTo(200);
-  }
-
-  /** The injected delay holds up each part of the data, of which the others have all. */
-  @Test
-  @Tag("processes")
-  void nodeThatDoesNotCatchUpOnlyLearnsAndCanBeTakenBack() {
-    ClusterPlan plan = patient(1);
-    Cluster cluster = nodes.processes(plan);
-    NodeHandle leader = cluster.leader();
-    for (int key = 0; key < 16; key++) {
-      String value = "x".repeat(1 << 20);
-      assertThat(leader.client().put("key-" + key, value, "w=1").status()).isEqualTo(200);
-    }
-    String slow = "{\"min_delay_ms\":1000,\"max_delay_ms\":1000}";
-    assertThat(leader.client().patchConfig(slow).status()).isEqualTo(200);
-    NodeHandle learner = nodes.newcomer(plan);
-
-    Answer late = leader.client().changeMembers("add=" + learner.url() + "&timeout=5s");
-
-    assertThat(late.status()).as("%s", late).isEqualTo(503);
-    assertThat(late.json().path("outcome").asText()).isEqualTo("unknown");
-    assertThat(late.detail()).contains(learner.url(), "has not caught up yet");
-    assertThat(leader.client().switchover(learner.url(), "").detail()).contains("still learns");
-    learner.kill();
-    assertThat(members(leader)).contains("learner " + learner.url()).hasSize(3);
-    assertThat(leader.client().put("key", "without it", "w=all").status()).isEqualTo(200);
-    assertRefused(
-        leader, "remove=" + cluster.follower(1).id(), 409, learner.id() + " has not caught up yet");
-    change(leader, "remove=" + learner.url());
-    assertFollowers(leader, cluster.follower(1));
-  }
-
-  /** All nodes have the same settings, and each is stopped in turn, whoever leads. */
-  @Test
-  @Tag("processes")
-  void equallyConfiguredNodesStartInAnyOrderAndHandOverWhenTheyStop() {
-    Cluster cluster = alike(3);
-    List<NodeHandle> order = new ArrayList<>(cluster.nodes());
-    long seed = System.nanoTime();
-    Collections.shuffle(order, new Random(seed));
-    System.out.println(
-        "seed of the order: " + seed + ": " + order.stream().map(NodeHandle::name).toList());
-    order.forEach(NodeHandle::start);
-    Cluster led = cluster.awaitSettled();
-    assertThat(led.leader()).isSameAs(cluster.leader());
-
-    WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 20, 2, 1);
-    History history = new History();
-    try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history)) {
-      for (int round = 0; round < 2; round++) {
-        load.awaitConfirmed(30);
-        NodeHandle stopped = led.leader();
-        stopped.askToStop();
-        assertThat(stopped.awaitExit()).isZero();
-        assertThat(cluster.awaitLeader().leader()).isNotSameAs(stopped);
-        load.awaitConfirmed(30);
-        stopped.start();
-        led = cluster.awaitSettled();
-        assertThat(led.leader()).isNotSameAs(stopped);
-      }
-      load.stop();
-      assertThat(load.failures()).isEmpty();
-    }
-    Replicas.assertConverged(led);
-    Histories.assertHolds(led, history);
-  }
-
-  /** Nodes with CLUSTER_URLS, none of them started. */
-  private Cluster alike(int count) {
-    ClusterPlan plan = patient(count - 1).everywhere("WRITE_QUORUM", "1");
-    List<ProcessNode> alike =
-        IntStream.rangeClosed(1, count)
-            .mapToObj(number -> nodes.unstarted("node-" + number, plan))
-            .toList();
-    String urls = alike.stream().map(ProcessNode::url).collect(Collectors.joining(","));
-    alike.forEach(node -> node.tell(Map.of("NODE_URL", node.url(), "CLUSTER_URLS", urls)));
-    return new LedBy(alike.get(0), List.copyOf(alike.subList(1, count)));
   }
 }

@@ -1,0 +1,55 @@
+package io.quorate.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Changes the nodes of a cluster, and looks at them. */
+final class Members {
+
+  private static final String TIMEOUT = "&timeout=20s";
+
+  private Members() {}
+
+  /**
+   * Nodes that elect their leader. They are patient, because a change of the nodes needs answers
+   * from most of them within the link timeout, even on a busy machine.
+   */
+  static ClusterPlan patient(int followers) {
+    return ClusterPlan.withDisks(followers)
+        .electing()
+        .everywhere("LINK_TIMEOUT_MS", "4000")
+        .everywhere("LEASE_MS", "3000")
+        .everywhere("WRITE_TIMEOUT_MS", "7000");
+  }
+
+  static void change(NodeHandle leader, String query) {
+    Answer answer = leader.client().changeMembers(query + TIMEOUT);
+    System.out.println("nodes changed: " + answer);
+    assertThat(answer.status()).as("%s: %s", query, answer).isEqualTo(200);
+    assertThat(answer.json().path("epoch").asLong()).isEqualTo(Leading.epochOf(leader));
+  }
+
+  /** Asserts that the leader has these followers and no other, in its status and its list. */
+  static void assertFollowers(NodeHandle leader, NodeHandle... followers) {
+    List<String> urls = Arrays.stream(followers).map(NodeHandle::url).toList();
+    assertThat(Leading.status(leader).path("followers"))
+        .extracting(seen -> seen.path("url").asText())
+        .containsExactlyInAnyOrderElementsOf(urls);
+    List<String> members = new ArrayList<>(List.of("leader " + leader.url()));
+    urls.forEach(url -> members.add("follower " + url));
+    assertThat(members(leader)).containsExactlyInAnyOrderElementsOf(members);
+  }
+
+  /** Role and URL of each node. */
+  static List<String> members(NodeHandle leader) {
+    List<String> members = new ArrayList<>();
+    for (JsonNode member : leader.client().members()) {
+      members.add(member.path("role").asText() + " " + member.path("url").asText());
+    }
+    return members;
+  }
+}
