@@ -42,9 +42,14 @@ record ClusterPlan(
         .with("WRITE_QUORUM", "1");
   }
 
-  /** The same, and the nodes elect a new leader by themselves. */
+  /**
+   * The same, and the nodes elect a new leader by themselves. Their lease is longer, or a busy
+   * machine would cause elections that no test asked for.
+   */
   ClusterPlan electing() {
-    return everywhere("FAILOVER", "");
+    return everywhere("FAILOVER", "")
+        .everywhere("LEASE_MS", "2000")
+        .everywhere("LINK_TIMEOUT_MS", "2000");
   }
 
   /** The same, with a variable of the leader. */

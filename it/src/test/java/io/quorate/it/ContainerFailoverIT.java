@@ -60,7 +60,13 @@ final class ContainerFailoverIT {
     long seed = Long.getLong("quorate.seed", System.nanoTime());
     System.out.println("seed of the faults: " + seed + " (-Dquorate.seed), rounds: " + ROUNDS);
     SplittableRandom random = new SplittableRandom(seed);
-    ContainerCluster cluster = nodes.containers(ClusterPlan.withDisks(2).electing(), 1);
+    // With a short lease, more of the faults end in an election.
+    ClusterPlan plan =
+        ClusterPlan.withDisks(2)
+            .electing()
+            .everywhere("LEASE_MS", "500")
+            .everywhere("LINK_TIMEOUT_MS", "1000");
+    ContainerCluster cluster = nodes.containers(plan, 1);
     WriteLoad.Shape shape =
         new WriteLoad.Shape("key-", 100, CLIENTS, Long.MAX_VALUE, List.of(1, 1, 2), 10, seed);
     History history = new History();

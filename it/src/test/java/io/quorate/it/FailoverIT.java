@@ -11,8 +11,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Nodes elect a new leader without an operator. */
 final class FailoverIT {
 
-  /** Of {@link ClusterPlan#withDisks}. */
-  private static final long LEASE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  /** Of {@link ClusterPlan#electing}. */
+  private static final long LEASE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 

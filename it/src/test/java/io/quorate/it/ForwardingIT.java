@@ -20,9 +20,7 @@ final class ForwardingIT {
   /** Each client has a node of its own, of which one leads at first, and follows no redirect. */
   @Test
   void noRequestFailsAtAnyNodeDuringSwitchovers() {
-    // With the short lease of other tests, a busy machine adds elections to the switchovers.
-    ClusterPlan plan = plan().everywhere("LEASE_MS", "2000").everywhere("LINK_TIMEOUT_MS", "2000");
-    Cluster led = nodes.processes(plan.everywhere("WRITE_TIMEOUT_MS", "5000"));
+    Cluster led = nodes.processes(plan().everywhere("WRITE_TIMEOUT_MS", "5000"));
     History history = new History();
     List<WriteLoad> loads = new ArrayList<>();
     try {

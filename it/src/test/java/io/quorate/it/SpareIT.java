@@ -13,10 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class SpareIT {
 
   private static final ClusterPlan PLAN =
-      ClusterPlan.withDisks(2)
-          .electing()
-          .everywhere("LEASE_MS", "1500")
-          .everywhere("LINK_TIMEOUT_MS", "4000");
+      ClusterPlan.withDisks(2).electing().everywhere("LINK_TIMEOUT_MS", "4000");
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 

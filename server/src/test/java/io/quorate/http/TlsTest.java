@@ -35,11 +35,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The limits of the open pipeline hold with TLS, and plain requests learn what is expected. */
 final class TlsTest {
 
+  /** The time for a head has to be enough for the first handshake of a JVM. */
   private static final HttpOptions HASTY =
       HttpOptions.DEFAULT.with(
           new Timeouts(
               TimeUnit.SECONDS.toNanos(5),
-              TimeUnit.MILLISECONDS.toNanos(300),
+              TimeUnit.SECONDS.toNanos(2),
               TimeUnit.MILLISECONDS.toNanos(300),
               TimeUnit.MILLISECONDS.toNanos(300)));
 
@@ -123,12 +124,17 @@ final class TlsTest {
   }
 
   @Test
-  void slowHeadAndOversizedBodyAreRefused() throws Exception {
+  void slowHeadIsRefused() throws Exception {
     int port = serve(HASTY, Tls.REQUIRED);
     try (Socket socket = connect(port)) {
       Loopback.send(socket, "GET /v1/kv/k HT");
       assertThat(Loopback.untilClosed(socket).get(0).status()).isEqualTo(408);
     }
+  }
+
+  @Test
+  void oversizedBodyIsRefused() throws Exception {
+    int port = serve(HttpOptions.DEFAULT, Tls.REQUIRED);
     try (Socket socket = connect(port)) {
       Loopback.send(socket, Wire.request("PUT", "/v1/kv/k", "v".repeat(3_000_000)));
       assertThat(Loopback.untilClosed(socket).get(0).status()).isEqualTo(413);
