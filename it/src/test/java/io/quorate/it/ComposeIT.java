@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +50,9 @@ final class ComposeIT {
   private static final int FOLLOWERS = 5;
   private static final int WRITES = 200;
 
+  /** Six nodes start at once, and the engine looks at each only every ten seconds. */
+  private static final Duration START_LIMIT = Duration.ofMinutes(2);
+
   /** A user other than the engine's, who owns the files if this test may change their owner. */
   private static final int OTHER_USER = 12345;
 
@@ -83,6 +87,7 @@ final class ComposeIT {
 
   private void awaitSixHealthyNodes() {
     Eventually.asserted(
+        START_LIMIT,
         () -> {
           assertThat(project().containers()).hasSize(1 + FOLLOWERS);
           project()

@@ -23,7 +23,9 @@ final class ConcurrentWritesIT {
     WriteLoad.Shape shape =
         WriteLoad.Shape.of("key-", KEYS, 32, 0, 1, 2, 3, 4, 5).withWrites(WRITES).withDeletes(20);
     History history = new History();
-    try (WriteLoad load = WriteLoad.start(cluster.leader().client(), shape, history);
+    // The first writes also wait for the handshakes of all clients.
+    Writer patient = new Writer(cluster.leader().client(), Eventually.LIMIT, history);
+    try (WriteLoad load = WriteLoad.start(patient, shape);
         Readers readers = Readers.start(cluster, shape, history)) {
       load.awaitEnd();
       readers.stop();

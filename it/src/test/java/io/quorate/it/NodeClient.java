@@ -28,6 +28,9 @@ final class NodeClient implements Writable {
 
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
+  /** As long as a node gives a TLS handshake. */
+  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
+
   private final String url;
   private final Duration limit;
   private final Visitor visitor;
@@ -214,7 +217,7 @@ final class NodeClient implements Writable {
   private <T> HttpResponse<T> exchange(HttpRequest request, BodyHandler<T> body) {
     try {
       return HTTP.computeIfAbsent(
-              visitor, one -> one.client().connectTimeout(Duration.ofSeconds(5)).build())
+              visitor, one -> one.client().connectTimeout(CONNECT_LIMIT).build())
           .send(request, body);
     } catch (IOException unanswered) {
       throw new UncheckedIOException(request + " of " + url, unanswered);
