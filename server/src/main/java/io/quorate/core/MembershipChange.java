@@ -135,7 +135,7 @@ final class MembershipChange {
     if (stage == Stage.BEGINNING && serving != null) {
       open(nowNanos);
       judge(present, nowNanos);
-    } else if (stage == Stage.CLOSING && serving == null) {
+    } else if (serving == null && (stage == Stage.CLOSING || roles.isRemoved())) {
       open(nowNanos);
       end(HandoverOutcome.unknown("this node no longer leads"));
     } else if (stage == Stage.CLOSING && serving != null && isReady(present, serving, nowNanos)) {

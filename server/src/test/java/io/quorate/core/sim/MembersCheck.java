@@ -29,7 +29,10 @@ final class MembersCheck {
     }
     if (node.node().isRemoved()) {
       node.world().tally.note(Happening.REMOVED_TOLD);
-      if (node.serves() || node.node().isCaughtUp() || node.node().isCandidate()) {
+      if (node.serves()
+          || node.node().isCaughtUp()
+          || node.node().isCandidate()
+          || node.node().leadsOn()) {
         throw new PromiseBroken(Promise.REMOVED, node + " serves, or asks to lead");
       }
     }
