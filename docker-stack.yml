@@ -37,8 +37,12 @@ services:
     cap_drop: [ALL]
     # Swarm has one check for two questions. A node is healthy once it has been ready, so that clients and updates wait
     # for it. From then on it only has to live: restarting nodes that lack a leader would not give them one.
+    # A node that was removed is restarted, so that it gets no clients while it is a spare.
     healthcheck:
-      test: "if [ -e /tmp/was-ready ]; then /opt/quorate/livez; else /opt/quorate/livez /readyz && : >/tmp/was-ready; fi"
+      test: >-
+        if [ -e /tmp/was-ready ];
+        then /opt/quorate/livez && ! /opt/quorate/livez /readyz | grep 'was removed';
+        else /opt/quorate/livez /readyz && : >/tmp/was-ready; fi
       interval: 3s
       timeout: 3s
       start_period: 24h

@@ -58,6 +58,7 @@ final class SwarmIT {
       assertThat(nodes).noneMatch(Leading::isUnclean);
       Histories.assertHolds(nodes, history);
       System.out.println(history.operations().size() + " operations hold");
+      assertRemovedNodeGetsNoClients(nodes);
     }
   }
 
@@ -71,10 +72,10 @@ final class SwarmIT {
       // The first spare is empty. Each later one has the volume of the node that it once was.
       for (Machine lost : first) {
         List<Machine> left = all.stream().filter(machine -> !machine.equals(lost)).toList();
-        String role = Leading.status(lost).path("role").asText();
+        makeLeader(lost, running(all, NodeImage.name()));
         Duration pause =
             steps.take(
-                lost.name() + ", " + role + ", cut off and replaced",
+                lost.name() + " cut off while it leads, and replaced",
                 () -> {
                   swarm.cutOff(lost);
                   awaitNodes(left, NodeImage.name());
@@ -89,6 +90,22 @@ final class SwarmIT {
       load.stop();
       readers.stop();
     }
+  }
+
+  private static void makeLeader(Machine next, List<Machine> nodes) {
+    if (!Leading.isLeader(next)) {
+      Leading.awaitSettled(nodes, Swarm.PATIENCE).client().switchover(next.url(), "");
+    }
+    assertThat(Leading.awaitSettled(nodes, Swarm.PATIENCE)).isEqualTo(next);
+  }
+
+  private static void assertRemovedNodeGetsNoClients(List<Machine> nodes) {
+    makeLeader(nodes.get(0), nodes);
+    Answer removed = nodes.get(0).client().changeMembers("remove=" + nodes.get(2).url());
+    assertThat(removed.status()).as("%s", removed).isEqualTo(200);
+    Eventually.asserted(
+        Swarm.PATIENCE,
+        () -> assertThat(running(nodes, NEXT_IMAGE)).isEqualTo(nodes.subList(0, 2)));
   }
 
   private static void update(Swarm swarm, List<Machine> all, List<Machine> first) {
