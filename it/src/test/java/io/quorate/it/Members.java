@@ -52,4 +52,16 @@ final class Members {
     }
     return members;
   }
+
+  /**
+   * Stores much data. The injected delay holds up each part of it, of which the others have all.
+   */
+  static void slowDownLearning(NodeHandle leader) {
+    for (int key = 0; key < 16; key++) {
+      String value = "x".repeat(1 << 20);
+      assertThat(leader.client().put("key-" + key, value, "w=1").status()).isEqualTo(200);
+    }
+    String slow = "{\"min_delay_ms\":1000,\"max_delay_ms\":1000}";
+    assertThat(leader.client().patchConfig(slow).status()).isEqualTo(200);
+  }
 }

@@ -63,18 +63,12 @@ final class MembersRefusedIT {
     assertThat(cluster.leader().client().put("key", "value", "w=all").status()).isEqualTo(200);
   }
 
-  /** The injected delay holds up each part of the data, of which the others have all. */
   @Test
   void nodeThatDoesNotCatchUpOnlyLearnsAndCanBeTakenBack() {
     ClusterPlan plan = patient(1);
     Cluster cluster = nodes.processes(plan);
     NodeHandle leader = cluster.leader();
-    for (int key = 0; key < 16; key++) {
-      String value = "x".repeat(1 << 20);
-      assertThat(leader.client().put("key-" + key, value, "w=1").status()).isEqualTo(200);
-    }
-    String slow = "{\"min_delay_ms\":1000,\"max_delay_ms\":1000}";
-    assertThat(leader.client().patchConfig(slow).status()).isEqualTo(200);
+    Members.slowDownLearning(leader);
     NodeHandle learner = nodes.newcomer(plan);
 
     Answer late = leader.client().changeMembers("add=" + learner.url() + "&timeout=5s");

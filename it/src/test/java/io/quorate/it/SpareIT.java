@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.EpochState;
 import io.quorate.loadgen.history.History;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,9 +35,13 @@ final class SpareIT {
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 50, 1, 1).withDeletes(20);
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(old), shape, history)) {
       load.awaitConfirmed(30);
+      long killedNanos = System.nanoTime();
       old.leader().kill();
       renewed.awaitLeader();
       assertCountsOnceReady(spare, renewed);
+      assertThat(Duration.ofNanos(System.nanoTime() - killedNanos))
+          .as("a node has five leases to restart")
+          .isGreaterThan(Duration.ofSeconds(10));
       load.awaitConfirmed(30);
       load.stop();
     }
@@ -66,6 +71,45 @@ final class SpareIT {
     Cluster renewed = new LedBy(leader, List.of(first.follower(1), spare));
     assertCountsOnceReady(spare, renewed);
     assertThat(spare.client().read("key", "consistency=local").status()).isEqualTo(404);
+  }
+
+  /** Otherwise it would hold up all changes, and push a healthy node out when it comes back. */
+  @Test
+  void lostLearnerIsGivenUpByANodeOfTheCluster() {
+    ClusterPlan plan = Members.patient(1);
+    Cluster cluster = nodes.processes(plan);
+    NodeHandle leader = cluster.leader();
+    NodeHandle watches = nodes.newcomer(plan.everywhere("SPARE_FOR", leader.url()));
+    Members.change(leader, "add=" + watches.url());
+    Members.slowDownLearning(leader);
+    NodeHandle learner = nodes.newcomer(plan);
+    leader
+        .client()
+        .changeMembers("add=" + learner.url() + "&remove=" + watches.url() + "&timeout=5s");
+    Eventually.asserted(
+        () -> assertThat(Members.members(leader)).contains("learner " + learner.url()));
+
+    learner.kill();
+
+    Eventually.asserted(
+        Eventually.LIMIT.multipliedBy(2),
+        () -> Members.assertFollowers(leader, cluster.follower(1), watches));
+  }
+
+  /** It may have been removed while it was cut off, and no election would tell it so. */
+  @Test
+  void nodeThatNeverStandsLooksForItsClusterWhenItsLeaderFallsSilent() {
+    ClusterPlan plan = PLAN.everywhere("FAILOVER", "manual");
+    Cluster cluster = nodes.processes(plan);
+    NodeHandle leader = cluster.leader();
+    NodeHandle spare = nodes.newcomer(plan.everywhere("SPARE_FOR", leader.url()));
+    Members.change(leader, "add=" + spare.url());
+    Eventually.asserted(() -> assertThat(spare.client().readiness().status()).isEqualTo(200));
+
+    leader.kill();
+
+    Eventually.asserted(
+        () -> assertThat(spare.printed()).contains("SPARE_FOR: " + leader.url() + ": 503"));
   }
 
   private static void assertCountsOnceReady(NodeHandle spare, Cluster renewed) {

@@ -437,6 +437,11 @@ public final class Node {
         : Optional.ofNullable(follower.leaderAddress());
   }
 
+  /** Whether it follows a leader that has made contact within a lease. */
+  public boolean hearsLeader(long nowNanos) {
+    return leaderAddress().isPresent() && !roles.hearsNobody(nowNanos);
+  }
+
   /** Whether it ends its leadership, or has ended it, only to lead on with other nodes. */
   public boolean leadsOn() {
     return change.isUnderWay();

@@ -429,6 +429,11 @@ final class Roles {
     return leaderless;
   }
 
+  /** Whether no leader has made contact for a lease. Not every node stands then. */
+  boolean hearsNobody(long nowNanos) {
+    return silence.isTooLong(nowNanos);
+  }
+
   /** Whether it asks to lead because it has lost its leader. */
   boolean standsByItself() {
     return candidacy != null && candidacy.cause() == Cause.SILENCE;

@@ -206,7 +206,7 @@ final class Node {
               config.spareFor(),
               addresses.forNodes(),
               config.leaseNanos(),
-              live.leaderSearch(),
+              live::isSettled,
               toLeader,
               owner)
           .watch();

@@ -262,6 +262,13 @@ public final class LiveNode implements NodeServices {
     log.note(core, now);
   }
 
+  /** Whether it leads, or hears a leader that has no learner. Runs on the loop. */
+  public boolean isSettled() {
+    Membership members = core.state().membership();
+    boolean anyLearns = members != null && members.votes().learner() != Votes.NOBODY;
+    return core.leader() != null || (core.hearsLeader(System.nanoTime()) && !anyLearns);
+  }
+
   private void noteFollowing(LeaderCard card) {
     LOG.info("following {} of epoch {}", card.id(), core.state().granted().epoch());
   }

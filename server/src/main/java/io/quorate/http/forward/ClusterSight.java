@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param leader where clients reach the leader; null if the node knows none
  * @param followers null unless the node leads
  */
-record ClusterSight(@Nullable HttpUrl leader, @Nullable List<Follower> followers) {
+record ClusterSight(long epoch, @Nullable HttpUrl leader, @Nullable List<Follower> followers) {
 
   /**
    * One follower.
@@ -27,6 +27,7 @@ record ClusterSight(@Nullable HttpUrl leader, @Nullable List<Follower> followers
 
   /** Reads an answer to {@code GET /v1/status}. Any other text names no leader. */
   static ClusterSight read(String status) {
+    long epoch = 0;
     HttpUrl leader = null;
     List<Follower> followers = null;
     try (JsonParser json = JsonText.FACTORY.createParser(status)) {
@@ -34,14 +35,15 @@ record ClusterSight(@Nullable HttpUrl leader, @Nullable List<Follower> followers
       for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
         json.nextToken();
         switch (name) {
+          case "epoch" -> epoch = json.getValueAsLong();
           case "leader_url" -> leader = HttpUrl.parse(json.getValueAsString("")).orElse(null);
           case "followers" -> followers = followers(json);
           default -> json.skipChildren();
         }
       }
-      return new ClusterSight(leader, followers);
+      return new ClusterSight(epoch, leader, followers);
     } catch (IOException noStatus) {
-      return new ClusterSight(null, null);
+      return new ClusterSight(0, null, null);
     }
   }
 
@@ -65,15 +67,22 @@ record ClusterSight(@Nullable HttpUrl leader, @Nullable List<Follower> followers
     return followers;
   }
 
+  /** Whether the node at this URL follows or learns. */
+  boolean has(String url) {
+    return followers != null && followers.stream().anyMatch(one -> HttpUrl.areSame(one.url, url));
+  }
+
   /**
-   * The lost node that has to leave for the spare at this URL to come. While there is a learner,
-   * only that can be the one: nodes change one at a time.
+   * The lost node that the node at this URL wants gone. While there is a learner, only that can be
+   * the one: nodes change one at a time. A node of the cluster needs no other's place.
    */
-  Optional<Follower> lostFor(String spare) {
-    if (followers == null || followers.stream().anyMatch(one -> HttpUrl.areSame(one.url, spare))) {
+  Optional<Follower> lostFor(String url) {
+    if (followers == null) {
       return Optional.empty();
     }
-    boolean changes = followers.stream().anyMatch(Follower::learns);
-    return followers.stream().filter(one -> one.lost && (one.learns || !changes)).findFirst();
+    boolean onlyLearner = has(url) || followers.stream().anyMatch(Follower::learns);
+    return followers.stream()
+        .filter(one -> one.lost && (one.learns || !onlyLearner) && !HttpUrl.areSame(one.url, url))
+        .findFirst();
   }
 }

@@ -6,18 +6,18 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringEncoder;
 import io.quorate.http.exchange.Paths;
 import io.quorate.replication.api.HttpUrl;
-import io.quorate.replication.api.LeaderSearch;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Watches a cluster while no leader makes contact with this node, and asks for the place of a node
- * that stays lost. It sends what an operator would, so a wrong guess costs a copy of the data and
- * never a write. Owned by one loop.
+ * that stays lost. Inside the cluster, it only has a lost learner removed, which would hold up all
+ * other changes. It sends what an operator would, so a wrong guess costs a copy of the data and
+ * never a write. Owned by the loop of the node's core.
  */
 public final class Spare {
 
@@ -32,18 +32,13 @@ public final class Spare {
 
   private final List<HttpUrl> cluster;
   private final String ownUrl;
-  private final long patienceNanos;
-  private final LeaderSearch search;
+  private final Patience patience;
+  private final BooleanSupplier settled;
   private final LeaderConnections connections;
   private final EventLoop loop;
 
   /** Index of the URL that is asked next. */
   private int turn;
-
-  /** The node that the leader has missed at each look since {@link #lostSinceNanos}. */
-  private ClusterSight.@Nullable Follower lost;
-
-  private long lostSinceNanos;
 
   /** What was logged last. */
   private String said = "";
@@ -54,18 +49,21 @@ public final class Spare {
   /**
    * @param cluster where nodes of the cluster may be; not empty
    * @param ownUrl where they reach this one
+   * @param settled whether there is nothing to watch
    */
   public Spare(
       List<HttpUrl> cluster,
       String ownUrl,
       long leaseNanos,
-      LeaderSearch search,
+      BooleanSupplier settled,
       LeaderConnections connections,
       EventLoop loop) {
     this.cluster = List.copyOf(cluster);
     this.ownUrl = ownUrl;
-    this.patienceNanos = LOST_LEASES * leaseNanos;
-    this.search = search;
+    this.patience =
+        new Patience(
+            Math.max(1, TimeUnit.NANOSECONDS.toMillis(LOST_LEASES * leaseNanos) / PAUSE_MILLIS));
+    this.settled = settled;
     this.connections = connections;
     this.loop = loop;
   }
@@ -76,8 +74,9 @@ public final class Spare {
   }
 
   private void look() {
-    if (search.found().isPresent()) {
-      lost = null;
+    if (settled.getAsBoolean()) {
+      patience.reset();
+      inVain = 0;
       said = "";
       watch();
     } else {
@@ -102,14 +101,13 @@ public final class Spare {
     }
     inVain = 0;
     ClusterSight.Follower missed = sight.lostFor(ownUrl).orElse(null);
-    long nowNanos = System.nanoTime();
     if (missed == null) {
-      say("no place is free in the cluster of " + leader);
-    } else if (!missed.equals(lost)) {
-      lostSinceNanos = nowNanos;
+      patience.reset();
+      if (!sight.has(ownUrl)) {
+        say("no place is free in the cluster of " + leader);
+      }
     }
-    lost = missed;
-    if (missed != null && nowNanos - lostSinceNanos >= patienceNanos) {
+    if (missed != null && patience.endsWith(sight.epoch(), missed.url())) {
       replace(leader, missed);
     } else {
       watch();
@@ -117,7 +115,6 @@ public final class Spare {
   }
 
   private void replace(HttpUrl leader, ClusterSight.Follower missed) {
-    lost = null; // each attempt may hold up writes for a moment, so the next one waits again
     QueryStringEncoder order = new QueryStringEncoder(Paths.MEMBERS);
     order.addParam("remove", missed.url());
     if (!missed.learns()) {
@@ -130,7 +127,11 @@ public final class Spare {
             leader.path() + order,
             "",
             (status, body) -> {
-              say("asked for the place of " + missed.url() + ": " + shown(status, body));
+              if (status.equals(HttpResponseStatus.CONFLICT)) {
+                patience.refused();
+              }
+              String asked = missed.learns() ? "asked to give up " : "asked for the place of ";
+              say(asked + missed.url() + ": " + shown(status, body));
               watch();
             })
         .send(leader.toString(), connections, loop);

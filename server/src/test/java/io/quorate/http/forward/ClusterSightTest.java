@@ -18,11 +18,13 @@ final class ClusterSightTest {
     "a probing; SPARE probing, nobody",
     "a probing; b catching_up learner, nobody",
     "a probing; b probing learner, http://b",
+    "SPARE streaming; b probing learner, http://b",
+    "a probing; SPARE probing learner, nobody",
   })
-  void spareOutsideTheClusterWantsTheLostLearnerGoneOrElseALostNode(String followers, String lost) {
+  void anyNodeWantsALostLearnerGoneAndOnlyOneOutsideALostFollower(String followers, String lost) {
     StringJoiner status =
         new StringJoiner(
-            ",", "{'access':{'followers':1},'leader_url':'http://l','followers':[", "]}");
+            ",", "{'epoch':7,'access':{'followers':1},'leader_url':'http://l','followers':[", "]}");
     for (String follower : followers.split("; ", -1)) {
       String[] words = follower.split(" ", -1);
       status.add(
@@ -35,6 +37,7 @@ final class ClusterSightTest {
               + "}");
     }
     ClusterSight sight = ClusterSight.read(status.toString().replace('\'', '"'));
+    assertThat(sight.epoch()).isEqualTo(7);
     assertThat(sight.leader()).hasToString("http://l");
     assertThat(sight.lostFor("http://spare").map(ClusterSight.Follower::url).orElse("nobody"))
         .isEqualTo(lost);
@@ -44,6 +47,6 @@ final class ClusterSightTest {
   @ValueSource(
       strings = {"", "<html>", "[1]", "{\"leader_url\":null}", "{\"leader_url\":\"http://l\","})
   void otherAnswersNameNobody(String answer) {
-    assertThat(ClusterSight.read(answer)).isEqualTo(new ClusterSight(null, null));
+    assertThat(ClusterSight.read(answer)).isEqualTo(new ClusterSight(0, null, null));
   }
 }
