@@ -41,18 +41,22 @@ final class ImageIT {
   }
 
   @Test
-  void nodesStartFromTheirClassCache() {
+  void nodesStartFromAClassCacheThatHoldsNoMachineCode() {
     ContainerCluster cluster = nodes.containers(ClusterPlan.of(1), 1);
     String entry = String.join(" ", cluster.leader().inspect().getConfig().getEntrypoint());
     assertThat(entry).startsWith("java ").contains("-XX:AOTCache=");
 
+    // Adapter caching is turned back on, so that Java would report any code in the cache.
+    String options =
+        "-XX:AOTMode=on -XX:+AOTAdapterCaching -Xlog:class+load,aot+codecache+init -jar ";
     Container.ExecResult strict =
-        cluster
-            .leader()
-            .run("bash", "-c", entry.replace("java ", "java -XX:AOTMode=on ") + " --version");
+        cluster.leader().run("bash", "-c", entry.replace("-jar ", options) + " --version");
 
-    assertThat(strict.getExitCode()).as("%s", strict).isZero();
+    assertThat(strict.getExitCode()).as("%s", strict.getStderr()).isZero();
     assertThat(strict.getStderr()).isEmpty();
+    assertThat(strict.getStdout().lines())
+        .anyMatch(line -> line.endsWith("io.quorate.node.Main source: shared objects file"))
+        .noneMatch(line -> line.contains("AOT code entries"));
   }
 
   private static List<String> publishedAt(ContainerNode node) {
@@ -64,7 +68,7 @@ final class ImageIT {
   }
 
   @Test
-  void healthCheckStartsNoJvmAndTheNodeStopsWithinItsDeadline() throws Exception {
+  void healthCheckStartsNoJvmAndTheNodeStopsOnSigterm() throws Exception {
     ContainerCluster cluster = nodes.unstarted(ClusterPlan.of(1), 1);
     ContainerNode node = cluster.follower(1);
     Timed.run("a node was ready after", node::start);
@@ -81,11 +85,9 @@ final class ImageIT {
     assertThat(check).startsWith("CMD").hasSize(2).noneMatch(word -> word.contains("java"));
     assertThat(node.run("cat", check.get(1)).getStdout()).contains("/livez").doesNotContain("java");
 
-    long begun = System.nanoTime();
     node.stop(STOP_SECONDS);
 
-    assertThat(System.nanoTime() - begun).isLessThan(STOP_SECONDS * 1_000_000_000L);
-    assertThat(node.awaitExit()).isZero();
+    assertThat(node.awaitExit()).as("137 if the engine had to kill the node").isZero();
     assertThat(node.printed()).contains("listening on").doesNotContainIgnoringCase("warning");
   }
 }

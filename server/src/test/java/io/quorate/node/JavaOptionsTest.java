@@ -16,11 +16,17 @@ final class JavaOptionsTest {
     assertThat(options().get(0)).isEqualTo("-XX:+IgnoreUnrecognizedVMOptions");
   }
 
-  /** Java 24 does not start if an experimental option comes before the one that unlocks them. */
+  /** They can corrupt copied arrays: JDK-8380060. */
   @Test
-  void experimentalOptionsAreUnlockedBeforeTheyAreUsed() throws IOException {
+  void compactObjectHeadersStayOff() throws IOException {
+    assertThat(options()).doesNotContain("-XX:+UseCompactObjectHeaders");
+  }
+
+  /** Java does not start if a diagnostic option comes before the one that unlocks them. */
+  @Test
+  void adapterCachingIsUnlockedAndThenDisabled() throws IOException {
     assertThat(options())
-        .containsSubsequence("-XX:+UnlockExperimentalVMOptions", "-XX:+UseCompactObjectHeaders");
+        .containsSubsequence("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
   }
 
   /** Then every program that starts nodes can read the file as the java command does. */
