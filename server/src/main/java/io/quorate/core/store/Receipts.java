@@ -3,7 +3,7 @@ package io.quorate.core.store;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
-import io.quorate.core.data.Token;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,13 +24,28 @@ public final class Receipts {
    */
   private static final int OVERHEAD_BYTES = 360;
 
+  /**
+   * A receipt's place in the order of writes. The revision alone is not unique: without disks, two
+   * leaders can use the same epoch, and a snapshot from one can replace the state of the other.
+   */
+  private record Position(long epoch, long version, String id) {
+    static final Comparator<Position> ORDER =
+        Comparator.comparingLong(Position::epoch)
+            .thenComparingLong(Position::version)
+            .thenComparing(Position::id);
+
+    Position(Mutation mutation, Receipt receipt) {
+      this(mutation.epoch(), mutation.version(), receipt.id());
+    }
+  }
+
   private final Map<String, Mutation> byId = new HashMap<>();
 
   /** Approximate memory of all receipts. Written by the owner. */
   private volatile long sizeBytes;
 
   /** Invariant: the same receipts as in {@link #byId}. */
-  private final TreeMap<Token, Mutation> oldestFirst = new TreeMap<>();
+  private final TreeMap<Position, Mutation> oldestFirst = new TreeMap<>(Position.ORDER);
 
   /** Keeps the mutation's receipt, if it has one, unless a newer one with the same id is held. */
   public void add(Mutation mutation) {
@@ -53,10 +68,10 @@ public final class Receipts {
     Mutation kept = mutation.attributes().receiptOnly() ? mutation : mutation.onlyReceipt();
     Mutation held = byId.put(receipt.id(), kept);
     if (held != null) {
-      oldestFirst.remove(held.token());
+      oldestFirst.remove(new Position(held, receipt));
       count(receipt, held, -1);
     }
-    oldestFirst.put(kept.token(), kept);
+    oldestFirst.put(new Position(kept, receipt), kept);
     count(receipt, kept, 1);
   }
 
@@ -80,9 +95,9 @@ public final class Receipts {
   }
 
   private void remove(Mutation kept) {
-    oldestFirst.remove(kept.token());
     Receipt receipt = kept.attributes().receipt();
     if (receipt != null) {
+      oldestFirst.remove(new Position(kept, receipt));
       byId.remove(receipt.id());
       count(receipt, kept, -1);
     }

@@ -84,6 +84,17 @@ final class ReceiptsTest {
   }
 
   @Test
+  void receiptsWithTheSameRevisionAreRemovedIndependently() {
+    receipts.add(appended("stale", 1, 1, 100));
+    receipts.put(appended("current", 1, 1, 100));
+    receipts.retain(Set.of("current"));
+    assertThat(receipts.find("stale")).isNull();
+    assertThat(receipts.all()).containsExactly(receipts.find("current"));
+    receipts.forgetThrough(1);
+    assertThat(receipts.sizeBytes()).isZero();
+  }
+
+  @Test
   void leaderForgetsItsReceiptsExactlyWhenTheirTimeIsOver() {
     ReceiptTimes times = new ReceiptTimes(receipts, KEPT_MILLIS, 1_000);
     receipts.add(appended("early", 1, 1, 1_010));

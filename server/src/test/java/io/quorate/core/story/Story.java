@@ -22,11 +22,12 @@ import java.util.function.BiPredicate;
  *
  * <pre>
  *  elect by themselves      from now on, nodes do not wait for a promotion
+ *  use no disks             a crash loses all data, and a leader starts once one follower responds
  *  start n0 n1 n2           the first is the leader
  *  put a=1 w=2 at n0        also of several keys; with id=x, the client may repeat it
  *  delete a w=2 at n0
  *  read a at n1             a confirmed read at the leader, a local read at a follower
- *  promote n1
+ *  promote n1               also "promote n1 by force"
  *  hand over from n0 to n1
  *  deliver                  all messages, and all that are sent in reply
  *  deliver n0 to n1 n2      what is under way now; without "to", from n0 to anyone
@@ -54,6 +55,7 @@ final class Story {
   private final Map<String, StoryNode> nodes = new LinkedHashMap<>();
   private final List<String> lines = new ArrayList<>();
   private boolean automatic;
+  private boolean durable = true;
   private long nowNanos;
   private long ids;
 
@@ -79,10 +81,11 @@ final class Story {
     String last = words.get(words.size() - 1);
     switch (words.get(0)) {
       case "elect" -> automatic = true;
+      case "use" -> durable = false;
       case "start" -> start(rest);
       case "put", "delete" -> write(rest);
       case "read" -> node(last).read(Key.of(rest.get(0)));
-      case "promote" -> node(last).promote();
+      case "promote" -> node(rest.get(0)).promote(last.equals("force"));
       case "hand" -> node(rest.get(2)).handOver(last);
       case "tick" -> tick(Long.parseLong(rest.get(0)));
       case "run" -> run(Long.parseLong(rest.get(0)));
@@ -179,6 +182,10 @@ final class Story {
 
   boolean isAutomatic() {
     return automatic;
+  }
+
+  boolean isDurable() {
+    return durable;
   }
 
   long nowNanos() {

@@ -13,6 +13,7 @@ import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.Write;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -37,22 +38,25 @@ final class StoryNode implements Waiter {
 
   void start() throws ReflectiveOperationException {
     Membership members = story.members(name);
+    boolean durable = story.isDurable();
+    long leaseNanos = durable ? limits.linkTimeoutNanos() : 0;
     Node.Settings settings =
         new Node.Settings(
             new ProcessIdentity(incarnation, story.nextId()),
             members.self() == 0 ? members : null,
-            0,
-            true,
+            durable ? 0 : 1,
+            durable,
             story::isAutomatic,
             1,
-            limits.linkTimeoutNanos(),
-            limits.linkTimeoutNanos(),
+            leaseNanos,
+            leaseNanos,
             limits,
             Cores.WALL,
             story::nextId);
     StoryLinks links = new StoryLinks(this, story);
-    Node starting =
-        new Node(settings, disk.load(limits.backlogBytes()), links, () -> {}, story.nowNanos());
+    NodeState state =
+        durable ? disk.load(limits.backlogBytes()) : new NodeState(limits.backlogBytes());
+    Node starting = new Node(settings, state, links, () -> {}, story.nowNanos());
     node = starting;
     run(() -> starting.start(story.nowNanos()));
   }
@@ -132,10 +136,10 @@ final class StoryNode implements Waiter {
     tell("refused, " + refusal.reason());
   }
 
-  void promote() {
+  void promote(boolean force) {
     long now = story.nowNanos();
     long deadlineNanos = now + 10 * limits.linkTimeoutNanos();
-    run(() -> node().promote(false, deadlineNanos, this::promoted, now));
+    run(() -> node().promote(force, deadlineNanos, this::promoted, now));
   }
 
   private void promoted(PromotionOutcome outcome) {
