@@ -13,6 +13,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * The one event loop that all connections of a command share, on epoll where the machine has it and
@@ -26,6 +27,7 @@ public final class HttpClient implements AutoCloseable {
   private final ClientAccess access;
   private final EventLoopGroup group;
   private final Bootstrap bootstrap;
+  private final LongSupplier clock;
 
   /** A client that shows nothing. */
   public HttpClient() {
@@ -35,6 +37,7 @@ public final class HttpClient implements AutoCloseable {
   /** Starts the loop; {@link #close} ends it. */
   public HttpClient(ClientAccess access) {
     this.access = access;
+    clock = System::nanoTime;
     boolean epoll = Epoll.isAvailable();
     group =
         new MultiThreadIoEventLoopGroup(
@@ -47,6 +50,19 @@ public final class HttpClient implements AutoCloseable {
             .option(ChannelOption.TCP_NODELAY, true)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS);
     group.next().execute(TimerSlack::reduce);
+  }
+
+  /** A client on the given loop, transport and clock, so that a test can control time. */
+  HttpClient(EventLoop loop, Bootstrap bootstrap, LongSupplier clock) {
+    this.access = ClientAccess.NONE;
+    this.group = loop;
+    this.bootstrap = bootstrap;
+    this.clock = clock;
+  }
+
+  /** The clock that times requests and responses: {@link System#nanoTime}, except in tests. */
+  public long nanoTime() {
+    return clock.getAsLong();
   }
 
   /** Header fields of every request, with their line ends. */
@@ -62,7 +78,7 @@ public final class HttpClient implements AutoCloseable {
   /** A connection to {@code node}, opened by its first request, and again after it was lost. */
   public HttpConnection connection(NodeUrl node, Duration answerLimit) {
     EventLoop loop = group.next();
-    return new HttpConnection(loop, bootstrap.clone(loop), node, access, answerLimit);
+    return new HttpConnection(loop, clock, bootstrap.clone(loop), node, access, answerLimit);
   }
 
   /** Sends one request on its own connection, and waits for the answer or a timeout. */

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ public final class HttpConnection implements AutoCloseable {
   private static final long WATCH_MILLIS = 100;
 
   private final EventLoop loop;
+  private final LongSupplier clock;
   private final Bootstrap bootstrap;
   private final NodeUrl node;
   private final ClientAccess access;
@@ -44,11 +46,13 @@ public final class HttpConnection implements AutoCloseable {
 
   HttpConnection(
       EventLoop loop,
+      LongSupplier clock,
       Bootstrap bootstrap,
       NodeUrl node,
       ClientAccess access,
       Duration answerLimit) {
     this.loop = loop;
+    this.clock = clock;
     this.node = node;
     this.access = access;
     this.answerLimit = answerLimit;
@@ -91,7 +95,7 @@ public final class HttpConnection implements AutoCloseable {
     assert waiting == null;
     waiting = whenDone;
     this.keepsBody = keepsBody;
-    sentNanos = System.nanoTime();
+    sentNanos = clock.getAsLong();
     Channel open = channel;
     if (closed) {
       request.release();
@@ -130,7 +134,7 @@ public final class HttpConnection implements AutoCloseable {
 
   /** Reports a failed write to {@link LossHandler}, without a promise for each write. */
   private void write(Channel open, ByteBuf request) {
-    sentNanos = System.nanoTime();
+    sentNanos = clock.getAsLong();
     open.writeAndFlush(request, open.voidPromise());
   }
 
@@ -139,7 +143,7 @@ public final class HttpConnection implements AutoCloseable {
     var timer =
         loop.scheduleAtFixedRate(
             () -> {
-              if (waiting != null && System.nanoTime() - sentNanos > answerLimit.toNanos()) {
+              if (waiting != null && clock.getAsLong() - sentNanos > answerLimit.toNanos()) {
                 lost(open, "no answer from " + node + " within " + answerLimit.toMillis() + " ms");
               }
             },
@@ -214,7 +218,7 @@ public final class HttpConnection implements AutoCloseable {
         channel = null;
         from.close();
       }
-      finish(new Answer(status, version, body, sentNanos, System.nanoTime(), null));
+      finish(new Answer(status, version, body, sentNanos, clock.getAsLong(), null));
     }
 
     @Override

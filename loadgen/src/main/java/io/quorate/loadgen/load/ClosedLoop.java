@@ -34,7 +34,7 @@ final class ClosedLoop implements Pace {
 
   @Override
   public void start(List<Lane> lanes) {
-    startNanos = System.nanoTime();
+    startNanos = traffic.nanoTime();
     going = lanes.size();
     lanes.forEach(this::next);
   }
@@ -44,7 +44,7 @@ final class ClosedLoop implements Pace {
       cutShort = "more than " + WriteLog.MOST_UNCONFIRMED + " writes failed";
       ending = true;
     }
-    long nowNanos = System.nanoTime();
+    long nowNanos = traffic.nanoTime();
     if (!ending && !quota.isUsedUp(traffic.writesBegun(), nowNanos - startNanos)) {
       lane.send(Lane.WHEN_SENT);
       return;

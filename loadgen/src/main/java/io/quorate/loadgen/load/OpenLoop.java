@@ -34,7 +34,7 @@ final class OpenLoop implements Pace {
   private int lanes;
   private long originNanos;
 
-  /** When the next request is to start, by {@link System#nanoTime}. */
+  /** When the next request is to start, by {@link Traffic#nanoTime}. */
   private long nextNanos;
 
   /** Whether no further request is to start. */
@@ -52,7 +52,7 @@ final class OpenLoop implements Pace {
 
   @Override
   public void start(List<Lane> all) {
-    originNanos = System.nanoTime() + LEAD_NANOS;
+    originNanos = traffic.nanoTime() + LEAD_NANOS;
     lanes = all.size();
     idle.addAll(all);
     advance();
@@ -86,7 +86,7 @@ final class OpenLoop implements Pace {
       endWhenAllAreIdle();
     } else if (!timerSet && !idle.isEmpty()) {
       timerSet = true;
-      loop.schedule(this::due, nextNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      loop.schedule(this::due, nextNanos - traffic.nanoTime(), TimeUnit.NANOSECONDS);
     }
   }
 
@@ -96,7 +96,7 @@ final class OpenLoop implements Pace {
       return;
     }
     for (Lane lane = idle.peek(); lane != null && !over; lane = idle.peek()) {
-      long nowNanos = System.nanoTime();
+      long nowNanos = traffic.nanoTime();
       if (nextNanos > nowNanos) {
         break;
       }
@@ -128,7 +128,7 @@ final class OpenLoop implements Pace {
 
   @Override
   public void free(Lane lane, boolean succeeded) {
-    long nowNanos = System.nanoTime();
+    long nowNanos = traffic.nanoTime();
     if (succeeded) {
       rate.succeeded(lane.intendedNanos() - originNanos, nowNanos - originNanos);
     }
@@ -142,7 +142,7 @@ final class OpenLoop implements Pace {
 
   private void endWhenAllAreIdle() {
     if (idle.size() == lanes && !done.isDone()) {
-      double seconds = (System.nanoTime() - originNanos) / 1e9;
+      double seconds = (traffic.nanoTime() - originNanos) / 1e9;
       done.complete(new RunEnd(seconds, rate.isReached(), cutShort));
     }
   }
@@ -158,7 +158,7 @@ final class OpenLoop implements Pace {
   @Override
   public void stopped() {
     if (!over) {
-      dropDue(System.nanoTime());
+      dropDue(traffic.nanoTime());
       over(StopSignal.STOPPED);
     }
   }

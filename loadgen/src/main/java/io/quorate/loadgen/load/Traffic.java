@@ -124,6 +124,11 @@ public final class Traffic implements AutoCloseable {
     return recording;
   }
 
+  /** The current time, by the clock that also times the responses. */
+  long nanoTime() {
+    return client.nanoTime();
+  }
+
   WriteLog log() {
     return log;
   }

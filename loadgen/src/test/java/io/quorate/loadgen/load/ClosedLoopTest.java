@@ -97,13 +97,13 @@ final class ClosedLoopTest {
     assertThat(recording.writes().failuresByKind()).containsEntry("no answer", 2L);
   }
 
+  /** Two requests start at once, and one more with each response from 1 ms through 149 ms. */
   @Test
   void loadEndsAfterItsDuration() {
-    try (Traffic traffic = traffic(leader.url(), 2)) {
-      Quota quota = Quota.lasting(Duration.ofMillis(150));
-      assertThat(traffic.closed(quota, recording).join().seconds()).isBetween(0.15, 5.0);
-    }
-    assertThat(recording.count()).isPositive();
+    Quota quota = Quota.lasting(Duration.ofMillis(150));
+    SimulatedRun run = SimulatedRun.closed(request -> Duration.ofMillis(1), 2, quota);
+    assertThat(run.recording().count()).isEqualTo(151);
+    assertThat(run.end().seconds()).isEqualTo(0.151);
   }
 
   @Test
