@@ -2,6 +2,7 @@ package io.quorate.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
@@ -154,25 +156,23 @@ final class TlsTest {
     }
   }
 
+  /** The client notices by a failed write. No other timeout can close the connection. */
   @Test
   void clientThatReadsNothingIsCutOff() throws Exception {
-    int port = serve(HASTY, Tls.REQUIRED);
+    long never = TimeUnit.HOURS.toNanos(1);
+    Timeouts timeouts = new Timeouts(never, never, never, TimeUnit.MILLISECONDS.toNanos(300));
+    int port = serve(HttpOptions.DEFAULT.with(timeouts), Tls.REQUIRED);
     try (Socket socket = connect(port)) {
       Loopback.send(socket, Wire.request("PUT", "/v1/kv/k", "v".repeat(1_000_000)));
       assertThat(socket.getInputStream().read()).isEqualTo('H');
       Loopback.send(socket, Wire.request("GET", "/v1/kv/k", "").repeat(30));
-      Thread.sleep(1500);
-      assertThatThrownBy(
-              () -> {
-                byte[] all = socket.getInputStream().readAllBytes();
-                throw new IOException("only " + all.length);
-              })
-          .isInstanceOf(IOException.class)
-          .message()
-          .satisfiesAnyOf(
-              message -> assertThat(message).containsIgnoringCase("reset"),
-              message -> assertThat(message).matches("only [0-9]{1,7}"),
-              message -> assertThat(message).containsIgnoringCase("closed"));
+      String probe = Wire.request("GET", "/livez", "");
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> Loopback.send(socket, probe))
+                      .isInstanceOf(IOException.class));
     }
   }
 

@@ -1,7 +1,6 @@
 package io.quorate.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import io.quorate.core.state.WallClock.Known;
 import io.quorate.log.DataDirectory;
@@ -10,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,11 +20,9 @@ final class MachineClockTest {
   private static final long YEAR_MILLIS = 365L * 24 * 3_600 * 1_000;
   private static final long WALL_MILLIS = 50 * YEAR_MILLIS;
 
-  /** Upper bound for the time between two readings of the monotonic clock. */
-  private static final long TEST_MILLIS = 60_000;
-
   @TempDir private Path temporary = Path.of("");
 
+  private final long startNanos = System.nanoTime();
   private long wallMillis = WALL_MILLIS;
 
   @BeforeEach
@@ -64,6 +62,15 @@ final class MachineClockTest {
     }
   }
 
+  /** The fake wall clock stands still while the monotonic clock runs, which adds to an offset. */
+  private void assertAhead(Known known, long millis) {
+    assertThat(known.aheadMillis()).isBetween(millis, millis + elapsedMillis());
+  }
+
+  private long elapsedMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+  }
+
   private byte formatOfTheDirectory() throws IOException {
     return Files.readAllBytes(temporary.resolve("data/identity"))[11];
   }
@@ -75,7 +82,7 @@ final class MachineClockTest {
     write("uptime", "1060.25 3000.10\n");
     Known known = known();
     assertThat(known.certain()).isTrue();
-    assertThat(known.aheadMillis()).isCloseTo(60_000 - 7 * YEAR_MILLIS, within(TEST_MILLIS));
+    assertAhead(known, 60_000 - 7 * YEAR_MILLIS);
   }
 
   @Test
@@ -91,7 +98,7 @@ final class MachineClockTest {
     wallMillis -= 3 * YEAR_MILLIS;
     note(WALL_MILLIS, 3 * YEAR_MILLIS);
     boot(6);
-    wallMillis = WALL_MILLIS + 60_000;
+    wallMillis = WALL_MILLIS + 3_600_000;
     assertThat(known()).isEqualTo(new Known(0, false));
     wallMillis -= 3 * YEAR_MILLIS;
     assertThat(known()).isEqualTo(new Known(3 * YEAR_MILLIS, false));
@@ -112,7 +119,7 @@ final class MachineClockTest {
     wallMillis = 0;
     Known known = known();
     assertThat(known.certain()).isFalse();
-    assertThat(known.aheadMillis()).isCloseTo(WALL_MILLIS, within(TEST_MILLIS));
+    assertAhead(known, WALL_MILLIS);
   }
 
   @Test
@@ -165,7 +172,7 @@ final class MachineClockTest {
     try (DataDirectory directory = directory()) {
       long earlierNanos = System.nanoTime() - 3_600_000_000_000L;
       assertThat(clock(directory).millis(earlierNanos))
-          .isCloseTo(WALL_MILLIS - 3_600_000, within(TEST_MILLIS));
+          .isBetween(WALL_MILLIS - 3_600_000 - elapsedMillis(), WALL_MILLIS - 3_600_000);
     }
   }
 }

@@ -133,15 +133,17 @@ final class MetricsTest {
     assertThat(before.value("quorate_pending_writes{state=\"overdue\"}")).isZero();
     assertThat(before.value("quorate_confirmation_lag_seconds")).isZero();
     expect(200, "PATCH", leader, "/v1/config", "{\"min_delay_ms\":60000,\"max_delay_ms\":60000}");
+    long startNanos = System.nanoTime();
     expect(504, "PUT", leader, "/v1/kv/k?timeout=50ms", "value");
+    await().until(() -> cluster.scrape(leader).value("quorate_confirmation_lag_seconds") >= 0.05);
     Scrape after = cluster.scrape(leader);
+    double elapsedSeconds = (System.nanoTime() - startNanos) / 1e9;
     assertThat(after.grownSince(before, "quorate_writes_total"))
         .isEqualTo(Map.of("quorate_writes_total{outcome=\"unconfirmed\"}", 1.0));
     assertThat(after.value("quorate_pending_writes{state=\"overdue\"}")).isOne();
     assertThat(after.value("quorate_pending_bytes")).isPositive();
     assertThat(after.value("quorate_backlog_bytes")).isPositive();
-    // The write waited about 50 ms for its answer, to within one tick.
-    assertThat(after.value("quorate_confirmation_lag_seconds")).isBetween(0.01, 60.0);
+    assertThat(after.value("quorate_confirmation_lag_seconds")).isBetween(0.05, elapsedSeconds);
     assertThat(after.grownSince(before, "quorate_follower_lag_versions")).hasSize(2);
     assertThat(after.grownSince(before, "quorate_follower_lag_seconds")).hasSize(2);
     assertThat(after.grownSince(before, "quorate_follower_in_flight")).hasSize(2);

@@ -19,56 +19,67 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * A real leader's links over loopback, with an injected delay so large that this machine's own
- * delays do not matter.
- */
+/** A real leader's links over loopback, with an injected delay. Each node has its own loop. */
 class InjectedDelayTest {
 
   private static final long MIN_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
   private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
   private static final int WRITES = 400;
   private static final long SEED = 20_240_607;
+  private static final Duration LIMIT = Duration.ofSeconds(30);
+
+  /** The histogram of round trips keeps three digits. */
+  private static final double ROUNDING = 1.001;
 
   private final MultiThreadIoEventLoopGroup loops =
-      new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+      new MultiThreadIoEventLoopGroup(3, NioIoHandler.newFactory());
+  private final EventLoop loopOfOne = loops.next();
+  private final EventLoop loopOfOther = loops.next();
+  private final RecordingFollower one = new RecordingFollower(loopOfOne, 1);
+  private final RecordingFollower other = new RecordingFollower(loopOfOther, 2);
   private final AtomicInteger confirmed = new AtomicInteger();
   private final long[] givenNanos = new long[WRITES + 1];
-  private RecordingFollower one;
-  private RecordingFollower other;
   private LeaderReplica leader;
 
-  @BeforeEach
-  void start() {
-    EventLoop loop = (EventLoop) loops.next();
-    one = new RecordingFollower(loop, 1);
-    other = new RecordingFollower(loop, 2);
-    Settings settings =
-        new Settings(2, MIN_DELAY_NANOS, MAX_DELAY_NANOS, TimeUnit.SECONDS.toNanos(30));
+  private void start(long minDelayNanos, long maxDelayNanos) {
+    Settings settings = new Settings(2, minDelayNanos, maxDelayNanos, LIMIT.toNanos());
     LoopbackNode leading =
-        new LoopbackNode(loop, "leader", SEED, (path, body) -> {})
+        new LoopbackNode(loops.next(), "leader", SEED, (path, body) -> {})
             .lead(List.of(one.node, other.node), settings);
     await().until(leading::serves);
     leader = leading.leader();
     await().until(() -> one.node.isCaughtUp() && other.node.isCaughtUp());
-    for (int write = 1; write <= WRITES; write++) {
-      givenNanos[write] = System.nanoTime();
-      leader.write(
-          new WriteRequest(
-              Key.of("k" + write % 10),
-              new byte[] {1},
-              Condition.NONE,
-              2,
-              System.nanoTime() + settings.writeTimeoutNanos(),
-              new Counter()));
+  }
+
+  /** Starts a write that needs both followers. */
+  private void write(int version) {
+    givenNanos[version] = System.nanoTime();
+    leader.write(
+        new WriteRequest(
+            Key.of("k" + version % 10),
+            new byte[] {1},
+            Condition.NONE,
+            2,
+            System.nanoTime() + LIMIT.toNanos(),
+            new Counter()));
+  }
+
+  private void awaitConfirmed(int writes) {
+    await().atMost(LIMIT).until(() -> confirmed.get() == writes);
+  }
+
+  private void writeAllWithRandomDelays() {
+    start(MIN_DELAY_NANOS, MAX_DELAY_NANOS);
+    for (int version = 1; version <= WRITES; version++) {
+      write(version);
     }
-    await().atMost(Duration.ofSeconds(30)).until(() -> confirmed.get() == WRITES);
+    awaitConfirmed(WRITES);
   }
 
   @AfterEach
@@ -78,6 +89,7 @@ class InjectedDelayTest {
 
   @Test
   void laterWritesOvertakeEarlierOnesOnOneLink() {
+    writeAllWithRandomDelays();
     assertThat(overtakings(one.arrivals)).isGreaterThan(WRITES / 10);
     assertThat(overtakings(other.arrivals)).isGreaterThan(WRITES / 10);
     assertThat(leader.store().keys()).isEqualTo(10);
@@ -89,48 +101,79 @@ class InjectedDelayTest {
   }
 
   /**
-   * All writes are assigned versions within a few milliseconds, so they arrive in the order of
-   * their delays.
+   * Compares only consecutive writes: the order of distant ones also depends on when they were
+   * started, which is the same for both followers.
    */
   @Test
   void delaysOfTwoFollowersAreIndependent() {
-    List<Double> orderAtOne = places(one);
-    assertThat(correlation(orderAtOne, places(other))).isBetween(-0.25, 0.25);
+    writeAllWithRandomDelays();
+    List<Double> orderAtOne = orderOfNeighbours(one);
+    assertThat(correlation(orderAtOne, orderOfNeighbours(other))).isBetween(-0.25, 0.25);
     assertThat(correlation(orderAtOne, orderAtOne)).isGreaterThan(0.99);
   }
 
   @Test
   void noWriteArrivesBeforeTheMinimumDelay() {
+    writeAllWithRandomDelays();
     for (int version = 1; version <= WRITES; version++) {
       long arrived = one.arrivedNanos.getOrDefault((long) version, 0L);
       assertThat(arrived - givenNanos[version]).isGreaterThanOrEqualTo(MIN_DELAY_NANOS);
     }
   }
 
-  /** Each of two followers receives about half of the writes later than the other. */
   @Test
-  void followerWithTheLongerDelayCompletesTheQuorumOfAll() {
+  void followerThatAcknowledgesLastCompletesTheQuorumOfAll() {
+    start(MIN_DELAY_NANOS, MIN_DELAY_NANOS);
+    writeWhileBlocked(1, loopOfOne);
+    writeWhileBlocked(2, loopOfOther);
+    writeWhileBlocked(3, loopOfOther);
     List<NodeStatus.QuorumCompletions> completions = Objects.requireNonNull(status().completions());
     assertThat(completions).hasSize(1);
     NodeStatus.QuorumCompletions ofBoth = completions.get(0);
     assertThat(ofBoth.required()).isEqualTo(2);
-    assertThat(ofBoth.writes()).isEqualTo(WRITES);
+    assertThat(ofBoth.writes()).isEqualTo(3);
     assertThat(ofBoth.followers())
-        .extracting(NodeStatus.QuorumCompletions.Completed::id)
-        .containsExactly("f1", "f2");
-    assertThat(ofBoth.followers())
-        .allSatisfy(follower -> assertThat(follower.count()).isBetween(120L, 280L));
+        .containsExactly(
+            new NodeStatus.QuorumCompletions.Completed("f1", 1),
+            new NodeStatus.QuorumCompletions.Completed("f2", 2));
   }
 
+  /** Blocks one follower's loop until the other follower has acknowledged the write. */
+  private void writeWhileBlocked(int version, EventLoop loop) {
+    CompletableFuture<Void> blocked = new CompletableFuture<>();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    loop.execute(
+        () -> {
+          blocked.complete(null);
+          released.join();
+        });
+    try {
+      blocked.join();
+      write(version);
+      await()
+          .until(
+              () ->
+                  status().followers().stream()
+                      .anyMatch(follower -> follower.acknowledgedVersion() == version));
+    } finally {
+      released.complete(null);
+    }
+    awaitConfirmed(version);
+  }
+
+  /** The delay and the round trip follow one another, so both fit into the time of the write. */
   @Test
   void roundTripsExcludeTheInjectedDelay() {
-    double meanLagMicros = (MIN_DELAY_NANOS + MAX_DELAY_NANOS) / 2_000.0;
+    start(MAX_DELAY_NANOS, MAX_DELAY_NANOS);
+    write(1);
+    awaitConfirmed(1);
+    double restMicros = (System.nanoTime() - givenNanos[1] - MAX_DELAY_NANOS) / 1e3;
     assertThat(status().followers())
         .hasSize(2)
         .allSatisfy(
             follower -> {
-              assertThat(follower.roundTrip().count()).isBetween(10L, (long) WRITES);
-              assertThat(follower.roundTrip().p50Micros()).isBetween(1.0, meanLagMicros / 3);
+              assertThat(follower.roundTrip().count()).isOne();
+              assertThat(follower.roundTrip().maxMicros()).isBetween(1.0, ROUNDING * restMicros);
             });
   }
 
@@ -138,13 +181,14 @@ class InjectedDelayTest {
     return leader.status().toCompletableFuture().join();
   }
 
-  /** Each version's place in the order of arrival, by version. */
-  private static List<Double> places(RecordingFollower follower) {
-    List<Double> places = new ArrayList<>();
-    for (long version = 1; version <= WRITES; version++) {
-      places.add((double) follower.arrivals.indexOf(version));
+  /** For each version but the last: 1 if it arrived before the next version, otherwise -1. */
+  private static List<Double> orderOfNeighbours(RecordingFollower follower) {
+    List<Double> order = new ArrayList<>();
+    for (long version = 1; version < WRITES; version++) {
+      boolean inOrder = follower.arrivals.indexOf(version) < follower.arrivals.indexOf(version + 1);
+      order.add(inOrder ? 1.0 : -1.0);
     }
-    return places;
+    return order;
   }
 
   private static long overtakings(List<Long> arrivals) {

@@ -25,6 +25,9 @@ final class BatchLaneTest {
 
   private static final long ROUND_TRIP_NANOS = TimeUnit.SECONDS.toNanos(20);
 
+  /** The histogram of round trips keeps three digits. */
+  private static final double ROUNDING = 1.001;
+
   private final EmbeddedChannel channel = new EmbeddedChannel();
   private final List<BatchLane.Progress> sent = new ArrayList<>();
   private final List<Throwable> failures = new ArrayList<>();
@@ -87,11 +90,14 @@ final class BatchLaneTest {
     BatchLane.Progress batch = sendOne(2);
     long beforeNanos = System.nanoTime();
     batch.sent();
-    batch.answered(beforeNanos + ROUND_TRIP_NANOS);
+    long afterNanos = System.nanoTime();
+    batch.answered(afterNanos + ROUND_TRIP_NANOS);
     NodeStatus.RoundTrip measured = lane.roundTrip();
     assertThat(sent).hasSize(1);
     assertThat(measured.count()).isOne();
-    assertThat(measured.maxMicros()).isBetween(10e6, 20.02e6);
+    assertThat(measured.maxMicros())
+        .isBetween(
+            ROUND_TRIP_NANOS / 1e3, ROUNDING * (ROUND_TRIP_NANOS + afterNanos - beforeNanos) / 1e3);
   }
 
   @Test
@@ -129,16 +135,21 @@ final class BatchLaneTest {
     assertThat(sizes).containsExactly(1, 39);
   }
 
+  /** Appends too few writes to fill a batch, which would be sent at once. */
   @Test
   void underLoadABatchThatNoWriteWaitsForGrowsForAWhile() {
     long startNanos = System.nanoTime();
-    for (int version = 1; sizes.isEmpty(); version++) {
+    int writes = 0;
+    while (sizes.isEmpty()) {
       precedence.note(3, System.nanoTime());
-      append(version);
+      if (writes < 100) {
+        writes++;
+        append(writes);
+      }
       channel.runPendingTasks();
     }
     assertThat(System.nanoTime() - startNanos).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(2));
-    assertThat(sizes).singleElement().satisfies(size -> assertThat(size).isGreaterThan(1));
+    assertThat(sizes).containsExactly(writes);
   }
 
   @Test
