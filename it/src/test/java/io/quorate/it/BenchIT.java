@@ -25,6 +25,7 @@ final class BenchIT {
     Path temporary = Files.createDirectory(directory.resolve("temporary"));
     Path out = directory.resolve("out");
 
+    long startNanos = System.nanoTime();
     JarRun run =
         JarRun.of(
             Jars.BENCH,
@@ -40,7 +41,8 @@ final class BenchIT {
     assertThat(run.printed()).doesNotContain("WARNING");
     JsonNode row = new ObjectMapper().readTree(out.resolve("bench.json").toFile()).at("/rows/0");
     assertThat(row.path("row").asText()).isEqualTo("cold-start");
-    assertThat(row.path("median").asDouble()).isBetween(0.05, 60.0);
+    assertThat(row.path("median").asDouble())
+        .isBetween(0.05, (System.nanoTime() - startNanos) / 1e9);
     assertThat(row.path("verdict").asText()).isIn("aim met", "met", "not met");
     assertThat(out.resolve("bench.md"))
         .content()

@@ -3,6 +3,7 @@ package io.quorate.it;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,8 @@ final class SetWallClock {
   private static boolean compiles(Path source, Path library) {
     List<String> command =
         List.of("cc", "-shared", "-fPIC", "-o", library.toString(), source.toString());
-    return Command.succeeds(new ProcessBuilder(command));
+    return Command.succeeds(new ProcessBuilder("cc", "--version"))
+        && Command.run(new ProcessBuilder(command).redirectError(Redirect.INHERIT)).status() == 0;
   }
 
   /** From now on the clock is this many seconds ahead of the machine's. */

@@ -4,7 +4,6 @@ import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
@@ -14,12 +13,12 @@ record Steps(WriteLoad load, History history) {
   /** More than the clients can have under way: at least one of them was sent after the step. */
   private static final int WRITES_AFTER = 5;
 
-  /** Takes a step, waits until writes go on, and returns the longest time without one. */
-  Duration take(String name, Runnable step) {
-    load.awaitConfirmed(WRITES_AFTER);
+  /** Takes a step, waits until writes go on, and prints the longest time without one. */
+  void take(String name, Runnable step) {
+    awaitWrites();
     long begunNanos = history.now();
     step.run();
-    load.awaitConfirmed(WRITES_AFTER);
+    awaitWrites();
     long endedNanos = history.now();
     long pauseNanos = longestPauseNanos(begunNanos);
     System.out.printf(
@@ -28,7 +27,11 @@ record Steps(WriteLoad load, History history) {
         name,
         (endedNanos - begunNanos) / 1e9,
         pauseNanos / 1e9);
-    return Duration.ofNanos(pauseNanos);
+  }
+
+  /** Waits until a write that is sent from now on is confirmed. */
+  void awaitWrites() {
+    load.awaitConfirmed(WRITES_AFTER);
   }
 
   private long longestPauseNanos(long sinceNanos) {

@@ -6,7 +6,9 @@ import io.quorate.loadgen.history.History;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -21,9 +23,6 @@ import org.opentest4j.TestAbortedException;
 @Tag("swarm")
 @Isolated
 final class SwarmIT {
-
-  /** Three times the median after a killed leader, in {@code bench/published/failover.json}. */
-  private static final Duration LONGEST_PAUSE = Duration.ofMillis(3 * 2_150);
 
   /** After this long, a client asks another machine. */
   private static final Duration CLIENT_LIMIT = Duration.ofSeconds(1);
@@ -72,24 +71,49 @@ final class SwarmIT {
       // The first spare is empty. Each later one has the volume of the node that it once was.
       for (Machine lost : first) {
         List<Machine> left = all.stream().filter(machine -> !machine.equals(lost)).toList();
-        makeLeader(lost, running(all, NodeImage.name()));
-        Duration pause =
-            steps.take(
-                lost.name() + " cut off while it leads, and replaced",
-                () -> {
-                  swarm.cutOff(lost);
-                  awaitNodes(left, NodeImage.name());
-                });
-        assertThat(pause).isLessThan(LONGEST_PAUSE);
+        List<Machine> nodes = running(all, NodeImage.name());
+        Machine spare = left.stream().filter(one -> !nodes.contains(one)).findAny().orElseThrow();
+        makeLeader(lost, nodes);
+        setAvailability(spare, "pause");
+        steps.take(
+            lost.name() + " cut off while it leads, and replaced",
+            () -> {
+              swarm.cutOff(lost);
+              steps.awaitWrites();
+              assertThat(spare.healthyImages()).as("writes resume without the spare").isEmpty();
+              setAvailability(spare, "active");
+              awaitNodes(left, NodeImage.name());
+            });
         steps.take(lost.name() + " back as the spare", () -> swarm.bringBack(lost));
       }
-      Duration lease = Duration.ofMillis(Leading.status(all.get(0)).path("lease_ms").asLong());
-      assertThat(steps.take("image rolled", () -> update(swarm, all, first)))
-          .as("a leader that hands over lets nobody wait for its lease")
-          .isLessThan(lease);
+      Map<Machine, String> containers = new LinkedHashMap<>();
+      for (Machine node : running(all, NodeImage.name())) {
+        containers.put(node, node.docker("ps", "--quiet", "--filter=health=healthy"));
+      }
+      steps.take("image rolled", () -> update(swarm, all, first));
+      assertThat(containers).hasSize(3).allSatisfy(SwarmIT::assertStoppedAsFollower);
       load.stop();
       readers.stop();
     }
+  }
+
+  /** Swarm starts no task on a paused machine. Retries while the managers elect their leader. */
+  private static void setAvailability(Machine machine, String availability) {
+    Eventually.asserted(
+        Swarm.PATIENCE,
+        () -> machine.docker("node", "update", "--availability=" + availability, machine.name()));
+  }
+
+  /**
+   * A leader that hands over is a follower when it stops, so nobody waits for its lease. Only a
+   * leader or a candidate logs why it is not leading.
+   */
+  private static void assertStoppedAsFollower(Machine machine, String container) {
+    Command logs = Command.run(machine.command("logs", container).redirectErrorStream(true));
+    assertThat(logs.printed())
+        .as("log of %s", machine.name())
+        .contains("Node stopped")
+        .doesNotContain("not leading: this node is stopping");
   }
 
   private static void makeLeader(Machine next, List<Machine> nodes) {

@@ -82,6 +82,7 @@ final class SwitchoverIT {
     Histories.assertHolds(led, history);
   }
 
+  /** The switchover's timeout outlasts the client, so only an immediate refusal reaches it. */
   @Test
   void switchoverThatTooFewNodesCouldGrantIsRefusedAtOnce() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(4));
@@ -90,11 +91,10 @@ final class SwitchoverIT {
       cluster.follower(down).kill();
       cluster.awaitState(cluster.follower(down), "probing");
     }
-    long begun = System.nanoTime();
-    Answer refused = cluster.leader().client().switchover(cluster.follower(1).id(), TIMEOUT);
+    Answer refused =
+        cluster.leader().client().switchover(cluster.follower(1).id(), "timeout=3600s");
     assertThat(refused.status()).as("%s", refused).isEqualTo(409);
     assertThat(refused.detail()).contains("too few nodes can be reached");
-    assertThat(System.nanoTime() - begun).isLessThan(TimeUnit.SECONDS.toNanos(5));
     assertThat(cluster.leader().client().put("key", "value", "w=1").status()).isEqualTo(200);
   }
 

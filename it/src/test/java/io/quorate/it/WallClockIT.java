@@ -1,6 +1,7 @@
 package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +16,9 @@ final class WallClockIT {
   private static final long LOCK_SECONDS = 6;
   private static final long LASTS_MILLIS = TimeUnit.DAYS.toMillis(30);
 
+  /** Nodes ignore small differences between their clocks. */
+  private static final long CLOCK_ERROR_MILLIS = 1_000;
+
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @ParameterizedTest
@@ -24,9 +28,10 @@ final class WallClockIT {
     clock.set(TimeUnit.DAYS.toSeconds(wrongDays));
     ProcessCluster cluster = nodes.processes(clock.ofTheLeader(ClusterPlan.withDisks(2)));
     NodeClient first = cluster.leader().client();
+    long writtenMillis = System.currentTimeMillis();
     assertThat(first.put("lasts", "value", "w=2&ttl=2592000s").status()).isEqualTo(200);
     clock.set(0);
-    Eventually.asserted(() -> assertLasts(cluster.leader()));
+    Eventually.asserted(() -> assertLasts(cluster.leader(), writtenMillis));
 
     long lockedNanos = System.nanoTime();
     assertThat(first.put("lock", "value", "w=2&ttl=" + LOCK_SECONDS + "s").status()).isEqualTo(200);
@@ -34,21 +39,25 @@ final class WallClockIT {
     cluster.leader().start();
     cluster.awaitLeader().awaitStreaming();
     awaitExpiry(cluster.leader(), lockedNanos);
-    assertLasts(cluster.leader());
+    assertLasts(cluster.leader(), writtenMillis);
 
     lockedNanos = System.nanoTime();
     assertThat(first.put("lock", "value", "w=2&ttl=" + LOCK_SECONDS + "s").status()).isEqualTo(200);
     Leading.promote(cluster, cluster.follower(1));
     awaitExpiry(cluster.follower(1), lockedNanos);
-    assertLasts(cluster.follower(1));
+    assertLasts(cluster.follower(1), writtenMillis);
   }
 
-  /** Clients see the time of expiry by the present clock. */
-  private static void assertLasts(NodeHandle node) {
+  /**
+   * Clients see the time of expiry by the present clock. Delays of the write, and of nodes that
+   * pass on the time, shift the expiry by no more than the time since the write began.
+   */
+  private static void assertLasts(NodeHandle node, long writtenMillis) {
     JsonNode held = node.client().read("lasts", "consistency=confirmed").json();
     assertThat(held.path("value").asText()).isEqualTo("value");
-    assertThat(held.path("expires_at_ms").asLong() - System.currentTimeMillis())
-        .isBetween(LASTS_MILLIS - TimeUnit.DAYS.toMillis(1), LASTS_MILLIS + 1_000);
+    long elapsedMillis = System.currentTimeMillis() - writtenMillis;
+    assertThat(held.path("expires_at_ms").asLong())
+        .isCloseTo(writtenMillis + LASTS_MILLIS, within(elapsedMillis + CLOCK_ERROR_MILLIS));
   }
 
   private static void awaitExpiry(NodeHandle node, long lockedNanos) {
