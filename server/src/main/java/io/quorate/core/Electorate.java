@@ -67,6 +67,11 @@ final class Electorate {
     return members.votes().epoch();
   }
 
+  /** Whether this node is being removed, and so cannot be elected. */
+  boolean isLeaving() {
+    return members.isLeaving();
+  }
+
   /** The node that learns, and has no say; null if none does. */
   @Nullable Peer learner() {
     int learner = members.votes().learner();

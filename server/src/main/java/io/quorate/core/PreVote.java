@@ -98,6 +98,10 @@ final class PreVote {
               + replacing.lastReply.granted().epoch();
       return Verdict.LOST;
     }
+    if (electorate.isLeaving()) {
+      reason = "this node is being removed, and only checks whether that has completed";
+      return Verdict.OPEN;
+    }
     Tally reachable = electorate.reachable();
     reason = electorate.tooFew(reachable, "can be reached", peer -> peer.lastReply);
     boolean waited = settings.hasWaited(sinceNanos, limits, nowNanos);

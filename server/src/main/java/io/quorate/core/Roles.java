@@ -126,11 +126,25 @@ final class Roles {
       candidacy.tick(nowNanos);
     } else if (nowNanos >= nextCandidacyNanos && (comesBack || isForsaken(nowNanos))) {
       stand(comesBack ? Cause.LED_LAST : Cause.SILENCE, false, nowNanos);
+    } else if (nowNanos >= nextCandidacyNanos && silence.isTooLong(nowNanos)) {
+      pollIfLeaving(nowNanos);
     }
     conclude(nowNanos);
     Promotion asked = promotion;
     if (asked != null && nowNanos >= asked.deadlineNanos()) {
       endPromotion(asked);
+    }
+  }
+
+  /**
+   * A node that is being removed may miss the heartbeat that completes its removal, and later
+   * leaders do not contact it. So it runs a pre-vote that it cannot win: the responses have the
+   * current membership.
+   */
+  private void pollIfLeaving(long nowNanos) {
+    Membership members = state.membership();
+    if (members != null && members.isLeaving()) {
+      stand(Cause.SILENCE, false, members.withoutGone(), nowNanos);
     }
   }
 

@@ -124,6 +124,11 @@ public record Membership(
     return votes.stays(self) && !Votes.has(votes.before(), self);
   }
 
+  /** Whether this node is being removed by a change that, as far as it knows, can be undone. */
+  public boolean isLeaving() {
+    return !isRemoved() && !votes.stays(self);
+  }
+
   /** Whether this node counts. */
   public boolean countsSelf() {
     return Votes.has(votes.now(), self);

@@ -29,6 +29,7 @@ import java.util.function.BiPredicate;
  *  read a at n1             a confirmed read at the leader, a local read at a follower
  *  promote n1               also "promote n1 by force"
  *  hand over from n0 to n1
+ *  remove n3 at n0          a membership change
  *  deliver                  all messages, and all that are sent in reply
  *  deliver n0 to n1 n2      what is under way now; without "to", from n0 to anyone
  *  delay n0 to n1           what is under way now arrives with "deliver late n0 to n1"
@@ -87,6 +88,7 @@ final class Story {
       case "read" -> node(last).read(Key.of(rest.get(0)));
       case "promote" -> node(rest.get(0)).promote(last.equals("force"));
       case "hand" -> node(rest.get(2)).handOver(last);
+      case "remove" -> node(last).remove(rest.get(0));
       case "tick" -> tick(Long.parseLong(rest.get(0)));
       case "run" -> run(Long.parseLong(rest.get(0)));
       case "deliver" -> {

@@ -8,6 +8,7 @@ import io.quorate.core.data.Append;
 import io.quorate.core.data.GrantRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Pull;
@@ -16,6 +17,7 @@ import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.story.Network.Message;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -91,16 +93,16 @@ final class StoryLinks extends Nowhere {
 
   @Override
   public void heartbeat(int peer, long number, Heartbeat heartbeat) {
+    String url = Story.SCHEME + home.name;
+    Membership members =
+        Objects.requireNonNull(home.node().state().membership())
+            .seenBy(Story.SCHEME + peers.get(peer).name);
     this.<Reply>send(
         peer,
         Wording.of(heartbeat),
         (to, answer) ->
             to.onHeartbeat(
-                heartbeat,
-                new LeaderAddress(home.name, Story.SCHEME + home.name),
-                story.members(peers.get(peer).name),
-                answer,
-                story.nowNanos()),
+                heartbeat, new LeaderAddress(home.name, url), members, answer, story.nowNanos()),
         Wording::standing,
         reply -> home.node().onHeartbeatReply(peer, number, reply, story.nowNanos()));
   }

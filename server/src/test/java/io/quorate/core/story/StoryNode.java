@@ -2,6 +2,7 @@ package io.quorate.core.story;
 
 import io.quorate.core.Cores;
 import io.quorate.core.HandoverOutcome;
+import io.quorate.core.MemberOrder;
 import io.quorate.core.Node;
 import io.quorate.core.PromotionOutcome;
 import io.quorate.core.data.Key;
@@ -157,6 +158,20 @@ final class StoryNode implements Waiter {
     run(() -> node().switchOver(follower, deadlineNanos, this::handedOver, now));
   }
 
+  void remove(String other) {
+    long now = story.nowNanos();
+    long deadlineNanos = now + 10 * limits.linkTimeoutNanos();
+    MemberOrder removal = new MemberOrder(null, Story.SCHEME + other);
+    run(() -> node().changeMembers(removal, deadlineNanos, this::membershipChanged, now));
+  }
+
+  private void membershipChanged(HandoverOutcome outcome) {
+    tell(
+        outcome.kind() == HandoverOutcome.Kind.DONE
+            ? "membership changed in epoch " + outcome.epoch()
+            : "membership not changed, " + outcome.reason());
+  }
+
   private void handedOver(HandoverOutcome outcome) {
     tell(
         outcome.kind() == HandoverOutcome.Kind.DONE
@@ -171,7 +186,7 @@ final class StoryNode implements Waiter {
         leader == null ? node().isCaughtUp() : story.nowNanos() < leader.readableUntilNanos();
     Entry held = leader == null ? node().store().newest(key) : node().store().confirmed(key);
     if (!may) {
-      tell("does not answer reads");
+      tell(node().isRemoved() ? "was removed, and serves no reads" : "does not answer reads");
     } else if (held == null || held.isTombstone()) {
       tell("has no " + key);
     } else {
