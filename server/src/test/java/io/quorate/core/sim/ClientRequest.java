@@ -97,7 +97,7 @@ final class ClientRequest implements Waiter {
 
   @Override
   public void answered(Write write, Answer newAnswer) {
-    requireFirst(newAnswer.name());
+    requireFirst(newAnswer);
     oracle.noticeAppended(node);
     answer = newAnswer;
     if (newAnswer == Answer.CONFIRMED && write.acknowledgements() < write.required()) {
@@ -117,14 +117,14 @@ final class ClientRequest implements Waiter {
 
   @Override
   public void refused(Refusal newRefusal) {
-    requireFirst(newRefusal.toString());
+    requireFirst(newRefusal);
     oracle.noticeAppended(node);
     refusal = newRefusal;
     node.asked.remove(this);
     oracle.onRefused(this, newRefusal);
   }
 
-  private void requireFirst(String next) {
+  private void requireFirst(Object next) {
     if (isOver()) {
       throw new PromiseBroken(Promise.ANSWERS, this + " was answered again: " + next);
     }

@@ -32,11 +32,15 @@ final class NodeWatch {
   /** The state of the running process, or of the last one. */
   private NodeState state = new NodeState(0);
 
+  private StateChanges changes;
   private StoreWatch store;
   private TogetherWatch together;
 
   /** Watches what it would hold if it crashed now. */
   private final @Nullable TogetherWatch persistedTogether;
+
+  /** How much the disk had persisted when {@link #persistedTogether} last checked. */
+  private long persistedChecked;
 
   /** The leadership granted in its replies, for each epoch. */
   private final Map<Long, Leadership> answeredGrants = new HashMap<>();
@@ -59,6 +63,7 @@ final class NodeWatch {
     int keys = world.plan.keys();
     this.readLocally = new Token[keys];
     this.readInEpoch = new long[keys];
+    this.changes = new StateChanges(state, world.oracle.keys);
     this.store = new StoreWatch(world, state, toString());
     this.together = new TogetherWatch(world, state, toString());
     this.persistedTogether =
@@ -68,6 +73,7 @@ final class NodeWatch {
   /** Another process starts with this incarnation's data. */
   void begin(NodeState recovered) {
     state = recovered;
+    changes = new StateChanges(recovered, world.oracle.keys);
     store = new StoreWatch(world, recovered, toString());
     together = new TogetherWatch(world, recovered, toString());
     granted = recovered.granted();
@@ -125,9 +131,12 @@ final class NodeWatch {
         countedGrants.put(now, !state.isUninitialised() && state.isComplete());
       }
     }
-    store.check();
-    together.check();
-    if (persistedTogether != null) {
+    if (changes.poll()) {
+      store.check();
+      together.check();
+    }
+    if (persistedTogether != null && disk != null && disk.persisted() != persistedChecked) {
+      persistedChecked = disk.persisted();
       persistedTogether.check();
     }
   }

@@ -113,7 +113,7 @@ final class SimLink {
     String url = SimNode.url(home.index);
     LeaderAddress address = new LeaderAddress(url, url);
     Membership members = Objects.requireNonNull(home.node().state().membership());
-    Membership told = members.seenBy(SimNode.url(target.index));
+    Membership told = members.seenBy(members.urls().indexOf(SimNode.url(target.index)));
     long sentMillis = home.node().clusterMillis(home.nowNanos());
     this.<Reply>transmit(
         request,

@@ -30,6 +30,9 @@ final class SimNode implements Outbox {
 
   private static final int RECEIPTS_LOOKED_AT_EVERY = 16;
 
+  private static final List<String> URLS =
+      IntStream.range(0, Long.SIZE).mapToObj(index -> "sim://n" + index).toList();
+
   final int index;
   private final SimWorld world;
   final SplittableRandom random;
@@ -202,7 +205,7 @@ final class SimNode implements Outbox {
   }
 
   static String url(int index) {
-    return "sim://n" + index;
+    return URLS.get(index);
   }
 
   /** The process ends and loses its waiting tasks and, without a disk, its data. */
