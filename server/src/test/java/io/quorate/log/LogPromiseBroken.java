@@ -11,6 +11,8 @@ final class LogPromiseBroken extends AssertionError {
     PERSISTED_IS_KEPT,
     /** A start finds a prefix of the appended records, and nothing else. */
     A_PREFIX,
+    /** A start replays at most one snapshot, head first, and then the log. */
+    REPLAY_ORDER,
     /** Only rotten bits make a start refuse. */
     STARTS,
     /** With rotten bits, a start loses at most the last write, or refuses. */

@@ -2,25 +2,21 @@ package io.quorate.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.mutant.Mutant;
-import io.quorate.mutant.MutantCompiler;
+import io.quorate.mutant.MutantSuite;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks the promises of the log with many seeds, and that these checks catch planted faults.
  *
  * <p>{@code -Dquorate.logSeeds=100000} sets the number of seeds, {@code -Dquorate.logSeed=12345}
- * runs only this one.
+ * runs only this one. {@link MutantSuite} says how to select mutants.
  */
 final class LogSimulationTest {
 
-  private static final long SEEDS = 1_500;
+  private static final long SEEDS = 300;
 
   @Test
   void promisesHoldInEverySeed() {
@@ -59,23 +55,16 @@ final class LogSimulationTest {
   }
 
   @Test
-  void plantedFaultsAreCaughtByTheSamePromises() {
-    MutantCompiler compiler = new MutantCompiler("log", LogSeedRun.class);
-    List<String> missed = new ArrayList<>();
-    for (Mutant mutant : LogMutants.all()) {
-      LongFunction<@Nullable String> runner = compiler.load(mutant);
-      String broken = null;
-      long seed = 0;
-      while (broken == null && seed < SEEDS) {
-        seed++;
-        broken = runner.apply(seed);
-      }
-      if (broken == null) {
-        missed.add(mutant.name());
-      }
-      System.out.printf(
-          Locale.ROOT, "  caught after %4d seeds by %-24s %s%n", seed, broken, mutant.name());
-    }
-    assertThat(missed).isEmpty();
+  void mutantsAreCaughtByTheExpectedPromises() throws IOException {
+    mutants().assertSelectedAreCaught();
+  }
+
+  @Test
+  void allMutantsApplyToTheSources() throws IOException {
+    mutants().assertAllApply();
+  }
+
+  private static MutantSuite mutants() throws IOException {
+    return new MutantSuite("log", new LogSeedRun(), LogMutants.all());
   }
 }

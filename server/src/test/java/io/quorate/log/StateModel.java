@@ -10,6 +10,7 @@ import io.quorate.core.data.Token;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.state.Replay;
 import io.quorate.core.state.StateHead;
+import io.quorate.log.LogPromiseBroken.Promise;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -60,9 +61,7 @@ final class StateModel implements Replay {
 
   @Override
   public void head(StateHead head) {
-    if (hasHead || hasCalls) {
-      throw new AssertionError("a head that is not first");
-    }
+    LogPromiseBroken.check(!hasHead && !hasCalls, Promise.REPLAY_ORDER, "a head that is not first");
     hasHead = true;
     epochState = head.epochState();
     granted = head.granted();
@@ -83,9 +82,10 @@ final class StateModel implements Replay {
 
   @Override
   public void held(Mutation mutation) {
-    if (!hasHead || hasCalls) {
-      throw new AssertionError("an entry without a head before it, or after the log");
-    }
+    LogPromiseBroken.check(
+        hasHead && !hasCalls,
+        Promise.REPLAY_ORDER,
+        "an entry without a head before it, or after the log");
     put(mutation);
   }
 

@@ -32,12 +32,12 @@ import org.slf4j.Logger;
  * Compiles the sources of one layer with a mutant's edits in memory, and loads that layer and its
  * simulator in a class loader of their own.
  */
-public final class MutantCompiler {
+final class MutantCompiler {
 
   private static final String ROOT = "io.quorate.";
 
   private final String layer;
-  private final Class<? extends LongFunction<@Nullable String>> runner;
+  private final Class<?> runner;
 
   /** By file name, which is unique among them. */
   private final Map<String, Path> sources = new HashMap<>();
@@ -47,7 +47,7 @@ public final class MutantCompiler {
    * @param runner runs one seed, and returns which promise was broken or null; must be a test class
    *     of that layer, because it is loaded again for each mutant
    */
-  public MutantCompiler(String layer, Class<? extends LongFunction<@Nullable String>> runner) {
+  MutantCompiler(String layer, Class<?> runner) {
     this.layer = ROOT + layer + ".";
     this.runner = runner;
     Path folder =
@@ -65,7 +65,7 @@ public final class MutantCompiler {
 
   /** A runner of seeds against the mutant. */
   @SuppressWarnings("unchecked") // the runner's own type, of another loader
-  public LongFunction<@Nullable String> load(Mutant mutant) {
+  LongFunction<@Nullable String> load(Mutant mutant) {
     Map<String, byte[]> classes = compile(mutant);
     try {
       return (LongFunction<@Nullable String>)
@@ -78,7 +78,8 @@ public final class MutantCompiler {
     }
   }
 
-  private Map<String, byte[]> compile(Mutant mutant) {
+  /** The sources that the mutant changes, by file name. Throws if an edit does not apply. */
+  Map<String, String> editedSources(Mutant mutant) {
     Map<String, String> edited = new HashMap<>();
     for (Mutant.Edit edit : mutant.edits()) {
       String source = edited.computeIfAbsent(edit.file(), this::read);
@@ -89,6 +90,11 @@ public final class MutantCompiler {
       }
       edited.put(edit.file(), source.replace(edit.text(), edit.replacement()));
     }
+    return edited;
+  }
+
+  private Map<String, byte[]> compile(Mutant mutant) {
+    Map<String, String> edited = editedSources(mutant);
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     Map<String, ByteArrayOutputStream> compiled = new HashMap<>();
     DiagnosticCollector<JavaFileObject> complaints = new DiagnosticCollector<>();

@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.sim.PromiseBroken.Promise;
 import io.quorate.mutant.Mutant;
 import java.util.List;
 
@@ -11,55 +12,55 @@ final class MemberMutants {
   static List<Mutant> all() {
     return List.of(
         Mutant.of(
-                "a node that learns counts for writes",
-                "AppendedWrites.java",
-                "if ((counting >> follower & 1) != 0) {",
-                "if (follower >= 0) {")
-            .shownBy(88),
+            "a node that learns counts for writes",
+            Promise.CONFIRMED_IS_A_PREFIX,
+            "AppendedWrites.java",
+            "if ((counting >> follower & 1) != 0) {",
+            "if (follower >= 0) {"),
         Mutant.of(
-                "a node that learns has a say in elections",
-                "Electorate.java",
-                List.of(
-                    "nodes += Votes.has(voters, members.nodeOf(peer.follower)) ? 1 : 0;",
-                    "nodes += voters != 0 ? 1 : 0;",
-                    "          && votes(peer)\n          && reply.counts()",
-                    "          && reply.counts()"))
-            .shownBy(98),
-        Mutant.of(
-                "a node that was removed votes",
-                "Electorate.java",
+            "a node that learns has a say in elections",
+            Promise.GRANTS_NEEDED,
+            "Electorate.java",
+            List.of(
                 "nodes += Votes.has(voters, members.nodeOf(peer.follower)) ? 1 : 0;",
-                "nodes += Votes.has(voters | members.votes().before(), members.nodeOf(peer.follower)) ? 1 : 0;")
-            .shownBy(98),
+                "nodes += voters != 0 ? 1 : 0;",
+                "          && votes(peer)\n          && reply.counts()",
+                "          && reply.counts()")),
         Mutant.of(
-                "two nodes leave at once",
-                "Membership.java",
-                "return changed(votes.now() & ~(1L << node), node);",
-                "return changed(votes.now() & ~(1L << node) & ~(1L << (node + 1)), node);")
-            .shownBy(116),
+            "a node that was removed votes",
+            Promise.GRANTS_NEEDED,
+            "Electorate.java",
+            "nodes += Votes.has(voters, members.nodeOf(peer.follower)) ? 1 : 0;",
+            "nodes += Votes.has(voters | members.votes().before(), members.nodeOf(peer.follower)) ? 1 : 0;"),
         Mutant.of(
-                "the nodes before a change have no say",
-                "Electorate.java",
-                "tally(votes.before(), withSelf, others)",
-                "tally(votes.now(), withSelf, others)")
-            .shownBy(116),
+            "two nodes leave at once",
+            Promise.ONE_CHANGE,
+            "Membership.java",
+            "return changed(votes.now() & ~(1L << node), node);",
+            "return changed(votes.now() & ~(1L << node) & ~(1L << (node + 1)), node);"),
         Mutant.of(
-                "a change counts before enough nodes know of it",
-                "Leader.java",
-                "\n        && followers.isChangeKnown()",
-                "")
-            .shownBy(176),
+            "the nodes before a change have no say",
+            Promise.GRANTS_NEEDED,
+            "Electorate.java",
+            "tally(votes.before(), withSelf, others)",
+            "tally(votes.now(), withSelf, others)"),
         Mutant.of(
-                "a candidate that has missed a change is granted an epoch",
-                "Answers.java",
-                "members.votes().epoch() > request.membersEpoch()",
-                "request.membersEpoch() < 0")
-            .shownBy(95),
+            "a change counts before enough nodes know of it",
+            Promise.CHANGE_STAYS,
+            "Leader.java",
+            "\n        && followers.isChangeKnown()",
+            ""),
         Mutant.of(
-                "a node that was removed goes on serving",
-                "Node.java",
-                "return !roles.isRemoved()\n        && (",
-                "return (")
-            .shownBy(19));
+            "a candidate that has missed a change is granted an epoch",
+            Promise.CHANGE_STAYS,
+            "Answers.java",
+            "members.votes().epoch() > request.membersEpoch()",
+            "request.membersEpoch() < 0"),
+        Mutant.of(
+            "a node that was removed goes on serving",
+            Promise.REMOVED,
+            "Node.java",
+            "return !roles.isRemoved()\n        && (",
+            "return ("));
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.sim.PromiseBroken.Promise;
 import io.quorate.mutant.Mutant;
 import java.util.List;
 
@@ -12,18 +13,20 @@ final class ReplicationMutants {
     return List.of(
         Mutant.of(
             "a duplicate acknowledgement counts twice",
+            Promise.CONFIRMED_IS_HELD,
             "Write.java",
             "acknowledgedBy |= 1L << follower;",
             "acknowledgedBy |= 1L << ((acknowledgedBy >> follower & 1) == 0 ? follower : 63);"),
         Mutant.of(
-                "an acknowledgement of a dead incarnation counts",
-                "Replicator.java",
-                "if (follower.hasLeft(reply.process())) {\n      return false;",
-                "if (follower.hasLeft(reply.process())) {\n"
-                    + "      return reply.verdict() == Reply.Verdict.ACCEPTED;")
-            .shownBy(723),
+            "an acknowledgement of a dead incarnation counts",
+            Promise.LIMITS,
+            "Replicator.java",
+            "if (follower.hasLeft(reply.process())) {\n      return false;",
+            "if (follower.hasLeft(reply.process())) {\n"
+                + "      return reply.verdict() == Reply.Verdict.ACCEPTED;"),
         Mutant.of(
             "a dead incarnation is believed, and a lost heartbeat",
+            Promise.OUTBOX,
             "Replicator.java",
             List.of(
                 "if (!follower.heartbeatUnderWay || follower.heartbeatNumber != heartbeatNumber) {",
@@ -32,56 +35,67 @@ final class ReplicationMutants {
                 "if (heartbeatNumber < 0) {\n      lose(follower, nowNanos);")),
         Mutant.of(
             "a condition is not looked at",
+            Promise.CONDITIONS,
             "AppendedWrites.java",
             "if (change.condition().isNone()) {",
             "if (change != null) {"),
         Mutant.of(
             "a condition is checked against the newest confirmed",
+            Promise.CONDITIONS,
             "AppendedWrites.java",
             "Entry newest = store.newest(change.key());",
             "Entry newest = store.confirmed(change.key());"),
         Mutant.of(
             "a condition counts as unmet before what it saw is certain",
+            Promise.CONDITIONS,
             "AppendedWrites.java",
             "if (newest == null || !isPending(newest)) {",
             "if (newest == null || asked != null) {"),
         Mutant.of(
             "a condition counts as unmet when an older write of the key is confirmed",
+            Promise.CONDITIONS,
             "UnmetConditions.java",
             "if (unmet.seenVersion > mutation.version()) {",
             "if (unmet.seenVersion < 0) {"),
         Mutant.of(
             "a reader who waits for a version is answered when it was only seen",
+            Promise.OWN_WRITES,
             "NodeState.java",
             "token.version() <= applied.through()",
             "token.version() <= lastVersion"),
         Mutant.of(
             "the version guard is ignored",
+            Promise.NEWER_STAYS,
             "Store.java",
             "if (held != null && !held.isOlderThan(mutation)) {",
             "if (held != null && held.is(mutation)) {"),
         Mutant.of(
             "a follower collects tombstones before it has passed them",
+            Promise.NEWER_STAYS,
             "Follower.java",
             "Math.min(tombstoneFloor, state.applied().through())",
             "tombstoneFloor"),
         Mutant.of(
             "a tombstone goes while an older write of its key is pending",
+            Promise.CONFIRMED_READS,
             "Retention.java",
             "\n        && !writes.pending().hasOlder(delete.key, delete.version())",
             ""),
         Mutant.of(
             "a tombstone goes that a snapshot under way has still to show",
+            Promise.APPLIED_IS_A_PREFIX,
             "Retention.java",
             "\n        && !neededBySnapshot.test(oldest.version())",
             ""),
         Mutant.of(
             "one acknowledgement too few confirms",
+            Promise.CONFIRMED_IS_A_PREFIX,
             "Write.java",
             "return acknowledgements() >= required;",
             "return acknowledgements() + 1 >= required;"),
         Mutant.of(
             "a key whose first write is a delete is never listed",
+            Promise.LISTED,
             "Store.java",
             List.of(
                 "index.add(key);",
@@ -91,127 +105,157 @@ final class ReplicationMutants {
                     + "      if (listed.contains(key)) {\n        index.remove(key);\n      }")),
         Mutant.of(
             "confirmed readers see what is only appended",
+            Promise.CONFIRMED_READS,
             "Store.java",
             "unconfirmed.setConfirmed(held == null ? null : confirmed(held));",
             "unconfirmed.setConfirmed(unconfirmed);"),
         Mutant.of(
             "an older write, confirmed later, is shown to confirmed readers",
+            Promise.CONFIRMED_READS,
             "Store.java",
             "if (confirmed == null || confirmed.isOlderThan(mutation)) {",
             "if (confirmed == null || !confirmed.is(mutation)) {"),
         Mutant.of(
             "a snapshot leaves out pending writes",
+            Promise.ENTERED_EXACTLY,
             "SnapshotReader.java",
             "Entry newest = store.newest(key);",
             "Entry newest = store.confirmed(key);"),
         Mutant.of(
             "a snapshot keeps what it should drop",
+            Promise.APPLIED_IS_A_PREFIX,
             "IncomingSnapshot.java",
             "arriving.dropUnseen(state.store());",
             ""),
         Mutant.of(
             "a snapshot overwrites newer values",
+            Promise.CONFIRMED_IS_HELD,
             "SnapshotInstall.java",
             "    if (replacesAll()) {\n      store.put(mutation);",
             "    if (head.isFull()) {\n      store.put(mutation);"),
         Mutant.of(
             "a snapshot counts as applied before its last chunk",
+            Promise.APPLIED_IS_A_PREFIX,
             "IncomingSnapshot.java",
             "if (chunk.last()) {",
             "if (chunk.number() == 0) {"),
-        Mutant.rare(
+        Mutant.of(
             "a late chunk of an old snapshot is taken",
+            Promise.APPLIED_IS_A_PREFIX,
             "Follower.java",
             "entered && head.version() <= state.applied().through();",
             "entered && head.version() < 0;"),
         Mutant.of(
-                "acknowledgements of pending writes outlive a reset",
-                "Replicator.java",
-                "writes.withdraw(follower.follower);",
-                "")
-            .shownBy(18),
+            "acknowledgements of pending writes outlive a reset",
+            Promise.CONFIRMED_IS_A_PREFIX,
+            "Replicator.java",
+            "writes.withdraw(follower.follower);",
+            ""),
         Mutant.of(
             "the acknowledged versions outlive a reset",
+            Promise.CONVERGENCE,
             "FollowerProgress.java",
             "acknowledged.clear();",
             ""),
         Mutant.of(
             "the applied version runs over gaps",
+            Promise.APPLIED_IS_A_PREFIX,
             "NodeState.java",
             "disk.skipped(mutation.version());\n    }\n    applied.add(mutation.version());",
             "disk.skipped(mutation.version());\n    }\n    applied.addThrough(mutation.version());"),
         Mutant.of(
             "what was lost with a session is not sent again",
+            Promise.CONVERGENCE,
             "Replicator.java",
             "follower.next = follower.acknowledged.through() + 1;",
             "follower.next = writes.lastVersion() + 1;"),
         Mutant.of(
-                "a follower merges data of another leadership",
-                "Follower.java",
-                "(newer && (heartbeat.granted() || state.isEmpty()))",
-                "newer")
-            .shownBy(454),
+            "a follower merges data of another leadership",
+            Promise.OTHER_LEADERSHIP,
+            "Follower.java",
+            "(newer && (heartbeat.granted() || state.isEmpty()))",
+            "newer"),
         Mutant.of(
             "a restarted leader leads over data of others",
+            Promise.OTHER_LEADERSHIP,
             "LeadershipClaim.java",
             "answered() < needed || !holders().isEmpty()",
             "answered() < needed"),
         Mutant.of(
             "a write is given up before its deadline",
+            Promise.ANSWERS,
             "PendingWrites.java",
             "if (write.deadlineNanos() <= nowNanos) {",
             "if (write.deadlineNanos() <= nowNanos + 2_000_000) {"),
-        Mutant.of("a waiter is answered again", "Write.java", "    waiter = null;\n", ""),
+        Mutant.of(
+            "a waiter is answered again",
+            Promise.ANSWERS,
+            "Write.java",
+            "    waiter = null;\n",
+            ""),
         Mutant.of(
             "a quorum counts for another follower than the one that completed it",
+            Promise.COMPLETIONS,
             "AppendedWrites.java",
             "completions.count(write.required(), write.completedBy());",
             "completions.count(write.required(), write.completedBy() / 2);"),
         Mutant.of(
             "a quorum completed after the deadline is not counted",
+            Promise.COMPLETIONS,
             "AppendedWrites.java",
             "if (write.required() > 0) {",
             "if (write.required() > 0 && !write.isOverdue()) {"),
         Mutant.of(
             "a snapshot begins beside a full window",
+            Promise.OUTBOX,
             "CatchUp.java",
             "    openSession(follower);\n",
             ""),
         Mutant.of(
             "the window knows no limit",
+            Promise.LIMITS,
             "CatchUp.java",
             "return inFlight == 0",
             "return inFlight >= 0"),
         Mutant.of(
-            "the backlog knows no limit", "Backlog.java", "    dropBeyond(limitBytes);\n", ""),
+            "the backlog knows no limit",
+            Promise.LIMITS,
+            "Backlog.java",
+            "    dropBeyond(limitBytes);\n",
+            ""),
         Mutant.of(
-                "a range of acknowledgements runs over a gap",
-                "VersionRanges.java",
-                "bounds[used - 1] + 1 == first",
-                "bounds[used - 1] < first")
-            .shownBy(75),
+            "a range of acknowledgements runs over a gap",
+            Promise.PERSISTED_FIRST,
+            "VersionRanges.java",
+            "bounds[used - 1] + 1 == first",
+            "bounds[used - 1] < first"),
         Mutant.of(
             "versions between two ranges count as held",
+            Promise.APPLIED_IS_A_PREFIX,
             "VersionSet.java",
             "before >= 0 && lasts[before] == version - 1;",
             "before >= 0;"),
         Mutant.of(
             "a pending write is taken for another of its slot",
+            Promise.CONFIRMED_IS_HELD,
             "PendingWrites.java",
             "while (write != null && write.version() != version) {",
             "while (write != null && write.version() < 0) {"),
         Mutant.of(
             "a full chunk of the backlog is written over",
+            Promise.WATCHED,
             "Backlog.java",
             "chunk = new Chunk(Math",
             "chunk = bytes <= chunk.array.length ? chunk : new Chunk(Math"),
         Mutant.of(
             "the backlog's rings grow and move nothing",
+            Promise.CONVERGENCE,
             "Backlog.java",
             "if (to != from) {",
             "if (to < 0) {"),
         Mutant.of(
             "a batch is sent one version short where two chunks of the backlog meet",
+            Promise.TOGETHER,
             "Backlog.java",
             "while (version < to && chunks[slot(version + 1)] == holding) {",
             "while (version < to) {"));

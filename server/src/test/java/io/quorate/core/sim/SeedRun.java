@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one seed and returns which promise was broken, as a string so that it can cross class
- * loaders; null if none was.
+ * loaders; null if none was. Any other failure is returned as its description, which names no
+ * promise.
  */
 public final class SeedRun implements LongFunction<@Nullable String> {
 

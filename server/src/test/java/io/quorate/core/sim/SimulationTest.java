@@ -3,62 +3,63 @@ package io.quorate.core.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.mutant.Mutant;
-import io.quorate.mutant.MutantCompiler;
+import io.quorate.mutant.MutantSuite;
+import io.quorate.mutant.PinnedSeeds;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
-import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks the promises of the design over many seeds, and that planted faults are detected.
  *
- * <p>{@code -Dquorate.seeds=100000} runs that many seeds. {@code -Dquorate.seed=12345} runs only
- * this one, exactly as before, and {@code -Dquorate.trace=true} prints what happens in it. {@code
- * -Dquorate.mutant=lease} plants only the faults with that word in their name.
+ * <p>{@code -Dquorate.seeds=100000} runs that many seeds, from {@code -Dquorate.firstSeed} or 1 on.
+ * {@code -Dquorate.seed=12345} runs only this one, exactly as before, and {@code
+ * -Dquorate.trace=true} prints what happens in it. {@link MutantSuite} says how to select mutants.
  */
 final class SimulationTest {
 
-  private static final long SEEDS = 5_000;
+  private static final long SEEDS = 200;
 
-  /**
-   * From this many seeds on, rare faults are planted too, which show only once in many thousands.
-   */
-  private static final long MANY_SEEDS = 50_000;
+  /** How many seeds to search for an event whose pin is missing or stale. */
+  private static final long SEARCHED = 5_000;
 
   private static final long LEAST_EVENTS = 2_000;
 
-  /** Each breaks a promise of the design, and only the check of that promise detects it. */
-  private static final List<Mutant> PLANTED =
-      Stream.of(
-              ReplicationMutants.all(),
-              LeadershipMutants.all(),
-              MemberMutants.all(),
-              FeedMutants.all(),
-              WriteMutants.all())
-          .flatMap(List::stream)
-          .toList();
+  private final Tally total = new Tally();
+  private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
   @Test
-  void promisesHoldInEverySeed() {
+  void promisesHoldInEverySeed() throws IOException {
     Long only = Long.getLong("quorate.seed");
-    long seeds = Long.getLong("quorate.seeds", SEEDS);
-    Tally tally = new Tally();
-    List<String> failures = Collections.synchronizedList(new ArrayList<>());
-    LongStream range = only == null ? LongStream.rangeClosed(1, seeds) : LongStream.of(only);
-    long events = range.parallel().map(seed -> run(seed, tally, failures)).sum();
-    System.out.printf(Locale.ROOT, "%,d events in the simulator%n%s", events, tally.table());
+    if (only != null) {
+      run(only);
+    } else {
+      long first = Long.getLong("quorate.firstSeed", 1);
+      LongStream.range(first, first + Long.getLong("quorate.seeds", SEEDS))
+          .parallel()
+          .forEach(this::run);
+      assertThat(failures).isEmpty();
+      runSeedsOfMissingEvents();
+      assertThat(total.missing()).as("never happened").isEmpty();
+    }
+    System.out.print(total.table());
     assertThat(failures).isEmpty();
-    if (only == null && seeds >= SEEDS) {
-      assertThat(tally.missing()).as("never happened").isEmpty();
+  }
+
+  /** Runs one more seed for each kind of event that is too rare to have occurred so far. */
+  private void runSeedsOfMissingEvents() throws IOException {
+    List<String> names = Stream.of(Happening.values()).map(Happening::name).toList();
+    PinnedSeeds pins = PinnedSeeds.load("core-events.txt", names);
+    for (Happening event : total.missing()) {
+      pins.find(event.name(), SEARCHED, seed -> run(seed).of(event) > 0);
     }
   }
 
-  private static long run(long seed, Tally total, List<String> failures) {
+  private Tally run(long seed) {
     Tally tally = new Tally();
     long events = LEAST_EVENTS;
     try {
@@ -75,43 +76,29 @@ final class SimulationTest {
     synchronized (total) {
       total.add(tally);
     }
-    return events;
+    return tally;
   }
 
   @Test
-  void plantedFaultsAreCaughtByTheSamePromises() {
-    String only = System.getProperty("quorate.mutant", "");
-    long seeds = Long.getLong("quorate.seeds", SEEDS);
-    MutantCompiler compiler = new MutantCompiler("core", SeedRun.class);
-    List<String> missed =
-        PLANTED.parallelStream()
-            .filter(mutant -> mutant.name().contains(only))
-            .filter(mutant -> !mutant.rare() || seeds >= MANY_SEEDS)
-            .filter(mutant -> !isCaught(mutant, seeds, compiler.load(mutant)))
-            .map(Mutant::name)
+  void mutantsAreCaughtByTheExpectedPromises() throws IOException {
+    mutants().assertSelectedAreCaught();
+  }
+
+  @Test
+  void allMutantsApplyToTheSources() throws IOException {
+    mutants().assertAllApply();
+  }
+
+  private static MutantSuite mutants() throws IOException {
+    List<Mutant> all =
+        Stream.of(
+                ReplicationMutants.all(),
+                LeadershipMutants.all(),
+                MemberMutants.all(),
+                FeedMutants.all(),
+                WriteMutants.all())
+            .flatMap(List::stream)
             .toList();
-    assertThat(missed).isEmpty();
-  }
-
-  /** Otherwise the soak would find out only after an hour. */
-  @Test
-  void rareFaultsFitTheCodeThatTheyArePlantedIn() {
-    MutantCompiler compiler = new MutantCompiler("core", SeedRun.class);
-    assertThat(PLANTED.stream().filter(Mutant::rare).map(compiler::load))
-        .isNotEmpty()
-        .doesNotContainNull();
-  }
-
-  private static boolean isCaught(
-      Mutant mutant, long seeds, LongFunction<@Nullable String> runner) {
-    long seed = mutant.firstSeed();
-    String broken = runner.apply(seed);
-    for (long next = 1; broken == null && next <= seeds; next++) {
-      seed = next;
-      broken = seed == mutant.firstSeed() ? null : runner.apply(seed);
-    }
-    System.out.printf(
-        Locale.ROOT, "  caught in seed %4d by %-24s %s%n", seed, broken, mutant.name());
-    return broken != null;
+    return new MutantSuite("core", new SeedRun(), all);
   }
 }

@@ -1,0 +1,113 @@
+package io.quorate.mutant;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plants the mutants of one layer, and checks that its simulator detects each by the expected
+ * promise.
+ *
+ * <p>By default it plants a sample: one mutant for each promise. {@code -Dquorate.mutant=all}
+ * plants all, and {@code -Dquorate.mutant=lease} those with that word in their name.
+ */
+public final class MutantSuite {
+
+  /** How many seeds to search if a pin is stale. Some mutants show once in many thousands. */
+  private static final long SEARCHED = 50_000;
+
+  /** The same for the sample, whose mutants show early. */
+  private static final long SEARCHED_FOR_SAMPLE = 2_000;
+
+  private final List<Mutant> mutants;
+  private final LongFunction<@Nullable String> original;
+  private final MutantCompiler compiler;
+  private final PinnedSeeds pins;
+
+  /**
+   * @param layer the package below {@code io.quorate}
+   * @param original runs one seed against the unchanged layer; see {@link MutantCompiler}
+   */
+  public MutantSuite(String layer, LongFunction<@Nullable String> original, List<Mutant> mutants)
+      throws IOException {
+    List<String> names = mutants.stream().map(Mutant::name).toList();
+    assertThat(names).doesNotHaveDuplicates();
+    this.mutants = mutants;
+    this.original = original;
+    this.compiler = new MutantCompiler(layer, original.getClass());
+    this.pins = PinnedSeeds.load(layer + "-mutants.txt", names);
+  }
+
+  /** Checks, without compiling, that every mutant's edits still match the sources. */
+  public void assertAllApply() {
+    assertThat(mutants).allSatisfy(compiler::editedSources);
+  }
+
+  /** Plants the mutants that {@code quorate.mutant} selects. */
+  public void assertSelectedAreCaught() {
+    String word = System.getProperty("quorate.mutant", "");
+    List<Mutant> selected = word.isEmpty() ? sample() : named(word);
+    long limit = word.isEmpty() ? SEARCHED_FOR_SAMPLE : SEARCHED;
+    List<String> misses =
+        selected.parallelStream()
+            .map(mutant -> miss(mutant, limit))
+            .filter(miss -> !miss.isEmpty())
+            .toList();
+    System.out.printf(Locale.ROOT, "planted %d of %d mutants%n", selected.size(), mutants.size());
+    assertThat(misses).isEmpty();
+  }
+
+  private List<Mutant> named(String word) {
+    return mutants.stream()
+        .filter(mutant -> word.equals("all") || mutant.name().contains(word))
+        .toList();
+  }
+
+  /** For each promise, the mutant with the lowest pinned seed, which is the quickest to find. */
+  private List<Mutant> sample() {
+    BinaryOperator<Mutant> quicker =
+        BinaryOperator.minBy(Comparator.comparingLong(mutant -> pins.seedOf(mutant.name())));
+    Map<Enum<?>, Mutant> byPromise = new LinkedHashMap<>();
+    mutants.forEach(mutant -> byPromise.merge(mutant.caughtBy(), mutant, quicker));
+    return List.copyOf(byPromise.values());
+  }
+
+  /** Describes how the mutant escaped; empty if it was caught. */
+  String miss(Mutant mutant, long limit) {
+    LongFunction<@Nullable String> mutated = compiler.load(mutant);
+    String expected = mutant.caughtBy().name();
+    Set<String> failures = new TreeSet<>();
+    OptionalLong found =
+        pins.find(
+            mutant.name(),
+            limit,
+            seed -> {
+              String failure = mutated.apply(seed);
+              if (failure != null) {
+                failures.add(failure);
+              }
+              return expected.equals(failure) && original.apply(seed) == null;
+            });
+    if (found.isEmpty()) {
+      return mutant.name() + ": not caught by " + expected + "; failures seen: " + failures;
+    }
+    System.out.printf(
+        Locale.ROOT,
+        "  caught in seed %5d by %-24s %s%n",
+        found.getAsLong(),
+        expected,
+        mutant.name());
+    return "";
+  }
+}
