@@ -189,7 +189,7 @@ final class MetricsTest {
     String leader = cluster.leader();
     Set<String> before = cluster.scrape(leader).samples().keySet();
     for (int i = 0; i < 50; i++) {
-      String mark = "mark" + i;
+      String mark = "canary" + i;
       cluster.send("PUT", leader, "/v1/kv/" + mark + "?w=2&" + mark + "=" + mark, mark, mark, mark);
       cluster.get(leader, "/v1/kv/" + mark);
       cluster.get(leader, "/" + mark);
@@ -197,7 +197,7 @@ final class MetricsTest {
       cluster.send(mark.toUpperCase(java.util.Locale.ROOT), leader, "/v1/kv/k", mark);
     }
     HttpResponse<String> answer = cluster.get(leader, "/metrics");
-    assertThat(answer.body()).doesNotContainIgnoringCase("mark");
+    assertThat(answer.body()).doesNotContainIgnoringCase("canary");
     Set<String> grown = new TreeSet<>(Scrape.of(answer.body()).samples().keySet());
     grown.removeAll(before);
     assertThat(grown)

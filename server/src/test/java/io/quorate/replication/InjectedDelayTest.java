@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +46,7 @@ class InjectedDelayTest {
   private final RecordingFollower other = new RecordingFollower(loopOfOther, 2);
   private final AtomicInteger confirmed = new AtomicInteger();
   private final long[] givenNanos = new long[WRITES + 1];
-  private LeaderReplica leader;
+  private @Nullable LeaderReplica leader;
 
   private void start(long minDelayNanos, long maxDelayNanos) {
     Settings settings = new Settings(2, minDelayNanos, maxDelayNanos, LIMIT.toNanos());
@@ -60,14 +61,15 @@ class InjectedDelayTest {
   /** Starts a write that needs both followers. */
   private void write(int version) {
     givenNanos[version] = System.nanoTime();
-    leader.write(
-        new WriteRequest(
-            Key.of("k" + version % 10),
-            new byte[] {1},
-            Condition.NONE,
-            2,
-            System.nanoTime() + LIMIT.toNanos(),
-            new Counter()));
+    Objects.requireNonNull(leader)
+        .write(
+            new WriteRequest(
+                Key.of("k" + version % 10),
+                new byte[] {1},
+                Condition.NONE,
+                2,
+                System.nanoTime() + LIMIT.toNanos(),
+                new Counter()));
   }
 
   private void awaitConfirmed(int writes) {
@@ -92,7 +94,7 @@ class InjectedDelayTest {
     writeAllWithRandomDelays();
     assertThat(overtakings(one.arrivals)).isGreaterThan(WRITES / 10);
     assertThat(overtakings(other.arrivals)).isGreaterThan(WRITES / 10);
-    assertThat(leader.store().keys()).isEqualTo(10);
+    assertThat(Objects.requireNonNull(leader).store().keys()).isEqualTo(10);
   }
 
   @Test
@@ -153,7 +155,7 @@ class InjectedDelayTest {
       await()
           .until(
               () ->
-                  status().followers().stream()
+                  Objects.requireNonNull(status().followers()).stream()
                       .anyMatch(follower -> follower.acknowledgedVersion() == version));
     } finally {
       released.complete(null);
@@ -178,7 +180,7 @@ class InjectedDelayTest {
   }
 
   private NodeStatus status() {
-    return leader.status().toCompletableFuture().join();
+    return Objects.requireNonNull(leader).status().toCompletableFuture().join();
   }
 
   /** For each version but the last: 1 if it arrived before the next version, otherwise -1. */
