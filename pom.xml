@@ -32,7 +32,9 @@
     <!-- The newest versions that run on JDK 17: Error Prone 2.43 and google-java-format 1.29 need 21. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <test.jvm>-Xmx1g -ea --add-opens=java.base/java.lang=ALL-UNNAMED</test.jvm>
+    <!-- Most tests end before the optimizing compiler would pay off. Long simulations turn it back on. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <test.jvm>-Xmx1g -ea -XX:+UseSerialGC ${test.jit} --add-opens=java.base/java.lang=ALL-UNNAMED</test.jvm>
     <foreign.machine>-Duser.timezone=Asia/Kathmandu -Dfile.encoding=ISO-8859-1</foreign.machine>
   </properties>
 
@@ -273,6 +275,8 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <argLine>${test.jvm}</argLine>
+            <!-- One more than two cores, because many tests wait for sockets and timers. -->
+            <forkCount>3</forkCount>
           </configuration>
         </plugin>
         <plugin>
@@ -458,15 +462,10 @@
     </profile>
     <profile>
       <!--
-        Continuous integration runs the unit tests, except the simulations, twice more: with digits, letter cases, a time
-        zone and a character set that most developers do not have.
+        The tier of continuous integration: more integration tests (see it/pom.xml), and the unit tests once more, in an
+        unusual time zone and character set, with Turkish letter case and Arabic digits.
       -->
-      <id>languages</id>
-      <activation>
-        <property>
-          <name>env.CI</name>
-        </property>
-      </activation>
+      <id>ci</id>
       <build>
         <plugins>
           <plugin>
@@ -474,29 +473,16 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
               <execution>
-                <id>own-digits</id>
+                <id>locale</id>
                 <goals>
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <argLine>${test.jvm} ${foreign.machine} -Duser.language=ar -Duser.country=EG</argLine>
+                  <argLine>${test.jvm} ${foreign.machine} -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
                   <excludes>
                     <exclude>**/*SimulationTest.java</exclude>
                   </excludes>
-                  <reportsDirectory>${project.build.directory}/surefire-reports-own-digits</reportsDirectory>
-                </configuration>
-              </execution>
-              <execution>
-                <id>turkish</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <argLine>${test.jvm} ${foreign.machine} -Duser.language=tr -Duser.country=TR</argLine>
-                  <excludes>
-                    <exclude>**/*SimulationTest.java</exclude>
-                  </excludes>
-                  <reportsDirectory>${project.build.directory}/surefire-reports-turkish</reportsDirectory>
+                  <reportsDirectory>${project.build.directory}/surefire-reports-locale</reportsDirectory>
                 </configuration>
               </execution>
             </executions>
@@ -505,8 +491,22 @@
       </build>
     </profile>
     <profile>
-      <!-- Runs for hours, with more random seeds and rounds. Values set with -D take precedence. -->
+      <id>many-seeds</id>
+      <activation>
+        <property>
+          <name>quorate.seeds</name>
+        </property>
+      </activation>
+      <properties>
+        <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Runs for hours: every test and mutant, with more seeds and rounds. Values set with -D take precedence. -->
       <id>soak</id>
+      <properties>
+        <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -517,6 +517,7 @@
                 <systemPropertyVariables>
                   <quorate.seeds>50000</quorate.seeds>
                   <quorate.logSeeds>20000</quorate.logSeeds>
+                  <quorate.mutant>all</quorate.mutant>
                 </systemPropertyVariables>
               </configuration>
             </plugin>
@@ -531,6 +532,40 @@
             </plugin>
           </plugins>
         </pluginManagement>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>turkish</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <argLine>${test.jvm} ${foreign.machine} -Duser.language=tr -Duser.country=TR</argLine>
+                  <excludes>
+                    <exclude>**/*SimulationTest.java</exclude>
+                  </excludes>
+                  <reportsDirectory>${project.build.directory}/surefire-reports-turkish</reportsDirectory>
+                </configuration>
+              </execution>
+              <execution>
+                <id>arabic</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <argLine>${test.jvm} ${foreign.machine} -Duser.language=ar -Duser.country=EG</argLine>
+                  <excludes>
+                    <exclude>**/*SimulationTest.java</exclude>
+                  </excludes>
+                  <reportsDirectory>${project.build.directory}/surefire-reports-arabic</reportsDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
   </profiles>

@@ -13,9 +13,14 @@
   <description>Clusters of real processes and real containers: faults, catch-up, and consistency of all followers.</description>
 
   <properties>
-    <skipProcesses>false</skipProcesses>
-    <skipContainers>false</skipContainers>
-    <openContainers>containers &amp; both</openContainers>
+    <!--
+      The tests run without TLS, and some once more with it. JUnit tags select them, and the profiles below select more:
+      "smoke" runs in every build, "soak" only with -Psoak unless it is also "smoke", and all others with -Pci.
+    -->
+    <tags.plain>smoke</tags.plain>
+    <tags.tls>tls &amp; smoke</tags.tls>
+    <skipPlain>false</skipPlain>
+    <skipTls>true</skipTls>
   </properties>
 
   <dependencies>
@@ -135,13 +140,7 @@
                   <directory>${project.build.directory}/failsafe-reports</directory>
                 </fileset>
                 <fileset>
-                  <directory>${project.build.directory}/failsafe-reports-containers</directory>
-                </fileset>
-                <fileset>
-                  <directory>${project.build.directory}/failsafe-reports-closed</directory>
-                </fileset>
-                <fileset>
-                  <directory>${project.build.directory}/failsafe-reports-closed-containers</directory>
+                  <directory>${project.build.directory}/failsafe-reports-tls</directory>
                 </fileset>
               </filesets>
             </configuration>
@@ -163,65 +162,28 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
           <execution>
-            <id>processes</id>
+            <id>plain</id>
             <goals>
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <skipITs>${skipProcesses}</skipITs>
-              <excludedGroups>containers</excludedGroups>
-            </configuration>
-          </execution>
-          <execution>
-            <id>containers</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <skipITs>${skipContainers}</skipITs>
-              <!-- The others run on closed clusters only, below. -->
-              <groups>${openContainers}</groups>
-              <reportsDirectory>${project.build.directory}/failsafe-reports-containers</reportsDirectory>
-              <systemPropertyVariables>
-                <quorate.nodes>containers</quorate.nodes>
-              </systemPropertyVariables>
-              <environmentVariables>
-                <!-- The tests clean up after themselves, without the cleanup image of Testcontainers. -->
-                <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
-              </environmentVariables>
+              <skipITs>${skipPlain}</skipITs>
+              <groups>${tags.plain}</groups>
             </configuration>
           </execution>
           <execution>
             <!-- With TLS everywhere, certificates for nodes, and tokens for clients. -->
-            <id>closed-processes</id>
+            <id>tls</id>
             <goals>
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <skipITs>${skipProcesses}</skipITs>
-              <groups>both &amp; !containers</groups>
-              <reportsDirectory>${project.build.directory}/failsafe-reports-closed</reportsDirectory>
+              <skipITs>${skipTls}</skipITs>
+              <groups>${tags.tls}</groups>
+              <reportsDirectory>${project.build.directory}/failsafe-reports-tls</reportsDirectory>
               <systemPropertyVariables>
                 <quorate.access>closed</quorate.access>
               </systemPropertyVariables>
-            </configuration>
-          </execution>
-          <execution>
-            <id>closed-containers</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <skipITs>${skipContainers}</skipITs>
-              <groups>(cluster | containers) &amp; !processes &amp; !swarm</groups>
-              <reportsDirectory>${project.build.directory}/failsafe-reports-closed-containers</reportsDirectory>
-              <systemPropertyVariables>
-                <quorate.nodes>containers</quorate.nodes>
-                <quorate.access>closed</quorate.access>
-              </systemPropertyVariables>
-              <environmentVariables>
-                <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
-              </environmentVariables>
             </configuration>
           </execution>
           <execution>
@@ -238,6 +200,10 @@
             <quorate.loadgen.jar>${project.basedir}/../loadgen/target/loadgen.jar</quorate.loadgen.jar>
             <quorate.bench.jar>${project.basedir}/../bench/target/bench.jar</quorate.bench.jar>
           </systemPropertyVariables>
+          <environmentVariables>
+            <!-- The tests clean up after themselves, without the cleanup image of Testcontainers. -->
+            <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+          </environmentVariables>
         </configuration>
       </plugin>
     </plugins>
@@ -245,9 +211,25 @@
 
   <profiles>
     <profile>
-      <id>soak</id>
+      <id>ci</id>
       <properties>
-        <openContainers>containers &amp; (both | swarm)</openContainers>
+        <tags.plain>smoke | !soak</tags.plain>
+        <skipTls>false</skipTls>
+      </properties>
+    </profile>
+    <profile>
+      <id>soak</id>
+      <activation>
+        <!-- A test that is selected by name runs whatever its tier. -->
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- The long tests on containers run with TLS only, except the one on Swarm. -->
+        <tags.plain>!(containers &amp; soak) | swarm</tags.plain>
+        <tags.tls>tls | (containers &amp; !swarm)</tags.tls>
+        <skipTls>false</skipTls>
       </properties>
     </profile>
   </profiles>

@@ -15,10 +15,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Clusters that are closed: who gets in, and how one becomes closed. */
+@Tag("soak")
 final class AccessIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
@@ -177,6 +179,7 @@ final class AccessIT {
   }
 
   @Test
+  @Tag("smoke")
   void nodeWithoutACertificateOfTheClusterIsNeitherFollowedNorLed() {
     Path strange = nodes.directory().resolve("strange");
     Certificates others = new Certificates();
@@ -238,11 +241,11 @@ final class AccessIT {
     assertThat(curl("--cacert", ca, "-u", "other:" + token, key)).contains("\"status\":401");
 
     String[] move = {"switchover", leader.url(), follower.id()};
-    assertThat(JarRun.of(Jars.SERVER, Map.of("QUORATE_CA", ca), move).err()).contains("role admin");
+    assertThat(JarRun.ofServer(Map.of("QUORATE_CA", ca), move).err()).contains("role admin");
     Path tokenFile = files().resolve("token");
     Certificates.write(tokenFile, token + "\n");
     Map<String, String> known = Map.of("QUORATE_CA", ca, "QUORATE_TOKEN_FILE", "" + tokenFile);
-    JarRun moved = JarRun.of(Jars.SERVER, known, move);
+    JarRun moved = JarRun.ofServer(known, move);
     assertThat(moved.exitStatus()).as("%s", moved).isZero();
     assertThat(leader.printed()).contains("test at 127.0.0.1: POST /v1/switchover: 200");
     assertThat(leader.printed()).doesNotContain(token);

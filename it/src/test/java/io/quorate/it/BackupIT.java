@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Snapshots as backups: taken under load, verified, and restored to a new cluster. */
+@Tag("soak")
 final class BackupIT {
 
   private static final int KEYS = 200;
@@ -24,6 +26,7 @@ final class BackupIT {
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @Test
+  @Tag("smoke")
   void snapshotTakenUnderLoadRestoresAConsistentCluster() throws Exception {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", KEYS, 4, 1);
@@ -80,7 +83,7 @@ final class BackupIT {
   }
 
   private static JarRun verify(Path path) throws IOException, InterruptedException {
-    return JarRun.of(Jars.SERVER, Map.of(), "verify", path.toString());
+    return JarRun.ofServer(Map.of(), "verify", path.toString());
   }
 
   private static void assertDamageIsFound(Path snapshot) throws Exception {
@@ -94,8 +97,7 @@ final class BackupIT {
     assertThat(found.printed()).contains("damaged.snapshot");
     Path directory = snapshot.resolveSibling("of-a-damaged-one");
     JarRun refused =
-        JarRun.of(
-            Jars.SERVER, Map.of(), "restore", damaged.toString(), "--data-dir", "" + directory);
+        JarRun.ofServer(Map.of(), "restore", damaged.toString(), "--data-dir", "" + directory);
     assertThat(refused.exitStatus()).isEqualTo(1);
   }
 
@@ -106,10 +108,8 @@ final class BackupIT {
       String directory = disks.resolve(node + ".disk").toString();
       JarRun run =
           node.equals("leader")
-              ? JarRun.of(
-                  Jars.SERVER, Map.of("DATA_DIR", directory), "restore", snapshot.toString())
-              : JarRun.of(
-                  Jars.SERVER, Map.of(), "restore", snapshot.toString(), "--data-dir", directory);
+              ? JarRun.ofServer(Map.of("DATA_DIR", directory), "restore", snapshot.toString())
+              : JarRun.ofServer(Map.of(), "restore", snapshot.toString(), "--data-dir", directory);
       assertThat(run.exitStatus()).as(run.printed()).isZero();
     }
     assertThat(verify(disks.resolve("leader.disk")).exitStatus()).isZero();

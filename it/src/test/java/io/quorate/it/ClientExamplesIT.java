@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The client examples of docs/tutorial.md, run as described there, against a follower. */
-@Tag("both")
+@Tag("tls")
 final class ClientExamplesIT {
 
   private static final Path EXAMPLES = Path.of("../docs/examples").toAbsolutePath().normalize();

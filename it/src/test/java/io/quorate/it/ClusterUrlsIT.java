@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes that all have the same settings, as an engine starts them. */
+@Tag("soak")
 final class ClusterUrlsIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The packaged {@code cluster} command, when its leader dies. */
-@Tag("processes")
+@Tag("soak")
 final class ClusterWithoutLeaderIT {
   /** What a test does with the running cluster and the lines that it prints. */
   private interface Steps {

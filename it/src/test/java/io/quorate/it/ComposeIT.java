@@ -39,7 +39,6 @@ import org.opentest4j.TestAbortedException;
 
 /** The shipped docker-compose.yml, brought up once, from the complete Dockerfile. */
 @Tag("containers")
-@Tag("both")
 @ExtendWith(EngineNeeded.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -5,11 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.loadgen.history.History;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@OnBothKinds
+/** Consistency across all followers, on processes. */
+@Tag("smoke")
+@Tag("tls")
 final class ConcurrentWritesIT {
+
+  static final ClusterPlan PLAN =
+      ClusterPlan.of(5).with("MIN_DELAY_MS", "0.1").with("MAX_DELAY_MS", "5");
 
   private static final int WRITES = 10_000;
   private static final int KEYS = 100;
@@ -18,8 +24,10 @@ final class ConcurrentWritesIT {
 
   @Test
   void allNodesHoldTheNewestValuesAfterConcurrentWritesOvertakeEachOther() {
-    Cluster cluster =
-        nodes.cluster(ClusterPlan.of(5).with("MIN_DELAY_MS", "0.1").with("MAX_DELAY_MS", "5"));
+    assertConsistentAfterConcurrentWrites(nodes.processes(PLAN));
+  }
+
+  static void assertConsistentAfterConcurrentWrites(Cluster cluster) {
     WriteLoad.Shape shape =
         WriteLoad.Shape.of("key-", KEYS, 32, 0, 1, 2, 3, 4, 5).withWrites(WRITES).withDeletes(20);
     History history = new History();

@@ -59,7 +59,10 @@ final class ConditionalWritesIT {
     int tries = 0;
     for (int done = 0; done < times; tries++) {
       HttpResponse<String> read = send(Access.request(counter));
-      assertThat(read.statusCode()).isEqualTo(200);
+      if (read.statusCode() == 503) {
+        continue; // so many clients can delay heartbeats until the leader's lease expires
+      }
+      assertThat(read.statusCode()).as(read.body()).isEqualTo(200);
       String next = "" + (Integer.parseInt(read.body()) + 1);
       HttpResponse<String> written =
           send(

@@ -67,7 +67,7 @@ final class ContainerCluster implements Cluster {
   }
 
   /** Creates one follower without starting it. */
-  static ContainerNode follower(
+  private static ContainerNode follower(
       int number,
       ClusterPlan plan,
       EngineNetwork outside,

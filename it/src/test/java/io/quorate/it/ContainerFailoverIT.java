@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * -Dquorate.rounds} sets the number of faults, {@code -Dquorate.seed} repeats the random choices.
  */
 @OnContainers
+@Tag("soak")
 final class ContainerFailoverIT {
 
   private static final int ROUNDS = Integer.getInteger("quorate.rounds", 20);

@@ -3,11 +3,13 @@ package io.quorate.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Of three follower containers, two are killed or paused at once, or all restart one by one. */
 @OnContainers
+@Tag("soak")
 final class ContainerFaultsIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();

@@ -3,11 +3,13 @@ package io.quorate.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.loadgen.history.History;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A leader in a container is killed, or cut off while clients still reach it, and replaced. */
 @OnContainers
+@Tag("soak")
 final class ContainerPromotionIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();

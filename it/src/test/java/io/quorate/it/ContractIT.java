@@ -22,7 +22,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The contract of the HTTP API: one test for each of its rows, named after it, with plain requests
  * to one leader and two followers. Faults, delay and crashes have tests of their own.
  */
-@Tag("both")
+@Tag("smoke")
+@Tag("tls")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ContractIT {
 

@@ -7,13 +7,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.Violation.Promise;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the convergence check says of replicas that differ. */
-@OnBothKinds
+@Tag("tls")
+@Tag("soak")
 final class ConvergenceIT {
 
   private static final int KEYS = 50;
@@ -71,7 +73,7 @@ final class ConvergenceIT {
   }
 
   private Cluster filledCluster(History history) {
-    Cluster cluster = nodes.cluster(ClusterPlan.of(2));
+    Cluster cluster = nodes.processes(ClusterPlan.of(2));
     Writer writer = new Writer(cluster.leader().client(), history);
     for (int key = 0; key < KEYS; key++) {
       String value = "value " + key;

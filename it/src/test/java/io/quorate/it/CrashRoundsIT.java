@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * {@code -Dquorate.seed} repeats the random choices: the fsync setting, who is killed, after how
  * many writes, and what is written.
  */
+@Tag("soak")
 final class CrashRoundsIT {
 
   private static final int ROUNDS = Integer.getInteger("quorate.rounds", 20);

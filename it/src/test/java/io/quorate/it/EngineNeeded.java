@@ -27,7 +27,7 @@ final class EngineNeeded implements ExecutionCondition, BeforeAllCallback {
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
     boolean required = isRequired();
-    Optional<String> absence = absence();
+    Optional<String> absence = Engine.absence();
     boolean beginsOnlyInItsMethods =
         context.getTestMethod().isEmpty()
             && context.getTestInstanceLifecycle().orElse(Lifecycle.PER_METHOD)
@@ -49,7 +49,7 @@ final class EngineNeeded implements ExecutionCondition, BeforeAllCallback {
 
   @Override
   public void beforeAll(ExtensionContext context) {
-    Optional<String> absence = absence();
+    Optional<String> absence = Engine.absence();
     if (verdict(absence, isRequired()) == Verdict.FAIL) {
       String line = "-Dit.docker=required, but " + absence.orElseThrow();
       if (TOLD.compareAndSet(false, true)) {
@@ -59,10 +59,6 @@ final class EngineNeeded implements ExecutionCondition, BeforeAllCallback {
       }
       throw new TestAbortedException(line);
     }
-  }
-
-  private static Optional<String> absence() {
-    return Kind.ofThisRun() == Kind.CONTAINERS ? Engine.absence() : Optional.empty();
   }
 
   static boolean isRequired() {

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes elect a new leader without an operator. */
+@Tag("soak")
 final class FailoverIT {
 
   /** Of {@link ClusterPlan#electing}. */
@@ -17,6 +19,7 @@ final class FailoverIT {
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @Test
+  @Tag("smoke")
   void otherNodesElectALeaderWhenTheirsIsKilled() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(3).electing());
     NodeHandle first = cluster.leader();

@@ -2,10 +2,12 @@ package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** MIN_WRITE_QUORUM: at least that many followers hold each confirmed write. */
+@Tag("soak")
 final class FloorIT {
 
   private static final String FLOOR = "MIN_WRITE_QUORUM";

@@ -3,13 +3,15 @@ package io.quorate.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.loadgen.history.History;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower that is killed or paused while clients write to a cluster of three followers. */
-@OnBothKinds
+@Tag("tls")
+@Tag("soak")
 final class FollowerFaultsIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
@@ -20,7 +22,7 @@ final class FollowerFaultsIT {
   @ParameterizedTest
   @ValueSource(strings = {"67108864", "4096"})
   void killedFollowerRestartsEmptyUnderLoadAndCatchesUp(String backlogBytes) {
-    Cluster cluster = nodes.cluster(ClusterPlan.of(3).with("BACKLOG_BYTES", backlogBytes));
+    Cluster cluster = nodes.processes(ClusterPlan.of(3).with("BACKLOG_BYTES", backlogBytes));
     NodeHandle killed = cluster.follower(2);
     String firstIncarnation = incarnation(killed);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);
@@ -51,7 +53,7 @@ final class FollowerFaultsIT {
 
   @Test
   void pausedFollowerBlocksOnlyWritesByAllAndCatchesUpAfterwards() {
-    Cluster cluster = nodes.cluster(ClusterPlan.of(3));
+    Cluster cluster = nodes.processes(ClusterPlan.of(3));
     NodeHandle paused = cluster.follower(3);
     NodeClient leader = cluster.leader().client();
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 0, 1, 2).withDeletes(20);

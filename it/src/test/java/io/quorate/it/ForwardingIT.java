@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.loadgen.history.History;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Any node takes any request, so clients need not follow redirects. */
+@Tag("soak")
 final class ForwardingIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();

@@ -6,14 +6,12 @@ import com.github.dockerjava.api.model.Ports;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.testcontainers.containers.Container;
 
 /** The image that users run, and what its containers may do. */
 @OnContainers
-@Tag("both")
 final class ImageIT {
 
   private static final int STOP_SECONDS = 10;

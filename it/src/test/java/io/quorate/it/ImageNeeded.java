@@ -11,7 +11,7 @@ final class ImageNeeded implements BeforeAllCallback {
 
   @Override
   public void beforeAll(ExtensionContext context) {
-    if (Kind.ofThisRun() == Kind.CONTAINERS && Engine.absence().isEmpty()) {
+    if (Engine.absence().isEmpty()) {
       NodeImage.name();
     }
   }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A finished run of a packaged jar, as {@code java -jar} without JVM options.
+ * A finished run of a packaged jar.
  *
  * @param out its standard output
  * @param err its standard error
@@ -22,13 +22,27 @@ record JarRun(int exitStatus, String out, String err) {
   private static final Duration LIMIT = Duration.ofSeconds(100);
 
   /**
-   * Runs the jar. If it has not ended after a bounded time, kills it and fails.
+   * Runs the jar without JVM options. If it has not ended after a bounded time, kills it and fails.
    *
    * @param variables all variables of Quorate in its environment
    */
   static JarRun of(Path jar, Map<String, String> variables, String... arguments)
       throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(Jars.java(), "-jar", jar.toString()));
+    return run(List.of(), jar, variables, arguments);
+  }
+
+  /** The same for a command of the server, which starts sooner from the class cache. */
+  static JarRun ofServer(Map<String, String> variables, String... arguments)
+      throws IOException, InterruptedException {
+    return run(ClassCache.options(Jars.SERVER), Jars.SERVER, variables, arguments);
+  }
+
+  private static JarRun run(
+      List<String> options, Path jar, Map<String, String> variables, String... arguments)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(Jars.java()));
+    command.addAll(options);
+    command.addAll(List.of("-jar", jar.toString()));
     command.addAll(List.of(arguments));
     Path out = Files.createTempFile("quorate", ".out");
     Path err = Files.createTempFile("quorate", ".err");

@@ -15,7 +15,7 @@ final class Jars {
   private Jars() {}
 
   /** The path in the property, or else where the build puts the jar. */
-  static Path jar(String property, String preset) {
+  private static Path jar(String property, String preset) {
     return Path.of(System.getProperty(property, preset)).toAbsolutePath().normalize();
   }
 

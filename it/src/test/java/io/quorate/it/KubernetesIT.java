@@ -19,7 +19,8 @@ import org.opentest4j.TestAbortedException;
  * The shipped manifests in the cluster that KUBECONFIG names, which needs five machines. The test
  * makes a namespace of its own, and drains a machine of the pods in it.
  */
-@Tag("both")
+@Tag("tls")
+@Tag("soak")
 final class KubernetesIT {
 
   /** An image of a node that the machines have or can fetch. */

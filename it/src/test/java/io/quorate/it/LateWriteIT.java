@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.it.HandWrittenLink.Mutation;
 import io.quorate.it.HandWrittenLink.Reply;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Writes that reach a follower late, twice or from the wrong leader, sent by hand. */
-@OnBothKinds
+@Tag("tls")
 final class LateWriteIT {
 
   private static final long EPOCH = 3;
@@ -20,7 +21,7 @@ final class LateWriteIT {
   @Test
   void lateWriteDoesNotOverwriteANewerOne() {
     Cluster cluster =
-        nodes.cluster(ClusterPlan.of(2).everywhere("CLUSTER_TOKEN", HandWrittenLink.TOKEN));
+        nodes.processes(ClusterPlan.of(2).everywhere("CLUSTER_TOKEN", HandWrittenLink.TOKEN));
     NodeHandle follower = cluster.follower(1);
     NodeClient leader = cluster.leader().client();
     Written older = leader.put("key", "older", "w=2");

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.loadgen.history.History;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** When a leader without a disk begins to lead, and when it refuses to. */
-@OnBothKinds
+@Tag("tls")
+@Tag("soak")
 final class LeaderRestartIT {
 
   private static final int WRITES = 10;
@@ -18,7 +20,7 @@ final class LeaderRestartIT {
 
   @Test
   void leaderRestartedEmptyRefusesToLeadAndNamesWhatFollowersHold() {
-    Cluster cluster = nodes.cluster(ClusterPlan.of(2).with("WRITE_QUORUM", "all"));
+    Cluster cluster = nodes.processes(ClusterPlan.of(2).with("WRITE_QUORUM", "all"));
     NodeClient leader = cluster.leader().client();
     History history = new History();
     Writer writer = new Writer(leader, history);
@@ -57,7 +59,7 @@ final class LeaderRestartIT {
 
   @Test
   void followersHoldAllWritesConfirmedByBothAfterTheLeaderIsKilled() {
-    Cluster cluster = nodes.cluster(ClusterPlan.of(2));
+    Cluster cluster = nodes.processes(ClusterPlan.of(2));
     NodeHandle leader = cluster.leader();
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 20, 4, 2).withDeletes(20);
     History history = new History();
@@ -84,7 +86,7 @@ final class LeaderRestartIT {
   void followerWithAnUnresolvableNameCountsAsUnreachable() {
     String unresolvable = Access.scheme() + "follower-without-address.invalid:8080";
     Cluster cluster =
-        nodes.cluster(
+        nodes.processes(
             ClusterPlan.of(1).withUnstartedFollower(unresolvable).with("WRITE_QUORUM", "1"));
     NodeClient leader = cluster.leader().client();
 

@@ -8,12 +8,14 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * LEASE_MS is the same on all nodes. A lower value counts only once the older leases have expired.
  */
+@Tag("soak")
 final class LeaseIT {
 
   private static final String LEASE = "LEASE_MS";

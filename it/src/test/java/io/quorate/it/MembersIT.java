@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes come and go while their cluster serves. */
-@OnBothKinds
+@Tag("tls")
+@Tag("soak")
 final class MembersIT {
 
   private static final String REMOVED = "this node was removed from its cluster";
@@ -21,9 +22,10 @@ final class MembersIT {
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @Test
+  @Tag("smoke")
   void clusterServesWhileAllItsFollowersAreReplacedAndThenElectsOneOfTheNew() {
     ClusterPlan plan = patient(2);
-    Cluster old = nodes.cluster(plan);
+    Cluster old = nodes.processes(plan);
     NodeHandle leader = old.leader();
     NodeHandle comes = nodes.newcomer(plan);
     NodeHandle replaces = nodes.newcomer(plan);
@@ -88,7 +90,6 @@ final class MembersIT {
 
   /** A paused node draws the change out, because the leader waits a while for its answer. */
   @Test
-  @Tag("processes")
   void leaderStaysTheLeaderToItsClientsAndKeepsItsSettingsWhileTheNodesChange() {
     Cluster cluster = nodes.processes(patient(2));
     NodeClient leader = cluster.leader().client();
@@ -112,7 +113,6 @@ final class MembersIT {
   }
 
   @Test
-  @Tag("processes")
   void defaultQuorumStaysAMajorityWhenTheFirstNodeRestarts() {
     ClusterPlan plan = patient(3).with("WRITE_QUORUM", "majority");
     Cluster first = nodes.processes(plan);
@@ -135,7 +135,6 @@ final class MembersIT {
   }
 
   @Test
-  @Tag("processes")
   void defaultQuorumDoesNotFallBelowTheLeastOne() {
     Cluster cluster =
         nodes.processes(patient(4).everywhere("MIN_WRITE_QUORUM", "3").with("WRITE_QUORUM", "3"));
@@ -145,7 +144,6 @@ final class MembersIT {
 
   /** Slow followers are still on their way into the epoch when the first change is answered. */
   @Test
-  @Tag("processes")
   void nextChangeMayFollowAtOnce() {
     Cluster cluster = nodes.processes(patient(4));
     String slow = "{\"min_delay_ms\":500,\"max_delay_ms\":500}";
@@ -159,7 +157,6 @@ final class MembersIT {
 
   /** One of them is away when it is removed, and comes back when no leader knows it any more. */
   @Test
-  @Tag("processes")
   void removedNodesStayOutsideAfterARestartAndDisturbNobody() {
     Cluster cluster = nodes.processes(patient(3));
     NodeHandle leader = cluster.leader();

@@ -6,10 +6,12 @@ import static io.quorate.it.Members.members;
 import static io.quorate.it.Members.patient;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Changes of the nodes that cannot be made, or not finished, leave the cluster as it was. */
+@Tag("soak")
 final class MembersRefusedIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
@@ -27,12 +29,8 @@ final class MembersRefusedIT {
     assertFollowers(leader, follower);
 
     JarRun command =
-        JarRun.of(
-            Jars.SERVER,
-            Access.forCommands(),
-            "members",
-            follower.url(),
-            "--remove=" + follower.id());
+        JarRun.ofServer(
+            Access.forCommands(), "members", follower.url(), "--remove=" + follower.id());
     assertThat(command.exitStatus()).isEqualTo(1);
     assertThat(command.printed().lines()).singleElement().asString().contains("MIN_WRITE_QUORUM");
   }

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -29,14 +28,6 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
   private final List<EngineNetwork> networks = new ArrayList<>();
   private final List<EngineVolume> volumes = new ArrayList<>();
   private Path logs = Path.of("target", "nodes");
-
-  /** A cluster whose leader streams to every follower that was started. */
-  Cluster cluster(ClusterPlan plan) {
-    return switch (Kind.ofThisRun()) {
-      case PROCESSES -> processes(plan);
-      case CONTAINERS -> containers(plan, 1);
-    };
-  }
 
   /** A cluster of processes whose leader streams to every follower that was started. */
   ProcessCluster processes(ClusterPlan plan) {
@@ -85,14 +76,7 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
   /** A running follower that has no leader yet, and knows one by {@link HandWrittenLink#TOKEN}. */
   NodeHandle follower() {
     ClusterPlan plan = ClusterPlan.of(1).everywhere("CLUSTER_TOKEN", HandWrittenLink.TOKEN);
-    return switch (Kind.ofThisRun()) {
-      case PROCESSES -> process("follower", plan.variablesOfFollower());
-      case CONTAINERS -> {
-        NodeHandle follower = unstarted(plan, 1).follower(1);
-        follower.start();
-        yield follower;
-      }
-    };
+    return process("follower", plan.variablesOfFollower());
   }
 
   /** A single node in a running process, without a disk. */
@@ -121,19 +105,7 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
    * One more running node with a disk, which the cluster of this test reaches and does not know.
    */
   NodeHandle newcomer(ClusterPlan plan) {
-    int number = started.size();
-    NodeHandle node =
-        switch (Kind.ofThisRun()) {
-          case PROCESSES -> unstarted("follower-" + number, plan);
-          case CONTAINERS -> {
-            List<EngineNetwork> insides = List.copyOf(networks.subList(1, networks.size()));
-            ContainerNode made =
-                ContainerCluster.follower(
-                    number, plan, networks.get(0), insides, logs, this::volume);
-            started.add(made);
-            yield made;
-          }
-        };
+    NodeHandle node = unstarted("follower-" + started.size(), plan);
     node.start();
     return node;
   }
@@ -152,7 +124,7 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
     String test = context.getRequiredTestMethod().getName();
     String call = context.getDisplayName().replaceAll("[^A-Za-z0-9]+", "-");
     logs =
-        Path.of("target", "nodes", Kind.ofThisRun().name().toLowerCase(Locale.ROOT))
+        Path.of("target", "nodes", Access.isClosed() ? "tls" : "plain")
             .resolve(context.getRequiredTestClass().getSimpleName())
             .resolve(call.startsWith(test) ? test : test + "-" + call);
     new DiskDirectory(logs.toAbsolutePath()).wipe();

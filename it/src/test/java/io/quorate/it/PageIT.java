@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** A browser on the page of a node, and on that of a playground. */
-@Tag("processes")
 final class PageIT {
 
   private static final Path PICTURES = Path.of("target", "pictures");
@@ -36,7 +35,7 @@ final class PageIT {
   @RegisterExtension private final Browser browser = new Browser();
 
   @Test
-  @Tag("both")
+  @Tag("tls")
   @Timeout(180)
   void pageOfAFollowerShowsAndChangesTheCluster() throws IOException {
     Cluster cluster =

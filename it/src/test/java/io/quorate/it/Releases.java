@@ -2,20 +2,24 @@ package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
-/** A cluster with disks, in which each node runs this release or the previous one. */
+/** A cluster with disks, in which each node runs this release or an earlier one. */
 final class Releases {
 
   /** Which jar a node is run from. */
   enum Release {
-    BEFORE,
+    /** Has neither elections nor membership changes. */
+    B189245,
+    C5182E6,
     THIS;
 
-    Release other() {
-      return this == BEFORE ? THIS : BEFORE;
+    Path jar() {
+      return this == THIS ? Jars.SERVER : ReleasedJars.of(name().toLowerCase(Locale.ROOT));
     }
   }
 
@@ -51,7 +55,7 @@ final class Releases {
   }
 
   private static void runFrom(NodeHandle node, Release release) {
-    ((ProcessNode) node).runFrom(release == Release.THIS ? Jars.SERVER : ReleasedJar.PATH);
+    ((ProcessNode) node).runFrom(release.jar());
   }
 
   /** Restarts a follower with that release and its old disk. */

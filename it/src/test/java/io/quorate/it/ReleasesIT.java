@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Nodes of this release and of the previous one in one cluster. */
-@ExtendWith(ReleasedJar.class)
+/** Nodes of this release and of an earlier one in one cluster. */
+@ExtendWith(ReleasedJars.class)
 final class ReleasesIT {
 
   /** More than the backlog holds. */
@@ -23,9 +23,10 @@ final class ReleasesIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
-  @Test
-  void rollingUpgradeAndDowngradeUnderLoadLoseNoConfirmedWrite() {
-    Cluster cluster = Releases.start(nodes, Release.BEFORE, Release.BEFORE);
+  @ParameterizedTest
+  @CsvSource({"B189245, manual", "C5182E6, automatic"})
+  void rollingUpgradeAndDowngradeUnderLoadLoseNoConfirmedWrite(Release earlier, String failover) {
+    Cluster cluster = Releases.start(nodes, earlier, earlier);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);
     History history = new History();
     Cluster led;
@@ -40,8 +41,8 @@ final class ReleasesIT {
       assertThat(led.nodes())
           .allSatisfy(
               node ->
-                  assertThat(Leading.status(node).path("failover").asText()).isEqualTo("manual"));
-      led = Releases.changeAll(led, Release.BEFORE);
+                  assertThat(Leading.status(node).path("failover").asText()).isEqualTo(failover));
+      led = Releases.changeAll(led, earlier);
       load.awaitConfirmed(200);
       load.stop();
       readers.stop();
@@ -51,24 +52,24 @@ final class ReleasesIT {
     Histories.assertHolds(led, history);
   }
 
-  /** Its nodes store whether they elect their leaders, which the previous release does not know. */
+  /** Its nodes store whether they elect their leaders, which the first release does not know. */
   @Test
-  void clusterMadeByThisReleaseGoesOnWithThePreviousOne() {
+  void clusterMadeByThisReleaseGoesOnWithTheFirstOne() {
     Cluster cluster = Releases.start(nodes, Release.THIS, Release.THIS);
     assertThat(Leading.status(cluster.leader()).path("failover").asText()).isEqualTo("automatic");
     assertThat(cluster.leader().client().put("key", "value", "w=2").status()).isEqualTo(200);
-    NodeHandle old = Releases.node(nodes, "old", Release.BEFORE, Map.of());
+    NodeHandle old = Releases.node(nodes, "old", Release.B189245, Map.of());
     Answer added = cluster.leader().client().changeMembers("add=" + old.url());
     assertThat(added.status()).isEqualTo(409);
     assertThat(added.detail()).contains("is of an earlier release");
-    Cluster led = Releases.changeAll(cluster, Release.BEFORE);
+    Cluster led = Releases.changeAll(cluster, Release.B189245);
     assertThat(led.leader().client().get("key", "").map(Held::value)).contains("value");
   }
 
   @ParameterizedTest
-  @EnumSource
-  void mixedClusterSupportsAllOperationsWhicheverReleaseLeads(Release leading) {
-    Cluster cluster = Releases.start(nodes, leading, leading.other());
+  @CsvSource({"B189245, THIS", "THIS, B189245", "C5182E6, THIS", "THIS, C5182E6"})
+  void mixedClusterSupportsAllOperationsWhicheverReleaseLeads(Release leading, Release following) {
+    Cluster cluster = Releases.start(nodes, leading, following);
     NodeClient leader = cluster.leader().client();
     assertThat(leader.put("lasts", "value", "w=2&ttl=3600s").status()).isEqualTo(200);
     assertThat(leader.put("ends", "value", "w=2&ttl=1s").status()).isEqualTo(200);

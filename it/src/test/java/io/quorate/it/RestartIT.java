@@ -6,10 +6,12 @@ import io.quorate.loadgen.history.History;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes restart with all of their data on disk, with part of it, or with none. */
+@Tag("soak")
 final class RestartIT {
 
   private static final int VALUE_BYTES = 8 << 10;
@@ -47,6 +49,7 @@ final class RestartIT {
   }
 
   @Test
+  @Tag("smoke")
   void clusterKeepsItsDataWhenAllNodesAreKilledAtOnce() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);

@@ -6,12 +6,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that waits for its disk: the first file that it reads is a pipe without data. */
-@Tag("processes")
 final class SlowDiskIT {
 
   @TempDir private Path directory = Path.of("");

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A leader with a backlog of 64 KiB and a store of 50 MB. It keeps few tombstones, so most deletes
  * are not in the snapshot, but must reach the follower all the same.
  */
-@OnBothKinds
+@Tag("tls")
+@Tag("soak")
 final class SnapshotIT {
 
   private static final int VALUE_BYTES = 32 << 10;
@@ -28,7 +30,7 @@ final class SnapshotIT {
   @Test
   void followerBehindTheBacklogReceivesASnapshotDuringWrites() {
     Cluster cluster =
-        nodes.cluster(
+        nodes.processes(
             ClusterPlan.of(2)
                 .withHeap(512)
                 .with("BACKLOG_BYTES", "65536")

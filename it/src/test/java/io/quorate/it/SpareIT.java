@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes with SPARE_FOR take the places of lost ones, without an operator. */
+@Tag("soak")
 final class SpareIT {
 
   private static final ClusterPlan PLAN =
@@ -19,7 +20,7 @@ final class SpareIT {
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @Test
-  @Tag("both")
+  @Tag("tls")
   void spareWaitsUntilANodeIsLostAndThenTakesItsPlace() {
     ClusterPlan plan = PLAN.everywhere("FOLLOWER_WRITES", "forward");
     Cluster old = nodes.processes(plan);

@@ -6,11 +6,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A leader and three followers start in different orders, the last of them under load. */
 @OnContainers
+@Tag("soak")
 final class StartOrderIT {
 
   /** The majority of the followers that a leader needs before it begins to lead. */

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** How nodes stop when they are asked to. */
-@OnBothKinds
+@Tag("tls")
 final class StoppingIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
@@ -18,7 +18,8 @@ final class StoppingIT {
   @Test
   void nodeCompletesItsPendingWriteOnSigtermAndExitsWithStatus0() throws Exception {
     Cluster cluster =
-        nodes.cluster(ClusterPlan.of(1).with("MIN_DELAY_MS", "1000").with("MAX_DELAY_MS", "1000"));
+        nodes.processes(
+            ClusterPlan.of(1).with("MIN_DELAY_MS", "1000").with("MAX_DELAY_MS", "1000"));
     NodeClient leader = cluster.leader().client();
     CompletableFuture<Written> underWay =
         CompletableFuture.supplyAsync(() -> leader.put("key", "under way", "w=1"));
@@ -36,7 +37,7 @@ final class StoppingIT {
 
   @Test
   void writeUnconfirmedWhenTheNodeStopsHasAnUnknownOutcome() throws Exception {
-    Cluster cluster = nodes.cluster(ClusterPlan.of(1).with("STOP_TIMEOUT_MS", "200"));
+    Cluster cluster = nodes.processes(ClusterPlan.of(1).with("STOP_TIMEOUT_MS", "200"));
     NodeClient leader = cluster.leader().client();
     cluster.follower(1).pause();
     CompletableFuture<Written> underWay =
@@ -53,7 +54,6 @@ final class StoppingIT {
   }
 
   @Test
-  @Tag("processes")
   void nodeStopsWhenItsStandardInputClosesIfConfigured() {
     ProcessNode node =
         nodes.process("follower", Map.of("ROLE", "follower", "EXIT_ON_STDIN_CLOSE", "true"));

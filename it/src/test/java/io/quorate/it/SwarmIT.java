@@ -22,6 +22,7 @@ import org.opentest4j.TestAbortedException;
 @OnContainers
 @Tag("swarm")
 @Isolated
+@Tag("soak")
 final class SwarmIT {
 
   /** After this long, a client asks another machine. */

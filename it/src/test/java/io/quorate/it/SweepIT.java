@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** The packaged load generator, from its flags to the proof of convergence. */
 @Isolated("it measures, and a rate is to be reached")
+@Tag("soak")
 final class SweepIT {
 
   private static final int WRITES = 300;
@@ -30,6 +32,7 @@ final class SweepIT {
   @TempDir private Path out;
 
   @Test
+  @Tag("smoke")
   void sweepMeasuresEachQuorumOnItsOwnClusterAndProvesConvergence() throws Exception {
     JarRun run =
         JarRun.of(
@@ -126,7 +129,7 @@ final class SweepIT {
   @Test
   void baselineRestoresTheDelayOfARunningCluster() throws Exception {
     Cluster cluster =
-        nodes.cluster(ClusterPlan.of(1).with("MIN_DELAY_MS", "0.2").with("MAX_DELAY_MS", "0.4"));
+        nodes.processes(ClusterPlan.of(1).with("MIN_DELAY_MS", "0.2").with("MAX_DELAY_MS", "0.4"));
 
     JarRun run =
         JarRun.of(
@@ -202,7 +205,7 @@ final class SweepIT {
 
   @Test
   void sweepFailsAndNamesTheKeyWhenReplicasDiffer() throws Exception {
-    Cluster cluster = nodes.cluster(ClusterPlan.of(1));
+    Cluster cluster = nodes.processes(ClusterPlan.of(1));
     assertThat(cluster.leader().client().put("not-of-the-sweep", "value", "w=1").status())
         .isEqualTo(200);
     cluster.follower(1).client().alter("not-of-the-sweep", "byte");

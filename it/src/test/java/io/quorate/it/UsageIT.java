@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Help and errors name the command that was typed. */
-@Tag("processes")
 final class UsageIT {
   @Test
   void helpAndErrorsNameTheLauncherThatWasTyped() throws Exception {

@@ -7,11 +7,13 @@ import io.quorate.loadgen.history.History;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A leader with five followers, two of which are paused. */
-@OnBothKinds
+@Tag("tls")
+@Tag("soak")
 final class WriteQuorumIT {
 
   private static final String KEY = "account/7";
@@ -20,7 +22,7 @@ final class WriteQuorumIT {
 
   @Test
   void clusterWithTwoOfFiveFollowersPausedConfirmsByThreeButNotByFour() {
-    Cluster cluster = nodes.cluster(ClusterPlan.of(5).with("LINK_TIMEOUT_MS", "3000"));
+    Cluster cluster = nodes.processes(ClusterPlan.of(5).with("LINK_TIMEOUT_MS", "3000"));
     NodeClient leader = cluster.leader().client();
     History history = new History();
     Writer writer = new Writer(leader, history);
