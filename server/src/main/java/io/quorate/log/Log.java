@@ -2,19 +2,17 @@ package io.quorate.log;
 
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.EpochState;
-import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.state.CheckpointEntries;
 import io.quorate.core.state.Replay;
 import io.quorate.core.state.StateHead;
-import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
@@ -138,7 +136,7 @@ public final class Log implements Disk {
    * installed. Entries that are stored while the snapshot is written may be in it as well.
    */
   public SnapshotRun beginSnapshot(StateHead head, Store store) {
-    return beginSnapshot(head, mutations(store));
+    return beginSnapshot(head, new CheckpointEntries(head, store));
   }
 
   SnapshotRun beginSnapshot(StateHead state, Iterator<Mutation> entries) {
@@ -146,27 +144,6 @@ public final class Log implements Disk {
         new SnapshotFile.Head(directory.incarnation(), directory.floor(), queue.position(), state);
     plan.begun();
     return new SnapshotRun(this, head, entries);
-  }
-
-  /** All entries of the store, then the receipts. */
-  static Iterator<Mutation> mutations(Store store) {
-    Iterator<Map.Entry<Key, Entry>> entries = store.entries().iterator();
-    Iterator<Mutation> receipts = store.receiptsNow().iterator();
-    return new Iterator<>() {
-      @Override
-      public boolean hasNext() {
-        return entries.hasNext() || receipts.hasNext();
-      }
-
-      @Override
-      public Mutation next() {
-        if (!entries.hasNext()) {
-          return receipts.next();
-        }
-        Map.Entry<Key, Entry> held = entries.next();
-        return held.getValue().toMutation(held.getKey());
-      }
-    };
   }
 
   long nanoTime() {

@@ -5,6 +5,7 @@ import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
+import io.quorate.core.state.CheckpointEntries;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
 import io.quorate.core.state.StateHead;
@@ -266,7 +267,7 @@ final class SeveralLogs {
     String unfinished = JOINED + DataDirectory.UNFINISHED;
     try (StorageFile out = storage.create(unfinished)) {
       long place = append(out, writer, 0);
-      Iterator<Mutation> entries = Log.mutations(state.store());
+      Iterator<Mutation> entries = new CheckpointEntries(state.head(), state.store());
       while (entries.hasNext()) {
         if (writer.add(entries.next())) {
           place = append(out, writer, place);

@@ -1,6 +1,7 @@
 package io.quorate.core.store;
 
 import io.quorate.core.data.Key;
+import io.quorate.core.data.Mutation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -72,6 +73,17 @@ public final class Tombstones {
       each.newer = null;
       add(each);
     }
+  }
+
+  /** Copies those above this version. Walks the whole list. */
+  public List<Mutation> above(long version) {
+    List<Mutation> found = new ArrayList<>();
+    for (Entry.Deleted each = oldest; each != null; each = each.newer) {
+      if (each.version() > version) {
+        found.add(each.toMutation(each.key));
+      }
+    }
+    return found;
   }
 
   int size() {

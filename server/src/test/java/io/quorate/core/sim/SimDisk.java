@@ -2,18 +2,17 @@ package io.quorate.core.sim;
 
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.EpochState;
-import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.state.CheckpointEntries;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
 import io.quorate.core.state.StateHead;
-import io.quorate.core.store.Entry;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -137,17 +136,18 @@ final class SimDisk implements Disk {
       return;
     }
     Copy copy = new Copy(state.head(), position(), new ArrayList<>());
+    Iterator<Mutation> entries = new CheckpointEntries(copy.head(), state.store());
     copying = copy;
     int present = crashes;
     world.timeline.after(
         node.random.nextLong(10 * Plan.MILLI),
         () -> {
-          copyHalf(copy, state, 0);
+          read(entries, copy, world.plan.keys() / 2);
           world.timeline.after(
               node.random.nextLong(10 * Plan.MILLI),
               () -> {
                 if (copying == copy && present == crashes) {
-                  copyHalf(copy, state, 1);
+                  read(entries, copy, Long.MAX_VALUE);
                   copiedAt = position();
                   publish();
                 }
@@ -156,14 +156,9 @@ final class SimDisk implements Disk {
     copiedAt = Long.MAX_VALUE;
   }
 
-  private void copyHalf(Copy copy, NodeState state, int half) {
-    for (Map.Entry<Key, Entry> held : state.store().entries()) {
-      if ((held.getKey().hashCode() & 1) == half) {
-        copy.held().add(held.getValue().toMutation(held.getKey()));
-      }
-    }
-    if (half == 1) {
-      copy.held().addAll(state.store().receiptsNow());
+  private static void read(Iterator<Mutation> entries, Copy copy, long most) {
+    while (entries.hasNext() && copy.held().size() < most) {
+      copy.held().add(entries.next());
     }
   }
 

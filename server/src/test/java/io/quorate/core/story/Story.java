@@ -39,6 +39,7 @@ import java.util.function.BiPredicate;
  *  crash n1, restart n1
  *  wipe n1                  crashes it, and takes its data away
  *  stall the disk of n1     persists nothing, until "repair the disk of n1"
+ *  begin a snapshot at n1   on its own disk; "finish the snapshot at n1" writes the entries
  * </pre>
  */
 final class Story {
@@ -106,6 +107,8 @@ final class Story {
       case "crash" -> node(last).crash();
       case "wipe" -> node(last).wipe();
       case "restart" -> node(last).start();
+      case "begin" -> node(last).beginCheckpoint();
+      case "finish" -> node(last).finishCheckpoint();
       case "stall" -> node(last).stallDisk(true);
       case "repair" -> node(last).stallDisk(false);
       default -> throw new IllegalArgumentException("no such command: " + command);

@@ -1,8 +1,11 @@
 package io.quorate.core.story;
 
 import io.quorate.core.data.Disk;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.state.CheckpointEntries;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
+import io.quorate.core.state.StateHead;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -19,6 +22,11 @@ final class StoryDisk {
   private final List<Call> calls = new ArrayList<>();
   private int persisted;
 
+  /** A snapshot on this disk, which replaces the calls before its position. */
+  private record Checkpoint(StateHead head, int position, List<Mutation> entries) {}
+
+  private @Nullable Checkpoint checkpoint;
+
   /** Whether it persists nothing for the time being. */
   boolean stalled;
 
@@ -27,12 +35,28 @@ final class StoryDisk {
     calls.subList(persisted, calls.size()).clear();
     NodeState state = new NodeState(historyBytes);
     Replay replay = state.replay();
-    for (Call call : calls) {
+    int first = 0;
+    if (checkpoint != null) {
+      replay.head(checkpoint.head());
+      checkpoint.entries().forEach(replay::held);
+      first = checkpoint.position();
+    }
+    for (Call call : calls.subList(first, calls.size())) {
       call.repeat(replay);
     }
     Class<?>[] type = {Disk.class};
     state.attach((Disk) Proxy.newProxyInstance(Disk.class.getClassLoader(), type, this::called));
     return state;
+  }
+
+  /** Begins a snapshot of the state. The returned task reads the entries and completes it. */
+  Runnable beginCheckpoint(NodeState state) {
+    Checkpoint begun = new Checkpoint(state.head(), calls.size(), new ArrayList<>());
+    CheckpointEntries entries = new CheckpointEntries(begun.head(), state.store());
+    return () -> {
+      entries.forEachRemaining(begun.entries()::add);
+      checkpoint = begun;
+    };
   }
 
   private @Nullable Object called(Object disk, Method method, Object[] arguments) {

@@ -28,6 +28,7 @@ final class StoryNode implements Waiter {
   private StoryDisk disk = new StoryDisk();
   private long incarnation;
   private @Nullable Node node;
+  private @Nullable Runnable checkpointEnd;
   private String role = "";
 
   StoryNode(String name, Story story, LeaderLimits limits) {
@@ -77,6 +78,14 @@ final class StoryNode implements Waiter {
   void stallDisk(boolean stalled) {
     disk.stalled = stalled;
     run(() -> {});
+  }
+
+  void beginCheckpoint() {
+    checkpointEnd = disk.beginCheckpoint(node().state());
+  }
+
+  void finishCheckpoint() {
+    Objects.requireNonNull(checkpointEnd, "no snapshot was begun").run();
   }
 
   boolean isRunning() {
