@@ -1,13 +1,18 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Membership;
 import io.quorate.core.data.Reply;
 import io.quorate.core.sim.PromiseBroken.Promise;
 import io.quorate.core.store.Entry;
 import java.util.Collection;
+import java.util.Objects;
 
 /** Checks the conditions under which a leadership may begin and serve. */
 final class LeadershipCheck {
+
+  /** Longer than a response to a pre-vote can be in transit and in use. */
+  private static final long STEADY_NANOS = 2 * Plan.LINK_TIMEOUT_NANOS;
 
   private LeadershipCheck() {}
 
@@ -48,15 +53,28 @@ final class LeadershipCheck {
 
   /**
    * A node asks for grants because it has lost its leader. Only one that has just come back may
-   * still be there: the others may have answered before they heard it again.
+   * still be there: the others may have answered before they heard it again. That also holds if the
+   * leader kept its lease meanwhile, through followers that took turns.
    */
   static void standsByItself(SimWorld world, SimNode candidate) {
     for (SimNode node : world.nodes) {
-      if (node != candidate && node.isHeardFor(2 * Plan.LINK_TIMEOUT_NANOS)) {
+      if (node != candidate && node.isHeardFor(STEADY_NANOS) && hasSteadyFollowers(world, node)) {
         throw new PromiseBroken(
             Promise.LEADER_STAYS, candidate + " stands, and enough nodes still hear " + node);
       }
     }
+  }
+
+  /** Whether so many voters have heard the leader throughout that the rest cannot elect another. */
+  private static boolean hasSteadyFollowers(SimWorld world, SimNode leader) {
+    Membership members = Objects.requireNonNull(leader.node().state().membership());
+    long steady =
+        world.nodes.stream()
+            .filter(node -> node.isIn(members, members.votes().now()))
+            .filter(node -> node.hasHeardLeaderFor(STEADY_NANOS))
+            .count();
+    int voters = members.votes().size();
+    return steady >= voters - world.plan.grantsNeeded(voters);
   }
 
   /** A leadership begins to serve. One that was replaced before it began must never do so. */

@@ -80,7 +80,7 @@ final class Operator {
     }
     roundsWithoutLeader = leader == null ? roundsWithoutLeader + 1 : 0;
     if (world.plan.automatic()) {
-      if (calm && roundsWithoutLeader > ELECTION_ROUNDS) {
+      if (calm && roundsWithoutLeader > ELECTION_ROUNDS && !isLeaderSendingSnapshots()) {
         roundsWithoutLeader = 0;
         requireTooFew();
         promote(furthest(), true);
@@ -92,6 +92,15 @@ final class Operator {
       boolean force = calm && refusals > MOST_REFUSALS;
       promote(force ? furthest() : world.anyNode(random), force);
     }
+  }
+
+  /**
+   * An elected leader serves only once followers have its data, which takes long with tiny chunks
+   * and slow disks. The bound on convergence still applies.
+   */
+  private boolean isLeaderSendingSnapshots() {
+    long recentNanos = world.timeline.nowNanos() - Plan.LINK_TIMEOUT_NANOS;
+    return world.nodes.stream().anyMatch(node -> node.chunkSentNanos > recentNanos);
   }
 
   /** The nodes need an operator only if too many of them have lost what they acknowledged. */

@@ -60,8 +60,14 @@ final class SimNode implements Outbox {
   /** Since when, by its clock, enough followers have heard this leader; null if they do not. */
   private @Nullable Long heardSinceNanos;
 
+  /** Since when, by its clock, this follower has heard a leader without a break; else null. */
+  private @Nullable Long hearsSinceNanos;
+
   /** How many epochs it has granted to candidates. */
   int grantsToOthers;
+
+  /** When it last sent a chunk of a snapshot, in simulated time. */
+  long chunkSentNanos;
 
   SimNode(SimWorld world, int index) {
     this.world = world;
@@ -214,6 +220,7 @@ final class SimNode implements Outbox {
       world.trace(() -> this + " crashes");
       node = null;
       heardSinceNanos = null;
+      hearsSinceNanos = null;
       links = List.of();
       asked.clear();
       mailbox.discard();
@@ -266,8 +273,9 @@ final class SimNode implements Outbox {
           node().tick(nowNanos());
           // At least until the next tick, so that no break in between is missed.
           boolean heard = serves() && leader().readableUntilNanos() - nowNanos() > Plan.TICK_NANOS;
-          Long since = heardSinceNanos;
-          heardSinceNanos = !heard ? null : since == null ? (Long) nowNanos() : since;
+          heardSinceNanos = since(heard, heardSinceNanos);
+          hearsSinceNanos =
+              since(node().hearsLeader(nowNanos() + 2 * Plan.TICK_NANOS), hearsSinceNanos);
           LimitWatch.check(world, this, links);
         });
     ticks++;
@@ -277,9 +285,21 @@ final class SimNode implements Outbox {
     world.timeline.after(Plan.TICK_NANOS, this::tick);
   }
 
+  private @Nullable Long since(boolean holds, @Nullable Long before) {
+    return !holds ? null : before == null ? (Long) nowNanos() : before;
+  }
+
   /** Whether it leads, and enough followers have heard it without a break for this long. */
   boolean isHeardFor(long nanos) {
-    Long since = heardSinceNanos;
+    return hasLasted(heardSinceNanos, nanos);
+  }
+
+  /** Whether it follows, and has heard a leader without a break for this long. */
+  boolean hasHeardLeaderFor(long nanos) {
+    return hasLasted(hearsSinceNanos, nanos);
+  }
+
+  private boolean hasLasted(@Nullable Long since, long nanos) {
     return node != null && !mailbox.isPaused() && since != null && nowNanos() - since > nanos;
   }
 
@@ -335,6 +355,7 @@ final class SimNode implements Outbox {
 
   @Override
   public void snapshot(int follower, SnapshotChunk chunk) {
+    chunkSentNanos = world.timeline.nowNanos();
     world.trace(
         () ->
             this
