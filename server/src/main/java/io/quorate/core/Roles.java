@@ -124,7 +124,8 @@ final class Roles {
       leader.tick(nowNanos);
     } else if (candidacy != null) {
       candidacy.tick(nowNanos);
-    } else if (nowNanos >= nextCandidacyNanos && (comesBack || isForsaken(nowNanos))) {
+    } else if (nowNanos >= nextCandidacyNanos
+        && ((comesBack && countsInCluster()) || isForsaken(nowNanos))) {
       stand(comesBack ? Cause.LED_LAST : Cause.SILENCE, false, nowNanos);
     } else if (nowNanos >= nextCandidacyNanos && silence.isTooLong(nowNanos)) {
       pollIfLeaving(nowNanos);
@@ -490,6 +491,9 @@ final class Roles {
     }
     if (leader != null) {
       return leader.obstacle();
+    }
+    if (candidacy != null && !countsInCluster()) {
+      return Optional.of(candidacy.reason());
     }
     if (candidacy != null) {
       return Optional.of("this node asks to lead: " + candidacy.reason());
