@@ -54,9 +54,14 @@ final class LeadershipCheck {
   /**
    * A node asks for grants because it has lost its leader. Only one that has just come back may
    * still be there: the others may have answered before they heard it again. That also holds if the
-   * leader kept its lease meanwhile, through followers that took turns.
+   * leader kept its lease meanwhile, through followers that took turns, or if the candidate was
+   * paused after its pre-vote.
    */
   static void standsByItself(SimWorld world, SimNode candidate) {
+    Long pausedNanos = candidate.pausedNanos;
+    if (pausedNanos != null && world.timeline.nowNanos() - pausedNanos < STEADY_NANOS) {
+      return;
+    }
     for (SimNode node : world.nodes) {
       if (node != candidate && node.isHeardFor(STEADY_NANOS) && hasSteadyFollowers(world, node)) {
         throw new PromiseBroken(

@@ -69,6 +69,9 @@ final class SimNode implements Outbox {
   /** When it last sent a chunk of a snapshot, in simulated time. */
   long chunkSentNanos;
 
+  /** When it was last seen paused, in simulated time; null if it never was. */
+  @Nullable Long pausedNanos;
+
   SimNode(SimWorld world, int index) {
     this.world = world;
     this.index = index;
@@ -268,6 +271,9 @@ final class SimNode implements Outbox {
   }
 
   private void tick() {
+    if (mailbox.isPaused()) {
+      pausedNanos = world.timeline.nowNanos();
+    }
     run(
         () -> {
           node().tick(nowNanos());

@@ -37,6 +37,7 @@ import java.util.function.BiPredicate;
  *  tick 100 ms              lets time go by, and the nodes do what is due
  *  run 100 ms               the same in small steps, with all messages delivered and not printed
  *  crash n1, restart n1
+ *  pause n1                 no timer of the node fires, until "resume n1"
  *  wipe n1                  crashes it, and takes its data away
  *  stall the disk of n1     persists nothing, until "repair the disk of n1"
  *  begin a snapshot at n1   on its own disk; "finish the snapshot at n1" writes the entries
@@ -105,6 +106,8 @@ final class Story {
       case "cut" -> network.cut(between(rest));
       case "heal" -> network.heal();
       case "crash" -> node(last).crash();
+      case "pause" -> node(last).paused = true;
+      case "resume" -> node(last).paused = false;
       case "wipe" -> node(last).wipe();
       case "restart" -> node(last).start();
       case "begin" -> node(last).beginCheckpoint();

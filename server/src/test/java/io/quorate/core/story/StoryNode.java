@@ -31,6 +31,9 @@ final class StoryNode implements Waiter {
   private @Nullable Runnable checkpointEnd;
   private String role = "";
 
+  /** Whether its timers stand still. */
+  boolean paused;
+
   StoryNode(String name, Story story, LeaderLimits limits) {
     this.name = name;
     this.story = story;
@@ -121,7 +124,7 @@ final class StoryNode implements Waiter {
   }
 
   void tick() {
-    if (node != null) {
+    if (node != null && !paused) {
       run(() -> node().tick(story.nowNanos()));
     }
   }
