@@ -502,6 +502,17 @@
       </properties>
     </profile>
     <profile>
+      <id>many-log-seeds</id>
+      <activation>
+        <property>
+          <name>quorate.logSeeds</name>
+        </property>
+      </activation>
+      <properties>
+        <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+      </properties>
+    </profile>
+    <profile>
       <!-- Runs for hours: every test and mutant, with more seeds and rounds. Values set with -D take precedence. -->
       <id>soak</id>
       <properties>

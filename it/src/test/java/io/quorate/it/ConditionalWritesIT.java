@@ -60,7 +60,13 @@ final class ConditionalWritesIT {
     for (int done = 0; done < times; tries++) {
       HttpResponse<String> read = send(Access.request(counter));
       if (read.statusCode() == 503) {
-        continue; // so many clients can delay heartbeats until the leader's lease expires
+        // So many clients can delay heartbeats until the leader's lease expires.
+        Eventually.asserted(
+            () -> {
+              HttpResponse<String> retry = send(Access.request(counter));
+              assertThat(retry.statusCode()).as(retry.body()).isEqualTo(200);
+            });
+        continue;
       }
       assertThat(read.statusCode()).as(read.body()).isEqualTo(200);
       String next = "" + (Integer.parseInt(read.body()) + 1);

@@ -36,9 +36,9 @@ import java.util.zip.CRC32C;
  * </pre>
  *
  * {@code RecordCodec} has the format of the state head. Each entry is as it was at the log
- * position, or newer: replaying the log from that position on gives the node's state. {@code
- * through} is the position after the last record that an entry may come from. In a standalone file
- * both are 0, and the entries are exactly the state's.
+ * position, or newer: replaying the log from that position on gives the node's state. If a key
+ * occurs twice, the later entry counts. {@code through} is the position after the last record that
+ * an entry may come from. In a standalone file both are 0, and the entries are exactly the state's.
  */
 public final class SnapshotFile {
 

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Plants the mutants of one layer, and checks that its simulator detects each by the expected
  * promise.
  *
- * <p>By default it plants a sample: one mutant for each promise. {@code -Dquorate.mutant=all}
- * plants all, and {@code -Dquorate.mutant=lease} those with that word in their name.
+ * <p>By default it plants a sample: one mutant for each promise that they name. {@code
+ * -Dquorate.mutant=all} plants all, and {@code -Dquorate.mutant=lease} those with that word in
+ * their name.
  */
 public final class MutantSuite {
 

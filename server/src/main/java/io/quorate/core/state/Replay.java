@@ -14,7 +14,7 @@ public interface Replay extends Journal {
 
   /**
    * The newest stored mutation of a key, or its tombstone; it may be newer than the head. Called
-   * after the head and before everything else.
+   * after the head and before everything else. A second call for a key replaces the first.
    */
   void held(Mutation mutation);
 }
