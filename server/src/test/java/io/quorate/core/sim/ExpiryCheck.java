@@ -27,6 +27,11 @@ final class ExpiryCheck {
     return world.timeline.nowNanos() / Plan.MILLI;
   }
 
+  /** Without disks, a cluster that restarts begins a second clock, beside that of any survivor. */
+  private boolean hasOneClock() {
+    return !oracle.hasTwins();
+  }
+
   /** A client's write was appended: its values must expire when the client asked. */
   void appended(Ledger ledger, ClientRequest request, List<ClientWrite> writes) {
     for (int i = 0; i < writes.size(); i++) {
@@ -56,7 +61,7 @@ final class ExpiryCheck {
           delete + " w=" + required + " at " + ledger.millis() + ", the newest is " + ended);
     }
     long earlyMillis = ended.overMillis - nowMillis();
-    if (earlyMillis > Plan.TOLD_LATE_MILLIS) {
+    if (earlyMillis > Plan.TOLD_LATE_MILLIS && hasOneClock()) {
       throw new PromiseBroken(Promise.ENDS, ended + " has ended " + earlyMillis + " ms early");
     }
     boolean inherited = ended.ledger != ledger;
@@ -80,7 +85,8 @@ final class ExpiryCheck {
       }
       long overMillis = oracle.require(key, held, "the leader").overMillis;
       if (held.expiresAtMillis() < ledger.millis() - Plan.LATE_MILLIS
-          || overMillis < nowMillis() - Plan.TOLD_LATE_MILLIS - Plan.LATE_MILLIS) {
+          || (overMillis < nowMillis() - Plan.TOLD_LATE_MILLIS - Plan.LATE_MILLIS
+              && hasOneClock())) {
         return "key" + key + " has ended at " + held.expiresAtMillis() + " and is there still";
       }
     }

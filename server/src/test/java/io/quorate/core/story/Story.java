@@ -25,6 +25,7 @@ import java.util.function.BiPredicate;
  *  use no disks             a crash loses all data, and a leader starts once one follower responds
  *  start n0 n1 n2           the first is the leader
  *  put a=1 w=2 at n0        also of several keys; with id=x, the client may repeat it
+ *  put ttl=100 a=1 at n0    keys after the ttl expire in that many ms
  *  delete a w=2 at n0
  *  read a at n1             a confirmed read at the leader, a local read at a follower
  *  promote n1               also "promote n1 by force"
@@ -37,6 +38,7 @@ import java.util.function.BiPredicate;
  *  tick 100 ms              lets time go by, and the nodes do what is due
  *  run 100 ms               the same in small steps, with all messages delivered and not printed
  *  crash n1, restart n1
+ *  set n1 to -5000 ms       how far its wall clock is off
  *  pause n1                 no timer of the node fires, until "resume n1"
  *  wipe n1                  crashes it, and takes its data away
  *  stall the disk of n1     persists nothing, until "repair the disk of n1"
@@ -106,6 +108,7 @@ final class Story {
       case "cut" -> network.cut(between(rest));
       case "heal" -> network.heal();
       case "crash" -> node(last).crash();
+      case "set" -> node(rest.get(0)).wallOffsetMillis = Long.parseLong(rest.get(2));
       case "pause" -> node(last).paused = true;
       case "resume" -> node(last).paused = false;
       case "wipe" -> node(last).wipe();
@@ -129,6 +132,7 @@ final class Story {
   private void write(List<String> words) {
     List<Change> changes = new ArrayList<>();
     int required = 1;
+    long ttlMillis = 0;
     WriteRequest.Once once = null;
     for (String word : words.subList(0, words.size() - 2)) {
       int equals = word.indexOf('=');
@@ -136,10 +140,11 @@ final class Story {
       String value = word.substring(equals + 1);
       switch (name) {
         case "w" -> required = Integer.parseInt(value);
+        case "ttl" -> ttlMillis = Long.parseLong(value);
         case "id" -> once = new WriteRequest.Once(value, new Receipt.Payload(0, 0));
         default -> {
           byte[] bytes = equals < 0 ? null : value.getBytes(StandardCharsets.UTF_8);
-          changes.add(new Change(Key.of(name), bytes, Condition.NONE, 0));
+          changes.add(new Change(Key.of(name), bytes, Condition.NONE, ttlMillis));
         }
       }
     }

@@ -97,12 +97,15 @@ final class StoryLinks extends Nowhere {
     Membership members =
         Objects.requireNonNull(home.node().state().membership())
             .seenBy(Story.SCHEME + peers.get(peer).name);
+    long sentMillis = home.node().clusterMillis(story.nowNanos());
     this.<Reply>send(
         peer,
         Wording.of(heartbeat),
-        (to, answer) ->
-            to.onHeartbeat(
-                heartbeat, new LeaderAddress(home.name, url), members, answer, story.nowNanos()),
+        (to, answer) -> {
+          to.onHeartbeat(
+              heartbeat, new LeaderAddress(home.name, url), members, answer, story.nowNanos());
+          to.onTime(heartbeat.leadership(), sentMillis, story.nowNanos());
+        },
         Wording::standing,
         reply -> home.node().onHeartbeatReply(peer, number, reply, story.nowNanos()));
   }

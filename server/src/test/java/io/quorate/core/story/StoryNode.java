@@ -34,6 +34,8 @@ final class StoryNode implements Waiter {
   /** Whether its timers stand still. */
   boolean paused;
 
+  long wallOffsetMillis;
+
   StoryNode(String name, Story story, LeaderLimits limits) {
     this.name = name;
     this.story = story;
@@ -56,7 +58,7 @@ final class StoryNode implements Waiter {
             leaseNanos,
             leaseNanos,
             limits,
-            Cores.WALL,
+            nowNanos -> Cores.WALL.millis(nowNanos) + wallOffsetMillis,
             story::nextId);
     StoryLinks links = new StoryLinks(this, story);
     NodeState state =
