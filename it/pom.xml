@@ -18,7 +18,7 @@
       "smoke" runs in every build, "soak" only with -Psoak unless it is also "smoke", and all others with -Pci.
     -->
     <tags.plain>smoke</tags.plain>
-    <tags.tls>tls &amp; smoke</tags.tls>
+    <tags.tls>tls &amp; (smoke | containers)</tags.tls>
     <skipPlain>false</skipPlain>
     <skipTls>true</skipTls>
   </properties>
@@ -226,8 +226,7 @@
         </property>
       </activation>
       <properties>
-        <!-- The long tests on containers run with TLS only, except the one on Swarm. -->
-        <tags.plain>!(containers &amp; soak) | swarm</tags.plain>
+        <tags.plain>!tls-only</tags.plain>
         <tags.tls>tls | (containers &amp; !swarm)</tags.tls>
         <skipTls>false</skipTls>
       </properties>

@@ -323,6 +323,7 @@ final class ComposeIT {
 
   @Test
   @Order(10)
+  @Tag("soak")
   void backupRestoresEmptiedVolumes() {
     Path backup = project().directory().resolve("backup");
     node(2).snapshot(backup);
@@ -346,6 +347,7 @@ final class ComposeIT {
 
   @Test
   @Order(11)
+  @Tag("soak")
   void followerWithAnEmptiedVolumeCatchesUp() {
     String incarnation = incarnation(3);
     project().compose("stop", "follower-3");

@@ -13,10 +13,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Compare-and-set by ETags, and read-your-writes, at any node. */
+@Tag("soak")
 final class ConditionalWritesIT {
 
   private static final int CLIENTS = 100;

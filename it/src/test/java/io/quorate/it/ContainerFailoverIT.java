@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @OnContainers
 @Tag("soak")
+@Tag("tls-only")
 final class ContainerFailoverIT {
 
   private static final int ROUNDS = Integer.getInteger("quorate.rounds", 20);

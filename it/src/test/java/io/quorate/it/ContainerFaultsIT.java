@@ -10,6 +10,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Of three follower containers, two are killed or paused at once, or all restart one by one. */
 @OnContainers
 @Tag("soak")
+@Tag("tls-only")
 final class ContainerFaultsIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();

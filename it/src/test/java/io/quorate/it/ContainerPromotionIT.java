@@ -10,6 +10,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A leader in a container is killed, or cut off while clients still reach it, and replaced. */
 @OnContainers
 @Tag("soak")
+@Tag("tls-only")
 final class ContainerPromotionIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();

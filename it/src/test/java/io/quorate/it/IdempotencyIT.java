@@ -2,10 +2,12 @@ package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Requests that are repeated are carried out once, whatever happened in between. */
+@Tag("soak")
 final class IdempotencyIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();

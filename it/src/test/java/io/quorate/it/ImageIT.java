@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.Ports;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.testcontainers.containers.Container;
@@ -19,6 +20,7 @@ final class ImageIT {
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @Test
+  @Tag("tls")
   void nodesUseEpollUnderAReadOnlyRootAndWithoutCapabilities() {
     ContainerCluster cluster = nodes.containers(ClusterPlan.of(1), 1);
     for (ContainerNode node : List.of(cluster.leader(), cluster.follower(1))) {

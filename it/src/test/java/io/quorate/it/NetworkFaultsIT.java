@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -14,6 +15,7 @@ final class NetworkFaultsIT {
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @Test
+  @Tag("soak")
   void followerReconnectedAtItsOldAddressCatchesUp() {
     disconnectAndRejoinAt((inside, address) -> address);
   }
@@ -50,6 +52,7 @@ final class NetworkFaultsIT {
 
   /** They swap first after the leader has noticed that both are gone, then before it can notice. */
   @Test
+  @Tag("soak")
   void followersThatSwapAddressesKeepTheirIdentitiesAndCatchUp() {
     ContainerCluster cluster = nodes.containers(Clients.plan(3), 1);
     EngineNetwork inside = cluster.insides().get(0);

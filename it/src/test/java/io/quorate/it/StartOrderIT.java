@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A leader and three followers start in different orders, the last of them under load. */
 @OnContainers
 @Tag("soak")
+@Tag("tls-only")
 final class StartOrderIT {
 
   /** The majority of the followers that a leader needs before it begins to lead. */

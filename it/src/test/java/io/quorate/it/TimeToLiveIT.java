@@ -2,10 +2,12 @@ package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Values expire on all nodes, whoever leads by then. */
+@Tag("soak")
 final class TimeToLiveIT {
 
   /**

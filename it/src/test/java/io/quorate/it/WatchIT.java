@@ -6,10 +6,12 @@ import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Token;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The feed of confirmed writes from real nodes, across changes of leadership. */
+@Tag("soak")
 final class WatchIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
