@@ -43,7 +43,6 @@ final class RoleMaker {
   Leader inMemory(Membership members, long nowNanos) {
     state.member(members);
     outbox.open(members.others());
-    clock.lead(nowNanos);
     Leader leader =
         Leader.inMemory(
             state,

@@ -236,6 +236,8 @@ public final class Leader {
   /** Begins to lead if nothing stands in the way any more. */
   public void lead(long nowNanos) {
     if (!claim.isWon() && claim.tryWin()) {
+      // Not earlier: a restarted leader that may not lead has to take the time of its followers.
+      clock.lead(nowNanos);
       state.enter(new EpochState(claim.leadership(), 0, true, false, List.of()));
       replicator.heartbeatAll(nowNanos);
     }

@@ -79,9 +79,13 @@ final class StoryLinks extends Nowhere {
         };
     Consumer<T> answer =
         reply -> {
+          long sentMillis = target.node().clusterMillis(story.nowNanos());
           Runnable arrives =
               () -> {
                 if (home.isRunning(process)) {
+                  if (reply instanceof Reply response) {
+                    process.onTime(response, sentMillis, story.nowNanos());
+                  }
                   home.run(() -> hear.accept(reply));
                 }
               };
