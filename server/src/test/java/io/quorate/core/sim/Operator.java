@@ -81,9 +81,7 @@ final class Operator {
     roundsWithoutLeader = leader == null ? roundsWithoutLeader + 1 : 0;
     if (world.plan.automatic()) {
       if (calm && roundsWithoutLeader > ELECTION_ROUNDS && !isLeaderSendingSnapshots()) {
-        roundsWithoutLeader = 0;
-        requireTooFew();
-        promote(furthest(), true);
+        forceIfTooFew();
       }
       return;
     }
@@ -104,10 +102,13 @@ final class Operator {
   }
 
   /** The nodes need an operator only if too many of them have lost what they acknowledged. */
-  private void requireTooFew() {
+  private void forceIfTooFew() {
     Membership members = world.members();
-    if (couldElect(members, members.votes().now())
-        && couldElect(members, members.votes().before())) {
+    if (!couldElect(members, members.votes().now())
+        || !couldElect(members, members.votes().before())) {
+      roundsWithoutLeader = 0;
+      promote(furthest(), true);
+    } else if (roundsCalm > ELECTION_ROUNDS) {
       throw new PromiseBroken(Promise.ELECTED, "nobody leads, and enough could grant: " + members);
     }
   }
