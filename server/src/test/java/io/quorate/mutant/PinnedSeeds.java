@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -26,17 +27,20 @@ public final class PinnedSeeds {
 
   private final Path file;
   private final boolean rewrite;
+  private final Consumer<String> warn;
   private final Map<String, Long> seeds = new ConcurrentSkipListMap<>();
 
   /** Reads the pins of these names from a file in the test resources. */
   public static PinnedSeeds load(String fileName, Collection<String> names) throws IOException {
     boolean rewrite = System.getProperty("quorate.pins", "").equals("rewrite");
-    return new PinnedSeeds(FOLDER.resolve(fileName), names, rewrite);
+    return new PinnedSeeds(FOLDER.resolve(fileName), names, rewrite, System.out::println);
   }
 
-  PinnedSeeds(Path file, Collection<String> names, boolean rewrite) throws IOException {
+  PinnedSeeds(Path file, Collection<String> names, boolean rewrite, Consumer<String> warn)
+      throws IOException {
     this.file = file;
     this.rewrite = rewrite;
+    this.warn = warn;
     for (String line : Files.readAllLines(file)) {
       String[] seedAndName = line.split(" ", 2);
       seeds.put(seedAndName[1], Long.parseLong(seedAndName[0]));
@@ -55,12 +59,12 @@ public final class PinnedSeeds {
     if (pinned != null && test.test(pinned)) {
       return OptionalLong.of(pinned);
     }
-    if (!rewrite) {
-      System.out.println("searching for a seed (-Dquorate.pins=rewrite saves it): " + name);
-    }
     OptionalLong found = LongStream.rangeClosed(1, limit).filter(test).findFirst();
     if (rewrite) {
       found.ifPresent(seed -> save(name, seed));
+    } else if (found.isPresent()) {
+      warn.accept(
+          "stale pin (-Dquorate.pins=rewrite saves seed " + found.getAsLong() + "): " + name);
     }
     return found;
   }
