@@ -16,11 +16,11 @@ COPY charts/src/main/java/io/quorate/charts/package-info.java charts/src/main/ja
 COPY loadgen/pom.xml loadgen/
 COPY loadgen/src/main/java/io/quorate/loadgen/package-info.java loadgen/src/main/java/io/quorate/loadgen/
 RUN echo "fetching the libraries: a minute or two" && \
-    mvn -B -ntp -Dquick -Dmaven.test.skip=true -pl loadgen -am package && rm -r */target
+    mvn -B -ntp -Dmaven.test.skip=true -pl loadgen -am package && rm -r */target
 COPY server/src/main server/src/main
 COPY charts/src/main charts/src/main
 COPY loadgen/src/main loadgen/src/main
-RUN mvn -B -ntp -Dquick --offline -Dmaven.test.skip=true -pl loadgen -am package
+RUN mvn -B -ntp --offline -Dmaven.test.skip=true -pl loadgen -am package
 LABEL io.quorate.stage=build
 
 

@@ -409,13 +409,8 @@
 
   <profiles>
     <profile>
-      <!-- Checks for developers. Users who only want the jars build with -Dquick, in a fraction of the time. -->
-      <id>checks</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
+      <!-- Formatter and lints. They take three times as long as compiling, so CI runs them and a plain build does not. -->
+      <id>lint</id>
       <build>
         <pluginManagement>
           <plugins>
