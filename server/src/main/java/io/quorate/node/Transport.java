@@ -54,11 +54,12 @@ record Transport(
   }
 
   private static Transport ioUring() {
+    IoHandlerFactory rings = IoUringIoHandler.newFactory();
     return new Transport(
         "io_uring",
         IoUringServerSocketChannel.class,
         IoUringSocketChannel.class,
-        IoUringIoHandler.newFactory());
+        loop -> new DrainingIoHandler(rings.newHandler(loop)));
   }
 
   private static Transport nio() {

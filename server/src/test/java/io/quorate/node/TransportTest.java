@@ -3,6 +3,7 @@ package io.quorate.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.netty.channel.EventLoopGroup;
 import io.quorate.node.config.Environment;
 import io.quorate.node.config.NodeConfig;
 import java.net.URI;
@@ -11,6 +12,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -43,6 +47,17 @@ final class TransportTest {
       assertThat(get(node, "/v1/status")).contains("\"transport\":\"" + transport + "\"");
     } finally {
       node.stop();
+    }
+  }
+
+  /** Without {@link DrainingIoHandler} this corrupts the native heap, and the JVM aborts. */
+  @Test
+  void ioUringLoopsShutDownCleanly() throws InterruptedException {
+    Optional<Transport> transport = Transport.choose("io_uring");
+    assumeTrue(transport.isPresent(), "io_uring is not available here");
+    for (int round = 0; round < 30; round++) {
+      EventLoopGroup loops = transport.orElseThrow().newGroup(8);
+      assertThat(loops.shutdownGracefully(1, 1000, TimeUnit.MILLISECONDS).await().cause()).isNull();
     }
   }
 
