@@ -239,7 +239,8 @@ final class LogSimulation {
           Promise.ROOM,
           String.format(
               Locale.ROOT, "appended %d, persisted %d", process.log.position(), process.persisted));
-      if (settings.fsync().kind() == Fsync.Kind.INTERVAL) {
+      // No log can keep the interval while the file system refuses to fsync.
+      if (settings.fsync().kind() == Fsync.Kind.INTERVAL && !storage.forceMayLackSpace()) {
         keptInCrash = Math.max(keptInCrash, due);
       }
     }
@@ -251,7 +252,8 @@ final class LogSimulation {
     kept = Math.max(kept, process.persisted);
     keptInRot = Math.max(keptInRot, process.forcedBeforeLast);
     if (settings.fsync().kind() == Fsync.Kind.ALWAYS) {
-      keptInCrash = kept;
+      // Not kept: a start on a full disk finds records that it cannot fsync, and reports none.
+      keptInCrash = Math.max(keptInCrash, process.persisted);
     }
     keptInCrash = Math.max(keptInCrash, Math.max(process.snapshotThrough, process.promised()));
     process.written(nanos);

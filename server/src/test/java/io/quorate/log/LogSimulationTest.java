@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks the promises of the log with many seeds, and that these checks catch planted faults.
@@ -52,6 +54,13 @@ final class LogSimulationTest {
         assertThat(tally.of(happening)).as(happening).isPositive();
       }
     }
+  }
+
+  /** A machine crashes while its disk is too full for an fsync: with always, and with interval. */
+  @ParameterizedTest
+  @ValueSource(longs = {1804, 2983})
+  void promisesHoldOnAFullCopyOnWriteDisk(long seed) {
+    assertThat(new LogSeedRun().apply(seed)).isNull();
   }
 
   @Test

@@ -68,6 +68,11 @@ public final class MemoryStorage implements Storage {
     return capacityBytes < Long.MAX_VALUE;
   }
 
+  /** Whether a force may fail for lack of space. */
+  boolean forceMayLackSpace() {
+    return copiesOnWrite && isScarce();
+  }
+
   /** Lets the machine crash after so many write operations. */
   public void dieAfter(long operations) {
     operationsLeft = operations;
@@ -293,7 +298,7 @@ public final class MemoryStorage implements Storage {
         file.loseUnforced(random);
         throw new IOException("planted: a force fails");
       }
-      if (copiesOnWrite && isScarce() && random.nextInt(4) == 0) {
+      if (forceMayLackSpace() && random.nextInt(4) == 0) {
         file.loseUnforced(random);
         throw new NoSpaceException("planted: no space to force it");
       }
