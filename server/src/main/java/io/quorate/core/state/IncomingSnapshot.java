@@ -21,7 +21,7 @@ public final class IncomingSnapshot {
   private boolean seesEveryWrite;
 
   /**
-   * Newest version that the leader's last snapshot showed. This node already holds those writes
+   * Newest version that any snapshot of this epoch showed. This node already holds those writes
    * above its applied version, but its history gets them only with the leader's appends.
    */
   private long shownThrough;
@@ -155,7 +155,7 @@ public final class IncomingSnapshot {
         head.version());
     state.setComplete(ofLeader || arriving.isOverComplete());
     noteInHistory(arriving, entering, ofLeader);
-    shownThrough = arriving.newestShown();
+    shownThrough = Math.max(entering ? 0 : shownThrough, arriving.newestShown());
     state.seenThrough(arriving.newestShown());
     if (head.isFull()) {
       state.lacksTombstones(ofLeader ? head.version() : head.tombstoneFloor(), entering);
