@@ -5,16 +5,20 @@ import java.util.List;
 /**
  * A fault planted in the production sources.
  *
- * @param caughtBy the promise or named invariant that must detect it; no other failure counts
+ * @param caughtBy the promise, named invariant or test that must detect it; no other failure counts
  * @param edits replacements of exact texts, each of which must occur exactly once
  */
-public record Mutant(String name, Enum<?> caughtBy, List<Edit> edits) {
+public record Mutant(String name, String caughtBy, List<Edit> edits) {
 
   /** Replaces {@code text} by {@code replacement} in {@code file}, named without its folder. */
   public record Edit(String file, String text, String replacement) {}
 
   public static Mutant of(
       String name, Enum<?> caughtBy, String file, String text, String replacement) {
+    return of(name, caughtBy.name(), file, text, replacement);
+  }
+
+  static Mutant of(String name, String caughtBy, String file, String text, String replacement) {
     return new Mutant(name, caughtBy, List.of(new Edit(file, text, replacement)));
   }
 
@@ -22,7 +26,7 @@ public record Mutant(String name, Enum<?> caughtBy, List<Edit> edits) {
   public static Mutant of(String name, Enum<?> caughtBy, String file, List<String> texts) {
     return new Mutant(
         name,
-        caughtBy,
+        caughtBy.name(),
         List.of(
             new Edit(file, texts.get(0), texts.get(1)),
             new Edit(file, texts.get(2), texts.get(3))));

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.DiagnosticCollector;
@@ -37,19 +36,15 @@ final class MutantCompiler {
   private static final String ROOT = "io.quorate.";
 
   private final String layer;
-  private final Class<?> runner;
 
   /** By file name, which is unique among them. */
   private final Map<String, Path> sources = new HashMap<>();
 
   /**
    * @param layer the package below {@code io.quorate}, including its subpackages
-   * @param runner runs one seed, and returns which promise was broken or null; must be a test class
-   *     of that layer, because it is loaded again for each mutant
    */
-  MutantCompiler(String layer, Class<?> runner) {
+  MutantCompiler(String layer) {
     this.layer = ROOT + layer + ".";
-    this.runner = runner;
     Path folder =
         Path.of(System.getProperty("basedir", "."), "src", "main", "java", "io", "quorate", layer);
     try (Stream<Path> files = Files.walk(folder)) {
@@ -63,19 +58,9 @@ final class MutantCompiler {
     return String.valueOf(file.getFileName());
   }
 
-  /** A runner of seeds against the mutant. */
-  @SuppressWarnings("unchecked") // the runner's own type, of another loader
-  LongFunction<@Nullable String> load(Mutant mutant) {
-    Map<String, byte[]> classes = compile(mutant);
-    try {
-      return (LongFunction<@Nullable String>)
-          new ChildFirst(layer, classes)
-              .loadClass(runner.getName())
-              .getDeclaredConstructor()
-              .newInstance();
-    } catch (ReflectiveOperationException wrong) {
-      throw new IllegalStateException(wrong);
-    }
+  /** Returns a class loader with its own copy of the layer and its tests, and the mutant in it. */
+  ClassLoader load(Mutant mutant) {
+    return new ChildFirst(layer, compile(mutant));
   }
 
   /** The sources that the mutant changes, by file name. Throws if an edit does not apply. */

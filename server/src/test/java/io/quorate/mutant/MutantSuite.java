@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MutantSuite {
 
-  /** How many seeds to search if a pin is stale. Some mutants show once in many thousands. */
-  private static final long SEARCHED = 50_000;
+  /** How many seeds to search if a pin is stale. See {@link RareMutantsTest} for rarer mutants. */
+  private static final long SEARCHED = 10_000;
 
   /** The same for the sample, whose mutants show early. */
   private static final long SEARCHED_FOR_SAMPLE = 2_000;
@@ -38,7 +38,8 @@ public final class MutantSuite {
 
   /**
    * @param layer the package below {@code io.quorate}
-   * @param original runs one seed against the unchanged layer; see {@link MutantCompiler}
+   * @param original runs one seed against the unchanged layer, and returns which promise was broken
+   *     or null; must be a test class of that layer, because it is loaded again for each mutant
    */
   public MutantSuite(String layer, LongFunction<@Nullable String> original, List<Mutant> mutants)
       throws IOException {
@@ -46,7 +47,7 @@ public final class MutantSuite {
     assertThat(names).doesNotHaveDuplicates();
     this.mutants = mutants;
     this.original = original;
-    this.compiler = new MutantCompiler(layer, original.getClass());
+    this.compiler = new MutantCompiler(layer);
     this.pins = PinnedSeeds.load(layer + "-mutants.txt", names);
   }
 
@@ -79,15 +80,25 @@ public final class MutantSuite {
   private List<Mutant> sample() {
     BinaryOperator<Mutant> quicker =
         BinaryOperator.minBy(Comparator.comparingLong(mutant -> pins.seedOf(mutant.name())));
-    Map<Enum<?>, Mutant> byPromise = new LinkedHashMap<>();
+    Map<String, Mutant> byPromise = new LinkedHashMap<>();
     mutants.forEach(mutant -> byPromise.merge(mutant.caughtBy(), mutant, quicker));
     return List.copyOf(byPromise.values());
   }
 
+  @SuppressWarnings("unchecked") // the original's own type, of another loader
+  private LongFunction<@Nullable String> runnerFor(Mutant mutant) {
+    try {
+      Class<?> runner = compiler.load(mutant).loadClass(original.getClass().getName());
+      return (LongFunction<@Nullable String>) runner.getDeclaredConstructor().newInstance();
+    } catch (ReflectiveOperationException wrong) {
+      throw new IllegalStateException(wrong);
+    }
+  }
+
   /** Describes how the mutant escaped; empty if it was caught. */
   String miss(Mutant mutant, long limit) {
-    LongFunction<@Nullable String> mutated = compiler.load(mutant);
-    String expected = mutant.caughtBy().name();
+    LongFunction<@Nullable String> mutated = runnerFor(mutant);
+    String expected = mutant.caughtBy();
     Set<String> failures = new TreeSet<>();
     OptionalLong found =
         pins.find(

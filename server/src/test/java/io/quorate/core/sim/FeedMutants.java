@@ -48,18 +48,6 @@ final class FeedMutants {
             "      if (entering) {\n        history.restart(epoch, head.version());\n      }\n",
             ""),
         Mutant.of(
-            "the history goes on though the state is lost",
-            Promise.WATCHED,
-            "NodeState.java",
-            "    history.dropAllAhead();\n    history.restart(epochState.leadership().epoch(), 0);\n",
-            ""),
-        Mutant.of(
-            "the history of a restarted node has no gaps",
-            Promise.WATCHED,
-            "NodeState.java",
-            "      history.lose(lastVersion);\n",
-            ""),
-        Mutant.of(
             "a follower enters write by write though the history has lost some meanwhile",
             Promise.APPLIED_IS_A_PREFIX,
             "SnapshotReader.java",

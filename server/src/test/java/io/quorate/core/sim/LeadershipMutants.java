@@ -111,12 +111,6 @@ final class LeadershipMutants {
             "    if (arriving.isInPlace()) {\n      state.setComplete(false);\n    }\n",
             ""),
         Mutant.of(
-            "a follower counts as caught up by what an earlier process heard",
-            Promise.NEWER_STAYS,
-            "Follower.java",
-            "caughtUpVersion == UNKNOWN && heartbeat.process().equals(process)",
-            "caughtUpVersion == UNKNOWN"),
-        Mutant.of(
             "half a snapshot is gone on with, whichever it was",
             Promise.CONVERGENCE,
             "CatchUp.java",
@@ -146,12 +140,6 @@ final class LeadershipMutants {
             "Roles.java",
             "Cause.SILENCE, false, nowNanos",
             "Cause.SILENCE, true, nowNanos"),
-        Mutant.of(
-            "a candidacy without progress never ends",
-            Promise.CONVERGENCE,
-            "Candidacy.java",
-            "nowNanos - progressNanos > patienceNanos",
-            "nowNanos < 0"),
         Mutant.of(
             "a node that has granted another goes on asking",
             Promise.LEADER_STAYS,
@@ -195,18 +183,6 @@ final class LeadershipMutants {
             "sentNanos == null ? Long.MIN_VALUE : sentNanos + settings.leaseNanos();",
             "Long.MAX_VALUE;"),
         Mutant.of(
-            "a lease runs from the answer, not from the question",
-            Promise.LEASE,
-            "Replicator.java",
-            "follower.leaseFromNanos = follower.heartbeatSentNanos;",
-            "follower.leaseFromNanos = follower.lastContactNanos;"),
-        Mutant.of(
-            "a lease has no margin for the clocks",
-            Promise.LEASE,
-            "Lease.java",
-            "return leaseNanos + leaseNanos / RATE_PART;",
-            "return leaseNanos;"),
-        Mutant.of(
             "a lease is no hindrance",
             Promise.LEASE,
             "Follower.java",
@@ -248,18 +224,6 @@ final class LeadershipMutants {
             "NodeState.java",
             "        leaveEpoch();\n",
             ""),
-        Mutant.of(
-            "what a snapshot has shown beyond its version does not count as seen",
-            Promise.VERSIONS_RISE,
-            "IncomingSnapshot.java",
-            "    state.seenThrough(arriving.newestShown());\n    if (head.isFull()) {",
-            "    if (head.isFull()) {"),
-        Mutant.of(
-            "one that lost its data is let in whoever else may lead",
-            Promise.CONFIRMED_STAYS,
-            "Replicator.java",
-            "return !settings.granted()\n",
-            "return sinceNanos != 0\n        || !settings.granted()\n"),
         Mutant.of(
             "one that granted to a loser never follows the winner",
             Promise.CONVERGENCE,

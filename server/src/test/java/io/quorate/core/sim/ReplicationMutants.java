@@ -140,12 +140,6 @@ final class ReplicationMutants {
             "if (chunk.last()) {",
             "if (chunk.number() == 0) {"),
         Mutant.of(
-            "a late chunk of an old snapshot is taken",
-            Promise.APPLIED_IS_A_PREFIX,
-            "Follower.java",
-            "entered && head.version() <= state.applied().through();",
-            "entered && head.version() < 0;"),
-        Mutant.of(
             "acknowledgements of pending writes outlive a reset",
             Promise.CONFIRMED_IS_A_PREFIX,
             "Replicator.java",

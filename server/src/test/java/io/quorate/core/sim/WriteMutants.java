@@ -147,12 +147,6 @@ final class WriteMutants {
             "if (receipt.version() > head.since()) {",
             "if (receipt.version() < head.since()) {"),
         Mutant.of(
-            "a snapshot shows a receipt of a write that it does not show",
-            Promise.ONCE,
-            "SnapshotReader.java",
-            "write.size() == 1 && write.get(0).attributes().receipt() == null;",
-            "write.size() == 1;"),
-        Mutant.of(
             "receipts of a copy of the state are left out",
             Promise.ONCE,
             "StateReplay.java",

@@ -1,0 +1,130 @@
+package io.quorate.mutant;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
+/**
+ * Mutants of the core that the simulator shows only once in thousands of seeds. Searching for such
+ * a seed after each change would take hours, so each must fail a story or unit test that sets up
+ * the situation directly.
+ */
+@DisabledIfSystemProperty(
+    named = "quorate.stories",
+    matches = "rewrite",
+    disabledReason = "the mutants would rewrite the stories")
+final class RareMutantsTest {
+
+  private static final String CORE = "io.quorate.core.";
+
+  /** Each names a story's file, or a test method relative to the core's package. */
+  private static final List<Mutant> MUTANTS =
+      List.of(
+          Mutant.of(
+              "the history goes on though the state is lost",
+              "SnapshotAtomicityTest#nodeThatLostItsStateAbandonsItsEpoch",
+              "NodeState.java",
+              "    history.dropAllAhead();\n    history.restart(epochState.leadership().epoch(), 0);\n",
+              ""),
+          Mutant.of(
+              "the history of a restarted node has no gaps",
+              "SnapshotBeyondItsVersionTest#historyHasAGapAfterARestartFromACheckpoint",
+              "NodeState.java",
+              "      history.lose(lastVersion);\n",
+              ""),
+          Mutant.of(
+              "a follower counts as caught up by what an earlier process heard",
+              "older-read.txt",
+              "Follower.java",
+              "caughtUpVersion == UNKNOWN && heartbeat.process().equals(process)",
+              "caughtUpVersion == UNKNOWN"),
+          Mutant.of(
+              "a candidacy without progress never ends",
+              "CandidacyTest#candidateGivesUpWhileAnUnreachableLeaderHoldsTooManyLeases",
+              "Candidacy.java",
+              "nowNanos - progressNanos > patienceNanos",
+              "nowNanos < 0"),
+          Mutant.of(
+              "a lease runs from the answer, not from the question",
+              "slow-heartbeat-response.txt",
+              "Replicator.java",
+              "follower.leaseFromNanos = follower.heartbeatSentNanos;",
+              "follower.leaseFromNanos = follower.lastContactNanos;"),
+          Mutant.of(
+              "a lease has no margin for the clocks",
+              "state.LeaseTest#followerGrantsNoEpochBeforeItsLeaseExpires",
+              "Lease.java",
+              "return leaseNanos + leaseNanos / RATE_PART;",
+              "return leaseNanos;"),
+          Mutant.of(
+              "what a snapshot has shown beyond its version does not count as seen",
+              "SnapshotBeyondItsVersionTest#versionOfTheWriteIsNotUsedAgain",
+              "IncomingSnapshot.java",
+              "    state.seenThrough(arriving.newestShown());\n    if (head.isFull()) {",
+              "    if (head.isFull()) {"),
+          Mutant.of(
+              "one that lost its data is let in whoever else may lead",
+              "forgotten-grant.txt",
+              "Replicator.java",
+              "return !settings.granted()\n",
+              "return sinceNanos != 0\n        || !settings.granted()\n"),
+          Mutant.of(
+              "a late chunk of an old snapshot is taken",
+              "SnapshotAtomicityTest#followerRejectsASnapshotOlderThanItsState",
+              "Follower.java",
+              "entered && head.version() <= state.applied().through();",
+              "entered && head.version() < 0;"),
+          Mutant.of(
+              "a snapshot shows a receipt of a write that it does not show",
+              "SnapshotAtomicityTest#readerSendsAWriteTogetherWithItsReceipt",
+              "SnapshotReader.java",
+              "write.size() == 1 && write.get(0).attributes().receipt() == null;",
+              "write.size() == 1;"),
+          Mutant.of(
+              "a second snapshot hides what the first showed beyond its version",
+              "SnapshotBeyondItsVersionTest#historyHasAGapAfterPullingOlderWritesFromAVoter",
+              "IncomingSnapshot.java",
+              "entering ? 0 : shownThrough",
+              "0"));
+
+  private final MutantCompiler compiler = new MutantCompiler("core");
+
+  @TestFactory
+  Stream<DynamicTest> eachFailsItsTest() {
+    return MUTANTS.stream()
+        .map(mutant -> DynamicTest.dynamicTest(mutant.name(), () -> assertCaught(mutant)));
+  }
+
+  private void assertCaught(Mutant mutant) throws ClassNotFoundException {
+    ClassLoader mutated = compiler.load(mutant);
+    String[] test = mutant.caughtBy().split("#", 2);
+    if (test.length == 1) {
+      assertThat(failedAssertions(selectClass(mutated.loadClass(CORE + "story.StoriesTest"))))
+          .contains(test[0]);
+    } else {
+      assertThat(failedAssertions(selectMethod(mutated.loadClass(CORE + test[0]), test[1])))
+          .containsExactly(test[1] + "()");
+    }
+  }
+
+  /** Runs the tests, and returns the names of those in which an assertion failed. */
+  private static List<String> failedAssertions(DiscoverySelector tests) {
+    var results = new SummaryGeneratingListener();
+    LauncherFactory.create()
+        .execute(LauncherDiscoveryRequestBuilder.request().selectors(tests).build(), results);
+    return results.getSummary().getFailures().stream()
+        .filter(failure -> failure.getException() instanceof AssertionError)
+        .map(failure -> failure.getTestIdentifier().getDisplayName())
+        .toList();
+  }
+}
