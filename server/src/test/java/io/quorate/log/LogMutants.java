@@ -26,6 +26,21 @@ final class LogMutants {
                 + "        segments.force();\n"
                 + "      }"),
         Mutant.of(
+            "the log continues after a failure",
+            Promise.FAILURE_IS_FINAL,
+            "GroupCommit.java",
+            List.of(
+                "if (failure.get() != null) {",
+                "if (persisted < 0) {",
+                "through > persisted && failure.get() == null",
+                "through > persisted")),
+        Mutant.of(
+            "verify does not read the log",
+            Promise.VERIFY,
+            "Verify.java",
+            "log(starts.newest(), identity)",
+            "\"a clean end\""),
+        Mutant.of(
             "persisted without a force",
             Promise.ROOM,
             "GroupCommit.java",
@@ -200,7 +215,7 @@ final class LogMutants {
             "return full;"),
         Mutant.of(
             "no room for the spare is a failure",
-            Promise.PERSISTED_IS_KEPT,
+            Promise.FULL_IS_NO_FAILURE,
             "Spare.java",
             "      full = true;\n      retryAtNanos = nowNanos + RETRY_NANOS;\n",
             "      throw noRoom;\n"),

@@ -144,6 +144,8 @@ final class LogProcess implements Log.Listener {
   @Override
   public void failed(IOException cause) {
     LogPromiseBroken.check(failed == null, Promise.FAILURE_IS_FINAL, "failed twice");
+    LogPromiseBroken.check(
+        !(cause instanceof NoSpaceException), Promise.FULL_IS_NO_FAILURE, cause.toString());
     failed = cause;
   }
 }

@@ -19,6 +19,8 @@ final class LogPromiseBroken extends AssertionError {
     ROT_IS_SEEN,
     /** After a failure nothing more is reported as persisted. */
     FAILURE_IS_FINAL,
+    /** A full disk does not fail the log. */
+    FULL_IS_NO_FAILURE,
     /** Records that were accepted are persisted without more room. */
     ROOM,
     /** The log goes on once there is room again. */

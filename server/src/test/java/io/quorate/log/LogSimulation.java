@@ -240,7 +240,7 @@ final class LogSimulation {
           String.format(
               Locale.ROOT, "appended %d, persisted %d", process.log.position(), process.persisted));
       // No log can keep the interval while the file system refuses to fsync.
-      if (settings.fsync().kind() == Fsync.Kind.INTERVAL && !storage.forceMayLackSpace()) {
+      if (settings.fsync().kind() == Fsync.Kind.INTERVAL && !storage.hasRefusedFsync()) {
         keptInCrash = Math.max(keptInCrash, due);
       }
     }
@@ -252,7 +252,7 @@ final class LogSimulation {
     kept = Math.max(kept, process.persisted);
     keptInRot = Math.max(keptInRot, process.forcedBeforeLast);
     if (settings.fsync().kind() == Fsync.Kind.ALWAYS) {
-      // Not kept: a start on a full disk finds records that it cannot fsync, and reports none.
+      // A start on a full disk finds records that it cannot fsync, and does not report them.
       keptInCrash = Math.max(keptInCrash, process.persisted);
     }
     keptInCrash = Math.max(keptInCrash, Math.max(process.snapshotThrough, process.promised()));

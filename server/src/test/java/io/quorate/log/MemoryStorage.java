@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,7 @@ public final class MemoryStorage implements Storage {
   private final Map<String, MemoryFile> names = new TreeMap<>();
   private final Map<String, MemoryFile> durableNames = new TreeMap<>();
   private final List<NameChange> unforced = new ArrayList<>();
+  private final Set<MemoryFile> refusedFsync = new HashSet<>();
   private long capacityBytes = Long.MAX_VALUE;
   private long operationsLeft = Long.MAX_VALUE;
   private boolean copiesOnWrite;
@@ -68,9 +71,9 @@ public final class MemoryStorage implements Storage {
     return capacityBytes < Long.MAX_VALUE;
   }
 
-  /** Whether a force may fail for lack of space. */
-  boolean forceMayLackSpace() {
-    return copiesOnWrite && isScarce();
+  /** Whether an fsync has failed for lack of space, and none of that file has succeeded since. */
+  boolean hasRefusedFsync() {
+    return !refusedFsync.isEmpty();
   }
 
   /** Lets the machine crash after so many write operations. */
@@ -91,6 +94,7 @@ public final class MemoryStorage implements Storage {
   /** Kills the process; what it wrote stays, forced or not. */
   public void kill() {
     boot++;
+    refusedFsync.clear();
     locked = false;
     failForces = 0;
     failWrites = 0;
@@ -298,11 +302,13 @@ public final class MemoryStorage implements Storage {
         file.loseUnforced(random);
         throw new IOException("planted: a force fails");
       }
-      if (forceMayLackSpace() && random.nextInt(4) == 0) {
+      if (copiesOnWrite && isScarce() && random.nextInt(4) == 0) {
+        refusedFsync.add(file);
         file.loseUnforced(random);
         throw new NoSpaceException("planted: no space to force it");
       }
       file.force();
+      refusedFsync.remove(file);
     }
 
     private void checkBoot() {
