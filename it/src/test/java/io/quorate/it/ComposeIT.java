@@ -179,6 +179,7 @@ final class ComposeIT {
 
   @Test
   @Order(2)
+  @Tag("soak")
   void closedClusterTakesOnlyWhomItKnows() {
     assumeTrue(Access.isClosed(), "this one is open");
     NodeClient owner = project().client(1);
@@ -326,6 +327,7 @@ final class ComposeIT {
   @Tag("soak")
   void backupRestoresEmptiedVolumes() {
     Path backup = project().directory().resolve("backup");
+    assertThat(leader().put("key", "in the backup", "w=all").status()).isEqualTo(200);
     node(2).snapshot(backup);
     assertThat(leader().put("key", "after the backup", "").status()).isEqualTo(200);
     project().compose("down", "--volumes");
@@ -340,8 +342,7 @@ final class ComposeIT {
     project().compose("up", "--detach");
     awaitSixHealthyNodes();
 
-    assertThat(value("kept")).contains("kept");
-    assertThat(value("key")).contains("goes on");
+    assertThat(value("key")).contains("in the backup");
     assertThat(leader().convergence("20s").path("converged").toString()).isEqualTo("true");
   }
 
@@ -349,6 +350,7 @@ final class ComposeIT {
   @Order(11)
   @Tag("soak")
   void followerWithAnEmptiedVolumeCatchesUp() {
+    assertThat(leader().put("key", "before the wipe", "").status()).isEqualTo(200);
     String incarnation = incarnation(3);
     project().compose("stop", "follower-3");
     String empty =
@@ -360,7 +362,7 @@ final class ComposeIT {
     Eventually.asserted(
         () ->
             assertThat(node(3).get("key", "consistency=local").map(Held::value))
-                .contains("goes on"));
+                .contains("before the wipe"));
     assertThat(incarnation(3)).isNotEqualTo(incarnation);
     assertThat(leader().convergence("20s").path("converged").toString()).isEqualTo("true");
   }

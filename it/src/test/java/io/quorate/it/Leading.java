@@ -70,9 +70,18 @@ final class Leading {
     return status(node).path("epoch").asLong();
   }
 
-  /** Promotes the node, which must succeed. Returns the cluster led by it. */
+  /**
+   * Promotes the node, which must succeed. Returns the cluster led by it. Like an operator, it
+   * retries while the refusal names a voter that is running but has not responded yet.
+   */
   static Cluster promote(Cluster cluster, NodeHandle node) {
-    Answer answer = node.client().promote("timeout=20s");
+    Answer answer =
+        Eventually.present(
+            "responses of the voters to " + node.name(),
+            () -> {
+              Answer response = node.client().promote("timeout=20s");
+              return response.text().contains("has not answered yet") ? null : response;
+            });
     assertThat(answer.status()).as("promotion of %s: %s", node.name(), answer).isEqualTo(200);
     assertThat(answer.json().path("id").asText()).isEqualTo(node.id());
     return cluster.ledBy(node);

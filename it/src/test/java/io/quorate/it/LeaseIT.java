@@ -20,23 +20,20 @@ final class LeaseIT {
 
   private static final String LEASE = "LEASE_MS";
 
-  /** Long enough for a process to start and answer within twice this time. */
-  private static final int LONGER_MILLIS = 2_000;
+  /** Outlasts the test. */
+  private static final int ENDLESS_MILLIS = 600_000;
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @Test
   void followerRestartedWithAShorterLeaseIsNotCountedAndHonorsTheLongerOne() {
-    ClusterPlan plan = ClusterPlan.withDisks(2).everywhere(LEASE, "" + LONGER_MILLIS);
+    ClusterPlan plan = ClusterPlan.withDisks(2).everywhere(LEASE, "" + ENDLESS_MILLIS);
     ProcessCluster cluster = nodes.processes(plan);
     NodeClient leader = cluster.leader().client();
     assertThat(leader.put("key", "by both", "w=2").status()).isEqualTo(200);
     ProcessNode follower = cluster.follower(1);
     follower.kill();
-    Map<String, String> variables =
-        new LinkedHashMap<>(plan.everywhere(LEASE, "100").variablesOfFollower());
-    variables.put("PORT", "" + URI.create(follower.url()).getPort());
-    ProcessNode shorter = nodes.unstarted("shorter-lease", variables, follower.disk());
+    ProcessNode shorter = withShorterLease(plan, follower);
 
     shorter.start();
 
@@ -44,27 +41,47 @@ final class LeaseIT {
         .as(shorter.printed())
         .singleElement()
         .asString()
-        .contains("LEASE_MS was " + LONGER_MILLIS + " until now");
+        .contains("LEASE_MS was " + ENDLESS_MILLIS + " until now");
     Eventually.asserted(
         () -> assertThat(cluster.seenByLeader(follower).path("problem").asText()).contains(LEASE));
     assertThat(leader.put("key", "by one", "w=1").status()).isEqualTo(200);
     assertThat(leader.put("key", "by none more", "w=2&timeout=300ms").status()).isIn(503, 504);
 
-    // Killed before the longer lease has expired, it still owes that lease; later, it does not.
+    // Killed before the longer lease has expired, it still owes that lease.
     shorter.kill();
-    byte[] longer = identity(follower);
     shorter.start();
     assertThat(shorter.printedSinceStart())
-        .contains("LEASE_MS was " + LONGER_MILLIS + " until now");
-    Eventually.asserted(() -> assertThat(identity(follower)).isNotEqualTo(longer));
-    shorter.kill();
-    shorter.start();
-    assertThat(shorter.printedSinceStart()).doesNotContain("LEASE_MS was");
+        .contains("LEASE_MS was " + ENDLESS_MILLIS + " until now");
 
     shorter.kill();
     follower.start();
     cluster.awaitStreaming();
     Replicas.assertConverged(cluster);
+  }
+
+  @Test
+  void followerForgetsTheLongerLeaseOnceItHasExpired() {
+    ClusterPlan plan = ClusterPlan.withDisks(1).everywhere(LEASE, "1000");
+    ProcessNode follower = nodes.processes(plan).follower(1);
+    follower.kill();
+    byte[] longer = identity(follower);
+    ProcessNode shorter = withShorterLease(plan, follower);
+
+    shorter.start();
+    assertThat(shorter.printedSinceStart()).contains("LEASE_MS was 1000 until now");
+    Eventually.asserted(() -> assertThat(identity(follower)).isNotEqualTo(longer));
+    shorter.kill();
+    shorter.start();
+
+    assertThat(shorter.printedSinceStart()).doesNotContain("LEASE_MS was");
+  }
+
+  /** A process with the follower's port and disk, and a lease of 100 ms. */
+  private ProcessNode withShorterLease(ClusterPlan plan, ProcessNode follower) {
+    Map<String, String> variables =
+        new LinkedHashMap<>(plan.everywhere(LEASE, "100").variablesOfFollower());
+    variables.put("PORT", "" + URI.create(follower.url()).getPort());
+    return nodes.unstarted("shorter-lease", variables, follower.disk());
   }
 
   private static byte[] identity(ProcessNode node) {
