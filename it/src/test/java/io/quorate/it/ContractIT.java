@@ -159,6 +159,42 @@ final class ContractIT {
   }
 
   @Test
+  void batchWritesAllItemsOrNone() {
+    String batch =
+        """
+        [{"op": "put", "key": "batch-a", "value": "VALUE"},
+         {"op": "put", "key": "batch-b", "value": "b", "if_none_match": "*"}]""";
+    assertThat(send(leader(), "POST", "/v1/batch", batch.replace("VALUE", "one")).status())
+        .isEqualTo(200);
+    assertRefused(send(leader(), "POST", "/v1/batch", batch.replace("VALUE", "two")), 412);
+    assertThat(send(leader(), "GET", "/v1/kv/batch-a", "").text()).isEqualTo("one");
+  }
+
+  @Test
+  void retryWithAnIdempotencyKeyGetsTheFirstResult() {
+    Answer first = send(leader(), "PUT", KEY, "once", "Idempotency-Key", "contract");
+    put(KEY, "newer");
+    Answer retry = send(leader(), "PUT", KEY, "once", "Idempotency-Key", "contract");
+    assertThat(retry.header("Idempotency-Replayed")).isEqualTo("true");
+    assertThat(retry.header("ETag")).isEqualTo(first.header("ETag"));
+    assertThat(send(leader(), "GET", KEY, "").text()).isEqualTo("newer");
+  }
+
+  @Test
+  void watchAtAFollowerShowsAValueAndItsExpiry() {
+    try (Watcher watcher = new Watcher(List.of(cluster.follower(1)), cluster.follower(1))) {
+      assertThat(put("/v1/kv/key-expiring?ttl=100ms", "value").status()).isEqualTo(200);
+      Eventually.asserted(
+          () ->
+              assertThat(watcher.events())
+                  .filteredOn(event -> event.key().equals("key-expiring"))
+                  .extracting(event -> event.value() == null ? "deleted" : event.value())
+                  .containsExactly("value", "deleted"));
+    }
+    assertThat(send(leader(), "GET", "/v1/kv/key-expiring", "").status()).isEqualTo(404);
+  }
+
+  @Test
   void readsHonorIfNoneMatch() {
     String tag = put(KEY, "value").header("ETag");
     Answer unchanged = send(leader(), "GET", KEY, "", "If-None-Match", tag);
