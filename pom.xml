@@ -476,6 +476,7 @@
                   <argLine>${test.jvm} ${foreign.machine} -Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab</argLine>
                   <excludes>
                     <exclude>**/*SimulationTest.java</exclude>
+                    <exclude>**/RareMutantsTest.java</exclude>
                   </excludes>
                   <reportsDirectory>${project.build.directory}/surefire-reports-locale</reportsDirectory>
                 </configuration>
@@ -552,6 +553,7 @@
                   <argLine>${test.jvm} ${foreign.machine} -Duser.language=tr -Duser.country=TR</argLine>
                   <excludes>
                     <exclude>**/*SimulationTest.java</exclude>
+                    <exclude>**/RareMutantsTest.java</exclude>
                   </excludes>
                   <reportsDirectory>${project.build.directory}/surefire-reports-turkish</reportsDirectory>
                 </configuration>
@@ -565,6 +567,7 @@
                   <argLine>${test.jvm} ${foreign.machine} -Duser.language=ar -Duser.country=EG</argLine>
                   <excludes>
                     <exclude>**/*SimulationTest.java</exclude>
+                    <exclude>**/RareMutantsTest.java</exclude>
                   </excludes>
                   <reportsDirectory>${project.build.directory}/surefire-reports-arabic</reportsDirectory>
                 </configuration>

@@ -1,6 +1,7 @@
 package io.quorate.mutant;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.util.Comparator;
@@ -60,6 +61,7 @@ public final class MutantSuite {
   public void assertSelectedAreCaught() {
     String word = System.getProperty("quorate.mutant", "");
     List<Mutant> selected = word.isEmpty() ? sample() : named(word);
+    assumeFalse(selected.isEmpty(), "no mutant of this layer has " + word + " in its name");
     long limit = word.isEmpty() ? SEARCHED_FOR_SAMPLE : SEARCHED;
     List<String> misses =
         selected.parallelStream()

@@ -27,6 +27,11 @@ final class RareMutantsTest {
 
   private static final String CORE = "io.quorate.core.";
 
+  /**
+   * Must pass with every mutant, to show that stories do not fail just because they are reloaded.
+   */
+  private static final String UNAFFECTED_STORY = "write.txt";
+
   /** Each names a story's file, or a test method relative to the core's package. */
   private static final List<Mutant> MUTANTS =
       List.of(
@@ -55,7 +60,7 @@ final class RareMutantsTest {
               "nowNanos - progressNanos > patienceNanos",
               "nowNanos < 0"),
           Mutant.of(
-              "a lease runs from the answer, not from the question",
+              "a lease starts at the response, not at the request",
               "slow-heartbeat-response.txt",
               "Replicator.java",
               "follower.leaseFromNanos = follower.heartbeatSentNanos;",
@@ -73,7 +78,7 @@ final class RareMutantsTest {
               "    state.seenThrough(arriving.newestShown());\n    if (head.isFull()) {",
               "    if (head.isFull()) {"),
           Mutant.of(
-              "one that lost its data is let in whoever else may lead",
+              "a leader admits a wiped follower although another may lead",
               "forgotten-grant.txt",
               "Replicator.java",
               "return !settings.granted()\n",
@@ -110,7 +115,8 @@ final class RareMutantsTest {
     String[] test = mutant.caughtBy().split("#", 2);
     if (test.length == 1) {
       assertThat(failedAssertions(selectClass(mutated.loadClass(CORE + "story.StoriesTest"))))
-          .contains(test[0]);
+          .contains(test[0])
+          .doesNotContain(UNAFFECTED_STORY);
     } else {
       assertThat(failedAssertions(selectMethod(mutated.loadClass(CORE + test[0]), test[1])))
           .containsExactly(test[1] + "()");

@@ -27,9 +27,12 @@ final class ExpiryCheck {
     return world.timeline.nowNanos() / Plan.MILLI;
   }
 
-  /** Without disks, a cluster that restarts begins a second clock, beside that of any survivor. */
-  private boolean hasOneClock() {
-    return !oracle.hasTwins();
+  /**
+   * Without disks, a cluster that restarts begins a second clock. A promoted node may then hold
+   * values of the other one; a restarted leader, whose epoch is 1, holds only its own.
+   */
+  private boolean hasOneClock(Ledger ledger) {
+    return !oracle.hasTwins() || ledger.leadership.epoch() == 1;
   }
 
   /** A client's write was appended: its values must expire when the client asked. */
@@ -61,7 +64,7 @@ final class ExpiryCheck {
           delete + " w=" + required + " at " + ledger.millis() + ", the newest is " + ended);
     }
     long earlyMillis = ended.overMillis - nowMillis();
-    if (earlyMillis > Plan.TOLD_LATE_MILLIS && hasOneClock()) {
+    if (earlyMillis > Plan.TOLD_LATE_MILLIS && hasOneClock(ledger)) {
       throw new PromiseBroken(Promise.ENDS, ended + " has ended " + earlyMillis + " ms early");
     }
     boolean inherited = ended.ledger != ledger;
@@ -86,7 +89,7 @@ final class ExpiryCheck {
       long overMillis = oracle.require(key, held, "the leader").overMillis;
       if (held.expiresAtMillis() < ledger.millis() - Plan.LATE_MILLIS
           || (overMillis < nowMillis() - Plan.TOLD_LATE_MILLIS - Plan.LATE_MILLIS
-              && hasOneClock())) {
+              && hasOneClock(ledger))) {
         return "key" + key + " has ended at " + held.expiresAtMillis() + " and is there still";
       }
     }

@@ -31,7 +31,7 @@ final class StoryNode implements Waiter {
   private @Nullable Runnable checkpointEnd;
   private String role = "";
 
-  /** Whether its timers stand still. */
+  /** Whether the node's timers are paused. */
   boolean paused;
 
   long wallOffsetMillis;
