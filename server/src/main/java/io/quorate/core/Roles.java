@@ -58,7 +58,7 @@ final class Roles {
 
   /**
    * Whether the leader that it followed is lost, or is being replaced, and no other has made
-   * contact. Only if nodes elect their leaders.
+   * contact. Only if nodes elect their leaders, or if this node is being removed.
    */
   private boolean leaderless;
 

@@ -236,7 +236,7 @@ public final class Leader {
   /** Begins to lead if nothing stands in the way any more. */
   public void lead(long nowNanos) {
     if (!claim.isWon() && claim.tryWin()) {
-      // Not earlier: a restarted leader that may not lead has to take the time of its followers.
+      // Until here the clock follows the followers' time, since a restarted leader may be refused.
       clock.lead(nowNanos);
       state.enter(new EpochState(claim.leadership(), 0, true, false, List.of()));
       replicator.heartbeatAll(nowNanos);
