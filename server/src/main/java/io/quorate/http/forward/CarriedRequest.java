@@ -3,6 +3,7 @@ package io.quorate.http.forward;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpStatusClass;
 import io.quorate.core.LeaderAddress;
 import io.quorate.http.exchange.Answer;
 import io.quorate.http.exchange.Exchange;
@@ -107,7 +108,9 @@ final class CarriedRequest implements LeaderConnection.Receiver {
     Optional<LeaderAddress> found = search.found();
     if (found.isPresent()) {
       String url = found.get().forNodes();
-      if (url == null) {
+      if (url == null && mayBeApplied) {
+        giveUp("has been replaced");
+      } else if (url == null) {
         end();
         new ToLeader(follower).answer(exchange);
       } else {
@@ -191,7 +194,9 @@ final class CarriedRequest implements LeaderConnection.Receiver {
     boolean late = leftNanos() + graceNanos < 0;
     boolean replaced =
         search.found().map(LeaderAddress::forNodes).filter(url -> !url.equals(asked)).isPresent();
-    if (!late && !(before && replaced)) {
+    // Only the former leader knows the outcome of a request that cannot be resent.
+    boolean movesOn = before && replaced && (connection == null || mayResend());
+    if (!late && !movesOn) {
       lookLater(present, replaced);
       return;
     }
@@ -215,6 +220,12 @@ final class CarriedRequest implements LeaderConnection.Receiver {
     } else if (mayBeApplied && REFUSALS.contains(answer.status().code())) {
       answer.release(); // it says that nothing was applied, which is only true of this attempt
       later("refuses writes at present");
+    } else if (mayBeApplied && answer.status().codeClass() == HttpStatusClass.CLIENT_ERROR) {
+      answer.release();
+      giveUp(
+          "refused a second copy of the request with "
+              + answer.status()
+              + ", but the first may still be applied");
     } else {
       end();
       exchange.answer(answer);
@@ -227,14 +238,21 @@ final class CarriedRequest implements LeaderConnection.Receiver {
     if (over) {
       return;
     }
-    boolean reads =
-        exchange.method().equals(HttpMethod.GET) || exchange.method().equals(HttpMethod.HEAD);
-    mayBeApplied |= !reads;
-    if (reads || exchange.headers().contains(IDEMPOTENCY_KEY)) {
+    mayBeApplied |= !isRead();
+    if (mayResend()) {
       later(why);
     } else {
       giveUp(why);
     }
+  }
+
+  private boolean isRead() {
+    return exchange.method().equals(HttpMethod.GET) || exchange.method().equals(HttpMethod.HEAD);
+  }
+
+  /** Only writes of keys honor an idempotency key. */
+  private boolean mayResend() {
+    return isRead() || (exchange.isOfKeys() && exchange.headers().contains(IDEMPOTENCY_KEY));
   }
 
   /** Sends it again after a pause, if there is time. */

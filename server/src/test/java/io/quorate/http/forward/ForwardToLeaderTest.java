@@ -264,6 +264,30 @@ final class ForwardToLeaderTest {
   }
 
   @Test
+  void failedConditionOfAResentWriteIsUnknown() throws IOException {
+    AtomicInteger copies = new AtomicInteger();
+    String failed = "HTTP/1.1 412 Failed\r\ncontent-length: 0\r\n\r\n";
+    try (ScriptedLeader leader =
+        new ScriptedLeader(head -> copies.incrementAndGet() == 1 ? CLOSE : failed)) {
+      leadsAt(leader.url());
+      Response response = ask(port, "PUT", "/v1/kv/k", "v", "Idempotency-Key: once");
+      assertThat(response.status()).isEqualTo(503);
+      assertThat(response.text()).contains("\"outcome\":\"unknown\"", "412");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/v1/members?remove=f1", "/v1/switchover?to=f1"})
+  void administrativeRequestIsNotResent(String target) throws IOException {
+    try (ScriptedLeader leader = new ScriptedLeader(head -> CLOSE)) {
+      leadsAt(leader.url());
+      assertThat(ask(port, "POST", target, "", "Idempotency-Key: once").text())
+          .contains("\"outcome\":\"unknown\"");
+      assertThat(leader.heads).hasSize(1);
+    }
+  }
+
+  @Test
   void requestGoesOnToTheNextLeader() throws IOException {
     String moved = "HTTP/1.1 307 Moved\r\nlocation: http://b/v1/kv/k\r\ncontent-length: 0\r\n\r\n";
     try (ScriptedLeader former =
