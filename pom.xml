@@ -523,6 +523,7 @@
               <configuration>
                 <systemPropertyVariables>
                   <quorate.seeds>50000</quorate.seeds>
+                  <quorate.mixUpSeeds>5000</quorate.mixUpSeeds>
                   <quorate.logSeeds>20000</quorate.logSeeds>
                   <quorate.mutant>all</quorate.mutant>
                 </systemPropertyVariables>

@@ -72,6 +72,7 @@ final class LayersTest {
               "io.quorate.core.leader",
               "io.quorate.core.state",
               "io.quorate.core.store",
+              "io.quorate.core.identity",
               "io.quorate.core.data"),
           List.of(
               "io.quorate.replication",

@@ -57,26 +57,22 @@ final class IdempotencyIT {
     assertThat(next.get("key", "").map(Held::value)).contains("value");
   }
 
-  /** The next leader has only one of its two followers until the first leader comes back. */
+  /** The next leader has only one of its two followers . */
   @Test
-  void retryAtTheNextLeaderWaitsForTheOriginalQuorum() {
+  void retryGetsTheFirstResultAlthoughItsQuorumIsOutOfReach() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     Answer first = cluster.leader().client().put("key", "value", "w=2", "order-4");
     assertThat(first.status()).isEqualTo(200);
     cluster.leader().kill();
     NodeClient next = Leading.promote(cluster, cluster.follower(1)).leader().client();
 
-    Answer early = next.put("key", "value", "w=1&timeout=2s", "order-4");
-    assertThat(early.status()).as("%s", early).isEqualTo(504);
-    assertThat(early.header("Location")).startsWith("/v1/writes/");
-    assertThat(early.json().path("acked").asInt()).isOne();
-    assertThat(early.json().path("required").asInt()).isEqualTo(2);
-
-    cluster.leader().start();
-    Answer again = next.put("key", "value", "w=1&timeout=20s", "order-4");
+    Answer again = next.put("key", "value", "w=2", "order-4");
     assertThat(again.status()).as("%s", again).isEqualTo(200);
     assertThat(again.header("ETag")).isEqualTo(first.header("ETag"));
     assertThat(again.json().path("acks").asInt()).isEqualTo(2);
+    assertThat(next.put("key", "value", "w=3", "order-4").header("ETag"))
+        .isEqualTo(first.header("ETag"));
+    assertThat(next.put("key", "value", "w=3", "order-5").status()).isEqualTo(400);
   }
 
   @Test

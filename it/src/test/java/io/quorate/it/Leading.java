@@ -66,6 +66,11 @@ final class Leading {
     return unclean.asBoolean();
   }
 
+  /** The cluster's ID as the node shows it; empty if it has none yet. */
+  static String clusterId(NodeAddress node) {
+    return status(node).path("cluster_id").asText("");
+  }
+
   static long epochOf(NodeAddress node) {
     return status(node).path("epoch").asLong();
   }

@@ -42,6 +42,13 @@ final class ReleasesIT {
           .allSatisfy(
               node ->
                   assertThat(Leading.status(node).path("failover").asText()).isEqualTo(failover));
+      Cluster upgraded = led;
+      Eventually.asserted(
+          () ->
+              assertThat(upgraded.nodes())
+                  .extracting(Leading::clusterId)
+                  .containsOnly(Leading.clusterId(upgraded.leader()))
+                  .allMatch(id -> id.matches("[0-9a-f]{16}")));
       led = Releases.changeAll(led, earlier);
       load.awaitConfirmed(200);
       load.stop();

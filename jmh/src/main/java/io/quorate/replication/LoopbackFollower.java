@@ -29,7 +29,14 @@ public final class LoopbackFollower {
     LeaderLimits limits = Unreached.limits(second, second);
     List<Replica> shown = new ArrayList<>();
     new LiveNode(
-            new Identity("f0:8080", "http://f0:8080", "embedded", process.incarnation(), 0),
+            new Identity(
+                "f0:8080",
+                "http://f0:8080",
+                "http://f0:8080",
+                List.of(),
+                "embedded",
+                process.incarnation(),
+                0),
             channel.eventLoop(),
             NioSocketChannel.class,
             new Node.Settings(

@@ -88,7 +88,7 @@ final class Candidacy {
     this.progressNanos = nowNanos;
     this.members = members;
     this.electorate =
-        new Electorate(state, self.process(), members, settings.minWriteQuorum(), numbers);
+        new Electorate(state, self.process(), members, settings.mayBeMissing(), numbers);
     this.preVote = new PreVote(settings, electorate, state, self, limits, outbox, nowNanos);
     this.grants = preVote.grants();
     this.reason = preVote.reason();
@@ -338,7 +338,11 @@ final class Candidacy {
       reason = present.reason();
       return;
     }
+    state.cluster().propose(leadership.epoch(), leadership.id());
     state.enter(new EpochState(leadership, base(present), true, isUnclean(), present.ancestors()));
+    if (settings.cause() == CandidacySettings.Cause.MOVED) {
+      state.member(members);
+    }
     if (settings.cause() == CandidacySettings.Cause.CHANGE || electorate.membersEpoch() > 0) {
       // Where it is forced, those that would have to know of a change may be gone.
       state.member((tooFew ? members.settled() : members).at(leadership.epoch()));

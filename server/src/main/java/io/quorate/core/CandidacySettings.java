@@ -34,7 +34,17 @@ record CandidacySettings(
     /** It led last. It keeps asking, and gives way to a node that leads now or has led since. */
     LED_LAST,
     /** No leader makes contact. It keeps asking, and gives way to a node that leads now. */
-    SILENCE
+    SILENCE,
+    /**
+     * The variables name other addresses than the disk. All nodes must vote there, with their data,
+     * which proves that they have moved and were not replaced.
+     */
+    MOVED
+  }
+
+  /** At most this many voters may be missing. */
+  int mayBeMissing() {
+    return cause == Cause.MOVED ? 0 : minWriteQuorum;
   }
 
   /** Whether it asks by itself. */

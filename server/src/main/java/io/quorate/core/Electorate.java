@@ -103,10 +103,11 @@ final class Electorate {
 
   /** Whether this is the process of this node, or has answered for another that has a say. */
   boolean hasSay(ProcessIdentity other) {
-    return other.equals(process)
+    return other.sharesDataWith(process)
         || peers.stream()
             .filter(this::votes)
-            .anyMatch(peer -> peer.lastReply != null && peer.lastReply.process().equals(other));
+            .anyMatch(
+                peer -> peer.lastReply != null && peer.lastReply.process().sharesDataWith(other));
   }
 
   boolean allAnswered() {
@@ -152,21 +153,21 @@ final class Electorate {
   }
 
   /**
-   * The others that have a say and hold all that they have acknowledged, each process once.
+   * The others that have a say and hold all that they have acknowledged, each disk once.
    *
    * @param said what a node has answered
    */
   List<Peer> counting(Function<Peer, @Nullable Reply> said, Predicate<Reply> which) {
     List<Peer> counting = new ArrayList<>();
-    Set<ProcessIdentity> processes = new HashSet<>();
-    processes.add(process);
+    Set<Long> disks = new HashSet<>();
+    disks.add(process.incarnation());
     for (Peer peer : peers) {
       Reply reply = said.apply(peer);
       if (reply != null
           && votes(peer)
           && reply.counts()
           && which.test(reply)
-          && processes.add(reply.process())) {
+          && disks.add(reply.process().incarnation())) {
         counting.add(peer);
       }
     }

@@ -77,6 +77,7 @@ public final class Node {
   private final MembershipChange change;
   private final Answers answers;
   private final Progress progress;
+  private final ClusterGuard guard;
 
   /**
    * Does nothing before {@link #start}.
@@ -104,6 +105,7 @@ public final class Node {
     RoleMaker maker = new RoleMaker(settings, state, follower, persisting, outbox, clock, waits);
     this.roles = new Roles(settings, state, maker, persisting, outbox, roleChanged);
     this.progress = new Progress(state, follower, roles, waits);
+    this.guard = new ClusterGuard(settings, state, roles, persisting);
     this.gate = new WriteGate(roles, follower, settings.limits());
     this.switchover = new Switchover(roles, state, gate, outbox, settings.limits());
     MemberRules rules = new MemberRules(settings.durable(), settings.minWriteQuorum());
@@ -114,6 +116,7 @@ public final class Node {
 
   /** Begins to lead, to ask to lead, or to follow. A stored role outranks the configured one. */
   public void start(long nowNanos) {
+    guard.start(nowNanos);
     roles.start(nowNanos);
   }
 
@@ -148,6 +151,7 @@ public final class Node {
       return;
     }
     roles.conclude(nowNanos);
+    guard.advance();
     change.look(nowNanos);
     gate.release(nowNanos);
     progress.tell();
@@ -422,6 +426,11 @@ public final class Node {
     return settings.minWriteQuorum();
   }
 
+  /** Checks the messages of other nodes before they are passed to this one. */
+  public ClusterGuard guard() {
+    return guard;
+  }
+
   public NodeState state() {
     return state;
   }
@@ -457,6 +466,20 @@ public final class Node {
     Candidacy running = roles.candidacy();
     return !roles.isRemoved()
         && (follower.isCaughtUp() || (running != null && running.isReadable()));
+  }
+
+  /**
+   * Whether this node has a complete state, possibly an old one, and knows of no serving leader.
+   */
+  public boolean isLastResort(long nowNanos) {
+    // Without disks there are no leases, so a follower does not notice that its leader is gone.
+    boolean hearsNone = settings.durable() ? !hearsLeader(nowNanos) : roles.candidacy() != null;
+    boolean leaderless = roles.leader() == null ? hearsNone : roles.serving() == null;
+    return leaderless
+        && !roles.isStopped()
+        && state.isComplete()
+        && !state.isUninitialised()
+        && !roles.isRemoved();
   }
 
   /** What is confirmed, for watches. */

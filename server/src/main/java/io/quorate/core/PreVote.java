@@ -88,7 +88,7 @@ final class PreVote {
         switch (settings.cause()) {
           case ORDER -> null;
           case LED_LAST, CHANGE -> electorate.replacing();
-          case SILENCE -> electorate.leader();
+          case SILENCE, MOVED -> electorate.leader();
         };
     if (replacing != null && replacing.lastReply != null) {
       reason =

@@ -32,7 +32,9 @@ final class Progress {
 
   /** As {@link Node#awaitVersion}. */
   Runnable await(Token token, long deadlineNanos, Consumer<Reached> callback, long nowNanos) {
-    if (has(token)) {
+    if (state.cluster().get().hasLost(token)) {
+      callback.accept(Reached.LOST);
+    } else if (has(token)) {
       callback.accept(Reached.YES);
     } else if (roles.isStopped() || deadlineNanos <= nowNanos) {
       callback.accept(Reached.NOT_IN_TIME);

@@ -42,6 +42,7 @@ final class RoleMaker {
   /** A leader of nodes without disks, which has yet to win its epoch. */
   Leader inMemory(Membership members, long nowNanos) {
     state.member(members);
+    state.cluster().beginElection();
     outbox.open(members.others());
     Leader leader =
         Leader.inMemory(
@@ -73,6 +74,7 @@ final class RoleMaker {
       Leadership released,
       Membership members,
       long nowNanos) {
+    state.cluster().beginElection();
     outbox.open(members.others());
     return new Candidacy(
         new CandidacySettings(

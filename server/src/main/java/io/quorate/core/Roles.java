@@ -71,6 +71,15 @@ final class Roles {
   /** Since when it has led. */
   private long leadsSinceNanos;
 
+  /**
+   * The configured nodes, if they may be the stored ones at new addresses; null once there is a
+   * leader.
+   */
+  private @Nullable Membership moved;
+
+  /** When to look for the nodes at their configured addresses next. */
+  private long nextMoveNanos;
+
   private boolean stopped;
 
   /**
@@ -95,12 +104,19 @@ final class Roles {
   /** Begins to lead, to ask to lead, or to follow. A stored role outranks the configured one. */
   void start(long nowNanos) {
     silence.start(nowNanos);
+    nextMoveNanos = nowNanos;
     failedNanos = nowNanos - settings.limits().linkTimeoutNanos();
     Membership configured = settings.configured();
-    Membership kept = state.isUninitialised() ? null : state.membership();
+    boolean isNew = state.isUninitialised() || state.cluster().get().isFreshlyRestored();
+    Membership kept = isNew ? null : state.membership();
     boolean led = kept != null ? state.epochState().own() : configured != null;
-    if (kept != null && configured != null && kept.votes().epoch() > 0) {
-      // Its nodes have come and gone since it was configured, but the settings still hold.
+    if (kept != null
+        && configured != null
+        && (kept.votes().epoch() > 0 || !kept.hasOthers(configured.others()))) {
+      // Other nodes go by the stored list, so a different one could elect a second leader.
+      boolean mayHaveMoved =
+          kept.votes().epoch() == 0 && kept.urls().size() == configured.urls().size();
+      moved = mayHaveMoved ? configured : null;
       configured = kept.withSettingsOf(configured);
     }
     if (configured != null && !settings.durable()) {
@@ -122,6 +138,8 @@ final class Roles {
       stepDown(nowNanos);
     } else if (leader != null) {
       leader.tick(nowNanos);
+    } else if (moved != null && nowNanos >= nextMoveNanos && mayInterrupt()) {
+      stand(Cause.MOVED, false, moved, nowNanos);
     } else if (candidacy != null) {
       candidacy.tick(nowNanos);
     } else if (nowNanos >= nextCandidacyNanos
@@ -135,6 +153,13 @@ final class Roles {
     if (asked != null && nowNanos >= asked.deadlineNanos()) {
       endPromotion(asked);
     }
+  }
+
+  private boolean mayInterrupt() {
+    return candidacy == null
+        || (promotion == null
+            && candidacy.cause() != Cause.MOVED
+            && candidacy.stage() == Candidacy.Stage.ASKING);
   }
 
   /**
@@ -238,6 +263,9 @@ final class Roles {
         candidacy = null;
         failedNanos = nowNanos;
         leaderless &= !running.hasFoundLeader();
+        if (running.cause() == Cause.MOVED) { // the stored addresses get their turn
+          nextMoveNanos = nowNanos + 2 * settings.limits().linkTimeoutNanos();
+        }
         outbox.close();
         comesBack = (running.cause() == Cause.LED_LAST || comesBack) && !running.isReplaced();
         changeFailure = running.cause() == Cause.CHANGE ? running.reason() : changeFailure;
@@ -260,6 +288,7 @@ final class Roles {
     candidacy = null;
     released = Leadership.NONE;
     comesBack = true;
+    moved = null;
     leadsSinceNanos = nowNanos;
     leader = maker.leader(won, nowNanos);
     changed.run();
@@ -367,6 +396,7 @@ final class Roles {
   void onFollowing(Leadership leadership, long nowNanos) {
     silence.end(nowNanos);
     leaderless = false;
+    moved = null;
     comesBack = false;
     released = Leadership.NONE;
     Candidacy running = candidacy;

@@ -1,7 +1,9 @@
 package io.quorate.log;
 
+import io.quorate.core.identity.ClusterIdentity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -9,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The directory with the data of one node. Only one process can have it open. Beside segments,
- * snapshots ({@link SnapshotFile}), the {@link ClockNote} and the {@link FailoverNote} it has the
- * file {@code identity}, big-endian:
+ * snapshots ({@link SnapshotFile}), the {@link ClockNote}, the {@link FailoverNote} and the {@link
+ * ClusterFile} it has the file {@code identity}, big-endian:
  *
  * <pre>
  *  0            8            12              20           24           32           36
@@ -190,6 +192,19 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
+  /** The cluster that the data belongs to. */
+  public ClusterIdentity cluster() throws CorruptionException, IOException {
+    return ClusterFile.read(storage);
+  }
+
+  /** Stores the cluster that the data belongs to. */
+  public synchronized void storeCluster(ClusterIdentity cluster) throws IOException {
+    if (closed) {
+      throw new ClosedChannelException();
+    }
+    ClusterFile.write(storage, cluster);
+  }
+
   /** Whether the directory was empty before it was opened. */
   public boolean isNew() {
     return isNew;
@@ -269,12 +284,17 @@ public final class DataDirectory implements AutoCloseable {
       bytes.putLong(identity.aheadMillis());
     }
     bytes.putInt(Checksum.of(bytes, 0, bytes.position())).flip();
-    String unfinished = IDENTITY + UNFINISHED;
+    replace(storage, IDENTITY, bytes);
+  }
+
+  /** Replaces a small file atomically and durably. */
+  static void replace(Storage storage, String name, ByteBuffer bytes) throws IOException {
+    String unfinished = name + UNFINISHED;
     try (StorageFile file = storage.create(unfinished)) {
       file.write(bytes, 0);
       file.force();
     }
-    storage.rename(unfinished, IDENTITY);
+    storage.rename(unfinished, name);
     storage.forceDirectory();
   }
 }

@@ -32,12 +32,7 @@ final class FailoverNote {
   }
 
   static void write(Storage storage, boolean automatic) throws IOException {
-    String unfinished = FILE + DataDirectory.UNFINISHED;
-    try (StorageFile file = storage.create(unfinished)) {
-      file.write(StandardCharsets.US_ASCII.encode(automatic ? AUTOMATIC : MANUAL), 0);
-      file.force();
-    }
-    storage.rename(unfinished, FILE);
-    storage.forceDirectory();
+    DataDirectory.replace(
+        storage, FILE, StandardCharsets.US_ASCII.encode(automatic ? AUTOMATIC : MANUAL));
   }
 }

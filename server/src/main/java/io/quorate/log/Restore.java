@@ -4,6 +4,7 @@ import io.quorate.core.data.Mutation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.ReadableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,24 +39,54 @@ public final class Restore {
    */
   public static SnapshotFile.Summary run(Path snapshot, Path directory, long newIncarnation)
       throws RefusedException, CorruptionException, IOException {
-    SnapshotFile.Summary summary = read(snapshot, Snapshots.NOBODY);
-    if (summary.through() > 0) {
-      throw new RefusedException(
-          snapshot + " is part of a data directory, and is incomplete without the log there");
+    SnapshotFile.Summary summary;
+    try (FileChannel in = FileChannel.open(snapshot)) {
+      summary = SnapshotFile.read(snapshot.toString(), in, Snapshots.NOBODY);
     }
-    if (Files.exists(directory) && !Files.isDirectory(directory)) {
-      throw new RefusedException(directory + " is not a directory");
-    }
+    checkStandalone(snapshot.toString(), summary);
+    checkDirectory(directory);
     if (Files.exists(directory) && snapshot.toRealPath().startsWith(directory.toRealPath())) {
       throw new RefusedException(snapshot + " is in the directory that is to be made");
     }
-    var identity = new DataDirectory.Identity(newIncarnation, summary.head().floor());
-    into(RealStorage.make(directory), snapshot, identity);
+    into(RealStorage.make(directory), snapshot, newIncarnation);
     return summary;
   }
 
+  /**
+   * Like {@link #run}, for a snapshot that can be read only once. If it is damaged, the directory
+   * is left without data.
+   */
+  public static SnapshotFile.Summary fromStream(
+      String name, ReadableByteChannel snapshot, Path directory, long newIncarnation)
+      throws RefusedException, CorruptionException, IOException {
+    checkDirectory(directory);
+    return into(RealStorage.make(directory), name, snapshot, newIncarnation);
+  }
+
+  private static void checkStandalone(String name, SnapshotFile.Summary summary)
+      throws RefusedException {
+    if (summary.through() > 0) {
+      throw new RefusedException(
+          name + " is part of a data directory, and is incomplete without the log there");
+    }
+  }
+
+  private static void checkDirectory(Path directory) throws RefusedException {
+    if (Files.exists(directory) && !Files.isDirectory(directory)) {
+      throw new RefusedException(directory + " is not a directory");
+    }
+  }
+
   /** Restores a snapshot that was already checked. Closes the storage. */
-  static void into(Storage storage, Path snapshot, DataDirectory.Identity identity)
+  static void into(Storage storage, Path snapshot, long incarnation)
+      throws RefusedException, CorruptionException, IOException {
+    try (FileChannel in = FileChannel.open(snapshot)) {
+      into(storage, snapshot.toString(), in, incarnation);
+    }
+  }
+
+  private static SnapshotFile.Summary into(
+      Storage storage, String name, ReadableByteChannel snapshot, long incarnation)
       throws RefusedException, CorruptionException, IOException {
     try {
       checkEmpty(storage); // before the lock leaves a file there
@@ -64,11 +95,12 @@ public final class Restore {
       }
       checkEmpty(storage); // another restore may just have finished
       begin(storage);
-      writeLog(storage, identity.incarnation());
-      writeSnapshot(storage, snapshot, identity.incarnation());
+      SnapshotFile.Summary summary = writeSnapshot(storage, name, snapshot, incarnation);
+      writeLog(storage, incarnation);
       FailoverNote.write(storage, true); // as in every cluster that is made now
-      DataDirectory.make(storage, identity);
+      DataDirectory.make(storage, new DataDirectory.Identity(incarnation, summary.head().floor()));
       storage.delete(ATTEMPT);
+      return summary;
     } finally {
       storage.close();
     }
@@ -104,25 +136,26 @@ public final class Restore {
     }
   }
 
-  private static void writeSnapshot(Storage storage, Path snapshot, long incarnation)
-      throws CorruptionException, IOException {
+  private static SnapshotFile.Summary writeSnapshot(
+      Storage storage, String name, ReadableByteChannel snapshot, long incarnation)
+      throws RefusedException, CorruptionException, IOException {
     String file = Snapshots.name(POSITION);
     String unfinished = file + DataDirectory.UNFINISHED;
+    SnapshotFile.Summary summary;
     try (StorageFile out = storage.create(unfinished)) {
       Copy copy = new Copy(incarnation, out);
-      read(snapshot, copy);
+      summary = SnapshotFile.read(name, snapshot, copy);
+      checkStandalone(name, summary);
       copy.end();
       out.force();
+    } catch (RefusedException | CorruptionException unusable) {
+      storage.delete(unfinished);
+      storage.delete(ATTEMPT);
+      throw unusable;
     }
     Snapshots.read(storage, unfinished, incarnation, Snapshots.NOBODY);
     storage.rename(unfinished, file);
-  }
-
-  private static SnapshotFile.Summary read(Path snapshot, SnapshotFile.Visitor visitor)
-      throws CorruptionException, IOException {
-    try (FileChannel in = FileChannel.open(snapshot)) {
-      return SnapshotFile.read(snapshot.toString(), in, visitor);
-    }
+    return summary;
   }
 
   /** Writes the entries it receives to a new snapshot, which begins a log. */

@@ -1,5 +1,6 @@
 package io.quorate.log;
 
+import io.quorate.core.identity.ClusterIdentity;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -67,7 +68,9 @@ public final class Verify {
       boolean alone = starts.earlier().isEmpty() && starts.broken().isEmpty();
       logs.add(log(starts.newest(), identity) + (alone ? "" : ", and files of earlier starts"));
     }
-    return String.join("; beside it, in digits of another language, ", logs);
+    ClusterIdentity cluster = ClusterFile.read(storage);
+    return String.join("; beside it, in digits of another language, ", logs)
+        + (cluster.isBinding() ? ", cluster " + cluster.hex() : ", no cluster ID yet");
   }
 
   private static String log(StoredFiles log, DataDirectory.Identity identity)

@@ -16,6 +16,7 @@ import picocli.CommandLine.ParameterException;
     versionProvider = Arguments.Version.class,
     description = "Runs one Quorate node, leader or follower, until SIGTERM.",
     subcommands = {
+      BackupCommand.class,
       RestoreCommand.class,
       VerifyCommand.class,
       TokenCommand.class,

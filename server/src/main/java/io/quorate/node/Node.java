@@ -9,12 +9,14 @@ import io.quorate.access.Credentials;
 import io.quorate.access.UnusableFileException;
 import io.quorate.core.state.NodeState;
 import io.quorate.http.HttpServer;
+import io.quorate.http.forward.CloneCheck;
 import io.quorate.http.forward.LeaderConnections;
 import io.quorate.http.forward.Spare;
 import io.quorate.http.forward.StartSettings;
 import io.quorate.log.ReadProgress;
 import io.quorate.node.config.HeapShares;
 import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.StoredMembers;
 import io.quorate.node.config.Variable;
 import io.quorate.node.config.WrongVariableException;
 import io.quorate.node.logs.LogFacts;
@@ -154,10 +156,20 @@ final class Node {
             ? null
             : OpenDisk.open(
                 config, config.dataDirectory().get(), state, owner, random.nextLong(), progress);
+    Optional<String> refusal = StoredMembers.check(config, addresses.forNodes(), state);
+    if (refusal.isPresent()) {
+      throw new CannotStartException(refusal.get());
+    }
     long incarnation = disk == null ? random.nextLong() : disk.incarnation();
     Identity identity =
         new Identity(
-            addresses.id(), addresses.forClients(), transport.name(), incarnation, startedNanos);
+            addresses.id(),
+            addresses.forClients(),
+            addresses.forNodes(),
+            config.clusterUrls(),
+            transport.name(),
+            incarnation,
+            startedNanos);
     Failover failover = disk == null ? Failover.inMemory() : disk.failover();
     LiveNode live =
         new LiveNode(
@@ -200,6 +212,9 @@ final class Node {
               toLeader,
               owner)
           .tell();
+    }
+    if (disk != null) {
+      new CloneCheck(identity, live::unreachedUrl, toLeader, owner, Fatal::unusableData).start();
     }
     if (!config.spareFor().isEmpty()) {
       new Spare(
@@ -259,6 +274,11 @@ final class Node {
 
   private static void close(EventLoopGroup loops) {
     loops.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS).awaitUninterruptibly(CLOSE_MILLIS);
+  }
+
+  /** The cluster's ID; null until the nodes have agreed on one. */
+  @Nullable String clusterId() {
+    return live.clusterId();
   }
 
   /** The URL where the node listens. */

@@ -38,8 +38,9 @@ final class NodeRun {
       stop.heed(config.exitOnStdinClose());
       Node node = Node.start(config);
       stop.runs();
+      String clusterId = node.clusterId();
       System.out.println(config.role().word() + " listening on " + node.url());
-      System.out.println(persistence(config));
+      System.out.println(persistence(config) + (clusterId == null ? "" : "; cluster " + clusterId));
       System.out.flush();
       stop.awaitAndStop(node);
       return 0;

@@ -3,6 +3,7 @@ package io.quorate.node;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.quorate.core.state.NodeState;
+import io.quorate.log.ClusterStore;
 import io.quorate.log.CorruptionException;
 import io.quorate.log.DataDirectory;
 import io.quorate.log.Log;
@@ -95,6 +96,7 @@ record OpenDisk(
         LOG.info("{}: {}", directory.name(), recovered.text());
       }
       state.attach(log);
+      state.cluster().attach(directory.cluster(), new ClusterStore(directory));
       Persistence persistence =
           new Persistence(log, new LogThreads(log, loop), config.log().fsync());
       return new OpenDisk(

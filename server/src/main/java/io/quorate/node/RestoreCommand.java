@@ -8,6 +8,8 @@ import io.quorate.log.SnapshotFile;
 import io.quorate.node.config.Environment;
 import io.quorate.node.config.Variable;
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -26,13 +28,17 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Makes a data directory from a snapshot file, as GET /v1/snapshot returns it.",
-      "Restore all nodes of a cluster from the same file, or none."
+      "Nodes restored from the same file form a new cluster."
     })
 final class RestoreCommand implements Callable<Integer> {
 
+  static final Path STANDARD_STREAM = Path.of("-");
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "FILE", description = "the snapshot file")
+  @Parameters(
+      paramLabel = "FILE",
+      description = "the snapshot file or a pipe, or - for standard input")
   private Path file = Path.of("");
 
   @Option(
@@ -47,7 +53,7 @@ final class RestoreCommand implements Callable<Integer> {
   public Integer call() {
     CommandLine line = spec.commandLine();
     Path to = directory != null ? directory : configured();
-    if (!Files.isReadable(file) || !Files.isRegularFile(file)) {
+    if (!file.equals(STANDARD_STREAM) && (!Files.isReadable(file) || Files.isDirectory(file))) {
       line.getErr().println("FILE: got \"" + file + "\"; takes a snapshot file that can be read");
       return NodeRun.EXIT_BAD_INPUT;
     }
@@ -56,7 +62,7 @@ final class RestoreCommand implements Callable<Integer> {
       return NodeRun.EXIT_BAD_INPUT;
     }
     try {
-      SnapshotFile.Summary summary = Restore.run(file, to, new SecureRandom().nextLong());
+      SnapshotFile.Summary summary = restore(to, new SecureRandom().nextLong());
       line.getOut().println("restored " + described(summary) + " to " + to);
       return 0;
     } catch (RefusedException | CorruptionException refused) {
@@ -68,11 +74,24 @@ final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  private static @Nullable Path configured() {
+  private SnapshotFile.Summary restore(Path to, long incarnation)
+      throws RefusedException, CorruptionException, IOException {
+    if (file.equals(STANDARD_STREAM)) {
+      return Restore.fromStream("standard input", Channels.newChannel(System.in), to, incarnation);
+    }
+    if (Files.isRegularFile(file)) {
+      return Restore.run(file, to, incarnation);
+    }
+    try (FileChannel pipe = FileChannel.open(file)) {
+      return Restore.fromStream(file.toString(), pipe, to, incarnation);
+    }
+  }
+
+  static @Nullable Path configured() {
     return new Environment(System.getenv()).given(Variable.DATA_DIR).map(Path::of).orElse(null);
   }
 
-  private static String described(SnapshotFile.Summary summary) {
+  static String described(SnapshotFile.Summary summary) {
     StateHead state = summary.head().state();
     return summary.entries()
         + " entries, through version "

@@ -39,17 +39,16 @@ final class FollowerNode implements FollowerReplica {
     removed = core.isRemoved();
     Membership members = core.state().membership();
     joining = members != null && members.isJoining();
-    leaderless =
-        leaderUrl().isPresent()
-            ? null
-            : core.wantsToLead() || core.isRemoved()
-                ? core.obstacle().orElse("this node wants to lead")
-                : strangerOrNobody();
+    leaderless = leaderUrl().isPresent() ? null : whyLeaderless(core);
   }
 
-  private String strangerOrNobody() {
-    String stranger = live.requests().stranger();
-    return "no leader has made contact" + (stranger == null ? "" : "; " + stranger);
+  private String whyLeaderless(Node core) {
+    String reason =
+        core.wantsToLead() || core.isRemoved()
+            ? core.obstacle().orElse("this node wants to lead")
+            : "no leader has made contact";
+    String problem = live.peerProblem();
+    return problem == null ? reason : reason + "; " + problem;
   }
 
   /** Updates only {@link #caughtUp}, which readers must not see late. Runs on the loop. */

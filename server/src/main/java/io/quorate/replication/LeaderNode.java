@@ -285,7 +285,7 @@ final class LeaderNode implements LeaderReplica {
   }
 
   private void switchOver(String to, long timeoutNanos, CompletableFuture<Transition> ended) {
-    int follower = followerOf(to);
+    int follower = reports.isAmbiguous(to) ? -1 : followerOf(to);
     if (follower < 0) {
       ended.complete(new Transition.UnknownTarget(reports.noFollower(to)));
       return;

@@ -160,8 +160,17 @@ final class LeaderReports {
     return followers;
   }
 
-  private static @Nullable String problem(FollowerView view, FollowerLink link) {
-    return view.problem() == null ? link.loss() : view.problem();
+  private @Nullable String problem(FollowerView view, FollowerLink link) {
+    String problem = view.problem() == null ? link.loss() : view.problem();
+    return problem == null && isAmbiguous(link.nodeId())
+        ? "shares its NODE_ID with another node: give each its own"
+        : problem;
+  }
+
+  /** Whether several nodes have this id. */
+  boolean isAmbiguous(String id) {
+    return links.stream().filter(link -> link.nodeId().equals(id)).count()
+        > (id.equals(identity.id()) ? 0 : 1);
   }
 
   /** The nodes of the cluster. */
@@ -185,6 +194,9 @@ final class LeaderReports {
 
   /** Where other nodes reach the node with this id or URL; null if there is none. */
   @Nullable String urlOf(String name) {
+    if (isAmbiguous(name)) {
+      return null;
+    }
     if (name.equals(identity.id()) || HttpUrl.areSame(name, ownUrl())) {
       return ownUrl();
     }
@@ -197,7 +209,10 @@ final class LeaderReports {
   }
 
   /** Which names of nodes there are. */
-  String noMember() {
+  String noMember(String name) {
+    if (isAmbiguous(name)) {
+      return "several nodes have this NODE_ID; name the node by its URL";
+    }
     return withChoice("no node of this cluster has this id or URL");
   }
 
@@ -218,6 +233,9 @@ final class LeaderReports {
         name.equals(identity.id())
             || HttpUrl.areSame(name, identity.advertiseUrl())
             || HttpUrl.areSame(name, ownUrl());
+    if (isAmbiguous(name)) {
+      return "several nodes have this NODE_ID; name the follower by its URL";
+    }
     return withChoice(itself ? "this node leads already" : "no follower has this id or URL");
   }
 

@@ -11,6 +11,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Token;
 import io.quorate.core.data.Votes;
+import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Reached;
@@ -32,7 +33,9 @@ import io.quorate.replication.api.Transition;
 import io.quorate.replication.api.WatchStart;
 import io.quorate.replication.convergence.Digests;
 import io.quorate.replication.format.LeaderCard;
+import io.quorate.replication.link.FollowerLink;
 import io.quorate.replication.link.Links;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -79,10 +82,13 @@ public final class LiveNode implements NodeServices {
   private final StateExport export;
   private final Watches watches;
   private final RoleLog log = new RoleLog();
+  private final PeerProblems problems;
   private final LeaderKnowledge leaderKnowledge;
 
   /** The epoch that this node has entered; 0 before the first. Any thread may read it. */
   private volatile long epoch;
+
+  private volatile boolean lastResort;
 
   private @Nullable Future<?> ticking;
   private @Nullable LeaderNode leader;
@@ -135,8 +141,10 @@ public final class LiveNode implements NodeServices {
     this.digests = new Digests(loop, core);
     this.export = new StateExport(loop, core, terms.minWriteQuorum());
     this.watches = new Watches(loop, core);
+    this.problems = new PeerProblems(identity);
     this.requests =
-        new Requests(loop, core, identity, digests, this::noteFollowing, this::heard, failover);
+        new Requests(
+            loop, core, identity, digests, this::noteFollowing, this::heard, failover, problems);
     links.serve(core);
   }
 
@@ -144,7 +152,6 @@ public final class LiveNode implements NodeServices {
   public CompletionStage<Void> start() {
     return CompletableFuture.runAsync(
         () -> {
-          warnOfRestored();
           core.start(System.nanoTime());
           if (leader == null) {
             showRole();
@@ -152,22 +159,6 @@ public final class LiveNode implements NodeServices {
           ticking = loop.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
         },
         loop);
-  }
-
-  /**
-   * A node restored from a snapshot belongs to no cluster until it leads or follows. In a running
-   * cluster, it would count for writes that it acknowledged after the snapshot and no longer holds.
-   */
-  private void warnOfRestored() {
-    NodeState state = core.state();
-    if (!state.isUninitialised() && state.membership() == null) {
-      LOG.warn(
-          "this node's data was restored from a snapshot of epoch {}, version {}, and counts as"
-              + " everything that the node ever acknowledged: restore all nodes of its cluster from"
-              + " the same file, or start this one empty",
-          state.epochState().leadership().epoch(),
-          state.appliedVersion());
-    }
   }
 
   /** The core has started or stopped being leader or candidate. */
@@ -226,6 +217,9 @@ public final class LiveNode implements NodeServices {
       links.expire(now);
       persistence.tick(core.state());
       watches.tick(now);
+      if (core.state().isUninitialised()) {
+        problems.checkOwnList(now);
+      }
       note();
       LeaderNode leading = leader;
       if (leading != null) {
@@ -259,7 +253,8 @@ public final class LiveNode implements NodeServices {
       following.note();
     }
     epoch = core.state().epochState().leadership().epoch();
-    log.note(core, now);
+    lastResort = core.isLastResort(now);
+    log.note(core, clusterId(), now);
   }
 
   /** Whether it leads, or hears a leader that has no learner. Runs on the loop. */
@@ -267,6 +262,17 @@ public final class LiveNode implements NodeServices {
     Membership members = core.state().membership();
     boolean anyLearns = members != null && members.votes().learner() != Votes.NOBODY;
     return core.leader() != null || (core.hearsLeader(System.nanoTime()) && !anyLearns);
+  }
+
+  /**
+   * The URL that this node's data belongs to, if it neither serves nor hears a leader. Runs on the
+   * loop.
+   */
+  public @Nullable String unreachedUrl() {
+    Membership members = core.state().membership();
+    return members != null && core.isLastResort(System.nanoTime()) && !members.isRemoved()
+        ? members.urls().get(members.self())
+        : null;
   }
 
   private void noteFollowing(LeaderCard card) {
@@ -336,8 +342,31 @@ public final class LiveNode implements NodeServices {
 
   @Override
   public CompletionStage<ReplicationAnswer> onReplication(
-      String path, @Nullable String formats, ByteBuf body) {
-    return requests.answer(path, formats, body);
+      String path, @Nullable String formats, @Nullable String cluster, ByteBuf body) {
+    return requests.answer(path, formats, cluster, body);
+  }
+
+  /** Why this node does not fit with its peers; null if nothing is known. Runs on the loop. */
+  @Nullable String peerProblem() {
+    String problem = problems.latest(System.nanoTime());
+    return problem != null
+        ? problem
+        : links.present().stream()
+            .map(FollowerLink::conflict)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
+  }
+
+  /** The cluster's ID; null until it is binding. Any thread may call. */
+  public @Nullable String clusterId() {
+    ClusterIdentity cluster = core.state().cluster().get();
+    return cluster.isBinding() ? cluster.hex() : null;
+  }
+
+  @Override
+  public boolean isLastResort() {
+    return lastResort;
   }
 
   @Override
@@ -423,7 +452,8 @@ public final class LiveNode implements NodeServices {
         leaseLeftNanos,
         served,
         failover.isAutomatic(),
-        spareNodes);
+        spareNodes,
+        clusterId());
   }
 
   @Override

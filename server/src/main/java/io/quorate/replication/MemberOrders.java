@@ -41,7 +41,7 @@ final class MemberOrders {
     String leaves = remove == null ? null : reports.urlOf(remove);
     long now = System.nanoTime();
     if (remove != null && leaves == null) {
-      ended.complete(new Transition.UnknownTarget(reports.noMember()));
+      ended.complete(new Transition.UnknownTarget(reports.noMember(remove)));
       return;
     }
     MemberOrder order = new MemberOrder(add == null ? null : add.toString(), leaves);

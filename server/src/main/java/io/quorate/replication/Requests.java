@@ -9,8 +9,10 @@ import io.quorate.core.Node;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.identity.ClusterHeader;
 import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.Identity;
+import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeServices.ReplicationAnswer;
 import io.quorate.replication.convergence.DigestFormat;
 import io.quorate.replication.convergence.Digests;
@@ -21,9 +23,9 @@ import io.quorate.replication.format.ReplicationFormat;
 import io.quorate.replication.format.ReplicationFormat.HeartbeatMessage;
 import io.quorate.replication.format.ReplyFormat;
 import io.quorate.replication.format.ReplyFormat.SentReply;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +37,6 @@ final class Requests {
 
   private static final Logger LOG = LoggerFactory.getLogger(Requests.class);
 
-  private static final long STRANGER_LOG_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
-
   private final EventLoop loop;
   private final Node core;
   private final Identity identity;
@@ -44,12 +44,15 @@ final class Requests {
   private final Digests digests;
   private final Runnable heard;
   private final Failover failover;
+  private final PeerProblems problems;
 
   /** The leader that last made contact; null before the first. Written by the loop. */
   private volatile @Nullable LeaderCard leader;
 
-  private @Nullable String stranger;
-  private long strangerLoggedNanos;
+  /** The last cluster header and its meaning: nearly all requests repeat it. */
+  private String lastHeaderText = "";
+
+  private @Nullable ClusterHeader lastHeader;
 
   /**
    * @param followed called when this node starts to follow another leader
@@ -62,7 +65,9 @@ final class Requests {
       Digests digests,
       Consumer<LeaderCard> followed,
       Runnable heard,
-      Failover failover) {
+      Failover failover,
+      PeerProblems problems) {
+    this.problems = problems;
     this.loop = loop;
     this.core = core;
     this.identity = identity;
@@ -72,23 +77,30 @@ final class Requests {
     this.failover = failover;
   }
 
-  CompletionStage<ReplicationAnswer> answer(String path, @Nullable String formats, ByteBuf body) {
+  CompletionStage<ReplicationAnswer> answer(
+      String path, @Nullable String formats, @Nullable String cluster, ByteBuf body) {
     if (loop.inEventLoop()) {
-      return answerHere(path, formats, body);
+      return answerHere(path, formats, cluster, body);
     }
-    return CompletableFuture.supplyAsync(() -> answerHere(path, formats, body), loop)
+    return CompletableFuture.supplyAsync(() -> answerHere(path, formats, cluster, body), loop)
         .thenCompose(Function.identity());
   }
 
   private CompletionStage<ReplicationAnswer> answerHere(
-      String path, @Nullable String formats, ByteBuf body) {
+      String path, @Nullable String formats, @Nullable String cluster, ByteBuf body) {
     assert loop.inEventLoop();
     long now = System.nanoTime();
     try {
-      Answering answering = new Answering(answerFormat(formats, body), mayWantToLead(path));
+      ClusterHeader sender = parse(cluster);
+      String conflict = core.guard().checkRequest(sender);
+      if (conflict != null) {
+        return misdirected(conflict, now);
+      }
+      Answering answering =
+          new Answering(answerFormat(formats, body), ReplicationFormat.isOfElection(path));
       switch (path) {
         case ReplicationFormat.HEARTBEAT ->
-            heartbeat(ReplicationFormat.readHeartbeat(body), answering, now);
+            heartbeat(ReplicationFormat.readHeartbeat(body), sender, answering, now);
         case ReplicationFormat.APPEND ->
             core.onAppend(ReplicationFormat.readAppend(body), answering, now);
         case ReplicationFormat.SNAPSHOT ->
@@ -115,7 +127,7 @@ final class Requests {
       if (formats == null) {
         return refused(otherRelease);
       }
-      noteStranger(formats, now);
+      problems.report("a node that asks this one " + Formats.nothingInCommon(formats), now);
       ByteBuf ours = Unpooled.buffer();
       Formats.OURS.write(ours);
       return CompletableFuture.completedStage(new ReplicationAnswer(Formats.NOT_SPOKEN, ours));
@@ -134,20 +146,43 @@ final class Requests {
         : common;
   }
 
-  /** Whether the sender leads or wants to lead, and so must know the cluster's time. */
-  private static boolean mayWantToLead(String path) {
-    return path.equals(ReplicationFormat.HEARTBEAT) || path.equals(ReplicationFormat.GRANT);
+  private @Nullable ClusterHeader parse(@Nullable String header) {
+    if (header == null) {
+      return null;
+    }
+    if (lastHeader == null || !header.equals(lastHeaderText)) {
+      lastHeader =
+          ClusterHeader.parse(header)
+              .orElseThrow(
+                  () ->
+                      new CorruptedFrameException(
+                          "its header " + ClusterHeader.NAME + " is malformed"));
+      lastHeaderText = header;
+    }
+    return lastHeader;
+  }
+
+  private CompletionStage<ReplicationAnswer> misdirected(String conflict, long now) {
+    problems.report("refused another node, because this one " + conflict, now);
+    return CompletableFuture.completedStage(
+        new ReplicationAnswer(
+            NodeServices.MISDIRECTED, Unpooled.copiedBuffer(conflict, StandardCharsets.UTF_8)));
   }
 
   private static CompletionStage<ReplicationAnswer> empty(int status) {
     return CompletableFuture.completedStage(new ReplicationAnswer(status, Unpooled.EMPTY_BUFFER));
   }
 
-  private void heartbeat(HeartbeatMessage message, Consumer<Reply> answer, long now) {
+  private void heartbeat(
+      HeartbeatMessage message, @Nullable ClusterHeader sender, Consumer<Reply> answer, long now) {
     LeaderCard card = message.card().with(leader);
     Leadership leadership = message.heartbeat().leadership();
     core.onHeartbeat(message.heartbeat(), card.address(), card.members(), answer, now);
     core.onTime(leadership, message.sentMillis(), now);
+    core.guard().onHeartbeat(sender, leadership);
+    if (sender != null && sender.isBlank() && core.state().isUninitialised()) {
+      problems.checkCandidate(card.id(), card.members(), now);
+    }
     boolean followed = core.leader() == null && core.state().granted().equals(leadership);
     if (followed && leadership.epoch() > 0) {
       note(card);
@@ -166,21 +201,6 @@ final class Requests {
   private static CompletionStage<ReplicationAnswer> refused(CorruptedFrameException malformed) {
     LOG.warn("refused a request of a node: {}", malformed.getMessage());
     return empty(400);
-  }
-
-  /** Logs a node that keeps asking, at most once a minute. */
-  private void noteStranger(String formats, long now) {
-    String found = "a node that asks this one " + Formats.nothingInCommon(formats);
-    if (!found.equals(stranger) || now - strangerLoggedNanos > STRANGER_LOG_PAUSE_NANOS) {
-      LOG.warn(found);
-      strangerLoggedNanos = now;
-    }
-    stranger = found;
-  }
-
-  /** Why the last node with no common format was refused; null before the first. On the loop. */
-  @Nullable String stranger() {
-    return stranger;
   }
 
   /** The leader that last made contact; null before the first. Any thread may call. */
@@ -208,7 +228,9 @@ final class Requests {
           format,
           new SentReply(reply, identity.id(), sentMillis, sendsTime ? failover.known() : null));
       int status = reply.verdict() == Reply.Verdict.ACCEPTED ? 200 : 409;
-      answered.complete(new ReplicationAnswer(status, body));
+      answered.complete(
+          new ReplicationAnswer(
+              status, body, sendsTime ? core.guard().responseHeader().text() : null));
     }
 
     void pulled(@Nullable SnapshotChunk chunk) {

@@ -5,6 +5,7 @@ import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Membership;
 import io.quorate.core.state.Grants;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +24,8 @@ final class RoleLog {
 
   /** Whether the node was removed from its cluster when this last looked. */
   private boolean removed;
+
+  private String loggedClusterId = "";
 
   /** When an obstacle was last logged. */
   private long loggedNanos = System.nanoTime() - OBSTACLE_PAUSE_NANOS;
@@ -45,7 +48,11 @@ final class RoleLog {
   }
 
   /** Call this after each change: logs what has changed, obstacles at most once a second. */
-  void note(Node core, long nowNanos) {
+  void note(Node core, @Nullable String clusterId, long nowNanos) {
+    if (clusterId != null && !clusterId.equals(loggedClusterId)) {
+      loggedClusterId = clusterId;
+      LOG.info("this node belongs to cluster {}", clusterId);
+    }
     if (core.isRemoved() != removed) {
       removed = core.isRemoved();
       LOG.warn(

@@ -2,10 +2,8 @@ package io.quorate.replication;
 
 import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
-import io.quorate.core.data.EpochState;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.NodeState;
-import io.quorate.core.state.StateHead;
 import io.quorate.log.SnapshotFile;
 import io.quorate.replication.api.Background;
 import io.quorate.replication.api.SnapshotStream;
@@ -52,10 +50,14 @@ final class StateExport {
    * Whether the node holds every write through the last version that it has seen, and nothing else.
    * A leader assigns the versions itself, and entered its epoch with every write through its base;
    * one that does not serve yet may hold less than others. A follower must have no gaps: a node
-   * that begins an epoch from the snapshot would take the missing writes for applied.
+   * that begins an epoch from the snapshot would take the missing writes for applied. Without a
+   * leader nothing fills the gaps, so the node sends what it has, and the head lists them.
    */
   private boolean isAtOneVersion() {
     NodeState state = core.state();
+    if (core.isLastResort(System.nanoTime())) {
+      return true;
+    }
     Leader leader = core.leader();
     if (leader != null) {
       return leader.obstacle().isEmpty();
@@ -63,29 +65,8 @@ final class StateExport {
     return core.isCaughtUp() && state.isComplete() && core.appliedVersion() == core.lastVersion();
   }
 
-  /** A restored state belongs to no cluster yet, and the operator decides its role. */
   private SnapshotFile.Head head() {
-    StateHead head = core.state().head();
-    EpochState epochState = head.epochState();
-    EpochState notOwn =
-        new EpochState(
-            epochState.leadership(),
-            epochState.base(),
-            false,
-            epochState.unclean(),
-            epochState.ancestors());
     return new SnapshotFile.Head(
-        core.process().incarnation(),
-        minWriteQuorum,
-        0,
-        new StateHead(
-            notOwn,
-            head.granted(),
-            head.lastVersion(),
-            head.appliedVersion(),
-            head.appliedAbove(),
-            head.tombstoneFloor(),
-            head.complete(),
-            null));
+        core.process().incarnation(), minWriteQuorum, 0, core.state().head().ofBackup());
   }
 }

@@ -73,7 +73,7 @@ final class Watches {
       @Nullable Token asked, Key prefix, long heartbeatNanos, EventTexts shared) {
     Feed feed = core.feed();
     Token after = asked == null ? feed.now() : asked;
-    if (!feed.reachesBackTo(after)) {
+    if (!feed.reachesBackTo(after) || core.state().cluster().get().hasLost(after)) {
       return new WatchStart.Gone(feed.oldest());
     }
     texts = shared;

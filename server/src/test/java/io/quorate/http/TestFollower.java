@@ -108,7 +108,7 @@ public final class TestFollower implements FollowerReplica {
             null,
             null,
             NodeStatus.Durability.NONE,
-            new NodeStatus.Standing(false, 3, 1, 2_000_000_000L, null, null, false, null)));
+            new NodeStatus.Standing(false, 3, 1, 2_000_000_000L, null, null, false, null, null)));
   }
 
   @Override

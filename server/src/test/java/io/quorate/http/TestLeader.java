@@ -445,7 +445,8 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
                   7,
                   false)),
           new NodeStatus.Durability(true, "always", "nothing that was acknowledged", 77, 8),
-          new NodeStatus.Standing(true, 3, 2, 2_000_000_000L, 1_500_000L, true, true, 1));
+          new NodeStatus.Standing(
+              true, 3, 2, 2_000_000_000L, 1_500_000L, true, true, 1, "00000000000000c1"));
 
   /** Node ids to tokens, null where a node has none. */
   public static Map<String, @Nullable String> versions(String leader, @Nullable String follower) {

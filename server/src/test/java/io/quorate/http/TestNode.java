@@ -85,16 +85,21 @@ public class TestNode implements NodeServices {
     return digest;
   }
 
-  /** Answers with the path and the length of the body. */
+  /** Responds with the path, the length of the body, and the same cluster header. */
   @Override
   public CompletionStage<ReplicationAnswer> onReplication(
-      String path, @Nullable String formats, ByteBuf body) {
+      String path, @Nullable String formats, @Nullable String cluster, ByteBuf body) {
     replications++;
     String said = path + " " + body.readableBytes();
     body.release();
     return CompletableFuture.completedFuture(
         new ReplicationAnswer(
-            replicationStatus, Unpooled.copiedBuffer(said, StandardCharsets.UTF_8)));
+            replicationStatus, Unpooled.copiedBuffer(said, StandardCharsets.UTF_8), cluster));
+  }
+
+  @Override
+  public boolean isLastResort() {
+    return false;
   }
 
   @Override

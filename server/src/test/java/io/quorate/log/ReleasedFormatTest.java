@@ -130,7 +130,7 @@ final class ReleasedFormatTest {
     Path snapshot = Files.write(temporary.resolve("snapshot"), files.get("snapshot"));
     assertThat(Verify.of(snapshot).fine()).isTrue();
     MemoryStorage storage = new MemoryStorage(1);
-    Restore.into(storage, snapshot, new DataDirectory.Identity(9, 1));
+    Restore.into(storage, snapshot, 9);
     assertThat(opened(storage)).containsExactlyInAnyOrderElementsOf(expected(files));
   }
 

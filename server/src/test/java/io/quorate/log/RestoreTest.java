@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +60,7 @@ final class RestoreTest {
 
   private MemoryStorage restored() throws Exception {
     MemoryStorage storage = new MemoryStorage(1);
-    Restore.into(storage, backup, IDENTITY);
+    Restore.into(storage, backup, IDENTITY.incarnation());
     storage.crash();
     return storage;
   }
@@ -153,6 +155,19 @@ final class RestoreTest {
   }
 
   @Test
+  void truncatedStreamLeavesNoDataAndACompleteOneCanFollow() throws Exception {
+    byte[] bytes = Files.readAllBytes(backup);
+    Path directory = temporary.resolve("piped");
+    var truncated = Channels.newChannel(new ByteArrayInputStream(bytes, 0, bytes.length - 1));
+    assertThatThrownBy(() -> Restore.fromStream("pipe", truncated, directory, 9))
+        .isInstanceOf(CorruptionException.class);
+    assertThat(directory).isDirectoryNotContaining(file -> !file.endsWith("lock"));
+
+    var complete = Channels.newChannel(new ByteArrayInputStream(bytes));
+    assertThat(Restore.fromStream("pipe", complete, directory, 9).entries()).isEqualTo(5);
+  }
+
+  @Test
   void restoredClusterElectsItsLeaders() throws Exception {
     assertThat(DataDirectory.open(restored(), 1, 77).automaticFailover()).isTrue();
   }
@@ -166,18 +181,18 @@ final class RestoreTest {
         MemoryStorage storage = new MemoryStorage(seed);
         storage.dieAfter(operations);
         try {
-          Restore.into(storage, backup, IDENTITY);
+          Restore.into(storage, backup, IDENTITY.incarnation());
           break;
         } catch (MemoryStorage.Died died) {
           stop(storage, seed);
         }
         if (storage.has(DataDirectory.IDENTITY)) {
           complete++;
-          assertThatThrownBy(() -> Restore.into(storage, backup, IDENTITY))
+          assertThatThrownBy(() -> Restore.into(storage, backup, IDENTITY.incarnation()))
               .isInstanceOf(RefusedException.class);
         } else {
           again++;
-          Restore.into(storage, backup, IDENTITY);
+          Restore.into(storage, backup, IDENTITY.incarnation());
         }
         stop(storage, seed);
         LogProcess process = start(storage);
@@ -196,17 +211,17 @@ final class RestoreTest {
   void failedRestoreCanBeRepeated() throws Exception {
     MemoryStorage storage = new MemoryStorage(1);
     storage.failWrites(1);
-    assertThatThrownBy(() -> Restore.into(storage, backup, IDENTITY))
+    assertThatThrownBy(() -> Restore.into(storage, backup, IDENTITY.incarnation()))
         .isInstanceOf(IOException.class);
     storage.failForces(1);
-    assertThatThrownBy(() -> Restore.into(storage, backup, IDENTITY))
+    assertThatThrownBy(() -> Restore.into(storage, backup, IDENTITY.incarnation()))
         .isInstanceOf(IOException.class);
     storage.setCapacityBytes(100);
-    assertThatThrownBy(() -> Restore.into(storage, backup, IDENTITY))
+    assertThatThrownBy(() -> Restore.into(storage, backup, IDENTITY.incarnation()))
         .isInstanceOf(NoSpaceException.class);
     assertThat(storage.has(DataDirectory.IDENTITY)).isFalse();
     storage.setCapacityBytes(10_000);
-    Restore.into(storage, backup, IDENTITY);
+    Restore.into(storage, backup, IDENTITY.incarnation());
     assertThat(start(storage).state.toString()).isEqualTo(state.toString());
   }
 
@@ -231,7 +246,7 @@ final class RestoreTest {
     process.close();
     storage.delete(DataDirectory.IDENTITY);
     var before = storage.fingerprint();
-    assertThatThrownBy(() -> Restore.into(storage, backup, IDENTITY))
+    assertThatThrownBy(() -> Restore.into(storage, backup, IDENTITY.incarnation()))
         .isInstanceOf(RefusedException.class);
     assertThat(storage.fingerprint()).isEqualTo(before);
   }

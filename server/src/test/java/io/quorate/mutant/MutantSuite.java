@@ -44,12 +44,19 @@ public final class MutantSuite {
    */
   public MutantSuite(String layer, LongFunction<@Nullable String> original, List<Mutant> mutants)
       throws IOException {
+    this(layer, layer + "-mutants.txt", original, mutants);
+  }
+
+  /** The same for a further simulator of the layer, with pins of its own. */
+  public MutantSuite(
+      String layer, String pinFile, LongFunction<@Nullable String> original, List<Mutant> mutants)
+      throws IOException {
     List<String> names = mutants.stream().map(Mutant::name).toList();
     assertThat(names).doesNotHaveDuplicates();
     this.mutants = mutants;
     this.original = original;
     this.compiler = new MutantCompiler(layer);
-    this.pins = PinnedSeeds.load(layer + "-mutants.txt", names);
+    this.pins = PinnedSeeds.load(pinFile, names);
   }
 
   /** Checks, without compiling, that every mutant's edits still match the sources. */

@@ -54,6 +54,12 @@ final class RareMutantsTest {
               "caughtUpVersion == UNKNOWN && heartbeat.process().equals(process)",
               "caughtUpVersion == UNKNOWN"),
           Mutant.of(
+              "a repeat of a write that missed its quorum is confirmed by one follower too few",
+              "repeated-write.txt",
+              "RepeatedWrites.java",
+              "required() <= mostHolders;",
+              "required() <= mostHolders + 1;"),
+          Mutant.of(
               "a candidacy without progress never ends",
               "CandidacyTest#candidateGivesUpWhileAnUnreachableLeaderHoldsTooManyLeases",
               "Candidacy.java",

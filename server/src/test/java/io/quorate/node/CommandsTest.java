@@ -225,7 +225,7 @@ final class CommandsTest {
         "restore no/such/file --data-dir x | FILE: got \"no/such/file\"; takes a snapshot file",
         "restore . --data-dir x | FILE: got \".\"; takes a snapshot file",
         "restore pom.xml | --data-dir",
-        "restore /dev/null --data-dir x | FILE: got \"/dev/null\"; takes a snapshot file",
+        "backup x --data-dir no/such/directory | --data-dir: got",
         "promote http://a:1 --ca no/such | --ca: ",
         "promote http://a:1 --cert pom.xml | --cert: ",
         "token alice | ROLE: got nothing, takes metrics, read, write, admin",
@@ -298,6 +298,19 @@ final class CommandsTest {
     assertThat(out.toString().lines()).hasSize(3);
     assertThat(out.toString())
         .contains("restored 2 entries, through version 8 of epoch 4 to " + made);
+  }
+
+  @Test
+  void backupOfADirectoryCanBeRestoredAndOverwritesNoFile() throws IOException {
+    Path file = Files.write(directory.resolve("snapshot"), snapshot());
+    String data = directory.resolve("data").toString();
+    String backup = directory.resolve("backup").toString();
+    assertThat(run("restore", "" + file, "--data-dir", data)).isZero();
+    assertThat(run("backup", "--data-dir", data, backup)).isZero();
+    assertThat(run("restore", backup, "--data-dir", data + "2")).isZero();
+    assertThat(out.toString())
+        .contains("restored 2 entries, through version 8 of epoch 4 to " + data + "2");
+    assertThat(run("backup", "--data-dir", data, backup)).isEqualTo(2);
   }
 
   @Test

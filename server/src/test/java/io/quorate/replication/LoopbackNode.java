@@ -152,7 +152,8 @@ final class LoopbackNode {
     ProcessIdentity process = new ProcessIdentity(random.nextLong(), random.nextLong());
     LiveNode made =
         new LiveNode(
-            new Identity(id, url(), "nio", process.incarnation(), System.nanoTime()),
+            new Identity(
+                id, url(), url(), List.of(), "nio", process.incarnation(), System.nanoTime()),
             loop,
             NioSocketChannel.class,
             new Node.Settings(
@@ -231,7 +232,10 @@ final class LoopbackNode {
       observer.heard(path, request.content().duplicate());
       live()
           .onReplication(
-              path, request.headers().get(NodeServices.FORMATS), request.content().retain())
+              path,
+              request.headers().get(NodeServices.FORMATS),
+              request.headers().get(NodeServices.CLUSTER),
+              request.content().retain())
           .thenAccept(answer -> context.writeAndFlush(response(answer)));
     }
   }
@@ -241,6 +245,9 @@ final class LoopbackNode {
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.status()), answer.body());
     HttpUtil.setContentLength(response, answer.body().readableBytes());
+    if (answer.cluster() != null) {
+      response.headers().set(NodeServices.CLUSTER, answer.cluster());
+    }
     return response;
   }
 }

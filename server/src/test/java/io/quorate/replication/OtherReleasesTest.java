@@ -95,7 +95,11 @@ final class OtherReleasesTest {
     LoopbackNode follower = node("f").follow();
     ByteBuf heartbeat = Unpooled.wrappedBuffer(new byte[] {9, 1, 2, 3});
     ReplicationAnswer answer =
-        join(follower.shown().node().onReplication(ReplicationFormat.HEARTBEAT, "9-10", heartbeat));
+        join(
+            follower
+                .shown()
+                .node()
+                .onReplication(ReplicationFormat.HEARTBEAT, "9-10", null, heartbeat));
     assertThat(answer.status()).isEqualTo(Formats.NOT_SPOKEN);
     assertThat(ByteBufUtil.hexDump(answer.body())).isEqualTo("000608");
     await()
@@ -111,7 +115,7 @@ final class OtherReleasesTest {
     LoopbackNode follower = node("f").follow();
     ByteBuf text = Unpooled.copiedBuffer("{}", StandardCharsets.US_ASCII);
     ReplicationAnswer answer =
-        join(follower.shown().node().onReplication(ReplicationFormat.HEARTBEAT, null, text));
+        join(follower.shown().node().onReplication(ReplicationFormat.HEARTBEAT, null, null, text));
     assertThat(answer.status()).isEqualTo(400);
   }
 
@@ -122,7 +126,11 @@ final class OtherReleasesTest {
       ByteBuf heartbeat = Unpooled.buffer();
       ReplicationFormat.writeHeartbeat(heartbeat, format, ReplicationFormatTest.HEARTBEAT);
       ReplicationAnswer answer =
-          join(follower.shown().node().onReplication(ReplicationFormat.HEARTBEAT, null, heartbeat));
+          join(
+              follower
+                  .shown()
+                  .node()
+                  .onReplication(ReplicationFormat.HEARTBEAT, null, null, heartbeat));
       assertThat(answer.body().getByte(0)).isEqualTo((byte) format);
     }
   }

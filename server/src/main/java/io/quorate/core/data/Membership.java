@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes of a cluster as its leader knows them, and the settings that a next leader takes over.
@@ -105,6 +106,28 @@ public record Membership(
       }
     }
     return NOBODY;
+  }
+
+  /** Whether these are the URLs of the other nodes, in any order. */
+  public boolean hasOthers(List<String> followers) {
+    return followers.size() == others().size()
+        && followers.stream().map(this::find).allMatch(node -> node != NOBODY && node != self);
+  }
+
+  /**
+   * Why the disk that holds this membership must not be used at the URL, worded to follow the
+   * node's name; null if it may. A copy of another node's disk would vote without the writes that
+   * this node acknowledged.
+   */
+  public @Nullable String misplacedAt(String url) {
+    int node = find(url);
+    return isRemoved() || node == NOBODY || node == self
+        ? null
+        : "has the DATA_DIR of "
+            + urls.get(self)
+            + ", but the address of "
+            + urls.get(node)
+            + ": give it its own DATA_DIR back, or an empty one";
   }
 
   /** Whether the same nodes count and learn. */

@@ -12,6 +12,11 @@ public record ProcessIdentity(long incarnation, long boot) {
   /** Nobody's. */
   public static final ProcessIdentity NONE = new ProcessIdentity(0, 0);
 
+  /** Whether the other process has the same data directory, or a copy of it. */
+  public boolean sharesDataWith(ProcessIdentity other) {
+    return incarnation == other.incarnation;
+  }
+
   @Override
   public String toString() {
     return Long.toHexString(incarnation) + "/" + Long.toHexString(boot);

@@ -13,7 +13,6 @@ import io.quorate.core.store.Store;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,10 +101,8 @@ final class AppendedWrites {
   /**
    * Whether the request repeats an earlier write. Then it is answered, or waits for that write, and
    * must not be carried out.
-   *
-   * @param holders who has acknowledged a version: bit f is set for follower f
    */
-  boolean repeats(WriteRequest asked, LongUnaryOperator holders) {
+  boolean repeats(WriteRequest asked, Followers followers) {
     WriteRequest.Once once = asked.once();
     Mutation first = once == null ? null : store.receipts().find(once.id());
     Receipt receipt = first == null ? null : first.attributes().receipt();
@@ -118,7 +115,8 @@ final class AppendedWrites {
       asked.waiter().refused(Refusal.otherPayload(once.id(), first.token()));
       return true;
     }
-    boolean waits = write != null || (takenOver && !repeated.isHeld(first));
+    boolean waits =
+        write != null || (takenOver && repeated.lacksQuorum(first, followers, state.epochState()));
     if (waits && waiting() >= limits.waitingWrites()) {
       asked.waiter().refused(Admission.tooManyWait(waiting()));
       return true;
@@ -126,10 +124,10 @@ final class AppendedWrites {
     asked.waiter().repeats();
     if (write != null) {
       repeated.await(write, asked);
-    } else if (takenOver) {
+    } else if (waits) {
       repeated.awaitHolders(first, asked);
     } else {
-      RepeatedWrites.answerConfirmed(first, holders.applyAsLong(first.version()), asked);
+      RepeatedWrites.answerConfirmed(first, followers.holding(first.version()), asked);
     }
     return true;
   }

@@ -3,6 +3,7 @@ package io.quorate.core.leader;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Reply;
+import io.quorate.core.data.Token;
 import io.quorate.core.data.VersionSet;
 import io.quorate.core.state.SnapshotReader;
 import java.util.ArrayDeque;
@@ -40,6 +41,12 @@ public final class FollowerProgress {
 
   /** The follower's process; null before its first reply to this leadership. */
   @Nullable ProcessIdentity process;
+
+  /**
+   * The newest write that it had when it first replied; null if it had lost data, or has not
+   * replied.
+   */
+  @Nullable Token cameWith;
 
   /** When that process first replied. */
   long processSinceNanos;
@@ -104,7 +111,13 @@ public final class FollowerProgress {
 
   /** Whether this process is counted here, or will be when the leadership begins. */
   boolean is(ProcessIdentity other) {
-    return other.equals(process) || (lastReply != null && other.equals(lastReply.process()));
+    return (process != null && other.sharesDataWith(process))
+        || (lastReply != null && other.sharesDataWith(lastReply.process()));
+  }
+
+  /** Whether it is known not to have acknowledged this write of an earlier epoch. */
+  boolean cameWithout(Token write) {
+    return cameWith != null && cameWith.compareTo(write) < 0;
   }
 
   void heardAt(long nowNanos) {

@@ -1,5 +1,6 @@
 package io.quorate.core.leader;
 
+import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.state.SnapshotReader;
 import java.util.ArrayList;
@@ -91,6 +92,17 @@ final class Followers {
       holding |= holds ? 1L << follower.follower : 0;
     }
     return holding;
+  }
+
+  /**
+   * Whether a write of an earlier epoch cannot have been confirmed, because too many followers came
+   * without it. A quorum above the number of followers was for nodes that have left since.
+   */
+  boolean missedQuorum(Mutation write) {
+    long lacking =
+        counting.stream().filter(follower -> follower.cameWithout(write.token())).count();
+    int required = write.attributes().required();
+    return required <= size() && size() - lacking < required;
   }
 
   /** How many of those that count have entered the leader's epoch. */

@@ -177,7 +177,7 @@ public final class Leader {
       asked.waiter().refused(new Refusal(Refusal.Kind.NOT_LEADING, obstacle.get()));
       return;
     }
-    if (writes.repeats(asked, followers::holding)) {
+    if (writes.repeats(asked, followers)) {
       return;
     }
     Refusal refusal = admission.refusal(asked, nowNanos);
@@ -238,6 +238,7 @@ public final class Leader {
     if (!claim.isWon() && claim.tryWin()) {
       // Until here the clock follows the followers' time, since a restarted leader may be refused.
       clock.lead(nowNanos);
+      state.cluster().propose(claim.leadership().epoch(), claim.leadership().id());
       state.enter(new EpochState(claim.leadership(), 0, true, false, List.of()));
       replicator.heartbeatAll(nowNanos);
     }

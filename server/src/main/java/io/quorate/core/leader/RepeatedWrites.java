@@ -1,7 +1,10 @@
 package io.quorate.core.leader;
 
+import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Token;
 import io.quorate.core.state.Deadlines;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -10,9 +13,10 @@ import java.util.Set;
  * Requests that repeat an earlier write, by their idempotency key: none is carried out again. Each
  * waits for that write and ends as it does, or when its own deadline passes.
  *
- * <p>If the write was taken over from an earlier epoch, this leader does not know who had
- * acknowledged it. But every follower that has entered the present epoch has it. So the write has
- * its quorum once as many followers as it asked for are in the epoch at the same time.
+ * <p>If the write was taken over from an earlier epoch, this leader does not know whether it was
+ * confirmed. It counts as confirmed unless too many followers were found to lack it. In that case
+ * it has its quorum once as many followers as it asked for are in the present epoch at the same
+ * time, since they all have it.
  */
 final class RepeatedWrites {
 
@@ -37,6 +41,9 @@ final class RepeatedWrites {
    */
   private final Set<Write> takenOver = new LinkedHashSet<>();
 
+  /** The writes that were taken over, and whose repeats were confirmed. */
+  private final Set<Token> confirmed = new HashSet<>();
+
   /** Who holds now what was taken over: bit f is set for follower f. */
   private long holders;
 
@@ -52,15 +59,32 @@ final class RepeatedWrites {
     write.join(new Repeat(write, asked));
   }
 
-  /** Answers a repeat of a write that this leadership has confirmed. */
+  /** Answers a repeat of a confirmed write. */
   static void answerConfirmed(Mutation first, long holders, WriteRequest asked) {
     Write confirmed = write(first, asked);
     confirmed.heldBy(holders, true);
     asked.waiter().answered(confirmed, Waiter.Answer.CONFIRMED);
   }
 
+  /**
+   * Whether a write that was taken over is known to lack its quorum. Once it has counted as
+   * confirmed it stays so, and a leader in between may have counted it.
+   */
+  boolean lacksQuorum(Mutation first, Followers followers, EpochState epochState) {
+    boolean lacks =
+        !isHeld(first)
+            && !confirmed.contains(first.token())
+            && followers.missedQuorum(first)
+            && epochState.ancestors().stream()
+                .noneMatch(earlier -> earlier.leadership().epoch() > first.epoch());
+    if (!lacks) {
+      confirmed.add(first.token());
+    }
+    return lacks;
+  }
+
   /** Whether as many followers as the write asked for have held it, after it was taken over. */
-  boolean isHeld(Mutation first) {
+  private boolean isHeld(Mutation first) {
     return first.attributes().required() <= mostHolders;
   }
 

@@ -6,6 +6,7 @@ import io.quorate.core.data.Outbox;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.data.Token;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.Lease;
@@ -148,6 +149,9 @@ final class Replicator {
       return;
     }
     if (!reply.process().equals(follower.process)) {
+      if (follower.process == null && reply.counts()) {
+        follower.cameWith = new Token(reply.leadership().epoch(), reply.lastVersion());
+      }
       enterProcess(follower, reply.process(), nowNanos);
       // The next heartbeat names this process: only then can it know when it has caught up.
       follower.nextHeartbeatNanos = nowNanos;
@@ -183,8 +187,20 @@ final class Replicator {
     if (process.equals(settings.process())) {
       return "is this leader itself, which is none of its followers";
     }
+    if (process.sharesDataWith(settings.process())) {
+      return copyOf("this leader");
+    }
     FollowerProgress twin = followers.twinOf(follower, process);
-    return twin == null ? null : "is the same node as " + twin.name;
+    if (twin == null) {
+      return null;
+    }
+    return twin.process == null || process.equals(twin.process)
+        ? "is the same node as " + twin.name
+        : copyOf(twin.name);
+  }
+
+  private static String copyOf(String original) {
+    return "has a copy of the DATA_DIR of " + original + ": start it with an empty one";
   }
 
   /** Which of the follower's settings differs from this leader's, in words; null when none. */

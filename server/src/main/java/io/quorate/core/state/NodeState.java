@@ -6,9 +6,11 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Reply;
+import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.Token;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.data.VersionSet;
+import io.quorate.core.identity.StoredIdentity;
 import io.quorate.core.store.Store;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ public final class NodeState {
 
   private final Store store = new Store();
 
+  private final StoredIdentity cluster = new StoredIdentity();
   private final History history;
 
   private final Room room;
@@ -266,6 +269,15 @@ public final class NodeState {
     }
   }
 
+  /**
+   * Drops all data and votes, as if the node had started empty, by installing an empty snapshot.
+   */
+  public void discard() {
+    grant(Leadership.NONE);
+    incoming.begin(new SnapshotHead(Leadership.NONE, 1, 0, 0, 0, EpochState.NONE));
+    incoming.complete();
+  }
+
   /** Empties the store. */
   void clear() {
     store.clear();
@@ -364,6 +376,11 @@ public final class NodeState {
   /** Any thread may read it. */
   public Store store() {
     return store;
+  }
+
+  /** Which cluster the data belongs to. It is stored beside the log. */
+  public StoredIdentity cluster() {
+    return cluster;
   }
 
   public Disk disk() {

@@ -7,5 +7,7 @@ public enum Reached {
   /** The deadline passed, or the node stopped. */
   NOT_IN_TIME,
   /** Too many readers wait already. */
-  TOO_MANY_WAIT
+  TOO_MANY_WAIT,
+  /** The write was newer than the backup that the cluster was restored from. */
+  LOST
 }

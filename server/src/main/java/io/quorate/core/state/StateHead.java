@@ -26,4 +26,18 @@ public record StateHead(
     VersionRanges appliedAbove,
     long tombstoneFloor,
     boolean complete,
-    @Nullable Membership membership) {}
+    @Nullable Membership membership) {
+
+  /** The head of a backup, which belongs to no cluster and has never led. */
+  public StateHead ofBackup() {
+    var notOwn =
+        new EpochState(
+            epochState.leadership(),
+            epochState.base(),
+            false,
+            epochState.unclean(),
+            epochState.ancestors());
+    return new StateHead(
+        notOwn, granted, lastVersion, appliedVersion, appliedAbove, tombstoneFloor, complete, null);
+  }
+}

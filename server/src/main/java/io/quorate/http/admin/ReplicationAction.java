@@ -2,6 +2,7 @@ package io.quorate.http.admin;
 
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.util.AsciiString;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Answer;
 import io.quorate.http.exchange.AsyncAnswer;
@@ -15,6 +16,8 @@ import io.quorate.replication.api.Replica;
 
 /** Passes the requests of other nodes to this node's replica. */
 public final class ReplicationAction implements Action {
+
+  private static final AsciiString CLUSTER = AsciiString.cached(NodeServices.CLUSTER);
 
   private final Replica replica;
 
@@ -33,6 +36,7 @@ public final class ReplicationAction implements Action {
             .onReplication(
                 path,
                 exchange.headers().get(NodeServices.FORMATS),
+                exchange.cluster(),
                 Unpooled.wrappedBuffer(exchange.body())),
         given -> shown(exchange, path, given));
   }
@@ -51,6 +55,8 @@ public final class ReplicationAction implements Action {
           Problem.badRequest(
               "the body is not a valid request from a node to " + Paths.REPLICATION + path));
     }
-    return Answer.of(status, Answer.OCTETS, given.body());
+    Answer response = Answer.of(status, Answer.OCTETS, given.body());
+    String cluster = given.cluster();
+    return cluster == null ? response : response.with(Answer.field(CLUSTER, cluster));
   }
 }

@@ -1,12 +1,14 @@
 package io.quorate.http.admin;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.util.AsciiString;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Answer;
 import io.quorate.http.exchange.AsyncAnswer;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.NoParts;
 import io.quorate.http.exchange.Problem;
+import io.quorate.replication.api.BodyParts;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Replica;
@@ -20,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends all data of this node as a snapshot file, part by part. A follower first waits until its
- * data is the state at one version, and refuses if that does not happen in time.
+ * data is the state at one version, and refuses if that does not happen in time. Without a leader,
+ * a node sends what it has, and says that it may be behind.
  */
 public final class SnapshotAction implements Action {
 
@@ -34,6 +37,9 @@ public final class SnapshotAction implements Action {
           + WAIT_SECONDS
           + " s this node never had exactly the data of one version, because writes arrive out of"
           + " order or it is receiving a snapshot";
+
+  private static final AsciiString MAY_BE_BEHIND =
+      Answer.field(AsciiString.cached("snapshot-may-be-behind"), "true");
 
   private final Replica replica;
   private final Semaphore places;
@@ -50,16 +56,19 @@ public final class SnapshotAction implements Action {
   public void answer(Exchange exchange) {
     String obstacle =
         replica instanceof LeaderReplica leader ? leader.obstacle().orElse(null) : null;
-    if (obstacle != null) {
+    boolean lastResort = replica.node().isLastResort();
+    if (obstacle != null && !lastResort) {
       exchange.refuse(Problem.unavailable("this leader cannot serve now: " + obstacle));
-    } else if (replica instanceof FollowerReplica follower && !follower.isCaughtUp()) {
+    } else if (replica instanceof FollowerReplica follower
+        && !follower.isCaughtUp()
+        && !lastResort) {
       refuse(
           exchange,
           follower.isRemoved()
               ? "this node was removed from its cluster"
               : "this follower has not caught up with its leader: its data is incomplete");
     } else if (exchange.isHead()) {
-      exchange.answer(Answer.ofParts(Answer.OCTETS, NoParts.INSTANCE));
+      exchange.answer(response(NoParts.INSTANCE));
     } else if (places.tryAcquire()) {
       begin(exchange);
     } else {
@@ -90,11 +99,16 @@ public final class SnapshotAction implements Action {
         beginning,
         began -> {
           if (began) {
-            exchange.answer(Answer.ofParts(Answer.OCTETS, snapshot));
+            exchange.answer(response(snapshot));
           } else {
             refuse(exchange, NO_MOMENT);
           }
         });
+  }
+
+  private Answer response(BodyParts snapshot) {
+    Answer response = Answer.ofParts(Answer.OCTETS, snapshot);
+    return replica.node().isLastResort() ? response.with(MAY_BE_BEHIND) : response;
   }
 
   /** Points to the leader, whose data has no gaps. */

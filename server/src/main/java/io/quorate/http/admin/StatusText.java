@@ -92,6 +92,7 @@ public final class StatusText {
   }
 
   private static void standing(JsonGenerator json, Standing standing) throws IOException {
+    json.writeStringField("cluster_id", standing.clusterId());
     json.writeBooleanField("unclean", standing.unclean());
     json.writeNumberField("granted_epoch", standing.grantedEpoch());
     json.writeNumberField("min_write_quorum", standing.minWriteQuorum());

@@ -13,6 +13,7 @@ import io.quorate.http.text.Faults;
 import io.quorate.http.text.PercentCode;
 import io.quorate.http.text.Query;
 import io.quorate.http.text.Target;
+import io.quorate.replication.api.NodeServices;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,7 @@ public final class Exchange {
   private final long declaredLength;
   private final Login login;
   private final List<String> authorizations;
+  private final @Nullable String plainCluster;
 
   private @Nullable Target target;
   private Routes.@Nullable Match match;
@@ -67,6 +69,7 @@ public final class Exchange {
     this.form = null;
     this.plainKey = null;
     this.plainQuery = Query.NONE;
+    this.plainCluster = null;
     this.keepAlive = HttpUtil.isKeepAlive(head);
     this.declaredLength =
         head.decoderResult().isFailure() ? -1 : HttpUtil.getContentLength(head, -1L);
@@ -83,6 +86,7 @@ public final class Exchange {
     this.form = plain.form();
     this.plainKey = plain.key();
     this.plainQuery = plain.query();
+    this.plainCluster = plain.cluster();
     this.keepAlive = true;
     this.declaredLength = plain.form().bodied() ? plain.body().length : -1;
     this.match = plain.form().match();
@@ -110,6 +114,11 @@ public final class Exchange {
   /** The fields that an answer may depend on; a plain request has none of them. */
   public HttpHeaders headers() {
     return head == null ? EmptyHttpHeaders.INSTANCE : head.headers();
+  }
+
+  /** The header in which another node names its cluster; null if there is none. */
+  public @Nullable String cluster() {
+    return head == null ? plainCluster : head.headers().get(NodeServices.CLUSTER);
   }
 
   public Target target() {

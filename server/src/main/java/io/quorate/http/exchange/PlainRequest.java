@@ -16,10 +16,17 @@ import org.jspecify.annotations.Nullable;
  * @param body the complete body; empty if there is none
  * @param login who sent it
  * @param authorization what he showed; empty if nothing
+ * @param cluster the header in which a node names its cluster; null if there is none
  */
 @SuppressWarnings("ArrayRecordComponent") // handed over, never compared
 public record PlainRequest(
-    Form form, @Nullable Key key, Query query, byte[] body, Login login, byte[] authorization) {
+    Form form,
+    @Nullable Key key,
+    Query query,
+    byte[] body,
+    Login login,
+    byte[] authorization,
+    @Nullable String cluster) {
 
   /**
    * What a kind of plain requests begins with, and who answers it.

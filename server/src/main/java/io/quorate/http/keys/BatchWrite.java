@@ -49,7 +49,8 @@ public final class BatchWrite implements Action {
     }
     long now = exchange.takenNanos(System.nanoTime());
     WritingClient client =
-        new WritingClient(exchange, BatchWords.of(changes), counts, now, presentRole);
+        new WritingClient(
+            exchange, terms.responses(BatchWords.of(changes)), counts, now, presentRole);
     leader.write(terms.request(changes, now, client));
   }
 

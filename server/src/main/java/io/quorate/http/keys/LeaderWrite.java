@@ -56,7 +56,8 @@ public final class LeaderWrite implements Action {
     byte[] value = delete ? null : exchange.body();
     Change change = new Change(asked.key(), value, asked.condition(), asked.ttlMillis());
     long now = exchange.takenNanos(System.nanoTime());
-    WritingClient.Words words = asked.condition().matchIsWeak() ? weakly : plainly;
+    WritingClient.Words words =
+        asked.terms().responses(asked.condition().matchIsWeak() ? weakly : plainly);
     WritingClient client = new WritingClient(exchange, words, counts, now, presentRole);
     leader.write(asked.terms().request(List.of(change), now, client));
   }

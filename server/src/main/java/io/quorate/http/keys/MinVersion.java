@@ -36,6 +36,13 @@ final class MinVersion {
   }
 
   private static Problem missing(Reached reached, Token token) {
+    if (reached == Reached.LOST) {
+      return Problem.of(
+          HttpResponseStatus.GONE,
+          "min_version="
+              + token
+              + " was lost when the cluster was restored from an older backup; read without it");
+    }
     return reached == Reached.TOO_MANY_WAIT
         ? Problem.unavailable("too many reads are waiting for a min_version already")
         : Problem.of(

@@ -9,8 +9,10 @@ import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.PlainRequest.Form;
 import io.quorate.http.text.HostName;
 import io.quorate.http.text.Query;
+import io.quorate.replication.api.NodeServices;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  *          / "Accept:" *SP "*" "/*"
  *          / ( "User-Agent:" / "Accept-Encoding:" / "Content-Type:" ) *( SP / visible )
  *          / "Authorization:" *SP *( SP / visible )                     at most once
+ *          / "Quorate-Cluster:" *SP 16hexdigit                          at most once
  * </pre>
  *
  * Field names and keep-alive may be in any letter case; SP is a space, visible is 0x21 to 0x7e.
@@ -43,6 +46,7 @@ public final class PlainHead {
   private static final int MOST_BYTES = 2048;
   private static final int MOST_LENGTH_DIGITS = 9;
 
+  private static final int CLUSTER_DIGITS = 16;
   private static final int KEY = 1;
   private static final int QUERY = 2;
   private static final int VALUE = 4;
@@ -59,6 +63,7 @@ public final class PlainHead {
   private static final AsciiString AGENT_NAME = AsciiString.cached("user-agent:");
   private static final AsciiString ENCODING_NAME = AsciiString.cached("accept-encoding:");
   private static final AsciiString TYPE_NAME = AsciiString.cached("content-type:");
+  private static final AsciiString CLUSTER_NAME = AsciiString.cached(NodeServices.CLUSTER + ":");
   private static final AsciiString KEEP_ALIVE = AsciiString.cached("keep-alive");
   private static final AsciiString ANYTHING = AsciiString.cached("*/*");
 
@@ -88,6 +93,11 @@ public final class PlainHead {
 
   /** The last query that was read: many requests in a row have the same. */
   private Query lastQuery = Query.NONE;
+
+  private boolean clusterSeen;
+
+  /** The last cluster ID that was read: all appends have the same. */
+  private String lastCluster = "";
 
   private PlainHead() {}
 
@@ -156,6 +166,11 @@ public final class PlainHead {
     return !hasLogin() ? caller.login() : caller.login(bytes, loginStart, loginEnd);
   }
 
+  /** The value of Quorate-Cluster; null if there is none. */
+  @Nullable String cluster() {
+    return clusterSeen ? lastCluster : null;
+  }
+
   Key key() {
     return new Key(Arrays.copyOfRange(bytes, keyStart, keyEnd));
   }
@@ -190,6 +205,7 @@ public final class PlainHead {
     keyEnd = at;
     queryEnd = at;
     hostSeen = false;
+    clusterSeen = false;
     contentLength = -1;
     loginEnd = 0;
     if ((form.keyed() && !takeKey()) || !take(END_OF_LINE)) {
@@ -219,6 +235,7 @@ public final class PlainHead {
   private boolean takeField() {
     return switch (bytes[at] | 0x20) {
       case 'h' -> take(HOST_NAME) && host();
+      case 'q' -> take(CLUSTER_NAME) && clusterOnce();
       case 'u' -> take(AGENT_NAME) && anyValue();
       case 'a' ->
           take(ACCEPT_NAME)
@@ -263,6 +280,25 @@ public final class PlainHead {
       loginEnd--;
     }
     return !again && endOfLine();
+  }
+
+  private boolean clusterOnce() {
+    boolean again = clusterSeen;
+    clusterSeen = true;
+    skipSpaces();
+    int start = at;
+    boolean same = !lastCluster.isEmpty();
+    while (at - start < CLUSTER_DIGITS && HexFormat.isHexDigit(bytes[at])) {
+      same = same && bytes[at] == lastCluster.charAt(at - start);
+      at++;
+    }
+    if (again || at - start < CLUSTER_DIGITS) {
+      return false;
+    }
+    if (!same) {
+      lastCluster = new String(bytes, start, CLUSTER_DIGITS, StandardCharsets.US_ASCII);
+    }
+    return endOfLine();
   }
 
   private boolean value(AsciiString expected) {

@@ -72,7 +72,8 @@ public final class PlainRequests {
         head.query(),
         body,
         login,
-        head.hasLogin() ? caller.shown() : NOTHING);
+        head.hasLogin() ? caller.shown() : NOTHING,
+        head.cluster());
   }
 
   private static boolean takes(Routes.Match match, int bodyBytes) {

@@ -13,6 +13,7 @@ public final class Fatal {
 
   private static final Logger LOG = LoggerFactory.getLogger(Fatal.class);
 
+  private static final int EXIT_UNUSABLE_DATA = 1;
   private static final int EXIT_BROKEN = 3;
   private static final int EXIT_DISK_FAILED = 4;
 
@@ -39,6 +40,11 @@ public final class Fatal {
    */
   public static void diskFailed(String reason) {
     end("its disk failed: " + reason, EXIT_DISK_FAILED);
+  }
+
+  /** Ends the process at once with status 1, like one that cannot start with its data. */
+  public static void unusableData(String reason) {
+    end(reason, EXIT_UNUSABLE_DATA);
   }
 
   private static void end(String reason, int status) {

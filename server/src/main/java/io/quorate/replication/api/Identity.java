@@ -1,5 +1,6 @@
 package io.quorate.replication.api;
 
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -7,12 +8,20 @@ import java.util.Locale;
  *
  * @param id the node's name
  * @param advertiseUrl the URL that it advertises to clients, without a slash at the end
+ * @param nodeUrl where other nodes reach it
+ * @param clusterUrls the nodes of a new cluster, as configured; empty if there is no such list
  * @param transport {@code epoll}, {@code io_uring} or {@code nio}
  * @param incarnation random
  * @param startedNanos when it started, {@link System#nanoTime}
  */
 public record Identity(
-    String id, String advertiseUrl, String transport, long incarnation, long startedNanos) {
+    String id,
+    String advertiseUrl,
+    String nodeUrl,
+    List<HttpUrl> clusterUrls,
+    String transport,
+    long incarnation,
+    long startedNanos) {
 
   public String incarnationHex() {
     return String.format(Locale.ROOT, "%016x", incarnation);

@@ -3,6 +3,7 @@ package io.quorate.replication.api;
 import io.netty.buffer.ByteBuf;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Token;
+import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.state.Reached;
 import io.quorate.core.store.Store;
 import io.quorate.replication.format.Formats;
@@ -20,6 +21,12 @@ public interface NodeServices {
 
   /** The HTTP header in which another node's request names the formats that it speaks. */
   String FORMATS = Formats.FIELD;
+
+  /** The HTTP header in which a node names its cluster. */
+  String CLUSTER = ClusterHeader.NAME;
+
+  /** Status of a refusal by {@code ClusterGuard}; the body is the reason, in UTF-8. */
+  int MISDIRECTED = 421;
 
   /** Reads the store while nothing changes it. The function must be brief. */
   <T> CompletionStage<T> still(Function<Store, T> read);
@@ -52,11 +59,12 @@ public interface NodeServices {
    *
    * @param path what follows {@code /v1/replication/}
    * @param formats value of the {@link #FORMATS} header; null if it is missing
+   * @param cluster value of the {@link #CLUSTER} header; null if it is missing
    * @param body the whole body; released by this method
    * @return the answer, whose body the caller releases
    */
   CompletionStage<ReplicationAnswer> onReplication(
-      String path, @Nullable String formats, ByteBuf body);
+      String path, @Nullable String formats, @Nullable String cluster, ByteBuf body);
 
   /**
    * Makes this node the leader.
@@ -69,6 +77,11 @@ public interface NodeServices {
 
   /** A snapshot file of all that this node holds at one version. The stream has not begun yet. */
   SnapshotStream snapshot();
+
+  /**
+   * Whether this node has a complete state, possibly an old one, and knows of no serving leader.
+   */
+  boolean isLastResort();
 
   /**
    * Alters a stored value without replicating the change, for tests only. Completes with whether
@@ -84,8 +97,14 @@ public interface NodeServices {
    *
    * @param status HTTP status
    * @param body in the format of {@link ReplicationFormat}; empty if the status says it all
+   * @param cluster value of the {@link #CLUSTER} header; null for none
    */
-  record ReplicationAnswer(int status, ByteBuf body) {}
+  record ReplicationAnswer(int status, ByteBuf body, @Nullable String cluster) {
+
+    public ReplicationAnswer(int status, ByteBuf body) {
+      this(status, body, null);
+    }
+  }
 
   /** What {@link #alter} does. */
   enum Alteration {

@@ -81,6 +81,7 @@ public record NodeStatus(
    * @param automaticFailover whether the nodes elect a new leader by themselves
    * @param spareNodes how many nodes can be lost before no leader can be elected any more; null on
    *     a follower
+   * @param clusterId null until the nodes have agreed on one
    */
   public record Standing(
       boolean unclean,
@@ -90,7 +91,8 @@ public record NodeStatus(
       @Nullable Long leaseLeftNanos,
       @Nullable Boolean serving,
       boolean automaticFailover,
-      @Nullable Integer spareNodes) {}
+      @Nullable Integer spareNodes,
+      @Nullable String clusterId) {}
 
   /** The pending write that holds the confirmed version back. */
   public record HeldBack(long epoch, long version, int required, int acknowledgements) {}

@@ -67,6 +67,11 @@ public final class ReplicationFormat {
 
   private ReplicationFormat() {}
 
+  /** Whether a candidate may send this request, so that the response names time and cluster. */
+  public static boolean isOfElection(String path) {
+    return path.equals(HEARTBEAT) || path.equals(GRANT);
+  }
+
   /**
    * A heartbeat and the leader's card.
    *

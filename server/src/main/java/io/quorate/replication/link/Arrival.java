@@ -61,7 +61,9 @@ final class Arrival implements LinkConnection.Exchange {
   public void sent() {}
 
   @Override
-  public void answered(int status, ByteBuf body) {
+  public void answered(LinkAnswer response) {
+    int status = response.status();
+    ByteBuf body = response.body();
     // A node with other settings refuses with a reply, and the election says which they are.
     boolean replies =
         status == HttpResponseStatus.OK.code() || status == HttpResponseStatus.CONFLICT.code();
@@ -76,7 +78,11 @@ final class Arrival implements LinkConnection.Exchange {
 
   @Override
   public void failed(Throwable cause) {
-    again("does not answer");
+    if (cause instanceof ForeignNodeException) {
+      again(String.valueOf(cause.getMessage()));
+    } else {
+      again("does not answer");
+    }
   }
 
   private void again(String unfit) {

@@ -20,7 +20,9 @@ record AskExchange(CompletableFuture<byte[]> asked) implements LinkConnection.Ex
   public void sent() {}
 
   @Override
-  public void answered(int status, ByteBuf answer) {
+  public void answered(LinkAnswer response) {
+    int status = response.status();
+    ByteBuf answer = response.body();
     if (status == 200) {
       asked.complete(Bytes.readBytes(answer, answer.readableBytes()));
     } else {

@@ -12,6 +12,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Pull;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.leader.Leader;
 import io.quorate.metrics.DurationCounts;
 import io.quorate.replication.api.Failover;
@@ -23,6 +24,7 @@ import io.quorate.replication.format.ReplicationFormat;
 import io.quorate.replication.format.ReplicationFormat.HeartbeatMessage;
 import io.quorate.replication.format.ReplyFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -68,6 +70,9 @@ public final class FollowerLink {
 
   /** Why it is out of reach; null when it is not. */
   private @Nullable String loss;
+
+  /** Whether {@link #loss} is that the node does not belong here. */
+  private boolean refused;
 
   FollowerLink(
       int follower,
@@ -116,6 +121,11 @@ public final class FollowerLink {
   /** Why the follower is out of reach; null when it is not. */
   public @Nullable String loss() {
     return loss;
+  }
+
+  /** Why the node does not belong here, beginning with its address; null if it does. */
+  public @Nullable String conflict() {
+    return refused && loss != null ? url.authority() + " " + loss : null;
   }
 
   public HttpUrl url() {
@@ -241,7 +251,10 @@ public final class FollowerLink {
 
   private void post(String path, ByteBuf body, Runnable sent, ReplyHandler onReply) {
     sentBytes += body.readableBytes();
-    pool.send(path, body, new ReplyExchange(session, sent, onReply));
+    pool.send(
+        path,
+        body,
+        new ReplyExchange(session, ReplicationFormat.isOfElection(path), sent, onReply));
   }
 
   private void lost(long opened, Throwable cause) {
@@ -250,7 +263,8 @@ public final class FollowerLink {
     }
     if (opened == session) {
       String message = String.valueOf(cause.getMessage());
-      boolean stranger = cause instanceof Formats.NothingInCommonException;
+      refused = cause instanceof ForeignNodeException;
+      boolean stranger = refused || cause instanceof Formats.NothingInCommonException;
       String found = stranger ? message : "is out of reach: " + message;
       if (stranger && !found.equals(loss)) {
         LOG.warn("follower {} {}", nodeId, found);
@@ -271,16 +285,28 @@ public final class FollowerLink {
     loop.execute(() -> lost(opened, cause));
   }
 
+  private @Nullable String conflict(@Nullable String header, Reply reply) {
+    if (header == null) {
+      return core.guard().checkResponse(follower, null, reply);
+    }
+    Optional<ClusterHeader> responder = ClusterHeader.parse(header);
+    return responder.isEmpty()
+        ? "sends a malformed cluster header: check the proxy in between"
+        : core.guard().checkResponse(follower, responder.get(), reply);
+  }
+
   /** Only batches measure when they were sent. */
   private static void notMeasured() {}
 
   /** A request of one session that the follower answers with a {@link Reply}. */
   private final class ReplyExchange implements LinkConnection.Exchange {
     private final long opened;
+    private final boolean checksCluster;
     private final Runnable sent;
     private final ReplyHandler onReply;
 
-    ReplyExchange(long opened, Runnable sent, ReplyHandler onReply) {
+    ReplyExchange(long opened, boolean checksCluster, Runnable sent, ReplyHandler onReply) {
+      this.checksCluster = checksCluster;
       this.opened = opened;
       this.sent = sent;
       this.onReply = onReply;
@@ -297,10 +323,11 @@ public final class FollowerLink {
     }
 
     @Override
-    public void answered(int status, ByteBuf body) {
+    public void answered(LinkAnswer response) {
+      int status = response.status();
       ReplyFormat.SentReply message;
       try {
-        message = format.read(status, body);
+        message = format.read(status, response.body());
       } catch (Formats.NothingInCommonException otherRelease) {
         lost(opened, otherRelease);
         return;
@@ -316,6 +343,11 @@ public final class FollowerLink {
         return;
       }
       if (session == CLOSED) {
+        return;
+      }
+      String conflict = checksCluster ? conflict(response.cluster(), message.reply()) : null;
+      if (conflict != null) {
+        lost(opened, new ForeignNodeException(conflict));
         return;
       }
       nodeId = message.nodeId();
@@ -359,10 +391,10 @@ public final class FollowerLink {
     public void sent() {}
 
     @Override
-    public void answered(int status, ByteBuf body) {
+    public void answered(LinkAnswer response) {
       SnapshotChunk chunk;
       try {
-        chunk = status == 200 ? ReplicationFormat.readSnapshot(body) : null;
+        chunk = response.status() == 200 ? ReplicationFormat.readSnapshot(response.body()) : null;
       } catch (CorruptedFrameException notAChunk) {
         failed(new IllegalStateException("answered a pull without a chunk", notAChunk));
         return;

@@ -7,6 +7,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpUtil;
+import io.quorate.core.identity.ClusterHeader;
+import io.quorate.replication.api.NodeServices;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** One connection to a follower: one request at a time. Owned by the leader's loop. */
@@ -24,9 +27,9 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
     /**
      * The follower answered.
      *
-     * @param body valid during the call
+     * @param response its body is valid during the call
      */
-    void answered(int status, ByteBuf body);
+    void answered(LinkAnswer response);
 
     void failed(Throwable cause);
   }
@@ -115,7 +118,10 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
     }
     take(
         new LinkAnswer(
-            response.status().code(), response.content(), HttpUtil.isKeepAlive(response)));
+            response.status().code(),
+            response.content(),
+            HttpUtil.isKeepAlive(response),
+            response.headers().get(ClusterHeader.NAME)));
   }
 
   private void take(LinkAnswer answer) {
@@ -131,7 +137,11 @@ final class LinkConnection extends ChannelInboundHandlerAdapter {
       } else {
         close();
       }
-      answered.answered(answer.status(), answer.body());
+      if (answer.status() == NodeServices.MISDIRECTED) {
+        answered.failed(new ForeignNodeException(answer.body().toString(StandardCharsets.UTF_8)));
+      } else {
+        answered.answered(answer);
+      }
     } finally {
       answer.body().release();
     }

@@ -50,13 +50,16 @@ final class LinkPool {
       NameResolver resolver,
       HttpUrl url,
       Credentials credentials,
+      ClusterHeaders cluster,
       long timeoutNanos) {
     this.loop = loop;
     this.resolver = resolver;
     this.url = url;
     this.credentials = credentials;
     this.timeoutNanos = timeoutNanos;
-    this.heads = new RequestHeads(url.hostField(), credentials::authorization);
+    this.heads =
+        new RequestHeads(
+            url.hostField(), credentials::authorization, cluster::full, cluster::brief);
     this.bootstrap =
         new Bootstrap()
             .group(loop)

@@ -130,7 +130,14 @@ public final class Links implements Outbox {
               loop,
               core(),
               this::leader,
-              new LinkPool(loop, channelType, resolver, url, credentials, timeoutNanos),
+              new LinkPool(
+                  loop,
+                  channelType,
+                  resolver,
+                  url,
+                  credentials,
+                  new ClusterHeaders(core(), url.toString()),
+                  timeoutNanos),
               formats.computeIfAbsent(url, any -> new SpokenFormat()),
               encoder,
               new InjectedDelay(random.split(), settings.delayOf(links.size())),
@@ -208,7 +215,13 @@ public final class Links implements Outbox {
     HttpUrl url = reached(newcomer);
     LinkPool pool =
         new LinkPool(
-            loop, channelType, new NameResolver(timeoutNanos), url, credentials, timeoutNanos);
+            loop,
+            channelType,
+            new NameResolver(timeoutNanos),
+            url,
+            credentials,
+            new ClusterHeaders(core(), url.toString()),
+            timeoutNanos);
     // An earlier release reads no card that is for nobody, and no node keeps that of a question.
     LeaderCard own = card(members().urls().get(members().self()));
     HeartbeatMessage question = new HeartbeatMessage(asking, own, 0);

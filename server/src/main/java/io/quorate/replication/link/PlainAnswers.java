@@ -7,7 +7,10 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseDecoder;
 import io.netty.util.AsciiString;
 import io.netty.util.ByteProcessor;
+import io.quorate.core.identity.ClusterHeader;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a follower's answers if they are plain: HTTP/1.1, a status that has a body, the body's
@@ -32,6 +35,7 @@ final class PlainAnswers extends ByteToMessageDecoder {
   private static final AsciiString TRANSFER_ENCODING = AsciiString.cached("transfer-encoding");
   private static final AsciiString CONNECTION = AsciiString.cached("connection");
 
+  private static final AsciiString CLUSTER = AsciiString.cached(ClusterHeader.NAME);
   private static final int STATUS_LINE_BYTES = 13;
   private static final int MOST_LENGTH_DIGITS = 9;
   private static final int UNKNOWN = -1;
@@ -43,6 +47,7 @@ final class PlainAnswers extends ByteToMessageDecoder {
   private int bodyBytes = UNKNOWN;
 
   private int status;
+  private @Nullable String cluster;
 
   PlainAnswers(int maxBodyBytes) {
     this.maxBodyBytes = maxBodyBytes;
@@ -63,7 +68,7 @@ final class PlainAnswers extends ByteToMessageDecoder {
       }
     }
     if (bodyBytes >= 0 && in.readableBytes() >= bodyBytes) {
-      out.add(new LinkAnswer(status, in.readRetainedSlice(bodyBytes), true));
+      out.add(new LinkAnswer(status, in.readRetainedSlice(bodyBytes), true, cluster));
       bodyBytes = UNKNOWN;
     }
   }
@@ -84,6 +89,7 @@ final class PlainAnswers extends ByteToMessageDecoder {
       return UNKNOWN;
     }
     status = plainStatus(in);
+    cluster = null;
     int limit = Math.min(in.writerIndex(), in.readerIndex() + MOST_HEAD_BYTES);
     int line = status == NOT_PLAIN ? NOT_PLAIN : nextLine(in, in.readerIndex(), limit);
     while (line > 0) {
@@ -98,6 +104,10 @@ final class PlainAnswers extends ByteToMessageDecoder {
           return NOT_PLAIN;
         }
         bodyLength = Math.max(bodyLength, found);
+        if (isField(in, line, next - 2, CLUSTER)) {
+          int value = line + CLUSTER.length() + 1;
+          cluster = in.toString(value, next - 2 - value, StandardCharsets.US_ASCII).strip();
+        }
       }
       line = next;
     }

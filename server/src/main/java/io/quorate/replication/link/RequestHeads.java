@@ -2,16 +2,16 @@ package io.quorate.replication.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.quorate.core.identity.ClusterHeader;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.ReplicationFormat;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP heads of the requests to one follower. What all requests of a path have in common is
- * built once; only their lengths differ. Owned by the leader's loop.
+ * The HTTP heads of the requests to one follower. What all appends have in common is built once;
+ * only their lengths differ. Owned by the leader's loop.
  */
 final class RequestHeads {
 
@@ -27,17 +27,31 @@ final class RequestHeads {
 
   private final String host;
   private final Supplier<String> authorization;
+  private final Supplier<String> fullCluster;
+  private final Supplier<String> briefCluster;
 
-  /** What {@link #beginnings} have as Authorization; empty if they have none. */
+  /** The cluster header that the beginning of appends has. */
+  private String clusterOfAppends = "";
+
+  /** The value of Authorization; empty for none. */
   private String shown = "";
 
-  private final Map<String, byte[]> beginnings = new HashMap<>();
+  /** The beginning of an append's head; null before the first, and after a change. */
+  private byte @Nullable [] ofAppends;
 
   /**
    * @param host of the follower, as the field of that name takes it
    * @param authorization what this node shows now; empty if nothing
+   * @param fullCluster the cluster header
+   * @param briefCluster the same for appends
    */
-  RequestHeads(String host, Supplier<String> authorization) {
+  RequestHeads(
+      String host,
+      Supplier<String> authorization,
+      Supplier<String> fullCluster,
+      Supplier<String> briefCluster) {
+    this.fullCluster = fullCluster;
+    this.briefCluster = briefCluster;
     this.host = host;
     this.authorization = authorization;
   }
@@ -50,9 +64,12 @@ final class RequestHeads {
     String present = authorization.get();
     if (!present.equals(shown)) {
       shown = present;
-      beginnings.clear();
+      ofAppends = null;
     }
-    byte[] beginning = beginnings.computeIfAbsent(path, this::beginning);
+    byte[] beginning =
+        path.equals(ReplicationFormat.APPEND)
+            ? appendBeginning()
+            : beginning(path, fullCluster.get());
     int bodyBytes = body.readableBytes();
     boolean copied = isCopied(body);
     ByteBuf out =
@@ -72,7 +89,18 @@ final class RequestHeads {
     return body.readableBytes() <= MOST_COPIED_BYTES;
   }
 
-  private byte[] beginning(String path) {
+  private byte[] appendBeginning() {
+    String header = briefCluster.get();
+    byte[] beginning = ofAppends;
+    if (beginning == null || !header.equals(clusterOfAppends)) {
+      beginning = beginning(ReplicationFormat.APPEND, header);
+      ofAppends = beginning;
+      clusterOfAppends = header;
+    }
+    return beginning;
+  }
+
+  private byte[] beginning(String path, String clusterHeader) {
     String text =
         "POST /v1/replication/"
             + path
@@ -81,6 +109,10 @@ final class RequestHeads {
             + "\r\ncontent-type: application/octet-stream\r\n"
             + (shown.isEmpty() ? "" : "authorization: " + shown + "\r\n")
             + (path.equals(ReplicationFormat.APPEND) ? "" : FORMATS)
+            + ClusterHeader.NAME
+            + ": "
+            + clusterHeader
+            + "\r\n"
             + "content-length: ";
     return text.getBytes(StandardCharsets.US_ASCII);
   }

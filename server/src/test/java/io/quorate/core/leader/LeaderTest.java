@@ -81,6 +81,15 @@ final class LeaderTest {
     return leader;
   }
 
+  /** The same, and no follower had received the inherited writes. */
+  private Leader leadFollowersWithoutWrites() {
+    Leader leader = lead();
+    for (int follower = 0; follower < leader.size(); follower++) {
+      answers(leader, follower, 1, EARLIER, 0);
+    }
+    return leader;
+  }
+
   /** Applies a write of the earlier leadership, with the idempotency key {@code id}. */
   private void applyInherited(String id, int required, long version) {
     if (state.isUninitialised()) {
@@ -193,7 +202,7 @@ final class LeaderTest {
   @Test
   void repeatOfAnInheritedWriteWaitsForItsOriginalQuorum() {
     applyInherited("two", 2, 1);
-    Leader leader = lead();
+    Leader leader = leadFollowersWithoutWrites();
     enters(leader, 0, 1);
     RecordingWaiter repeat = repeat(leader, "two", 100);
     assertThat(repeat.ends).isEmpty();
@@ -203,9 +212,19 @@ final class LeaderTest {
   }
 
   @Test
+  void repeatStaysConfirmedWhenFollowersTurnOutToLackItsWrite() {
+    applyInherited("all", 3, 1);
+    Leader leader = lead();
+    enters(leader, 0, 1);
+    assertThat(repeat(leader, "all", 10).ends).containsExactly("CONFIRMED 1.1, 3 of 3");
+    answers(leader, 1, 1, EARLIER, 0);
+    assertThat(repeat(leader, "all", 10).ends).containsExactly("CONFIRMED 1.1, 3 of 3");
+  }
+
+  @Test
   void repeatOfAnInheritedWriteIsUnconfirmedAtItsDeadline() {
     applyInherited("two", 2, 1);
-    Leader leader = lead();
+    Leader leader = leadFollowersWithoutWrites();
     enters(leader, 0, 1);
     RecordingWaiter repeat = repeat(leader, "two", 10);
     passMillis(leader, 9);
@@ -230,7 +249,7 @@ final class LeaderTest {
   @Test
   void followersThatHeldAWriteAtDifferentTimesFormNoQuorum() {
     applyInherited("two", 2, 1);
-    Leader leader = lead();
+    Leader leader = leadFollowersWithoutWrites();
     enters(leader, 0, 1);
     RecordingWaiter repeat = repeat(leader, "two", 100);
     answers(leader, 0, 2, Leadership.NONE, 0);
@@ -293,7 +312,7 @@ final class LeaderTest {
   void waitingRepeatsHaveTheSameLimitAsWrites() {
     applyInherited("all", 3, 1);
     applyInherited("one", 1, 2);
-    Leader leader = lead();
+    Leader leader = leadFollowersWithoutWrites();
     enters(leader, 1, 1);
     for (int i = 0; i < WAITING; i++) {
       assertThat(repeat(leader, "all", 10).ends).isEmpty();

@@ -53,9 +53,6 @@ final class Ledger {
   /** Incarnations of nodes that have entered it. */
   final Set<NodeWatch> processes = new HashSet<>();
 
-  /** Most followers known to its leader at one time that had entered it. */
-  int mostFollowers;
-
   /** Per key: no confirmed read of this leadership may return anything older. */
   final @Nullable ClientWrite[] readFloor;
 
@@ -161,15 +158,6 @@ final class Ledger {
   /** Whether it is of a node that counts for writes. */
   boolean counts(NodeWatch process) {
     return leader.world().nodes.get(process.node).isIn(members, members.votes().now());
-  }
-
-  /** Its leader may know of another follower that has entered. */
-  void noteFollowers() {
-    int followers = 0;
-    for (NodeWatch process : known) {
-      followers += process != null && processes.contains(process) && counts(process) ? 1 : 0;
-    }
-    mostFollowers = Math.max(mostFollowers, followers);
   }
 
   /**

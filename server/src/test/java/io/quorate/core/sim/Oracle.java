@@ -191,7 +191,6 @@ final class Oracle {
     if (entered != null) {
       entered.entered.add(node.index);
       entered.processes.add(node.watch());
-      entered.noteFollowers();
     }
   }
 
@@ -208,7 +207,7 @@ final class Oracle {
     }
     noteQuorums();
     ledger.known[from.index] = process;
-    ledger.noteFollowers();
+
     if (before != null) {
       world.tally.note(Happening.RESET_BY_NEW_INCARNATION);
     }

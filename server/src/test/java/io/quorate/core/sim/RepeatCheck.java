@@ -89,6 +89,10 @@ final class RepeatCheck {
             && ledger != appended.last().ledger
             && answer == Waiter.Answer.UNCONFIRMED) {
           world.tally.note(Happening.REPEAT_LACKED_HOLDERS);
+          if (appended.last().toldConfirmed && ledger.holds(appended.last())) {
+            throw new PromiseBroken(
+                Promise.ONCE, request + " did not get the result of " + appended.last());
+          }
         }
         return appended.last();
       }
@@ -105,17 +109,8 @@ final class RepeatCheck {
     }
   }
 
-  /**
-   * A write that was taken over counts as confirmed. Then the leadership must hold it, and as many
-   * followers as the write requires must at some time have entered that leadership.
-   */
+  /** A write that was taken over counts as confirmed. Then the leadership must hold it. */
   private void requireHeld(ClientWrite last, Ledger ledger) {
-    ledger.noteFollowers();
-    if (last.ledger != ledger && ledger.mostFollowers < last.required) {
-      throw new PromiseBroken(
-          Promise.CONFIRMED_IS_HELD,
-          ledger.leadership + ", entered by " + ledger.mostFollowers + ", confirms " + last);
-    }
     for (ClientWrite write : last.ledger == ledger ? List.<ClientWrite>of() : last.together) {
       Entry inherited = ledger.inherited(write.key);
       if (write.ledger.leadership.epoch() >= ledger.leadership.epoch()

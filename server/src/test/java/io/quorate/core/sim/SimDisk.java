@@ -6,6 +6,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.state.CheckpointEntries;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
@@ -35,6 +36,7 @@ final class SimDisk implements Disk {
   private final Replay toShadow;
 
   private @Nullable Copy kept;
+  private ClusterIdentity cluster = ClusterIdentity.NONE;
 
   /** The log after {@link #before}. */
   private final List<Consumer<Replay>> records = new ArrayList<>();
@@ -126,7 +128,18 @@ final class SimDisk implements Disk {
     }
     records.forEach(each -> each.accept(replay));
     state.attach(this);
+    state.cluster().attach(cluster, this::storeCluster);
     return state;
+  }
+
+  private boolean storeCluster(ClusterIdentity next) {
+    if (next.backup() != null || (cluster.isBinding() && !next.equals(cluster))) {
+      throw new PromiseBroken(
+          PromiseBroken.Promise.RECOVERY, node + " replaces " + cluster + " by " + next);
+    }
+    boolean fits = roomBytes == Long.MAX_VALUE;
+    cluster = fits ? next : cluster;
+    return fits;
   }
 
   /** Copies the state in two parts while changes continue. */

@@ -13,6 +13,7 @@ import io.quorate.core.data.Pull;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.sim.PromiseBroken.Promise;
 import io.quorate.core.state.StateHead;
@@ -115,12 +116,14 @@ final class SimLink {
     Membership members = Objects.requireNonNull(home.node().state().membership());
     Membership told = members.seenBy(members.urls().indexOf(SimNode.url(target.index)));
     long sentMillis = home.node().clusterMillis(home.nowNanos());
+    ClusterHeader sender = requestHeader();
     this.<Reply>transmit(
         request,
         (node, answer) -> {
           long now = target.nowNanos();
           node.onHeartbeat(message, address, told, answer, now);
           node.onTime(message.leadership(), sentMillis, now);
+          node.guard().onHeartbeat(sender, message.leadership());
         },
         target::answers,
         reply -> {
@@ -178,6 +181,10 @@ final class SimLink {
         (node, answer) -> node.onInvite(leadership, answer, target.nowNanos()),
         reply -> {},
         reply -> home.node().onInviteReply(reply, home.nowNanos()));
+  }
+
+  private ClusterHeader requestHeader() {
+    return home.node().guard().requestHeader(SimNode.url(target.index), home.nowNanos());
   }
 
   private Request asks(long number) {
@@ -323,24 +330,43 @@ final class SimLink {
    */
   private <T> void transmit(
       Request request, BiConsumer<Node, Consumer<T>> ask, Consumer<T> answered, Consumer<T> hear) {
+    ClusterHeader sender = requestHeader();
+    boolean ofElection = request.equals(question);
     Consumer<T> answer =
         value -> {
           answered.accept(value);
           NodeWatch from = target.watch();
           long sentMillis = target.node().clusterMillis(target.nowNanos());
+          ClusterHeader responder = target.node().guard().responseHeader();
           Runnable arrives =
               () -> {
-                hearTime(value, sentMillis);
-                deliver(request, from, value, hear);
+                if (ofElection
+                    && !closed
+                    && value instanceof Reply reply
+                    && home.node().guard().checkResponse(peer, responder, reply) != null) {
+                  fail(request);
+                } else {
+                  hearTime(value, sentMillis);
+                  deliver(request, from, value, hear);
+                }
               };
           world.network.send(target.index, home.index, () -> atHome(arrives));
+        };
+    Runnable refuse = () -> world.network.send(target.index, home.index, () -> fail(request));
+    Runnable handle =
+        () -> {
+          if (target.node().guard().checkRequest(sender) == null) {
+            ask.accept(target.node(), answer);
+          } else {
+            refuse.run();
+          }
         };
     Runnable arrives =
         () -> {
           if (target.isRunning()) {
-            target.run(() -> ask.accept(target.node(), answer));
+            target.run(handle);
           } else {
-            world.network.send(target.index, home.index, () -> fail(request));
+            refuse.run();
           }
         };
     world.network.send(home.index, target.index, arrives);

@@ -162,27 +162,20 @@ final class WriteMutants {
             "a repeat is carried out again once its write is confirmed",
             Promise.ONCE,
             "AppendedWrites.java",
-            "      RepeatedWrites.answerConfirmed(first, holders.applyAsLong(first.version()),"
-                + " asked);",
+            "      RepeatedWrites.answerConfirmed(first, followers.holding(first.version()), asked);",
             "      return false;"),
+        Mutant.of(
+            "a repeat of a confirmed write waits for followers that are gone",
+            Promise.ONCE,
+            "RepeatedWrites.java",
+            "&& followers.missedQuorum(first)",
+            ""),
         Mutant.of(
             "a repeat is answered before its write is confirmed",
             Promise.CONFIRMED_IS_HELD,
             "AppendedWrites.java",
             "    if (write != null) {\n      repeated",
             "    if (write != null && asked.required() < 0) {\n      repeated"),
-        Mutant.of(
-            "a repeat of what was taken over is confirmed by one follower fewer than it asks for",
-            Promise.CONFIRMED_IS_HELD,
-            "RepeatedWrites.java",
-            "return first.attributes().required() <= mostHolders;",
-            "return first.attributes().required() <= mostHolders + 1;"),
-        Mutant.of(
-            "a repeat of what was taken over is confirmed at once",
-            Promise.CONFIRMED_IS_HELD,
-            "RepeatedWrites.java",
-            "return first.attributes().required() <= mostHolders;",
-            "return first != null;"),
         Mutant.of(
             "what a repeat asks for is not compared",
             Promise.ONCE,

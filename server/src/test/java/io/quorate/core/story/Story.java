@@ -14,7 +14,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
+import java.util.function.LongSupplier;
 
 /**
  * Replays a story: carries out its commands, which begin with {@code >}, and tells below each what
@@ -23,6 +25,7 @@ import java.util.function.BiPredicate;
  * <pre>
  *  elect by themselves      from now on, nodes do not wait for a promotion
  *  use no disks             a crash loses all data, and a leader starts once one follower responds
+ *  send no cluster IDs      as earlier releases do
  *  start n0 n1 n2           the first is the leader
  *  put a=1 w=2 at n0        also of several keys; with id=x, the client may repeat it
  *  put ttl=100 a=1 at n0    keys after the ttl expire in that many ms
@@ -59,13 +62,29 @@ final class Story {
   final Network network = new Network(name -> node(name).isRunning(), this::tellMessage);
   private final Map<String, StoryNode> nodes = new LinkedHashMap<>();
   private final List<String> lines = new ArrayList<>();
+
+  /** Whether requests say for which URL they are meant. */
+  boolean namesReceivers = true;
+
+  /** Whether messages carry the cluster header. */
+  boolean sendsHeaders = true;
+
   private boolean automatic;
   private boolean durable = true;
   private long nowNanos;
-  private long ids;
+  private LongSupplier ids = new AtomicLong()::incrementAndGet;
 
   /** Whether messages are left out. */
   private boolean brief;
+
+  /** Starts a cluster that elects its leaders, with this source of random numbers. */
+  static Story ofCluster(List<String> names, LongSupplier ids) throws ReflectiveOperationException {
+    Story story = new Story();
+    story.automatic = true;
+    story.ids = ids;
+    story.start(names);
+    return story;
+  }
 
   static List<String> replay(List<String> script) throws ReflectiveOperationException {
     Story story = new Story();
@@ -87,6 +106,7 @@ final class Story {
     switch (words.get(0)) {
       case "elect" -> automatic = true;
       case "use" -> durable = false;
+      case "send" -> sendsHeaders = false;
       case "start" -> start(rest);
       case "put", "delete" -> write(rest);
       case "read" -> node(last).read(Key.of(rest.get(0)));
@@ -159,12 +179,12 @@ final class Story {
     return (from, to) -> from.equals(words.get(0)) && (others.isEmpty() || others.contains(to));
   }
 
-  private void tick(long millis) {
+  void tick(long millis) {
     nowNanos += millis * MILLI;
     nodes.values().forEach(StoryNode::tick);
   }
 
-  private void run(long millis) {
+  void run(long millis) {
     brief = true;
     for (long gone = 0; gone < millis; gone += STEP_MILLIS) {
       tick(STEP_MILLIS);
@@ -206,7 +226,6 @@ final class Story {
   }
 
   long nextId() {
-    ids++;
-    return ids;
+    return ids.getAsLong();
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.core.story;
 
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.Mutation;
+import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.state.CheckpointEntries;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
@@ -30,6 +31,41 @@ final class StoryDisk {
   /** Whether it persists nothing for the time being. */
   boolean stalled;
 
+  /** Whether it has no room for the file with the cluster's identity. */
+  boolean refusesIdentity;
+
+  ClusterIdentity cluster = ClusterIdentity.NONE;
+
+  final long incarnation;
+
+  StoryDisk(long incarnation) {
+    this.incarnation = incarnation;
+  }
+
+  /** A disk with a backup of the state, as a restore makes it. */
+  static StoryDisk restoredFrom(NodeState state, long incarnation) {
+    StoryDisk restored = new StoryDisk(incarnation);
+    List<Mutation> entries = new ArrayList<>();
+    state.store().copy(Long.MAX_VALUE).forEachRemaining(entries::add);
+    restored.checkpoint = new Checkpoint(state.head().ofBackup(), 0, entries);
+    return restored;
+  }
+
+  /** A copy of what is persisted, with this incarnation. */
+  StoryDisk copy(long newIncarnation) {
+    StoryDisk copy = new StoryDisk(newIncarnation);
+    copy.calls.addAll(calls.subList(0, persisted));
+    copy.persisted = persisted;
+    copy.checkpoint = checkpoint;
+    copy.cluster = cluster;
+    return copy;
+  }
+
+  private boolean storeCluster(ClusterIdentity next) {
+    cluster = refusesIdentity ? cluster : next;
+    return !refusesIdentity;
+  }
+
   /** Restores the state of a node from what is persisted, and forgets the rest. */
   NodeState load(long historyBytes) throws ReflectiveOperationException {
     calls.subList(persisted, calls.size()).clear();
@@ -46,6 +82,7 @@ final class StoryDisk {
     }
     Class<?>[] type = {Disk.class};
     state.attach((Disk) Proxy.newProxyInstance(Disk.class.getClassLoader(), type, this::called));
+    state.cluster().attach(cluster, this::storeCluster);
     return state;
   }
 

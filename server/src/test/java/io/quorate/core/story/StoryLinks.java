@@ -14,6 +14,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Pull;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.story.Network.Message;
 import java.util.Arrays;
 import java.util.List;
@@ -71,6 +72,7 @@ final class StoryLinks extends Nowhere {
     Node process = home.node();
     long[] opened = sessions;
     long session = sessions[peer];
+    ClusterHeader sender = requestHeader(peer);
     Runnable lost =
         () -> {
           if (home.isRunning(process) && opened == sessions && session == sessions[peer]) {
@@ -80,10 +82,16 @@ final class StoryLinks extends Nowhere {
     Consumer<T> answer =
         reply -> {
           long sentMillis = target.node().clusterMillis(story.nowNanos());
+          ClusterHeader responder =
+              story.sendsHeaders ? target.node().guard().responseHeader() : null;
           Runnable arrives =
               () -> {
-                if (home.isRunning(process)) {
+                if (home.isRunning(process) && opened == sessions) {
                   if (reply instanceof Reply response) {
+                    if (process.guard().checkResponse(peer, responder, response) != null) {
+                      lost.run();
+                      return;
+                    }
                     process.onTime(response, sentMillis, story.nowNanos());
                   }
                   home.run(() -> hear.accept(reply));
@@ -91,8 +99,22 @@ final class StoryLinks extends Nowhere {
               };
           story.network.send(new Message(target.name, home.name, said.apply(reply), arrives, lost));
         };
-    Runnable arrives = () -> target.run(() -> ask.accept(target.node(), answer));
+    Runnable handle =
+        () -> {
+          String conflict = target.node().guard().checkRequest(sender);
+          if (conflict == null) {
+            ask.accept(target.node(), answer);
+          } else {
+            story.network.send(new Message(target.name, home.name, conflict, lost, lost));
+          }
+        };
+    Runnable arrives = () -> target.run(handle);
     story.network.send(new Message(home.name, target.name, words, arrives, lost));
+  }
+
+  private @Nullable ClusterHeader requestHeader(int peer) {
+    String to = story.namesReceivers ? Story.SCHEME + peers.get(peer).name : "";
+    return story.sendsHeaders ? home.node().guard().requestHeader(to, story.nowNanos()) : null;
   }
 
   @Override
@@ -102,6 +124,7 @@ final class StoryLinks extends Nowhere {
         Objects.requireNonNull(home.node().state().membership())
             .seenBy(Story.SCHEME + peers.get(peer).name);
     long sentMillis = home.node().clusterMillis(story.nowNanos());
+    ClusterHeader sender = requestHeader(peer);
     this.<Reply>send(
         peer,
         Wording.of(heartbeat),
@@ -109,6 +132,7 @@ final class StoryLinks extends Nowhere {
           to.onHeartbeat(
               heartbeat, new LeaderAddress(home.name, url), members, answer, story.nowNanos());
           to.onTime(heartbeat.leadership(), sentMillis, story.nowNanos());
+          to.guard().onHeartbeat(sender, heartbeat.leadership());
         },
         Wording::standing,
         reply -> home.node().onHeartbeatReply(peer, number, reply, story.nowNanos()));

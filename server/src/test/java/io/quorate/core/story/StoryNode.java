@@ -25,8 +25,7 @@ final class StoryNode implements Waiter {
   final String name;
   private final Story story;
   private final LeaderLimits limits;
-  private StoryDisk disk = new StoryDisk();
-  private long incarnation;
+  StoryDisk disk;
   private @Nullable Node node;
   private @Nullable Runnable checkpointEnd;
   private String role = "";
@@ -40,16 +39,20 @@ final class StoryNode implements Waiter {
     this.name = name;
     this.story = story;
     this.limits = limits;
-    this.incarnation = story.nextId();
+    this.disk = new StoryDisk(story.nextId());
   }
 
   void start() throws ReflectiveOperationException {
-    Membership members = story.members(name);
+    start(story.members(name));
+  }
+
+  /** Starts with variables that list these nodes. */
+  void start(Membership members) throws ReflectiveOperationException {
     boolean durable = story.isDurable();
     long leaseNanos = durable ? limits.linkTimeoutNanos() : 0;
     Node.Settings settings =
         new Node.Settings(
-            new ProcessIdentity(incarnation, story.nextId()),
+            new ProcessIdentity(disk.incarnation, story.nextId()),
             members.self() == 0 ? members : null,
             durable ? 0 : 1,
             durable,
@@ -76,8 +79,7 @@ final class StoryNode implements Waiter {
   /** Takes away all its data. */
   void wipe() {
     crash();
-    disk = new StoryDisk();
-    incarnation = story.nextId();
+    disk = new StoryDisk(story.nextId());
   }
 
   void stallDisk(boolean stalled) {

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class RequestHeadsTest {
 
-  private final RequestHeads heads = new RequestHeads("f1:8080", () -> "");
+  private final RequestHeads heads =
+      new RequestHeads("f1:8080", () -> "", () -> "c1;to=f1", () -> "c1");
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 9, 10, 999, 1000, 16 << 10, (16 << 10) + 1, 1 << 20})
@@ -34,6 +35,7 @@ final class RequestHeadsTest {
     assertThat(request.method()).isEqualTo(HttpMethod.POST);
     assertThat(request.uri()).isEqualTo("/v1/replication/append");
     assertThat(request.headers().get("Host")).isEqualTo("f1:8080");
+    assertThat(request.headers().get("Quorate-Cluster")).isEqualTo("c1");
     assertThat(request.headers().get("Content-Type")).isEqualTo("application/octet-stream");
     assertThat(request.headers().getInt("Content-Length")).isEqualTo(bytes);
     assertThat(request.content().readableBytes()).isEqualTo(bytes);

@@ -1,0 +1,98 @@
+package io.quorate.core.identity;
+
+import io.quorate.core.data.Token;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a node says about its cluster in the header {@code Quorate-Cluster} of its messages. Fields
+ * that are 0, false or empty are left out, and unknown ones are ignored.
+ *
+ * <pre>
+ *  ID [;proposed=EPOCH] [;backup=LEADERSHIP_ID;revision=EPOCH.VERSION] [;first=EPOCH]
+ *     [;entered=EPOCH] [;serving=1] [;to=URL]
+ * </pre>
+ *
+ * IDs are hexadecimal, and epochs decimal.
+ *
+ * @param enteredEpoch the epoch of the node's data; 0 if it has never had any
+ * @param serving whether the node is a leader that no other node can have replaced
+ * @param to the URL by which a request's sender knows the receiver; empty in a response
+ */
+public record ClusterHeader(
+    ClusterIdentity identity, long enteredEpoch, boolean serving, String to) {
+
+  public static final String NAME = "quorate-cluster";
+
+  /** A header that says nothing but the identity. */
+  public static ClusterHeader of(ClusterIdentity identity) {
+    return new ClusterHeader(identity, 0, false, "");
+  }
+
+  /** Reads a header's value; empty if it is malformed. */
+  public static Optional<ClusterHeader> parse(String text) {
+    String[] parts = text.split(";", -1);
+    Map<String, String> fields = new HashMap<>();
+    for (int i = 1; i < parts.length; i++) {
+      String[] field = parts[i].split("=", 2);
+      fields.put(field[0], field.length == 2 ? field[1] : "");
+    }
+    try {
+      ClusterIdentity.Backup backup = null;
+      String leadershipId = fields.get("backup");
+      if (leadershipId != null) {
+        Optional<Token> revision = Token.parse(fields.getOrDefault("revision", ""));
+        if (revision.isEmpty()) {
+          return Optional.empty();
+        }
+        backup =
+            new ClusterIdentity.Backup(Long.parseUnsignedLong(leadershipId, 16), revision.get());
+      }
+      var identity =
+          new ClusterIdentity(
+              Long.parseUnsignedLong(parts[0], 16),
+              epoch(fields, "proposed"),
+              backup,
+              epoch(fields, "first"));
+      return Optional.of(
+          new ClusterHeader(
+              identity,
+              epoch(fields, "entered"),
+              fields.containsKey("serving"),
+              fields.getOrDefault("to", "")));
+    } catch (NumberFormatException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  private static long epoch(Map<String, String> fields, String name) {
+    return Long.parseLong(fields.getOrDefault(name, "0"));
+  }
+
+  /** The header's value. */
+  public String text() {
+    StringBuilder text = new StringBuilder(identity.hex());
+    append(text, "proposed", identity.proposedEpoch());
+    ClusterIdentity.Backup backup = identity.backup();
+    if (backup != null) {
+      text.append(";backup=").append(Long.toHexString(backup.leadershipId()));
+      text.append(";revision=").append(backup.revision());
+    }
+    append(text, "first", identity.firstEpoch());
+    append(text, "entered", enteredEpoch);
+    append(text, "serving", serving ? 1 : 0);
+    return to.isEmpty() ? text.toString() : text + ";to=" + to;
+  }
+
+  private static void append(StringBuilder text, String name, long value) {
+    if (value != 0) {
+      text.append(';').append(name).append('=').append(value);
+    }
+  }
+
+  /** Whether the node has neither data nor a cluster, and so fits into any. */
+  public boolean isBlank() {
+    return enteredEpoch == 0 && !identity.isBinding() && identity.backup() == null;
+  }
+}

@@ -1,0 +1,50 @@
+package io.quorate.log;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.quorate.core.identity.ClusterHeader;
+import io.quorate.core.identity.ClusterIdentity;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Locale;
+
+/**
+ * The file {@code cluster} of a data directory: one ASCII line with the identity as {@link
+ * ClusterHeader} writes it, a space, and the CRC32C of that text in eight hexadecimal digits.
+ * Earlier releases ignore the file.
+ */
+final class ClusterFile {
+
+  static final String FILE = "cluster";
+
+  private static final int MAX_BYTES = 1 << 10;
+
+  private ClusterFile() {}
+
+  /** Reads the identity; {@link ClusterIdentity#NONE} if there is no file. */
+  static ClusterIdentity read(StoredFiles storage) throws CorruptionException, IOException {
+    if (!storage.list().contains(FILE)) {
+      return ClusterIdentity.NONE;
+    }
+    ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES);
+    try (StorageFile file = storage.openToRead(FILE)) {
+      file.read(bytes, 0);
+    }
+    String line = US_ASCII.decode(bytes.flip()).toString();
+    String text = line.split(" ", 2)[0];
+    return ClusterHeader.parse(text)
+        .filter(any -> line.equals(withChecksum(text)))
+        .orElseThrow(() -> new CorruptionException(FILE, 0, "the checksum does not match"))
+        .identity();
+  }
+
+  static void write(Storage storage, ClusterIdentity identity) throws IOException {
+    DataDirectory.replace(
+        storage, FILE, US_ASCII.encode(withChecksum(ClusterHeader.of(identity).text())));
+  }
+
+  private static String withChecksum(String text) {
+    ByteBuffer bytes = US_ASCII.encode(text);
+    return String.format(Locale.ROOT, "%s %08x\n", text, Checksum.of(bytes, 0, bytes.limit()));
+  }
+}

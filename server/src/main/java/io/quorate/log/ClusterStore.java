@@ -1,0 +1,45 @@
+package io.quorate.log;
+
+import io.quorate.core.identity.ClusterIdentity;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the cluster identity to the data directory. It blocks the core's loop, which happens about
+ * twice in the life of a directory.
+ */
+public final class ClusterStore implements Predicate<ClusterIdentity> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterStore.class);
+  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final DataDirectory directory;
+  private boolean failing;
+  private long failedNanos;
+
+  public ClusterStore(DataDirectory directory) {
+    this.directory = directory;
+  }
+
+  /** Returns whether the identity is on the disk. */
+  @Override
+  public boolean test(ClusterIdentity identity) {
+    if (failing && System.nanoTime() - failedNanos < RETRY_NANOS) {
+      return false;
+    }
+    try {
+      directory.storeCluster(identity);
+      failing = false;
+    } catch (IOException failed) {
+      if (!failing) {
+        LOG.warn("cannot store the cluster ID, and will try again: {}", failed.toString());
+      }
+      failing = true;
+      failedNanos = System.nanoTime();
+    }
+    return !failing;
+  }
+}

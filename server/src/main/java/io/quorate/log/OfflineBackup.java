@@ -1,0 +1,82 @@
+package io.quorate.log;
+
+import io.quorate.core.data.Disk;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.state.NodeState;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.WritableByteChannel;
+import java.nio.file.Path;
+import java.util.Iterator;
+
+/** Makes a snapshot file from the data directory of a stopped node, without changing its data. */
+public final class OfflineBackup {
+
+  /**
+   * How much of a leader's snapshot is staged during replay; the log says when one went in place.
+   */
+  private static final long HISTORY_BYTES = 1 << 20;
+
+  private final SnapshotFile.Head head;
+  private final NodeState state;
+
+  private OfflineBackup(SnapshotFile.Head head, NodeState state) {
+    this.head = head;
+    this.state = state;
+  }
+
+  /**
+   * Reads the directory into memory.
+   *
+   * @throws RefusedException if it is no data directory, is in use, or has no complete state
+   */
+  public static OfflineBackup read(Path directory)
+      throws RefusedException, CorruptionException, IOException {
+    Storage storage = RealStorage.of(directory);
+    try {
+      DataDirectory.Identity identity = DataDirectory.identity(storage);
+      if (identity == null) {
+        throw new RefusedException(directory + " is empty; name a node's DATA_DIR");
+      }
+      if (!storage.lock()) {
+        throw new RefusedException(
+            directory + " is in use; stop its node, or download /v1/snapshot from it");
+      }
+      NodeState state = new NodeState(HISTORY_BYTES);
+      new Recovery(storage, identity.incarnation(), state.replay()).run();
+      state.attach(Disk.NONE);
+      if (state.isUninitialised() || !state.isComplete()) {
+        throw new RefusedException(
+            directory + " has not received all data from its leader; use another node's DATA_DIR");
+      }
+      state.store().endsAreAhead(identity.aheadMillis());
+      return new OfflineBackup(
+          new SnapshotFile.Head(
+              identity.incarnation(), identity.floor(), 0, state.head().ofBackup()),
+          state);
+    } finally {
+      storage.close();
+    }
+  }
+
+  /** Writes the snapshot. Call it once. */
+  public SnapshotFile.Summary writeTo(WritableByteChannel out) throws IOException {
+    var writer = new SnapshotFile.Writer(head);
+    long bytes = write(writer.bytes(), out);
+    for (Iterator<Mutation> entries = state.store().copy(Long.MAX_VALUE); entries.hasNext(); ) {
+      if (writer.add(entries.next())) {
+        bytes += write(writer.bytes(), out);
+      }
+    }
+    bytes += write(writer.end(0), out);
+    return new SnapshotFile.Summary(head, writer.entries(), bytes, 0);
+  }
+
+  private static int write(ByteBuffer part, WritableByteChannel out) throws IOException {
+    int bytes = part.remaining();
+    while (part.hasRemaining()) {
+      out.write(part);
+    }
+    return bytes;
+  }
+}

@@ -1,0 +1,93 @@
+package io.quorate.node;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.quorate.log.CorruptionException;
+import io.quorate.log.OfflineBackup;
+import io.quorate.log.RefusedException;
+import io.quorate.log.SnapshotFile;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Makes a snapshot file from the data directory of a stopped node. */
+@Command(
+    name = "backup",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Makes a snapshot file from the data directory of a stopped node.",
+      "It lacks the writes that this node had not received."
+    })
+final class BackupCommand implements Callable<Integer> {
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(paramLabel = "FILE", description = "the file to create, or - for standard output")
+  private Path file = Path.of("");
+
+  @Option(
+      names = "--data-dir",
+      paramLabel = "DIR",
+      description = "the node's directory. Default: DATA_DIR, if it is set")
+  private @Nullable Path directory;
+
+  @Override
+  public Integer call() {
+    CommandLine line = spec.commandLine();
+    Path from = directory != null ? directory : RestoreCommand.configured();
+    if (from == null || !Files.isDirectory(from)) {
+      String got = from == null ? "nothing, and DATA_DIR is not set" : "\"" + from + "\"";
+      line.getErr().println("--data-dir: got " + got + "; takes a node's data directory");
+      return NodeRun.EXIT_BAD_INPUT;
+    }
+    boolean piped = file.equals(RestoreCommand.STANDARD_STREAM);
+    if (!piped && Files.exists(file)) {
+      line.getErr().println("FILE: \"" + file + "\" exists; takes a file that does not exist yet");
+      return NodeRun.EXIT_BAD_INPUT;
+    }
+    try {
+      OfflineBackup backup = OfflineBackup.read(from);
+      SnapshotFile.Summary summary =
+          piped
+              ? backup.writeTo(new FileOutputStream(FileDescriptor.out).getChannel())
+              : save(backup);
+      (piped ? line.getErr() : line.getOut())
+          .println("saved " + RestoreCommand.described(summary) + (piped ? "" : " to " + file));
+      return 0;
+    } catch (RefusedException | CorruptionException refused) {
+      line.getErr().println("no backup was made: " + refused.getMessage());
+    } catch (IOException failed) {
+      line.getErr().println("no backup was made: " + FileFailure.inWords(failed));
+    }
+    return NodeRun.EXIT_CANNOT;
+  }
+
+  /** The file gets its name only once it is complete and on the disk. */
+  private SnapshotFile.Summary save(OfflineBackup backup) throws IOException {
+    Path partial = file.resolveSibling(file.getFileName() + ".unfinished");
+    try {
+      SnapshotFile.Summary summary;
+      try (FileChannel out = FileChannel.open(partial, CREATE, TRUNCATE_EXISTING, WRITE)) {
+        summary = backup.writeTo(out);
+        out.force(true);
+      }
+      Files.move(partial, file);
+      return summary;
+    } finally {
+      Files.deleteIfExists(partial);
+    }
+  }
+}

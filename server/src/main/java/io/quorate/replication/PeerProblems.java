@@ -1,0 +1,83 @@
+package io.quorate.replication;
+
+import io.quorate.core.data.Membership;
+import io.quorate.replication.api.HttpUrl;
+import io.quorate.replication.api.Identity;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs why this node does not fit with the nodes that contact it, and keeps the latest reason for
+ * {@code /readyz}. Owned by the core's loop.
+ */
+final class PeerProblems {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PeerProblems.class);
+
+  /**
+   * A problem is logged at most once in this time, and forgotten if it does not recur within it.
+   */
+  private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  private static final int MAX_LOGGED_PER_PERIOD = 16;
+
+  private final Identity identity;
+  private final Map<String, Long> loggedNanos = new HashMap<>();
+  private @Nullable String latest;
+  private long latestNanos;
+
+  PeerProblems(Identity identity) {
+    this.identity = identity;
+  }
+
+  void report(String problem, long nowNanos) {
+    latest = problem.replaceAll("\\p{Cntrl}", " "); // parts of it come from the other node
+    latestNanos = nowNanos;
+    loggedNanos.values().removeIf(logged -> nowNanos - logged > PERIOD_NANOS);
+    if (loggedNanos.size() < MAX_LOGGED_PER_PERIOD
+        && loggedNanos.putIfAbsent(latest, nowNanos) == null) {
+      LOG.warn(latest);
+    }
+  }
+
+  /** Null if no problem was reported lately. */
+  @Nullable String latest(long nowNanos) {
+    return nowNanos - latestNanos > PERIOD_NANOS ? null : latest;
+  }
+
+  /** Reports that this node, which is in no cluster yet, is not on its own list. */
+  void checkOwnList(long nowNanos) {
+    List<HttpUrl> urls = identity.clusterUrls();
+    boolean listed = urls.stream().anyMatch(url -> url.isSpelled(identity.nodeUrl()));
+    if (!urls.isEmpty() && !listed && latest(nowNanos) == null) {
+      report(
+          "NODE_URL "
+              + identity.nodeUrl()
+              + " is not in CLUSTER_URLS: correct one of them, or add this node to the running cluster with the command members",
+          nowNanos);
+    }
+  }
+
+  /** Reports that a candidate for a new cluster's first epoch has another list than this node. */
+  void checkCandidate(String candidate, Membership theirs, long nowNanos) {
+    List<HttpUrl> urls = identity.clusterUrls();
+    boolean same =
+        theirs.urls().size() == urls.size()
+            && IntStream.range(0, urls.size())
+                .allMatch(node -> theirs.find(urls.get(node).toString()) == node);
+    if (!urls.isEmpty() && !same) {
+      report(
+          candidate
+              + " starts a cluster of "
+              + String.join(",", theirs.urls())
+              + ", which differs from CLUSTER_URLS here: give all nodes the same list in the same order",
+          nowNanos);
+    }
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.core.identity;
+
+import org.jspecify.annotations.NullMarked;

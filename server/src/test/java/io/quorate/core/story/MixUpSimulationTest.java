@@ -1,0 +1,112 @@
+package io.quorate.core.story;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.quorate.core.story.MixUpOracle.Promise;
+import io.quorate.mutant.Mutant;
+import io.quorate.mutant.MutantSuite;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Checks that operators' mistakes lose nothing. {@code -Dquorate.mixUpSeeds=5000} runs more seeds.
+ */
+final class MixUpSimulationTest {
+
+  private static final long SEEDS = 60;
+
+  private static final List<Mutant> MUTANTS =
+      List.of(
+          Mutant.of(
+              "nodes with different IDs talk to each other",
+              Promise.KEPT_APART,
+              "ClusterConflict.java",
+              "if (its.isBinding() && theirs.isBinding()) {",
+              "if (its.isBinding() && theirs.isBinding() && its.id() == 0) {"),
+          Mutant.of(
+              "a node from before the restore is accepted if it has no ID",
+              Promise.KEPT_APART,
+              "ClusterConflict.java",
+              "&& node.enteredEpoch() >= restored.firstEpoch();",
+              ";"),
+          Mutant.of(
+              "a node handles the requests of another cluster",
+              Promise.KEPT_APART,
+              "ClusterGuard.java",
+              "return conflict != null || sender.to().isEmpty() ? conflict : misplacedAt(sender.to());",
+              "return sender.to().isEmpty() ? null : misplacedAt(sender.to());"),
+          Mutant.of(
+              "directories from different backups elect together",
+              Promise.RESTORED_EXACTLY,
+              "ClusterConflict.java",
+              "Objects.equals(its.backup(), theirs.backup())",
+              "(its.backup() == null) == (theirs.backup() == null)"),
+          Mutant.of(
+              "a restored node is not recognized",
+              Promise.NEW_REVISIONS,
+              "ClusterGuard.java",
+              "stored.derive(ClusterIdentity.restoredFrom(contents));",
+              ""),
+          Mutant.of(
+              "a restored cluster continues with the next epoch",
+              Promise.NEW_REVISIONS,
+              "ClusterGuard.java",
+              "Math.max(state.granted().epoch() + 1, wallMillis)",
+              "state.granted().epoch() + 1"),
+          Mutant.of(
+              "a restored node keeps its data in an established cluster",
+              Promise.REPAIRED,
+              "ClusterGuard.java",
+              "      discardRestored();\n",
+              ""),
+          Mutant.of(
+              "a disk is used at the address of another node",
+              Promise.KEPT_APART,
+              "ClusterGuard.java",
+              "members != null && hasOwnDisk ?",
+              "members != null && hasOwnDisk && url.isEmpty() ?"),
+          Mutant.of(
+              "a copy of a disk counts as another follower",
+              Promise.COUNTED_ONCE,
+              "ProcessIdentity.java",
+              "return incarnation == other.incarnation;",
+              "return equals(other);"),
+          Mutant.of(
+              "a configured list replaces the stored one",
+              Promise.WRITES_STAY,
+              "Roles.java",
+              "(kept.votes().epoch() > 0 || !kept.hasOthers(configured.others()))",
+              "kept.votes().epoch() > 0"),
+          Mutant.of(
+              "an ID is binding before any follower has stored it",
+              Promise.ONE_ID,
+              "ClusterGuard.java",
+              "holders >= Math.min(",
+              "holders >= 0 * Math.min("),
+          Mutant.of(
+              "a new leader ignores the IDs of its voters",
+              Promise.ONE_ID,
+              "ClusterGuard.java",
+              "      stored.observe(theirs.identity());\n",
+              ""));
+
+  @Test
+  void promisesHoldInEverySeed() {
+    LongStream.rangeClosed(1, Long.getLong("quorate.mixUpSeeds", SEEDS))
+        .parallel()
+        .forEach(
+            seed ->
+                assertThatCode(() -> new MixUpSimulation(seed).run())
+                    .as("seed %d", seed)
+                    .doesNotThrowAnyException());
+  }
+
+  @Test
+  void mutantsAreCaughtByTheExpectedPromises() throws IOException {
+    var suite = new MutantSuite("core", "mix-up-mutants.txt", new MixUpSeedRun(), MUTANTS);
+    suite.assertAllApply();
+    suite.assertSelectedAreCaught();
+  }
+}
