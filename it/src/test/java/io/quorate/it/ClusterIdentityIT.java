@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mixed-up disks and addresses, and the recovery steps of docs/operations.md. */
 @Tag("soak")
@@ -26,7 +28,7 @@ final class ClusterIdentityIT {
   void lastNodeBecomesANewClusterThatRefusesTheOldOne() throws Exception {
     ProcessCluster old = nodes.processes(PLAN);
     String oldId = Leading.clusterId(old.leader());
-    assertThat(old.leader().client().put("kept", "value", "w=2").status()).isEqualTo(200);
+    Written kept = old.leader().client().put("kept", "value", "w=2");
     ProcessNode last = old.follower(1);
     last.kill();
     Written lost = old.leader().client().put("lost", "value", "w=1");
@@ -54,6 +56,7 @@ final class ClusterIdentityIT {
     NodeClient leader = restored.leader().client();
     assertThat(Leading.clusterId(restored.leader())).isNotEmpty().isNotEqualTo(oldId);
     assertThat(leader.read("lost", "min_version=" + lost.token()).status()).isEqualTo(410);
+    assertThat(leader.read("kept", "min_version=" + kept.token()).status()).isEqualTo(200);
 
     ProcessNode follower = restored.follower(2);
     follower.kill();
@@ -98,12 +101,18 @@ final class ClusterIdentityIT {
         .contains("has the DATA_DIR of " + cluster.follower(1).url());
   }
 
-  @Test
-  void cloneOfARunningNodeStops() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void cloneOfARunningNodeStops(boolean ofLeader) throws Exception {
     ProcessCluster cluster = nodes.processes(PLAN);
+    ProcessNode original = ofLeader ? cluster.leader() : cluster.follower(1);
     ProcessNode clone = nodes.unstarted("clone", PLAN);
+    if (ofLeader) {
+      clone.tell(
+          PLAN.variablesOfLeader(cluster.followers().stream().map(NodeHandle::url).toList()));
+    }
     Files.createDirectories(clone.disk().path());
-    try (Stream<Path> files = Files.list(cluster.follower(1).disk().path())) {
+    try (Stream<Path> files = Files.list(original.disk().path())) {
       for (Path file : files.filter(each -> !each.toString().endsWith(".unfinished")).toList()) {
         Files.copy(file, clone.disk().path().resolve(file.getFileName()));
       }
@@ -112,7 +121,7 @@ final class ClusterIdentityIT {
     clone.spawn();
 
     assertThat(clone.awaitExit()).isOne();
-    assertThat(clone.printed()).contains("is a copy of that of " + cluster.follower(1).url());
+    assertThat(clone.printed()).contains("is a copy of that of " + original.url());
   }
 
   @Test

@@ -149,6 +149,12 @@ final class Candidacy {
     return other.epoch() >= leadership.epoch() && leadership.epoch() > 0;
   }
 
+  /** Whether the stored list of first nodes is no longer the one that this election began with. */
+  boolean hasStaleList() {
+    Membership stored = state.membership();
+    return stored != null && stored.votes().epoch() == 0 && !stored.urls().equals(members.urls());
+  }
+
   /** Whether a leader has answered. */
   boolean hasFoundLeader() {
     return electorate.leader() != null;

@@ -12,6 +12,7 @@ import io.quorate.core.identity.StoredIdentity;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +51,8 @@ public final class ClusterGuard {
   void start(long nowNanos) {
     Leadership entered = state.epochState().leadership();
     var contents =
-        new ClusterIdentity.Backup(entered.id(), new Token(entered.epoch(), state.lastVersion()));
+        new ClusterIdentity.Backup(
+            entered.id(), new Token(entered.epoch(), state.applied().through()));
     ClusterIdentity own = stored.get();
     if (own.isFreshlyRestored() && !contents.equals(own.backup())) {
       stored.derive(ClusterIdentity.NONE); // it was discarded, or an earlier release has run on it
@@ -107,8 +109,44 @@ public final class ClusterGuard {
         && sender.identity().isBinding()
         && sender.serving()) {
       discardRestored();
+      return "was restored from a backup, and now drops that data to join cluster "
+          + sender.identity().hex();
     }
     return conflict != null || sender.to().isEmpty() ? conflict : misplacedAt(sender.to());
+  }
+
+  /**
+   * Checks the list of nodes in a heartbeat. A first node that lost its disk goes by its variables,
+   * and too short a list would elect it without the nodes that have the latest writes.
+   *
+   * @return why this node refuses the heartbeat, worded to follow its name; null if it does not
+   */
+  public @Nullable String checkList(@Nullable ClusterHeader sender, Membership theirs) {
+    Membership ours = state.membership();
+    if (sender == null
+        || sender.enteredEpoch() > 0
+        || ours == null
+        || !hasOwnDisk()
+        || ours.votes().epoch() > 0) {
+      return null; // after a membership change, the response corrects the sender's list
+    }
+    List<String> urls = theirs.urls();
+    boolean same =
+        urls.size() == ours.urls().size()
+            && urls.stream().skip(1).allMatch(url -> ours.find(url) != Votes.NOBODY);
+    return same
+        ? null
+        : "belongs to a cluster of "
+            + String.join(",", ours.urls())
+            + ": correct FOLLOWER_URLS or CLUSTER_URLS of the first node";
+  }
+
+  /** A peer is out of reach. Unless it may have voted, its identity no longer matters. */
+  void onLost(int peer) {
+    Candidacy candidacy = roles.candidacy();
+    if (candidacy == null || candidacy.stage() == Candidacy.Stage.ASKING) {
+      stored.observe(peer, ClusterIdentity.NONE);
+    }
   }
 
   /**
@@ -123,9 +161,11 @@ public final class ClusterGuard {
 
   private @Nullable String misplacedAt(String url) {
     Membership members = state.membership();
-    boolean hasOwnDisk =
-        settings.durable() && !state.isUninitialised() && !stored.get().isFreshlyRestored();
-    return members != null && hasOwnDisk ? members.misplacedAt(url) : null;
+    return members != null && hasOwnDisk() ? members.misplacedAt(url) : null;
+  }
+
+  private boolean hasOwnDisk() {
+    return settings.durable() && !state.isUninitialised() && !stored.get().isFreshlyRestored();
   }
 
   /**
@@ -159,7 +199,7 @@ public final class ClusterGuard {
     }
     Leader leader = roles.leader();
     if (isElecting()) {
-      stored.observe(theirs.identity());
+      stored.observe(peer, theirs.identity());
     } else if (leader != null
         && !stored.get().isBinding()
         && reply.counts()

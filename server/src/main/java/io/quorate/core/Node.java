@@ -358,6 +358,7 @@ public final class Node {
 
   /** A request of this session failed, or was not answered in time. */
   public void onLost(int peer, long session, long nowNanos) {
+    guard.onLost(peer);
     Leader leading = roles.leader();
     Candidacy running = roles.candidacy();
     if (leading != null) {

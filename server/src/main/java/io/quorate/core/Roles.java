@@ -36,6 +36,12 @@ final class Roles {
   /** A leader steps down when its disk has persisted nothing new for this many link timeouts. */
   private static final int STUCK_TIMEOUTS = 3;
 
+  /**
+   * Link timeouts between elections at new addresses: time for a pause and a pre-vote at the stored
+   * ones.
+   */
+  private static final int MOVE_PAUSE_TIMEOUTS = 4;
+
   private final Node.Settings settings;
   private final NodeState state;
   private final RoleMaker maker;
@@ -117,7 +123,9 @@ final class Roles {
       boolean mayHaveMoved =
           kept.votes().epoch() == 0 && kept.urls().size() == configured.urls().size();
       moved = mayHaveMoved ? configured : null;
-      configured = kept.withSettingsOf(configured);
+      // A quorum that was meant for a list of another length is ignored with it.
+      configured =
+          mayHaveMoved || kept.votes().epoch() > 0 ? kept.withSettingsOf(configured) : kept;
     }
     if (configured != null && !settings.durable()) {
       leader = maker.inMemory(configured, nowNanos);
@@ -264,7 +272,7 @@ final class Roles {
         failedNanos = nowNanos;
         leaderless &= !running.hasFoundLeader();
         if (running.cause() == Cause.MOVED) { // the stored addresses get their turn
-          nextMoveNanos = nowNanos + 2 * settings.limits().linkTimeoutNanos();
+          nextMoveNanos = nowNanos + MOVE_PAUSE_TIMEOUTS * settings.limits().linkTimeoutNanos();
         }
         outbox.close();
         comesBack = (running.cause() == Cause.LED_LAST || comesBack) && !running.isReplaced();
@@ -401,7 +409,10 @@ final class Roles {
     released = Leadership.NONE;
     Candidacy running = candidacy;
     if (running != null
-        && (running.cause() != Cause.ORDER || running.isBehind(leadership) || isRemoved())) {
+        && (running.cause() != Cause.ORDER
+            || running.isBehind(leadership)
+            || isRemoved()
+            || running.hasStaleList())) {
       running.giveUp("epoch " + leadership.epoch() + " has begun");
       afterCandidacy(nowNanos);
       comesBack = false;

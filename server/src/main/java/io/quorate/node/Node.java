@@ -7,6 +7,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
 import io.quorate.access.Credentials;
 import io.quorate.access.UnusableFileException;
+import io.quorate.core.data.Membership;
 import io.quorate.core.state.NodeState;
 import io.quorate.http.HttpServer;
 import io.quorate.http.forward.CloneCheck;
@@ -200,9 +201,20 @@ final class Node {
       disk.start(live::persisted);
     }
     new LogFacts(identity.id(), live::epoch).tell();
+    boolean ignoresList = StoredMembers.ignoresList(config, state);
+    CloneCheck cloneCheck =
+        new CloneCheck(identity, live::unreachedUrl, toLeader, owner, Fatal::unusableData);
+    Membership stored = state.membership();
+    if (config.role() == Role.LEADER
+        && stored != null
+        && !stored.isRemoved()
+        && stored.find(addresses.forNodes()) != stored.self()) {
+      // The start replaces the first node's stored URL with the configured one.
+      cloneCheck.checkNow(stored.urls().get(stored.self()));
+    }
     live.start().toCompletableFuture().join();
     reading.cancel(false);
-    if (config.role() == Role.LEADER && disk != null) {
+    if (config.role() == Role.LEADER && disk != null && !ignoresList) {
       new StartSettings(
               config.settings(),
               config.followerUrls().size(),
@@ -214,7 +226,7 @@ final class Node {
           .tell();
     }
     if (disk != null) {
-      new CloneCheck(identity, live::unreachedUrl, toLeader, owner, Fatal::unusableData).start();
+      cloneCheck.start();
     }
     if (!config.spareFor().isEmpty()) {
       new Spare(

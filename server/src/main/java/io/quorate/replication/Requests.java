@@ -99,8 +99,14 @@ final class Requests {
       Answering answering =
           new Answering(answerFormat(formats, body), ReplicationFormat.isOfElection(path));
       switch (path) {
-        case ReplicationFormat.HEARTBEAT ->
-            heartbeat(ReplicationFormat.readHeartbeat(body), sender, answering, now);
+        case ReplicationFormat.HEARTBEAT -> {
+          HeartbeatMessage message = ReplicationFormat.readHeartbeat(body);
+          String wrongList = core.guard().checkList(sender, message.card().members());
+          if (wrongList != null) {
+            return misdirected(wrongList, now);
+          }
+          heartbeat(message, sender, answering, now);
+        }
         case ReplicationFormat.APPEND ->
             core.onAppend(ReplicationFormat.readAppend(body), answering, now);
         case ReplicationFormat.SNAPSHOT ->

@@ -60,6 +60,12 @@ final class RareMutantsTest {
               "required() <= mostHolders;",
               "required() <= mostHolders + 1;"),
           Mutant.of(
+              "a restored node accepts a node without a cluster header",
+              "ClusterGuardTest#restoredNodeRefusesANodeWithoutHeader",
+              "ClusterGuard.java",
+              "own.backup() == null || own.isBinding()",
+              "true"),
+          Mutant.of(
               "a candidacy without progress never ends",
               "CandidacyTest#candidateGivesUpWhileAnUnreachableLeaderHoldsTooManyLeases",
               "Candidacy.java",

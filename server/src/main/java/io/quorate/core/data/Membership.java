@@ -127,7 +127,7 @@ public record Membership(
             + urls.get(self)
             + ", but the address of "
             + urls.get(node)
-            + ": give it its own DATA_DIR back, or an empty one";
+            + ": give it its own DATA_DIR back; if all nodes have moved, restore a backup";
   }
 
   /** Whether the same nodes count and learn. */

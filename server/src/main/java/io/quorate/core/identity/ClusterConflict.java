@@ -25,7 +25,7 @@ public final class ClusterConflict {
     if (its.isFreshlyRestored() && theirs.isBinding()) {
       return "was restored from a backup, and counts as empty in cluster "
           + theirs.hex()
-          + ": its data is replaced once that cluster's leader serves";
+          + ": its data is replaced once that cluster's leader serves; if none does, empty its DATA_DIR";
     }
     if (its.isBinding() && theirs.isFreshlyRestored()) {
       return "belongs to cluster "

@@ -1,5 +1,7 @@
 package io.quorate.core.identity;
 
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** A node's cluster identity, which changes only once the change is on the disk. */
@@ -8,8 +10,8 @@ public final class StoredIdentity {
   /** Any thread may read it. */
   private volatile ClusterIdentity identity = ClusterIdentity.NONE;
 
-  /** The preferred identity among the nodes that responded during this node's latest election. */
-  private ClusterIdentity observed = ClusterIdentity.NONE;
+  /** What each peer last reported during this node's latest election. */
+  private final Map<Integer, ClusterIdentity> observed = new TreeMap<>();
 
   private Predicate<ClusterIdentity> store = any -> true;
 
@@ -41,16 +43,16 @@ public final class StoredIdentity {
   }
 
   public void beginElection() {
-    observed = ClusterIdentity.NONE;
+    observed.clear();
   }
 
-  public void observe(ClusterIdentity ofPeer) {
-    observed = observed.orPreferred(ofPeer);
+  public void observe(int peer, ClusterIdentity ofPeer) {
+    observed.put(peer, ofPeer);
   }
 
   /** The identity that this node continues with if it wins its election. */
   public ClusterIdentity preferred() {
-    return identity.orPreferred(observed);
+    return observed.values().stream().reduce(identity, ClusterIdentity::orPreferred);
   }
 
   /** This node has won the epoch; {@code newId} is used if no voter knows an ID. */

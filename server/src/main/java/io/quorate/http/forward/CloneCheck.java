@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.http.text.JsonText;
 import io.quorate.replication.api.Identity;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -31,38 +32,51 @@ public record CloneCheck(
 
   /** Checks now, and again for as long as the node runs. */
   public void start() {
-    loop.execute(this::check);
+    loop.execute(this::poll);
   }
 
-  private void check() {
+  /** Checks one URL, and waits briefly for the result. Not on the loop. */
+  public void checkNow(String url) {
+    CompletableFuture<Boolean> done = new CompletableFuture<>();
+    loop.execute(() -> check(url, () -> done.complete(true)));
+    done.completeOnTimeout(false, PAUSE_MILLIS, TimeUnit.MILLISECONDS).join();
+  }
+
+  private void poll() {
     String url = unreachedUrl.get();
     if (url == null) {
       checkLater();
     } else {
-      new OwnRequest(HttpMethod.GET, "/v1/status", "", (code, status) -> onStatus(url, status))
-          .send(url, connections, loop);
+      check(url, this::checkLater);
     }
   }
 
-  private void onStatus(String url, String status) {
-    if (isOfOriginal(status)) {
-      found.accept(
-          "DATA_DIR is a copy of that of "
-              + url
-              + ", which is running: start this node with an empty one");
-    } else {
-      checkLater();
-    }
+  private void check(String url, Runnable then) {
+    long sentMillis = identity.uptimeMillis();
+    new OwnRequest(
+            HttpMethod.GET,
+            "/v1/status",
+            "",
+            (code, status) -> {
+              if (isOfOriginal(status, sentMillis)) {
+                found.accept(
+                    "DATA_DIR is a copy of that of "
+                        + url
+                        + ", which is running: start this node with an empty one");
+              }
+              then.run();
+            })
+        .send(url, connections, loop);
   }
 
   private void checkLater() {
-    loop.schedule(this::check, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    loop.schedule(this::poll, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** A process that has run for longer than this one is another process. */
-  private boolean isOfOriginal(String status) {
+  /** This process would have reported an uptime between that at the request and that now. */
+  private boolean isOfOriginal(String status, long sentMillis) {
     boolean sameData = false;
-    boolean older = false;
+    boolean otherProcess = false;
     try (JsonParser json = JsonText.FACTORY.createParser(status)) {
       json.nextToken();
       for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
@@ -70,13 +84,16 @@ public record CloneCheck(
         switch (name) {
           case "incarnation" ->
               sameData = identity.incarnationHex().equals(json.getValueAsString());
-          case "uptime_ms" -> older = json.getValueAsLong() > identity.uptimeMillis();
+          case "uptime_ms" ->
+              otherProcess =
+                  json.getValueAsLong() < sentMillis
+                      || json.getValueAsLong() > identity.uptimeMillis();
           default -> json.skipChildren();
         }
       }
     } catch (IOException noStatus) {
       return false;
     }
-    return sameData && older;
+    return sameData && otherProcess;
   }
 }

@@ -17,6 +17,14 @@ public final class StoredMembers {
 
   private StoredMembers() {}
 
+  /** Whether the configured list is ignored for its length, and with it the write quorum. */
+  public static boolean ignoresList(NodeConfig config, NodeState state) {
+    Membership stored = state.isUninitialised() ? null : state.membership();
+    return stored != null
+        && stored.votes().epoch() == 0
+        && stored.others().size() != config.followerUrls().size();
+  }
+
   /**
    * Returns why the node must not start with these variables, and logs those that are ignored.
    *
@@ -42,6 +50,10 @@ public final class StoredMembers {
           "FOLLOWER_URLS: is not set, but DATA_DIR belongs to a cluster with "
               + String.join(",", others)
               + "; set it again, or start this node without ROLE");
+    }
+    if (others.isEmpty() && !config.followerUrls().isEmpty()) {
+      return Optional.of(
+          "DATA_DIR belongs to a node without followers, which stays alone; to give it followers, make a backup and restore it on all nodes");
     }
     List<String> followers = config.followerUrls().stream().map(HttpUrl::toString).toList();
     boolean listDiffers =

@@ -120,6 +120,9 @@ final class SimLink {
     this.<Reply>transmit(
         request,
         (node, answer) -> {
+          if (node.guard().checkList(sender, told) != null) {
+            throw new PromiseBroken(Promise.CONVERGENCE, target + " refuses the list " + told);
+          }
           long now = target.nowNanos();
           node.onHeartbeat(message, address, told, answer, now);
           node.onTime(message.leadership(), sentMillis, now);

@@ -47,7 +47,7 @@ final class MixUpSimulation {
         case 2 -> restoreOnly(node);
         case 3 -> swapDisks(node, shuffled.get(1));
         case 4 -> cloneDisk(shuffled.get(1), node);
-        case 5 -> shortenFirstList();
+        case 5 -> changeFirstList();
         default -> upgrade();
       }
       calm();
@@ -71,7 +71,8 @@ final class MixUpSimulation {
     StoryDisk backup = oracle.backUp();
     storm();
     calm();
-    StoryDisk missed = random.nextInt(3) == 0 ? oracle.backUp() : node.disk;
+    StoryDisk before = node.disk;
+    StoryDisk missed = random.nextInt(3) == 0 ? oracle.backUp() : before;
     if (random.nextBoolean()) {
       missed.cluster = ClusterIdentity.NONE; // as an earlier release left it
     }
@@ -84,7 +85,17 @@ final class MixUpSimulation {
     }
     story.run(random.nextInt(2) * 2_000L);
     intrude(node, missed);
+    if (missed.cluster.equals(ClusterIdentity.NONE)
+        && missed.equals(before)
+        && random.nextBoolean()) {
+      // An earlier release is refused only while the restored cluster has no ID, so it must not
+      // stand later.
+      story.withoutHeaders = node.name::equals;
+      node.paused = true;
+    }
     storm();
+    story.withoutHeaders = name -> false;
+    node.paused = false;
     mount(node, new StoryDisk(story.nextId()));
   }
 
@@ -130,16 +141,30 @@ final class MixUpSimulation {
     mount(clone, own);
   }
 
-  private void shortenFirstList() throws ReflectiveOperationException {
+  /**
+   * The first node starts with a shorter list, or one with a wrong address, and perhaps without its
+   * data.
+   */
+  private void changeFirstList() throws ReflectiveOperationException {
     StoryNode first = nodes.get(0);
     first.promote(false);
+    story.run(2_000);
     calm();
-    first.crash();
+    List<String> urls = new ArrayList<>(story.members(first.name).urls());
+    urls.remove(urls.size() - 1);
+    boolean wiped = random.nextInt(3) == 0;
+    if (random.nextBoolean()) {
+      urls.add(Story.SCHEME + Story.GONE);
+    } else if (!wiped) {
+      urls.subList(1 + random.nextInt(2), urls.size()).clear();
+    }
+    nodes.forEach(StoryNode::crash);
+    if (wiped) {
+      first.wipe();
+    }
+    first.start(new Membership(urls, 0, 0, 0, 0));
     storm();
-    List<String> urls = story.members(first.name).urls();
     first.crash();
-    first.start(new Membership(urls.subList(0, 1 + random.nextInt(2)), 0, 0, 0, 0));
-    storm();
   }
 
   /** All nodes start without an ID, and some cannot store one for a while. */
@@ -152,7 +177,15 @@ final class MixUpSimulation {
       node.start();
     }
     storm();
-    nodes.forEach(node -> node.disk.refusesIdentity = false);
+    nodes.forEach(StoryNode::crash);
+    for (StoryNode node : nodes) {
+      node.disk.refusesIdentity = false;
+      node.start();
+    }
+    nodes.stream()
+        .filter(node -> node.disk.cluster.id() == 0)
+        .findFirst()
+        .ifPresent(MixUpSimulation::promote);
     storm();
   }
 

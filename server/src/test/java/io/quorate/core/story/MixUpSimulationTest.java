@@ -62,11 +62,35 @@ final class MixUpSimulationTest {
               "      discardRestored();\n",
               ""),
           Mutant.of(
+              "a restored node drops its data for a leader that does not serve",
+              Promise.NEW_REVISIONS,
+              "ClusterGuard.java",
+              "&& sender.serving()",
+              ""),
+          Mutant.of(
+              "the responses of another cluster are accepted",
+              Promise.KEPT_APART,
+              "ClusterGuard.java",
+              "if (conflict != null) {",
+              "if (conflict != null && responder != null) {"),
+          Mutant.of(
+              "an empty first node is elected by its own list",
+              Promise.REPAIRED,
+              "ClusterGuard.java",
+              "boolean same =",
+              "boolean same = !urls.isEmpty() ||"),
+          Mutant.of(
+              "a new list counts although one of its nodes is missing",
+              Promise.REPAIRED,
+              "CandidacySettings.java",
+              "cause == Cause.MOVED ? 0 : minWriteQuorum",
+              "minWriteQuorum"),
+          Mutant.of(
               "a disk is used at the address of another node",
               Promise.KEPT_APART,
               "ClusterGuard.java",
-              "members != null && hasOwnDisk ?",
-              "members != null && hasOwnDisk && url.isEmpty() ?"),
+              "hasOwnDisk() ?",
+              "hasOwnDisk() && url.isEmpty() ?"),
           Mutant.of(
               "a copy of a disk counts as another follower",
               Promise.COUNTED_ONCE,
@@ -75,7 +99,7 @@ final class MixUpSimulationTest {
               "return equals(other);"),
           Mutant.of(
               "a configured list replaces the stored one",
-              Promise.WRITES_STAY,
+              Promise.REPAIRED,
               "Roles.java",
               "(kept.votes().epoch() > 0 || !kept.hasOthers(configured.others()))",
               "kept.votes().epoch() > 0"),
@@ -87,9 +111,9 @@ final class MixUpSimulationTest {
               "holders >= 0 * Math.min("),
           Mutant.of(
               "a new leader ignores the IDs of its voters",
-              Promise.ONE_ID,
+              Promise.REPAIRED,
               "ClusterGuard.java",
-              "      stored.observe(theirs.identity());\n",
+              "      stored.observe(peer, theirs.identity());\n",
               ""));
 
   @Test

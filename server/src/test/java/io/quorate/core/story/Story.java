@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Replays a story: carries out its commands, which begin with {@code >}, and tells below each what
@@ -51,6 +52,10 @@ import java.util.function.LongSupplier;
 final class Story {
 
   static final String SCHEME = "story://";
+
+  /** The name of a node that never runs. */
+  static final String GONE = "gone";
+
   private static final long MILLI = 1_000_000;
   private static final long STEP_MILLIS = 20;
 
@@ -66,8 +71,8 @@ final class Story {
   /** Whether requests say for which URL they are meant. */
   boolean namesReceivers = true;
 
-  /** Whether messages carry the cluster header. */
-  boolean sendsHeaders = true;
+  /** The nodes that run an earlier release, which knows no cluster header. */
+  Predicate<String> withoutHeaders = name -> false;
 
   private boolean automatic;
   private boolean durable = true;
@@ -106,7 +111,7 @@ final class Story {
     switch (words.get(0)) {
       case "elect" -> automatic = true;
       case "use" -> durable = false;
-      case "send" -> sendsHeaders = false;
+      case "send" -> withoutHeaders = name -> true;
       case "start" -> start(rest);
       case "put", "delete" -> write(rest);
       case "read" -> node(last).read(Key.of(rest.get(0)));
@@ -204,6 +209,9 @@ final class Story {
   }
 
   StoryNode node(String name) {
+    if (name.equals(GONE)) {
+      return new StoryNode(name, this, limits);
+    }
     return Objects.requireNonNull(nodes.get(name), () -> "no node " + name);
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.core.story;
 
+import io.quorate.core.ClusterGuard;
 import io.quorate.core.Cores;
 import io.quorate.core.LeaderAddress;
 import io.quorate.core.Node;
@@ -72,6 +73,7 @@ final class StoryLinks extends Nowhere {
     Node process = home.node();
     long[] opened = sessions;
     long session = sessions[peer];
+    Membership members = Objects.requireNonNull(process.state().membership());
     ClusterHeader sender = requestHeader(peer);
     Runnable lost =
         () -> {
@@ -83,12 +85,15 @@ final class StoryLinks extends Nowhere {
         reply -> {
           long sentMillis = target.node().clusterMillis(story.nowNanos());
           ClusterHeader responder =
-              story.sendsHeaders ? target.node().guard().responseHeader() : null;
+              story.withoutHeaders.test(target.name)
+                  ? null
+                  : target.node().guard().responseHeader();
           Runnable arrives =
               () -> {
                 if (home.isRunning(process) && opened == sessions) {
                   if (reply instanceof Reply response) {
-                    if (process.guard().checkResponse(peer, responder, response) != null) {
+                    if (!story.withoutHeaders.test(home.name)
+                        && process.guard().checkResponse(peer, responder, response) != null) {
                       lost.run();
                       return;
                     }
@@ -101,7 +106,10 @@ final class StoryLinks extends Nowhere {
         };
     Runnable handle =
         () -> {
-          String conflict = target.node().guard().checkRequest(sender);
+          String conflict =
+              story.withoutHeaders.test(target.name)
+                  ? null
+                  : conflict(target.node().guard(), sender, members);
           if (conflict == null) {
             ask.accept(target.node(), answer);
           } else {
@@ -112,9 +120,17 @@ final class StoryLinks extends Nowhere {
     story.network.send(new Message(home.name, target.name, words, arrives, lost));
   }
 
+  private static @Nullable String conflict(
+      ClusterGuard guard, @Nullable ClusterHeader sender, Membership members) {
+    String conflict = guard.checkRequest(sender);
+    return conflict != null ? conflict : guard.checkList(sender, members);
+  }
+
   private @Nullable ClusterHeader requestHeader(int peer) {
     String to = story.namesReceivers ? Story.SCHEME + peers.get(peer).name : "";
-    return story.sendsHeaders ? home.node().guard().requestHeader(to, story.nowNanos()) : null;
+    return story.withoutHeaders.test(home.name)
+        ? null
+        : home.node().guard().requestHeader(to, story.nowNanos());
   }
 
   @Override

@@ -1,0 +1,65 @@
+package io.quorate.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.data.EpochState;
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Membership;
+import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.Reply;
+import io.quorate.core.data.VersionRanges;
+import io.quorate.core.identity.ClusterHeader;
+import io.quorate.core.identity.ClusterIdentity;
+import io.quorate.core.state.NodeState;
+import io.quorate.core.state.TestLimits;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class ClusterGuardTest {
+
+  private static final Leadership EARLIER = new Leadership(3, 33);
+
+  private final NodeState state = new NodeState(1 << 20);
+
+  private Node startFirstNode() {
+    var members = new Membership(List.of("http://n0", "http://n1", "http://n2"), 0, 1, 0, 0);
+    var settings =
+        new Node.Settings(
+            new ProcessIdentity(1, 1),
+            members,
+            0,
+            true,
+            () -> true,
+            1,
+            1_000,
+            1_000,
+            new TestLimits().make(),
+            Cores.WALL,
+            () -> 99);
+    Node node = new Node(settings, state, new Nowhere(), () -> {}, 0);
+    node.start(0);
+    node.tick(0);
+    return node;
+  }
+
+  @Test
+  void restoredNodeRefusesANodeWithoutHeader() {
+    state.enter(new EpochState(EARLIER, 0, false, false, List.of()));
+    assertThat(startFirstNode().guard().checkRequest(null)).contains("was restored from a backup");
+  }
+
+  @Test
+  void newClusterDoesNotTakeTheIdOfANodeThatHasGone() {
+    Node node = startFirstNode();
+    var foreign = new ClusterHeader(new ClusterIdentity(7, 0, null, 0), 3, false, "");
+    var reply =
+        new Reply(
+            Reply.Verdict.ACCEPTED, new ProcessIdentity(2, 2), EARLIER, 0, 0, new VersionRanges());
+    assertThat(node.guard().checkResponse(0, foreign, reply)).isNull();
+    assertThat(state.cluster().preferred().id()).isEqualTo(7);
+
+    node.onLost(0, 1, 0);
+
+    assertThat(state.cluster().preferred()).isEqualTo(ClusterIdentity.NONE);
+  }
+}
