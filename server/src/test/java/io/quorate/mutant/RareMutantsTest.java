@@ -66,6 +66,12 @@ final class RareMutantsTest {
               "own.backup() == null || own.isBinding()",
               "true"),
           Mutant.of(
+              "a follower merges data of another leadership",
+              "survivor-keeps-its-data.txt",
+              "Follower.java",
+              "(newer && (heartbeat.granted() || state.isEmpty()))",
+              "newer"),
+          Mutant.of(
               "a candidacy without progress never ends",
               "CandidacyTest#candidateGivesUpWhileAnUnreachableLeaderHoldsTooManyLeases",
               "Candidacy.java",

@@ -164,12 +164,6 @@ final class ReplicationMutants {
             "follower.next = follower.acknowledged.through() + 1;",
             "follower.next = writes.lastVersion() + 1;"),
         Mutant.of(
-            "a follower merges data of another leadership",
-            Promise.OTHER_LEADERSHIP,
-            "Follower.java",
-            "(newer && (heartbeat.granted() || state.isEmpty()))",
-            "newer"),
-        Mutant.of(
             "a restarted leader leads over data of others",
             Promise.OTHER_LEADERSHIP,
             "LeadershipClaim.java",

@@ -186,8 +186,10 @@ final class SimLink {
         reply -> home.node().onInviteReply(reply, home.nowNanos()));
   }
 
-  private ClusterHeader requestHeader() {
-    return home.node().guard().requestHeader(SimNode.url(target.index), home.nowNanos());
+  private @Nullable ClusterHeader requestHeader() {
+    return world.clusterHeaders
+        ? home.node().guard().requestHeader(SimNode.url(target.index), home.nowNanos())
+        : null;
   }
 
   private Request asks(long number) {
@@ -340,7 +342,8 @@ final class SimLink {
           answered.accept(value);
           NodeWatch from = target.watch();
           long sentMillis = target.node().clusterMillis(target.nowNanos());
-          ClusterHeader responder = target.node().guard().responseHeader();
+          ClusterHeader responder =
+              world.clusterHeaders ? target.node().guard().responseHeader() : null;
           Runnable arrives =
               () -> {
                 if (ofElection

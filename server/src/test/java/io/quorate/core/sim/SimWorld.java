@@ -19,11 +19,17 @@ final class SimWorld {
   final List<SimNode> nodes = new ArrayList<>();
   private final boolean traced;
 
+  /**
+   * Whether nodes send the cluster header. Earlier releases do not, and must be safe without it.
+   */
+  final boolean clusterHeaders;
+
   SimWorld(long seed, Tally tally, boolean traced) {
     this.seed = seed;
     this.plan = Plan.draw(randomFor("plan"));
     this.tally = tally;
     this.traced = traced;
+    this.clusterHeaders = randomFor("cluster headers").nextBoolean();
     this.network = new SimNetwork(timeline, randomFor("network"), plan, tally);
     this.oracle = new Oracle(this);
     trace(plan::toString);
