@@ -11,7 +11,7 @@ import io.quorate.bench.rows.CatchUpRows;
 import io.quorate.bench.rows.RestartRows;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.bench.tools.Tool;
-import io.quorate.loadgen.client.JsonObject;
+import io.quorate.charts.json.JsonValue;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Refusal;
 import java.nio.charset.StandardCharsets;
@@ -84,7 +84,7 @@ final class DurableRowsTest {
 
   @Test
   void statusShowsTheBytesSentToEachFollower() throws Exception {
-    JsonObject status =
+    JsonValue status =
         read(
             """
             {"followers": [{"url": "http://127.0.0.1:9000", "sent_bytes": 1},
@@ -95,7 +95,7 @@ final class DurableRowsTest {
 
   @Test
   void statusWithoutSentBytesIsNoMeasurement() throws Exception {
-    JsonObject status = read("{\"followers\": [{\"url\": \"http://127.0.0.1:9001\"}]}");
+    JsonValue status = read("{\"followers\": [{\"url\": \"http://127.0.0.1:9001\"}]}");
     assertThatThrownBy(() -> CatchUpRows.sentBytes(status, FOLLOWER))
         .hasMessageContaining("no sent_bytes of http://127.0.0.1:9001");
     assertThatThrownBy(() -> CatchUpRows.sentBytes(read("{}"), FOLLOWER))
@@ -143,7 +143,7 @@ final class DurableRowsTest {
         .endsWith("--", "postgres", "-D", "x");
   }
 
-  private static JsonObject read(String json) {
-    return Objects.requireNonNull(JsonObject.read(json.getBytes(StandardCharsets.UTF_8)));
+  private static JsonValue read(String json) {
+    return Objects.requireNonNull(JsonValue.parseObject(json.getBytes(StandardCharsets.UTF_8)));
   }
 }

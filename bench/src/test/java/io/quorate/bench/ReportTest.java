@@ -7,7 +7,7 @@ import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.TableText;
 import io.quorate.bench.tools.Samples;
-import io.quorate.loadgen.client.JsonObject;
+import io.quorate.charts.json.JsonValue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -55,20 +55,20 @@ final class ReportTest {
 
   @Test
   void jsonContainsTheSameResults() {
-    JsonObject json =
+    JsonValue json =
         Objects.requireNonNull(
-            JsonObject.read(JsonReport.of(RUN).getBytes(StandardCharsets.UTF_8)));
-    assertThat(json.text("schema")).isEqualTo(JsonReport.SCHEMA);
-    assertThat(json.text("command")).isEqualTo("./quorate bench --rounds 3");
-    List<JsonObject> rows = Objects.requireNonNull(json.objects("rows"));
+            JsonValue.parseObject(JsonReport.of(RUN).getBytes(StandardCharsets.UTF_8)));
+    assertThat(json.getString("schema")).isEqualTo(JsonReport.SCHEMA);
+    assertThat(json.getString("command")).isEqualTo("./quorate bench --rounds 3");
+    List<JsonValue> rows = Objects.requireNonNull(json.getObjects("rows"));
     assertThat(rows).hasSize(4);
-    assertThat(rows.get(0).text("row")).isEqualTo("get");
-    assertThat(rows.get(0).decimal("median")).isEqualTo(0.99);
-    assertThat(rows.get(0).decimal("least")).isEqualTo(0.9);
-    assertThat(rows.get(0).decimal("most")).isEqualTo(1.2);
-    assertThat(rows.get(1).text("verdict")).isEqualTo("not met");
-    assertThat(rows.get(3).text("verdict")).isEqualTo("skipped");
-    assertThat(rows.get(3).decimal("median")).isNull();
+    assertThat(rows.get(0).getString("row")).isEqualTo("get");
+    assertThat(rows.get(0).getDouble("median")).isEqualTo(0.99);
+    assertThat(rows.get(0).getDouble("least")).isEqualTo(0.9);
+    assertThat(rows.get(0).getDouble("most")).isEqualTo(1.2);
+    assertThat(rows.get(1).getString("verdict")).isEqualTo("not met");
+    assertThat(rows.get(3).getString("verdict")).isEqualTo("skipped");
+    assertThat(rows.get(3).getDouble("median")).isNull();
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.quorate.charts;
 
+import io.quorate.charts.json.JsonException;
+import io.quorate.charts.json.JsonValue;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -29,6 +31,10 @@ public final class SweepFile {
    *     and what was expected
    */
   public static Sweep read(Path file) throws UnusableSweepException {
-    return SweepReader.sweep(JsonValue.read(file));
+    try {
+      return SweepReader.sweep(JsonValue.read(file, "a sweep's results"));
+    } catch (JsonException e) {
+      throw new UnusableSweepException(e);
+    }
   }
 }

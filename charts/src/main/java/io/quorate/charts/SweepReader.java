@@ -1,5 +1,7 @@
 package io.quorate.charts;
 
+import io.quorate.charts.json.JsonException;
+import io.quorate.charts.json.JsonValue;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -14,15 +16,15 @@ final class SweepReader {
 
   private SweepReader() {}
 
-  static Sweep sweep(JsonValue json) throws UnusableSweepException {
+  static Sweep sweep(JsonValue json) throws JsonException {
     JsonValue schema = json.field("schema");
-    if (schema.integer(0, Integer.MAX_VALUE) != Sweep.SCHEMA) {
+    if (schema.asInt(0, Integer.MAX_VALUE) != Sweep.SCHEMA) {
       throw schema.unexpected(Sweep.SCHEMA + ", the schema this program reads");
     }
     Sweep.Settings settings = SettingsReader.settings(json.field("settings"));
     return new Sweep(
         instant(json.field("started_at")),
-        json.field("complete").flag(),
+        json.field("complete").asBoolean(),
         texts(json.field("command")),
         settings,
         machine(json.field("machine")),
@@ -33,8 +35,8 @@ final class SweepReader {
         proof(json.field("proof")));
   }
 
-  private static String instant(JsonValue json) throws UnusableSweepException {
-    String text = json.text();
+  private static String instant(JsonValue json) throws JsonException {
+    String text = json.asString();
     try {
       Instant.parse(text);
     } catch (DateTimeParseException e) {
@@ -43,28 +45,27 @@ final class SweepReader {
     return text;
   }
 
-  private static List<String> texts(JsonValue json) throws UnusableSweepException {
+  private static List<String> texts(JsonValue json) throws JsonException {
     List<String> texts = new ArrayList<>();
-    for (JsonValue item : json.items()) {
-      texts.add(item.text());
+    for (JsonValue item : json.asList()) {
+      texts.add(item.asString());
     }
     return texts;
   }
 
-  private static Sweep.Machine machine(JsonValue json) throws UnusableSweepException {
+  private static Sweep.Machine machine(JsonValue json) throws JsonException {
     return new Sweep.Machine(
-        json.field("os").text(),
-        json.field("java").text(),
-        json.field("processors").integer(1, Integer.MAX_VALUE),
-        json.field("server").text(),
-        json.field("loadgen").text());
+        json.field("os").asString(),
+        json.field("java").asString(),
+        json.field("processors").asInt(1, Integer.MAX_VALUE),
+        json.field("server").asString(),
+        json.field("loadgen").asString());
   }
 
-  private static List<Sweep.Result> results(JsonValue json, int followers)
-      throws UnusableSweepException {
+  private static List<Sweep.Result> results(JsonValue json, int followers) throws JsonException {
     List<Sweep.Result> results = new ArrayList<>();
     Set<String> names = new HashSet<>();
-    for (JsonValue item : json.items()) {
+    for (JsonValue item : json.asList()) {
       Sweep.Result result = result(item, followers);
       if (!names.add(result.name())) {
         throw item.unexpected("one result only of " + result.name());
@@ -74,52 +75,53 @@ final class SweepReader {
     return results;
   }
 
-  private static Sweep.Result result(JsonValue json, int followers) throws UnusableSweepException {
-    Sweep.Load load = json.field("load").word(Sweep.Load.class);
+  private static Sweep.Result result(JsonValue json, int followers) throws JsonException {
+    Sweep.Load load = json.field("load").asEnum(Sweep.Load.class, Words::of);
     boolean open = load == Sweep.Load.OPEN;
-    Sweep.Mode mode = json.field("mode").word(Sweep.Mode.class);
+    Sweep.Mode mode = json.field("mode").asEnum(Sweep.Mode.class, Words::of);
     if (open != (mode == Sweep.Mode.OPEN)) {
       throw json.field("mode").unexpected("the mode that fits the load " + Words.of(load));
     }
     JsonValue rate = json.field("rate_asked").presentOnlyIf(open, "the mode is closed");
     JsonValue reached = json.field("rate_reached").presentOnlyIf(open, "the mode is closed");
     JsonValue late = json.field("late_us").presentOnlyIf(open, "the mode is closed");
-    long count = json.field("count").whole(0, Long.MAX_VALUE);
+    long count = json.field("count").asLong(0, Long.MAX_VALUE);
     JsonValue latency = json.field("latency").presentOnlyIf(count > 0, "no request was counted");
     return new Sweep.Result(
         load,
         mode,
-        json.field("connections").integer(1, Integer.MAX_VALUE),
-        open ? rate.measure("requests per second") : null,
-        json.field("lag").word(Sweep.Delay.class),
-        json.field("quorum").integer(0, followers),
-        json.field("operation").word(Sweep.Operation.class),
+        json.field("connections").asInt(1, Integer.MAX_VALUE),
+        open ? rate.asNonNegative("requests per second") : null,
+        json.field("lag").asEnum(Sweep.Delay.class, Words::of),
+        json.field("quorum").asInt(0, followers),
+        json.field("operation").asEnum(Sweep.Operation.class, Words::of),
         count,
-        json.field("errors").whole(0, Long.MAX_VALUE),
-        json.field("seconds").measure("seconds"),
-        open ? reached.flag() : null,
+        json.field("errors").asLong(0, Long.MAX_VALUE),
+        json.field("seconds").asNonNegative("seconds"),
+        open ? reached.asBoolean() : null,
         open ? late(late) : null,
         count > 0 ? latency(latency) : null,
         spectrum(json.field("spectrum")),
-        json.field("rounds").integer(0, Integer.MAX_VALUE),
-        json.field("complete").flag(),
-        json.field("histogram_file").text(),
-        json.field("hlog_tag").text());
+        json.field("rounds").asInt(0, Integer.MAX_VALUE),
+        json.field("complete").asBoolean(),
+        json.field("histogram_file").asString(),
+        json.field("hlog_tag").asString());
   }
 
-  private static Sweep.Late late(JsonValue json) throws UnusableSweepException {
+  private static Sweep.Late late(JsonValue json) throws JsonException {
     return new Sweep.Late(
-        json.field("p99").measure("microseconds"), json.field("max").measure("microseconds"));
+        json.field("p99").asNonNegative("microseconds"),
+        json.field("max").asNonNegative("microseconds"));
   }
 
-  private static Sweep.Latency latency(JsonValue json) throws UnusableSweepException {
+  private static Sweep.Latency latency(JsonValue json) throws JsonException {
     double least = 0;
     for (String name : List.of("p50", "p90", "p99", "p999", "max")) {
       JsonValue value = json.field(name).field("value_us");
-      if (value.measure("microseconds") < least) {
+      if (value.asNonNegative("microseconds") < least) {
         throw value.unexpected("the percentile before, " + Numbers.plain(least) + ", or more");
       }
-      least = value.measure("microseconds");
+      least = value.asNonNegative("microseconds");
     }
     return new Sweep.Latency(
         figure(json.field("mean")),
@@ -130,33 +132,33 @@ final class SweepReader {
         figure(json.field("max")));
   }
 
-  private static Sweep.Figure figure(JsonValue json) throws UnusableSweepException {
+  private static Sweep.Figure figure(JsonValue json) throws JsonException {
     JsonValue low = json.field("low_us");
     JsonValue high = json.field("high_us").presentOnlyIf(!low.isNull(), "low_us is null too");
-    if (!low.isNull() && high.measure("microseconds") < low.measure("microseconds")) {
-      throw high.unexpected("low_us, " + low.content() + ", or more");
+    if (!low.isNull() && high.asNonNegative("microseconds") < low.asNonNegative("microseconds")) {
+      throw high.unexpected("low_us, " + low + ", or more");
     }
     return new Sweep.Figure(
-        json.field("value_us").measure("microseconds"),
-        json.field("beyond").whole(0, Long.MAX_VALUE),
-        low.isNull() ? null : low.measure("microseconds"),
-        low.isNull() ? null : high.measure("microseconds"));
+        json.field("value_us").asNonNegative("microseconds"),
+        json.field("beyond").asLong(0, Long.MAX_VALUE),
+        low.isNull() ? null : low.asNonNegative("microseconds"),
+        low.isNull() ? null : high.asNonNegative("microseconds"));
   }
 
-  private static List<Sweep.Point> spectrum(JsonValue json) throws UnusableSweepException {
+  private static List<Sweep.Point> spectrum(JsonValue json) throws JsonException {
     List<Sweep.Point> points = new ArrayList<>();
     double last = 0;
     double least = 0;
-    for (JsonValue item : json.items()) {
-      List<JsonValue> pair = item.items();
+    for (JsonValue item : json.asList()) {
+      List<JsonValue> pair = item.asList();
       if (pair.size() != 2) {
         throw item.unexpected("a pair of percentile and microseconds");
       }
-      double percentile = pair.get(0).measure("percent");
+      double percentile = pair.get(0).asNonNegative("percent");
       if (percentile < last || percentile > 100) {
         throw pair.get(0).unexpected("a percentile from " + last + ", the one before, to 100");
       }
-      double us = pair.get(1).measure("microseconds");
+      double us = pair.get(1).asNonNegative("microseconds");
       if (us < least) {
         throw pair.get(1)
             .unexpected("the microseconds before, " + Numbers.plain(least) + ", or more");
@@ -169,68 +171,67 @@ final class SweepReader {
   }
 
   private static List<Sweep.Completions> completions(JsonValue json, int followers)
-      throws UnusableSweepException {
+      throws JsonException {
     List<Sweep.Completions> completions = new ArrayList<>();
     Set<Integer> quorums = new HashSet<>();
-    for (JsonValue item : json.items()) {
-      int quorum = item.field("quorum").integer(1, followers);
+    for (JsonValue item : json.asList()) {
+      int quorum = item.field("quorum").asInt(1, followers);
       if (!quorums.add(quorum)) {
         throw item.field("quorum").unexpected("each quorum once");
       }
       List<Sweep.Completion> counts = new ArrayList<>();
-      for (JsonValue follower : item.field("followers").items()) {
+      for (JsonValue follower : item.field("followers").asList()) {
         counts.add(
             new Sweep.Completion(
-                follower.field("follower").text(),
-                follower.field("count").whole(0, Long.MAX_VALUE / SettingsReader.MAX_FOLLOWERS)));
+                follower.field("follower").asString(),
+                follower.field("count").asLong(0, Long.MAX_VALUE / SettingsReader.MAX_FOLLOWERS)));
       }
       completions.add(new Sweep.Completions(quorum, counts));
     }
     return completions;
   }
 
-  private static List<Sweep.Link> links(JsonValue json) throws UnusableSweepException {
+  private static List<Sweep.Link> links(JsonValue json) throws JsonException {
     List<Sweep.Link> links = new ArrayList<>();
-    for (JsonValue item : json.items()) {
+    for (JsonValue item : json.asList()) {
       links.add(
           new Sweep.Link(
-              item.field("follower").text(),
-              item.field("count").whole(0, Long.MAX_VALUE),
-              item.field("p50_us").measure("microseconds"),
-              item.field("p90_us").measure("microseconds"),
-              item.field("p99_us").measure("microseconds"),
-              item.field("max_us").measure("microseconds")));
+              item.field("follower").asString(),
+              item.field("count").asLong(0, Long.MAX_VALUE),
+              item.field("p50_us").asNonNegative("microseconds"),
+              item.field("p90_us").asNonNegative("microseconds"),
+              item.field("p99_us").asNonNegative("microseconds"),
+              item.field("max_us").asNonNegative("microseconds")));
     }
     return links;
   }
 
   /** Files of earlier releases have none. */
-  private static List<Staleness> staleness(JsonValue sweep, int followers)
-      throws UnusableSweepException {
+  private static List<Staleness> staleness(JsonValue sweep, int followers) throws JsonException {
     List<Staleness> staleness = new ArrayList<>();
-    for (JsonValue item : sweep.has("staleness") ? sweep.field("staleness").items() : NONE) {
-      long reads = item.field("reads").whole(1, Long.MAX_VALUE);
+    for (JsonValue item : sweep.has("staleness") ? sweep.field("staleness").asList() : NONE) {
+      long reads = item.field("reads").asLong(1, Long.MAX_VALUE);
       staleness.add(
           new Staleness(
-              item.field("quorum").integer(1, followers),
+              item.field("quorum").asInt(1, followers),
               reads,
-              item.field("stale").whole(0, reads),
+              item.field("stale").asLong(0, reads),
               latency(item.field("latency")),
               spectrum(item.field("spectrum"))));
     }
     return staleness;
   }
 
-  private static Sweep.@Nullable Proof proof(JsonValue json) throws UnusableSweepException {
+  private static Sweep.@Nullable Proof proof(JsonValue json) throws JsonException {
     if (json.isNull()) {
       return null;
     }
     JsonValue digest = json.field("digest");
     return new Sweep.Proof(
-        json.field("converged").flag(),
-        json.field("nodes").integer(0, Integer.MAX_VALUE),
-        json.field("keys").integer(0, Integer.MAX_VALUE),
-        digest.isNull() ? null : digest.text(),
+        json.field("converged").asBoolean(),
+        json.field("nodes").asInt(0, Integer.MAX_VALUE),
+        json.field("keys").asInt(0, Integer.MAX_VALUE),
+        digest.isNull() ? null : digest.asString(),
         texts(json.field("problems")));
   }
 }

@@ -1,5 +1,6 @@
 package io.quorate.charts;
 
+import io.quorate.charts.json.JsonException;
 import java.util.Locale;
 
 /**
@@ -13,6 +14,10 @@ public final class UnusableSweepException extends Exception {
 
   UnusableSweepException(String line) {
     super(escaped(line));
+  }
+
+  UnusableSweepException(JsonException cause) {
+    super(escaped(String.valueOf(cause.getMessage())), cause);
   }
 
   /** Escapes control characters and line separators as Java does, so that one line stays one. */

@@ -1,8 +1,8 @@
 package io.quorate.loadgen;
 
+import io.quorate.charts.json.JsonValue;
 import io.quorate.loadgen.client.Answer;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.JsonObject;
 import io.quorate.loadgen.client.LeaderSearch;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Refusal;
@@ -176,8 +176,8 @@ final class ClusterCommand implements Callable<Integer> {
   /** Whether the nodes elect a new leader by themselves. */
   private static boolean isAutomatic(HttpClient client, NodeUrl node) {
     Answer answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
-    JsonObject status = JsonObject.read(answer.body());
-    return status != null && "automatic".equals(status.text("failover"));
+    JsonValue status = JsonValue.parseObject(answer.body());
+    return status != null && "automatic".equals(status.getString("failover"));
   }
 
   private void print(LocalCluster cluster, LocalCluster.Shape shape, boolean automatic) {

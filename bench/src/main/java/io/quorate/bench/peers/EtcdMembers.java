@@ -4,8 +4,8 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Ports;
 import io.quorate.bench.tools.Tool;
 import io.quorate.bench.tools.Wrk;
+import io.quorate.charts.json.JsonValue;
 import io.quorate.loadgen.client.Answer;
-import io.quorate.loadgen.client.JsonObject;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.Request;
@@ -124,10 +124,10 @@ public final class EtcdMembers implements Killable {
     for (int at = 0; at < members.size(); at++) {
       Answer answer =
           bench.client().ask(members.get(at), post("/v3/maintenance/status", "{}"), ANSWER_LIMIT);
-      JsonObject said = answer.status() == Answer.OK ? JsonObject.read(answer.body()) : null;
-      JsonObject header = said == null ? null : said.object("header");
-      String leader = said == null ? null : said.text("leader");
-      if (header != null && leader != null && leader.equals(header.text("member_id"))) {
+      JsonValue said = answer.status() == Answer.OK ? JsonValue.parseObject(answer.body()) : null;
+      JsonValue header = said == null ? null : said.getObject("header");
+      String leader = said == null ? null : said.getString("leader");
+      if (header != null && leader != null && leader.equals(header.getString("member_id"))) {
         return at;
       }
     }

@@ -2,8 +2,8 @@ package io.quorate.bench.peers;
 
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Ports;
+import io.quorate.charts.json.JsonValue;
 import io.quorate.loadgen.client.Answer;
-import io.quorate.loadgen.client.JsonObject;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.Request;
@@ -79,8 +79,8 @@ public final class KillableNodes implements Killable {
   @Override
   public int leader() {
     for (int at = 0; at < nodes.size(); at++) {
-      JsonObject status = status(at);
-      if (status != null && Boolean.TRUE.equals(status.truth("serving"))) {
+      JsonValue status = status(at);
+      if (status != null && Boolean.TRUE.equals(status.getBoolean("serving"))) {
         return at;
       }
     }
@@ -90,16 +90,16 @@ public final class KillableNodes implements Killable {
   @Override
   public boolean isWhole() {
     int leader = leader();
-    JsonObject status = leader < 0 ? null : status(leader);
-    List<JsonObject> followers = status == null ? null : status.objects("followers");
+    JsonValue status = leader < 0 ? null : status(leader);
+    List<JsonValue> followers = status == null ? null : status.getObjects("followers");
     return followers != null
-        && followers.stream().allMatch(each -> "streaming".equals(each.text("state")));
+        && followers.stream().allMatch(each -> "streaming".equals(each.getString("state")));
   }
 
-  private @Nullable JsonObject status(int at) {
+  private @Nullable JsonValue status(int at) {
     Answer answer =
         bench.client().ask(nodes.get(at).url(), Request.get("/v1/status"), ANSWER_LIMIT);
-    return answer.status() == Answer.OK ? JsonObject.read(answer.body()) : null;
+    return answer.status() == Answer.OK ? JsonValue.parseObject(answer.body()) : null;
   }
 
   @Override

@@ -9,7 +9,7 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Ports;
 import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.Scratch;
-import io.quorate.loadgen.client.JsonObject;
+import io.quorate.charts.json.JsonValue;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Refusal;
 import java.io.IOException;
@@ -171,11 +171,11 @@ public final class CatchUpRows implements Experiment {
   }
 
   /** How many bytes a leader says that it sent to a follower. */
-  public static long sentBytes(JsonObject leaderStatus, NodeUrl follower) throws Refusal {
-    List<JsonObject> followers = leaderStatus.objects("followers");
-    for (JsonObject each : followers == null ? List.<JsonObject>of() : followers) {
-      Long sent = each.whole("sent_bytes");
-      if (follower.toString().equals(each.text("url")) && sent != null) {
+  public static long sentBytes(JsonValue leaderStatus, NodeUrl follower) throws Refusal {
+    List<JsonValue> followers = leaderStatus.getObjects("followers");
+    for (JsonValue each : followers == null ? List.<JsonValue>of() : followers) {
+      Long sent = each.getLong("sent_bytes");
+      if (follower.toString().equals(each.getString("url")) && sent != null) {
         return sent;
       }
     }

@@ -1,9 +1,9 @@
 package io.quorate.bench.tools;
 
+import io.quorate.charts.json.JsonValue;
 import io.quorate.loadgen.NodeCommand;
 import io.quorate.loadgen.client.Answer;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.JsonObject;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.Request;
@@ -166,7 +166,7 @@ public record Bench(
 
   /** A number from the status of a node. */
   public long statusNumber(NodeUrl node, String field) throws Refusal {
-    Long number = status(node).whole(field);
+    Long number = status(node).getLong(field);
     if (number == null) {
       throw Refusal.failed(node + " tells no " + field + " in its status");
     }
@@ -174,9 +174,9 @@ public record Bench(
   }
 
   /** The status of a node. */
-  public JsonObject status(NodeUrl node) throws Refusal {
+  public JsonValue status(NodeUrl node) throws Refusal {
     Answer answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
-    JsonObject status = answer.status() == Answer.OK ? JsonObject.read(answer.body()) : null;
+    JsonValue status = answer.status() == Answer.OK ? JsonValue.parseObject(answer.body()) : null;
     if (status == null) {
       throw Refusal.failed(node + " does not tell its status: " + answer.describe());
     }

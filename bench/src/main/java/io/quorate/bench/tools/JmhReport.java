@@ -1,6 +1,6 @@
 package io.quorate.bench.tools;
 
-import io.quorate.loadgen.client.JsonObject;
+import io.quorate.charts.json.JsonValue;
 import io.quorate.loadgen.client.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -21,15 +21,15 @@ public final class JmhReport {
    * @throws Refusal when this is not such a report, or the figure is missing
    */
   public static Samples bytesPerOperation(String json, String benchmark) throws Refusal {
-    JsonObject whole =
-        JsonObject.read(("{\"benchmarks\":" + json + "}").getBytes(StandardCharsets.UTF_8));
-    List<JsonObject> benchmarks = whole == null ? null : whole.objects("benchmarks");
+    JsonValue whole =
+        JsonValue.parseObject(("{\"benchmarks\":" + json + "}").getBytes(StandardCharsets.UTF_8));
+    List<JsonValue> benchmarks = whole == null ? null : whole.getObjects("benchmarks");
     if (benchmarks == null) {
       throw Printed.unreadable("JMH", "array of benchmarks", json);
     }
     List<Double> bytes =
         benchmarks.stream()
-            .filter(each -> benchmark.equals(each.text("benchmark")))
+            .filter(each -> benchmark.equals(each.getString("benchmark")))
             .map(JmhReport::allocated)
             .filter(Objects::nonNull)
             .findFirst()
@@ -40,10 +40,10 @@ public final class JmhReport {
     return new Samples(bytes);
   }
 
-  private static @Nullable List<Double> allocated(JsonObject benchmark) {
-    JsonObject metrics = benchmark.object("secondaryMetrics");
-    JsonObject metric = metrics == null ? null : metrics.object(ALLOCATED);
-    List<Double> raw = metric == null ? List.of() : metric.decimals("rawData");
+  private static @Nullable List<Double> allocated(JsonValue benchmark) {
+    JsonValue metrics = benchmark.getObject("secondaryMetrics");
+    JsonValue metric = metrics == null ? null : metrics.getObject(ALLOCATED);
+    List<Double> raw = metric == null ? List.of() : metric.getDoubles("rawData");
     return raw.isEmpty() ? null : raw;
   }
 }

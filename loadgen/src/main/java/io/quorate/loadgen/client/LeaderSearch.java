@@ -1,5 +1,6 @@
 package io.quorate.loadgen.client;
 
+import io.quorate.charts.json.JsonValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,11 +62,11 @@ public final class LeaderSearch {
   private @Nullable Found ask(List<NodeUrl> nodes, List<String> problems) {
     for (NodeUrl node : nodes) {
       Answer answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
-      JsonObject said = answer.status() == OK ? JsonObject.read(answer.body()) : null;
-      String role = said == null ? null : said.text("role");
+      JsonValue said = answer.status() == OK ? JsonValue.parseObject(answer.body()) : null;
+      String role = said == null ? null : said.getString("role");
       if (!answer.arrived()) {
         problems.add(node + " does not answer: " + answer.describe());
-      } else if (said == null || role == null || said.text("incarnation") == null) {
+      } else if (said == null || role == null || said.getString("incarnation") == null) {
         problems.add(
             node
                 + " is not a node of Quorate: GET /v1/status was answered with "
@@ -76,7 +77,7 @@ public final class LeaderSearch {
         if (found != null) {
           return found;
         }
-        problems.add(node + " is a " + role + ", " + whyNot(role, said.text("leader")));
+        problems.add(node + " is a " + role + ", " + whyNot(role, said.getString("leader")));
       }
     }
     return null;
@@ -90,11 +91,11 @@ public final class LeaderSearch {
         + (leader == null ? "it knows of no leader" : "its leader is " + leader + ", not found");
   }
 
-  private @Nullable NodeStatus leading(JsonObject said, Answer answer) {
-    if (!"leader".equals(said.text("role"))) {
+  private @Nullable NodeStatus leading(JsonValue said, Answer answer) {
+    if (!"leader".equals(said.getString("role"))) {
       return null;
     }
-    if (Boolean.FALSE.equals(said.truth("serving"))) {
+    if (Boolean.FALSE.equals(said.getBoolean("serving"))) {
       changing = true;
       return null;
     }
@@ -106,14 +107,14 @@ public final class LeaderSearch {
    * because the first may not be reachable from here. The node that answers must have the leader's
    * id.
    */
-  private @Nullable Found leaderOf(JsonObject follower, NodeUrl asked) {
-    String id = follower.text("leader");
+  private @Nullable Found leaderOf(JsonValue follower, NodeUrl asked) {
+    String id = follower.getString("leader");
     if (id == null) {
       changing = true;
       return null;
     }
     List<NodeUrl> candidates =
-        Stream.of(follower.text("leader_url"), asked.scheme() + id)
+        Stream.of(follower.getString("leader_url"), asked.scheme() + id)
             .filter(Objects::nonNull)
             .map(NodeUrl::parse)
             .filter(Objects::nonNull)
@@ -121,8 +122,8 @@ public final class LeaderSearch {
             .toList();
     for (NodeUrl candidate : candidates) {
       Answer answer = client.ask(candidate, Request.get("/v1/status"), ANSWER_LIMIT);
-      JsonObject said = answer.status() == OK ? JsonObject.read(answer.body()) : null;
-      if (said != null && id.equals(said.text("id"))) {
+      JsonValue said = answer.status() == OK ? JsonValue.parseObject(answer.body()) : null;
+      if (said != null && id.equals(said.getString("id"))) {
         NodeStatus status = leading(said, answer);
         if (status != null) {
           return new Found(candidate, status);

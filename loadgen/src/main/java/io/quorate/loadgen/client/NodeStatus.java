@@ -1,5 +1,6 @@
 package io.quorate.loadgen.client;
 
+import io.quorate.charts.json.JsonValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,16 +77,16 @@ public record NodeStatus(
 
   /** Parses a JSON body; null if it is not the status of a Quorate node. */
   public static @Nullable NodeStatus of(byte[] json) {
-    JsonObject object = JsonObject.read(json);
+    JsonValue object = JsonValue.parseObject(json);
     if (object == null) {
       return null;
     }
-    String id = object.text("id");
-    String incarnation = object.text("incarnation");
-    String role = object.text("role");
-    String transport = object.text("transport");
-    Double minDelayMs = object.decimal("min_delay_ms");
-    Double maxDelayMs = object.decimal("max_delay_ms");
+    String id = object.getString("id");
+    String incarnation = object.getString("incarnation");
+    String role = object.getString("role");
+    String transport = object.getString("transport");
+    Double minDelayMs = object.getDouble("min_delay_ms");
+    Double maxDelayMs = object.getDouble("max_delay_ms");
     if (id == null
         || incarnation == null
         || role == null
@@ -101,7 +102,7 @@ public record NodeStatus(
         id,
         incarnation,
         role,
-        object.text("leader"),
+        object.getString("leader"),
         transport == null ? "unknown" : transport,
         minDelayMs,
         maxDelayMs,
@@ -109,17 +110,17 @@ public record NodeStatus(
         completions(object));
   }
 
-  private static Map<Integer, Map<String, Long>> completions(JsonObject status) {
-    List<JsonObject> listed = status.objects("completions");
+  private static Map<Integer, Map<String, Long>> completions(JsonValue status) {
+    List<JsonValue> listed = status.getObjects("completions");
     Map<Integer, Map<String, Long>> byQuorum = new TreeMap<>();
-    for (JsonObject each : listed == null ? List.<JsonObject>of() : listed) {
-      Long quorum = each.whole("w");
-      List<JsonObject> followers = each.objects("followers");
+    for (JsonValue each : listed == null ? List.<JsonValue>of() : listed) {
+      Long quorum = each.getLong("w");
+      List<JsonValue> followers = each.getObjects("followers");
       if (quorum != null && followers != null) {
         Map<String, Long> counts = new LinkedHashMap<>();
-        for (JsonObject follower : followers) {
-          String id = follower.text("id");
-          Long count = follower.whole("count");
+        for (JsonValue follower : followers) {
+          String id = follower.getString("id");
+          Long count = follower.getLong("count");
           if (id != null && count != null) {
             counts.put(id, count);
           }
@@ -130,50 +131,50 @@ public record NodeStatus(
     return byQuorum;
   }
 
-  private static @Nullable List<Follower> followers(JsonObject status) {
-    List<JsonObject> listed = status.objects("followers");
+  private static @Nullable List<Follower> followers(JsonValue status) {
+    List<JsonValue> listed = status.getObjects("followers");
     if (listed == null) {
       return null;
     }
     List<Follower> followers = new ArrayList<>();
-    for (JsonObject each : listed) {
-      String id = each.text("id");
-      String url = each.text("url");
-      String state = each.text("state");
+    for (JsonValue each : listed) {
+      String id = each.getString("id");
+      String url = each.getString("url");
+      String state = each.getString("state");
       NodeUrl parsed = url == null ? null : NodeUrl.parse(url);
       if (parsed == null || state == null) {
         return null;
       }
-      DelayError error = delayError(each.object("injected_delay_error_us"));
-      RoundTrip roundTrip = roundTrip(each.object("round_trip"));
+      DelayError error = delayError(each.getObject("injected_delay_error_us"));
+      RoundTrip roundTrip = roundTrip(each.getObject("round_trip"));
       followers.add(
           new Follower(id == null ? parsed.toString() : id, parsed, state, error, roundTrip));
     }
     return followers;
   }
 
-  private static @Nullable DelayError delayError(@Nullable JsonObject error) {
+  private static @Nullable DelayError delayError(@Nullable JsonValue error) {
     if (error == null) {
       return null;
     }
-    Long count = error.whole("count");
-    Double p50 = error.decimal("p50");
-    Double p99 = error.decimal("p99");
-    Double max = error.decimal("max");
+    Long count = error.getLong("count");
+    Double p50 = error.getDouble("p50");
+    Double p99 = error.getDouble("p99");
+    Double max = error.getDouble("max");
     return count == null || p50 == null || p99 == null || max == null
         ? null
         : new DelayError(count, p50, p99, max);
   }
 
-  private static @Nullable RoundTrip roundTrip(@Nullable JsonObject trip) {
+  private static @Nullable RoundTrip roundTrip(@Nullable JsonValue trip) {
     if (trip == null) {
       return null;
     }
-    Long count = trip.whole("count");
-    Double p50 = trip.decimal("p50_us");
-    Double p90 = trip.decimal("p90_us");
-    Double p99 = trip.decimal("p99_us");
-    Double max = trip.decimal("max_us");
+    Long count = trip.getLong("count");
+    Double p50 = trip.getDouble("p50_us");
+    Double p90 = trip.getDouble("p90_us");
+    Double p99 = trip.getDouble("p99_us");
+    Double max = trip.getDouble("max_us");
     return count == null || p50 == null || p90 == null || p99 == null || max == null
         ? null
         : new RoundTrip(count, p50, p90, p99, max);

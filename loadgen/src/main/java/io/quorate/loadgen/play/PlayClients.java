@@ -1,8 +1,8 @@
 package io.quorate.loadgen.play;
 
+import io.quorate.charts.json.JsonValue;
 import io.quorate.loadgen.client.Answer;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.JsonObject;
 import io.quorate.loadgen.client.KeyVersion;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Request;
@@ -95,20 +95,22 @@ final class PlayClients implements AutoCloseable {
     String head =
         "PUT /v1/kv/" + key + "?timeout=2s HTTP/1.1\r\ncontent-length: " + body.length + "\r\n";
     Answer answer = client.ask(node, new Request(head, body), ANSWER_LIMIT);
-    JsonObject said = JsonObject.read(answer.body());
+    JsonValue said = JsonValue.parseObject(answer.body());
     if (said == null) {
       present.written(begun, Outcome.UNKNOWN, null, true);
       return;
     }
-    Long epoch = said.whole("epoch");
-    Long version = said.whole("version");
+    Long epoch = said.getLong("epoch");
+    Long version = said.getLong("version");
     Token token = epoch == null || version == null ? null : new Token(epoch, version);
     boolean done = answer.status() == OK;
     Outcome outcome =
         done
             ? Outcome.OK
-            : "not_applied".equals(said.text("outcome")) ? Outcome.NOT_APPLIED : Outcome.UNKNOWN;
-    Long required = said.whole("required");
+            : "not_applied".equals(said.getString("outcome"))
+                ? Outcome.NOT_APPLIED
+                : Outcome.UNKNOWN;
+    Long required = said.getLong("required");
     present.written(begun, outcome, token, required == null || required > 0);
   }
 

@@ -1,10 +1,10 @@
 package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Sweep;
+import io.quorate.charts.json.JsonValue;
 import io.quorate.loadgen.client.Answer;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.HttpConnection;
-import io.quorate.loadgen.client.JsonObject;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Request;
@@ -85,27 +85,27 @@ public final class Proof {
   /** Asks the leader whether all converged. Returns the digest that it reports. */
   private @Nullable String askLeader(NodeUrl leader, int followers, StopSignal stop) {
     Answer answer = convergence(leader, stop);
-    JsonObject said = answer.status() == OK ? JsonObject.read(answer.body()) : null;
+    JsonValue said = answer.status() == OK ? JsonValue.parseObject(answer.body()) : null;
     if (said == null) {
       problem("GET /v1/convergence of the leader: " + answer.describe());
       return null;
     }
-    Boolean converged = said.truth("converged");
+    Boolean converged = said.getBoolean("converged");
     if (converged == null) {
-      problem("the leader cannot say whether its followers converged: " + said.text("reason"));
+      problem("the leader cannot say whether its followers converged: " + said.getString("reason"));
     } else if (!converged) {
-      problem("the leader says that its followers differ: " + said.text("reason"));
-      said.printed("differences").forEach(each -> problem("the leader says: " + each));
+      problem("the leader says that its followers differ: " + said.getString("reason"));
+      said.getStrings("differences").forEach(each -> problem("the leader says: " + each));
     }
-    List<JsonObject> listed = said.objects("followers");
+    List<JsonValue> listed = said.getObjects("followers");
     long equal =
         listed == null
             ? 0
-            : listed.stream().filter(each -> Boolean.TRUE.equals(each.truth("equal"))).count();
+            : listed.stream().filter(each -> Boolean.TRUE.equals(each.getBoolean("equal"))).count();
     if (equal != followers) {
       problem("the leader calls " + equal + " of " + followers + " followers equal");
     }
-    return said.text("digest");
+    return said.getString("digest");
   }
 
   /** Waits for the leader's answer, or for the user's stop. */

@@ -1,0 +1,5 @@
+/** The JSON reader of the chart, load and benchmark tools. */
+@NullMarked
+package io.quorate.charts.json;
+
+import org.jspecify.annotations.NullMarked;
