@@ -32,7 +32,8 @@ final class WallsTest {
               "io.quorate.loadgen.sweep",
               "io.quorate.loadgen.cluster",
               "io.quorate.loadgen.load",
-              "io.quorate.loadgen.client"));
+              "io.quorate.loadgen.client",
+              "io.quorate.loadgen.process"));
 
   private static final ArchRule NOTHING_OF_THE_SERVER =
       noClasses()

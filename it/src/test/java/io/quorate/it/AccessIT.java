@@ -254,8 +254,7 @@ final class AccessIT {
   /** Sends {@code value} on standard input. Returns what it prints. */
   private static String curl(String... arguments) throws IOException, InterruptedException {
     List<String> command = Stream.concat(Stream.of("curl", "-s"), Stream.of(arguments)).toList();
-    Process curl = new ProcessBuilder(command).start();
-    LeftOver.killIfWeEnd(curl);
+    Process curl = Command.start(new ProcessBuilder(command));
     try (var input = curl.outputWriter()) {
       input.write("value");
     }

@@ -22,10 +22,9 @@ final class AlertsIT {
             .anyMatch(folder -> Path.of(folder, PROMTOOL).toFile().canExecute()),
         "there is no promtool here");
     Process promtool =
-        new ProcessBuilder(PROMTOOL, "test", "rules", RULES.toString())
-            .redirectErrorStream(true)
-            .start();
-    LeftOver.killIfWeEnd(promtool);
+        Command.start(
+            new ProcessBuilder(PROMTOOL, "test", "rules", RULES.toString())
+                .redirectErrorStream(true));
     String printed = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(promtool.waitFor()).as(printed).isZero();
   }

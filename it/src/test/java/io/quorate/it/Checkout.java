@@ -1,5 +1,6 @@
 package io.quorate.it;
 
+import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +86,7 @@ final class Checkout {
     /** Waits until it ends. Returns its status and all that it printed. */
     Ended end() throws IOException, InterruptedException {
       boolean ended = process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS);
-      LeftOver.kill(process);
+      Launcher.killTree(process);
       if (!ended) {
         throw new AssertionError("it has not ended; it printed\n" + soFar());
       }
@@ -109,8 +110,7 @@ final class Checkout {
             .redirectOutput(printed.toFile());
     builder.environment().put("JAVA_HOME", java.toString());
     builder.environment().putAll(variables);
-    Process process = builder.start();
-    LeftOver.killIfWeEnd(process);
+    Process process = Command.start(builder);
     return new Running(process, printed);
   }
 

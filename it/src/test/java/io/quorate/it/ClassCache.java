@@ -1,6 +1,7 @@
 package io.quorate.it;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ final class ClassCache {
       Path target = Files.createDirectories(Path.of("target").toAbsolutePath());
       long changed = Files.getLastModifiedTime(Jars.SERVER).toMillis();
       options.add(train(target.resolve("nodes-" + changed + ".cache")));
-    } catch (IOException none) {
+    } catch (IOException | UncheckedIOException none) {
       System.out.println("nodes start without a cache of classes: " + none.getMessage());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
@@ -52,11 +53,8 @@ final class ClassCache {
           new ArrayList<>(List.of("bash", TRAIN.toString(), cache.toString(), Jars.java()));
       command.addAll(PLAIN);
       command.addAll(List.of("-jar", Jars.SERVER.toString()));
-      ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-      builder.environment().clear();
-      builder.environment().putAll(Jars.environment(Map.of()));
-      Process train = builder.start();
-      LeftOver.killIfWeEnd(train);
+      ProcessBuilder builder = Jars.builder(command, Map.of()).redirectErrorStream(true);
+      Process train = Command.start(builder);
       String printed =
           new String(train.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
       if (train.waitFor() != 0) {

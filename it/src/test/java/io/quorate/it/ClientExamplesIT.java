@@ -64,8 +64,7 @@ final class ClientExamplesIT {
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(printed.toFile());
     builder.environment().putAll(Access.forCommands());
-    Process process = builder.start();
-    LeftOver.killIfWeEnd(process);
+    Process process = Command.start(builder);
     boolean ended = process.waitFor(60, TimeUnit.SECONDS);
     process.destroyForcibly();
     assertThat(Files.readString(printed))

@@ -63,11 +63,8 @@ final class ClusterWithoutLeaderIT {
         new ArrayList<>(
             List.of(Jars.java(), "-jar", Jars.LOADGEN.toString(), "cluster", "--followers=2"));
     command.addAll(flags);
-    ProcessBuilder builder = new ProcessBuilder(command);
-    builder.environment().clear();
-    builder.environment().putAll(Jars.environment(Map.of()));
-    Process cluster = builder.redirectErrorStream(true).start();
-    LeftOver.killIfWeEnd(cluster);
+    ProcessBuilder builder = Jars.builder(command, Map.of());
+    Process cluster = Command.start(builder.redirectErrorStream(true));
     try (BufferedReader lines =
         new BufferedReader(
             new InputStreamReader(cluster.getInputStream(), StandardCharsets.UTF_8))) {

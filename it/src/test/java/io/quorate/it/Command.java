@@ -2,13 +2,25 @@ package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** How a command ended, and what it printed. */
 record Command(int status, String printed) {
+
+  /** Killed when this JVM exits: a paused node would not notice that its standard input closed. */
+  private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
+
+  static {
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(() -> RUNNING.forEach(Launcher::killTree), "left-over-processes"));
+  }
 
   /** Runs a command that must succeed, and returns what it printed. Its errors are shown. */
   static String output(ProcessBuilder command) {
@@ -38,7 +50,7 @@ record Command(int status, String printed) {
       Thread.currentThread().interrupt();
       throw new AssertionError("interrupted during " + command.command(), interrupted);
     } finally {
-      LeftOver.kill(process);
+      Launcher.killTree(process);
     }
   }
 
@@ -46,7 +58,8 @@ record Command(int status, String printed) {
   static Process start(ProcessBuilder command) {
     try {
       Process process = command.start();
-      LeftOver.killIfWeEnd(process);
+      RUNNING.removeIf(known -> !known.isAlive());
+      RUNNING.add(process);
       return process;
     } catch (IOException cannotRun) {
       throw new UncheckedIOException(cannotRun);

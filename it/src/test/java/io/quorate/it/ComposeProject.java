@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.Image;
+import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
@@ -153,8 +154,7 @@ final class ComposeProject implements AutoCloseable {
     environment.putAll(variables);
     Process child = null;
     try {
-      child = builder.start();
-      LeftOver.killIfWeEnd(child);
+      child = Command.start(builder);
       if (!child.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
         throw new AssertionError(command + " has not ended:\n" + Files.readString(printed));
       }
@@ -166,7 +166,7 @@ final class ComposeProject implements AutoCloseable {
       throw new AssertionError("interrupted in " + command, interrupted);
     } finally {
       if (child != null) {
-        LeftOver.kill(child);
+        Launcher.killTree(child);
       }
     }
   }

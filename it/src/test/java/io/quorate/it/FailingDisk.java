@@ -50,11 +50,10 @@ final class FailingDisk implements AutoCloseable {
             .redirectOutput(complaints.toFile());
     Process strace;
     try {
-      strace = builder.start();
-    } catch (IOException notInstalled) {
+      strace = Command.start(builder);
+    } catch (UncheckedIOException notInstalled) {
       throw skipped("strace is not installed");
     }
-    LeftOver.killIfWeEnd(strace);
     Eventually.present(
         "strace attaches",
         () -> {

@@ -48,11 +48,8 @@ record JarRun(int exitStatus, String out, String err) {
     Path err = Files.createTempFile("quorate", ".err");
     try {
       ProcessBuilder builder =
-          new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile());
-      builder.environment().clear();
-      builder.environment().putAll(Jars.environment(variables));
-      Process child = builder.start();
-      LeftOver.killIfWeEnd(child);
+          Jars.builder(command, variables).redirectOutput(out.toFile()).redirectError(err.toFile());
+      Process child = Command.start(builder);
       boolean ended = child.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS);
       child.destroyForcibly().waitFor();
       String printed = Files.readString(out);

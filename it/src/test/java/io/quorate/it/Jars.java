@@ -1,8 +1,10 @@
 package io.quorate.it;
 
 import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.process.Launcher;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The packaged jars, and how they are run. */
@@ -24,10 +26,10 @@ final class Jars {
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
-  /** The complete environment of a process that gets {@code variables}. */
-  static Map<String, String> environment(Map<String, String> variables) {
+  /** Prepares a command whose environment is {@code variables} and what nodes inherit. */
+  static ProcessBuilder builder(List<String> command, Map<String, String> variables) {
     Map<String, String> environment = new LinkedHashMap<>(NodeProcess.passedOn());
     environment.putAll(variables);
-    return environment;
+    return Launcher.builder(command, environment);
   }
 }

@@ -90,11 +90,8 @@ final class PageIT {
     List<String> command =
         new ArrayList<>(List.of(Jars.java(), "-jar", Jars.LOADGEN.toString(), "play"));
     command.addAll(List.of("--port=0", "--no-browser", "--followers=3"));
-    ProcessBuilder builder = new ProcessBuilder(command);
-    builder.environment().clear();
-    builder.environment().putAll(Jars.environment(Map.of()));
-    Process play = builder.redirectErrorStream(true).start();
-    LeftOver.killIfWeEnd(play);
+    ProcessBuilder builder = Jars.builder(command, Map.of());
+    Process play = Command.start(builder.redirectErrorStream(true));
     try (BufferedReader lines =
         new BufferedReader(new InputStreamReader(play.getInputStream(), StandardCharsets.UTF_8))) {
       playWith(url(lines), directory);

@@ -1,5 +1,6 @@
 package io.quorate.it;
 
+import io.quorate.loadgen.process.Launcher;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -46,7 +47,7 @@ final class PortForward implements AutoCloseable {
       } catch (IOException ended) {
         // The next one takes over.
       }
-      LeftOver.kill(kubectl);
+      Launcher.killTree(kubectl);
       LockSupport.parkNanos(PAUSE_NANOS);
     }
   }
@@ -63,7 +64,7 @@ final class PortForward implements AutoCloseable {
   public synchronized void close() {
     closed = true;
     if (running != null) {
-      LeftOver.kill(running);
+      Launcher.killTree(running);
     }
   }
 }

@@ -1,15 +1,16 @@
 package io.quorate.it;
 
+import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ProcessNode implements NodeHandle {
 
   private static final Pattern LISTENING = Pattern.compile("listening on (https?://\\S+)");
-  private static final long EXIT_LIMIT_SECONDS = 20;
+  private static final Duration EXIT_LIMIT = Duration.ofSeconds(20);
 
   private final String name;
   private final Map<String, String> variables;
@@ -89,22 +90,19 @@ final class ProcessNode implements NodeHandle {
     command.addAll(ClassCache.options(jar));
     command.addAll(List.of("-jar", jar.toString()));
     ProcessBuilder builder =
-        new ProcessBuilder(command)
+        Jars.builder(command, settings)
             .redirectErrorStream(true)
             .redirectOutput(
                 process == null
                     ? ProcessBuilder.Redirect.to(log.toFile())
                     : ProcessBuilder.Redirect.appendTo(log.toFile()));
-    builder.environment().clear();
-    builder.environment().putAll(Jars.environment(settings));
     try {
       Files.createDirectories(log.toAbsolutePath().getParent());
       logStart = process == null ? 0 : printed().length();
-      process = builder.start();
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
-    LeftOver.killIfWeEnd(process);
+    process = Command.start(builder);
   }
 
   void awaitListening() {
@@ -175,15 +173,10 @@ final class ProcessNode implements NodeHandle {
 
   @Override
   public int awaitExit() {
-    try {
-      if (!startedProcess().waitFor(EXIT_LIMIT_SECONDS, TimeUnit.SECONDS)) {
-        throw new AssertionError(name + " has not ended after " + EXIT_LIMIT_SECONDS + " s");
-      }
-      return startedProcess().exitValue();
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted while " + name + " was to end", interrupted);
+    if (!Launcher.awaitExit(startedProcess(), EXIT_LIMIT)) {
+      throw new AssertionError(name + " has not ended after " + EXIT_LIMIT.toSeconds() + " s");
     }
+    return startedProcess().exitValue();
   }
 
   @Override

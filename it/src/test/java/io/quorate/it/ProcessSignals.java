@@ -2,6 +2,7 @@ package io.quorate.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -21,16 +22,11 @@ final class ProcessSignals {
    */
   static void send(String signal, Process to) {
     try {
-      Process kill =
-          new ProcessBuilder("kill", "-" + signal, Long.toString(to.pid())).inheritIO().start();
-      if (kill.waitFor() != 0) {
+      if (!Launcher.signal(signal, to.pid())) {
         throw new AssertionError("kill -" + signal + " of " + to + " failed");
       }
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted before " + to + " got its signal", interrupted);
     }
   }
 

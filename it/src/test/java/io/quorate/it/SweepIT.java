@@ -152,12 +152,11 @@ final class SweepIT {
   @Test
   void nodesExitWhenTheirSweepIsKilled() throws Exception {
     Process sweep =
-        new ProcessBuilder(
-                Jars.java(), "-jar", Jars.LOADGEN.toString(), "--followers=2", "--out=" + out)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    LeftOver.killIfWeEnd(sweep);
+        Command.start(
+            new ProcessBuilder(
+                    Jars.java(), "-jar", Jars.LOADGEN.toString(), "--followers=2", "--out=" + out)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD));
     Eventually.asserted(() -> assertThat(sweep.descendants()).hasSize(3));
     List<ProcessHandle> children = sweep.descendants().toList();
 
@@ -171,19 +170,18 @@ final class SweepIT {
     Path printed = out.resolve("printed.txt");
     Path results = out.resolve("results");
     Process sweep =
-        new ProcessBuilder(
-                Jars.java(),
-                "-jar",
-                Jars.LOADGEN.toString(),
-                "--followers=2",
-                "--quorums=1",
-                "--duration=60s",
-                "--warmup-limit=0s",
-                "--out=" + results)
-            .redirectErrorStream(true)
-            .redirectOutput(printed.toFile())
-            .start();
-    LeftOver.killIfWeEnd(sweep);
+        Command.start(
+            new ProcessBuilder(
+                    Jars.java(),
+                    "-jar",
+                    Jars.LOADGEN.toString(),
+                    "--followers=2",
+                    "--quorums=1",
+                    "--duration=60s",
+                    "--warmup-limit=0s",
+                    "--out=" + results)
+                .redirectErrorStream(true)
+                .redirectOutput(printed.toFile()));
     Eventually.asserted(() -> assertThat(Files.readString(printed)).contains("of 60 s"));
     List<ProcessHandle> children = sweep.descendants().toList();
     assertThat(children).hasSize(3);

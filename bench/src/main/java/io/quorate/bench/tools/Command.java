@@ -2,14 +2,13 @@ package io.quorate.bench.tools;
 
 import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.cluster.SystemText;
+import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** A command under a {@link Guard}, with its complete output. */
 public final class Command implements AutoCloseable {
@@ -36,7 +35,7 @@ public final class Command implements AutoCloseable {
     try {
       Path output = Files.createTempFile(scratch, name + "-", ".out");
       Process child =
-          new ProcessBuilder(Guard.over(command).stream().map(SystemText::forChild).toList())
+          Launcher.builder(Guard.over(command))
               .redirectErrorStream(true)
               .redirectOutput(output.toFile())
               .start();
@@ -90,7 +89,7 @@ public final class Command implements AutoCloseable {
   /** Asks it to end, and returns everything that it printed. */
   public String end() throws Refusal {
     child.destroy();
-    awaitEndOrKill();
+    Launcher.awaitExitOrKill(child, END_LIMIT);
     return printed();
   }
 
@@ -102,23 +101,12 @@ public final class Command implements AutoCloseable {
     }
   }
 
-  private void awaitEndOrKill() {
-    try {
-      if (!child.waitFor(END_LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
-        child.descendants().forEach(ProcessHandle::destroyForcibly);
-        child.destroyForcibly().waitFor(END_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
-      }
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   /** Ends it if it still runs, and removes its output. */
   @Override
   public void close() {
     if (child.isAlive()) {
       child.destroy();
-      awaitEndOrKill();
+      Launcher.awaitExitOrKill(child, END_LIMIT);
     }
     try {
       Files.deleteIfExists(output);

@@ -3,6 +3,7 @@ package io.quorate.loadgen.cluster;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.process.Launcher;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -89,13 +89,8 @@ public final class NodeProcess implements AutoCloseable {
    * @throws Refusal when the command cannot be run
    */
   public static NodeProcess start(
-      String name, Iterable<String> command, Map<String, String> variables, Path log)
-      throws Refusal {
-    ProcessBuilder builder = new ProcessBuilder().redirectErrorStream(true);
-    command.forEach(word -> builder.command().add(SystemText.forChild(word)));
-    builder.environment().clear();
-    variables.forEach(
-        (variable, value) -> builder.environment().put(variable, SystemText.forChild(value)));
+      String name, List<String> command, Map<String, String> variables, Path log) throws Refusal {
+    ProcessBuilder builder = Launcher.builder(command, variables).redirectErrorStream(true);
     try {
       return new NodeProcess(name, builder.start(), log);
     } catch (IOException failed) {
@@ -199,11 +194,8 @@ public final class NodeProcess implements AutoCloseable {
 
   /** Waits for the end for a bounded time, then kills the node and all that it started. */
   void awaitEndOrKill() {
-    if (!awaitEnd(END_LIMIT)) {
-      child.descendants().forEach(ProcessHandle::destroyForcibly);
-      child.destroyForcibly();
-      awaitEnd(END_LIMIT);
-    }
+    Launcher.awaitExitOrKill(child, END_LIMIT);
+    awaitOutput();
   }
 
   /** Asks the node to end, waits for a bounded time, kills it. */
@@ -213,14 +205,16 @@ public final class NodeProcess implements AutoCloseable {
     awaitEndOrKill();
   }
 
-  private boolean awaitEnd(Duration limit) {
+  private void awaitEnd(Duration limit) {
+    Launcher.awaitExit(child, limit);
+    awaitOutput();
+  }
+
+  private void awaitOutput() {
     try {
-      boolean ended = child.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
       drain.join(POLL.toMillis());
-      return ended;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      return false;
     }
   }
 }

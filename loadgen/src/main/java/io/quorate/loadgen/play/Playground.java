@@ -6,6 +6,7 @@ import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.Request;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -140,11 +141,11 @@ final class Playground {
         if (state != State.RUNS) {
           return name + " does not run";
         }
-        signal("-STOP", node);
+        signal("STOP", node);
         paused.add(name);
       }
       case "resume" -> {
-        signal("-CONT", node);
+        signal("CONT", node);
         paused.remove(name);
       }
       case "kill" -> {
@@ -173,11 +174,9 @@ final class Playground {
 
   private static void signal(String signal, NodeProcess node) throws Refusal {
     try {
-      new ProcessBuilder("kill", signal, Long.toString(node.pid())).start().waitFor();
+      Launcher.signal(signal, node.pid());
     } catch (IOException failed) {
       throw Refusal.failed("this machine cannot pause a process: " + failed.getMessage());
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
     }
   }
 
@@ -246,7 +245,7 @@ final class Playground {
   synchronized void end() throws Refusal {
     for (NodeProcess node : cluster.nodes()) {
       if (paused.contains(node.name())) {
-        signal("-CONT", node);
+        signal("CONT", node);
       }
     }
   }

@@ -1,4 +1,4 @@
-package io.quorate.loadgen.cluster;
+package io.quorate.loadgen.process;
 
 import java.io.File;
 import java.nio.charset.Charset;
@@ -8,7 +8,7 @@ import java.nio.charset.Charset;
  * file.encoding}, even if the system encodes file names differently. Then it would not find a
  * folder whose name is not ASCII. On Windows, a child gets them in UTF-16.
  */
-public final class SystemText {
+final class SystemText {
 
   private static final boolean IN_FILE_ENCODING =
       Runtime.version().feature() <= 17 && File.separatorChar == '/';
@@ -16,7 +16,7 @@ public final class SystemText {
   private SystemText() {}
 
   /** The text to give to a {@link ProcessBuilder} so that the child gets this one. */
-  public static String forChild(String text) {
+  static String forChild(String text) {
     return IN_FILE_ENCODING
         ? recoded(
             text, Charset.forName(System.getProperty("sun.jnu.encoding")), Charset.defaultCharset())

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.loadgen.process;
+
+import org.jspecify.annotations.NullMarked;
