@@ -81,7 +81,7 @@ public final class MetLeader implements Outbox {
         heartbeat.run();
       }
     }
-    for (FollowerView follower : leader.followers(nowNanos)) {
+    for (FollowerView follower : leader.followers().views(nowNanos)) {
       Expect.equal(FollowerState.STREAMING, follower.state());
     }
   }
@@ -109,7 +109,7 @@ public final class MetLeader implements Outbox {
    */
   public void expectNothingPending() {
     Expect.equal(leader.lastVersion(), leader.confirmedVersion());
-    for (FollowerView follower : leader.followers(nowNanos)) {
+    for (FollowerView follower : leader.followers().views(nowNanos)) {
       Expect.equal(leader.lastVersion(), follower.acknowledgedVersion());
     }
   }

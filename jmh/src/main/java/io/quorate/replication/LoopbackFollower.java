@@ -3,9 +3,9 @@ package io.quorate.replication;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.quorate.access.Credentials;
-import io.quorate.core.Node;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.jmh.Unreached;
 import io.quorate.replication.api.Failover;
@@ -39,7 +39,7 @@ public final class LoopbackFollower {
                 0),
             channel.eventLoop(),
             NioSocketChannel.class,
-            new Node.Settings(
+            new NodeSettings(
                 process, null, 0, false, () -> false, 1, 0, 0, limits, now -> 0, () -> 1),
             Credentials.OPEN,
             Failover.configured(false),

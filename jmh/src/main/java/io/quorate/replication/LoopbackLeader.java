@@ -10,6 +10,7 @@ import io.quorate.core.data.Reply;
 import io.quorate.core.data.Token;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.Convergence;
 import io.quorate.replication.api.HttpUrl;
@@ -170,8 +171,8 @@ public final class LoopbackLeader implements LeaderReplica {
   }
 
   @Override
-  public Optional<String> obstacle() {
-    return Optional.empty();
+  public ServingState servingState() {
+    return ServingState.Basic.SERVING;
   }
 
   @Override
@@ -220,8 +221,8 @@ public final class LoopbackLeader implements LeaderReplica {
   }
 
   @Override
-  public @Nullable String confirmedReadObstacle() {
-    return null;
+  public ServingState confirmedReadState() {
+    return ServingState.Basic.SERVING;
   }
 
   @Override

@@ -64,7 +64,7 @@ final class Answers {
       persisting.then(() -> answer.accept(reply));
       return;
     }
-    if (roles.leader() != null) {
+    if (roles.current().isLeader()) {
       Reply reply = reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
       persisting.then(() -> answer.accept(reply));
       return;
@@ -107,7 +107,7 @@ final class Answers {
 
   void onAppend(Append append, Consumer<Reply> answer, long nowNanos) {
     Reply reply =
-        roles.leader() != null
+        roles.current().isLeader()
             ? reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos)
             : follower.onAppend(append, nowNanos);
     persisting.then(() -> answer.accept(reply));
@@ -115,7 +115,7 @@ final class Answers {
 
   void onSnapshot(SnapshotChunk chunk, Consumer<Reply> answer, long nowNanos) {
     Reply reply =
-        roles.leader() != null
+        roles.current().isLeader()
             ? reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos)
             : follower.onSnapshot(chunk, nowNanos);
     persisting.then(() -> answer.accept(reply));
@@ -139,12 +139,12 @@ final class Answers {
     if (reply.verdict() == Reply.Verdict.ACCEPTED) {
       roles.onCandidate(nowNanos);
     }
-    roles.onGranted(nowNanos);
+    roles.onGranted();
     persisting.then(() -> answer.accept(reply));
   }
 
   void onPull(Pull pull, Consumer<@Nullable SnapshotChunk> answer, long nowNanos) {
-    SnapshotChunk chunk = roles.leader() == null ? pulls.answer(pull) : null;
+    SnapshotChunk chunk = !roles.current().isLeader() ? pulls.answer(pull) : null;
     if (chunk != null) {
       roles.onCandidate(nowNanos);
     }
@@ -152,7 +152,7 @@ final class Answers {
   }
 
   void onInvite(Leadership from, Consumer<Reply> answer, long nowNanos) {
-    boolean follows = roles.leader() == null && from.equals(state.epochState().leadership());
+    boolean follows = !roles.current().isLeader() && from.equals(state.epochState().leadership());
     if (follows) {
       roles.onInvited(nowNanos);
     }
@@ -162,7 +162,7 @@ final class Answers {
 
   /** Says whether this node asks to lead. */
   private Reply withCandidacy(Reply reply) {
-    return roles.candidacy() == null ? reply : reply.ofCandidate();
+    return roles.current().isCandidate() ? reply.ofCandidate() : reply;
   }
 
   private Reply reply(Reply.Verdict verdict, long nowNanos) {
@@ -170,6 +170,6 @@ final class Answers {
   }
 
   private Reply withRole(Reply reply, long nowNanos) {
-    return roles.isLeading(nowNanos) ? reply.ofLeader() : withCandidacy(reply);
+    return roles.assertsLeadership(nowNanos) ? reply.ofLeader() : withCandidacy(reply);
   }
 }

@@ -98,6 +98,10 @@ final class Candidacy {
     return stage;
   }
 
+  boolean isPreVote() {
+    return stage == Stage.ASKING;
+  }
+
   CandidacySettings.Cause cause() {
     return settings.cause();
   }

@@ -1,5 +1,7 @@
 package io.quorate.core;
 
+import io.quorate.core.RoleState.CandidateRole;
+import io.quorate.core.RoleState.LeaderRole;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Reply;
@@ -10,6 +12,7 @@ import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.identity.StoredIdentity;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
 import java.util.List;
@@ -25,7 +28,7 @@ public final class ClusterGuard {
   /** The largest epoch after a restore that leaves JavaScript's exact integers ample headroom. */
   private static final long MAX_RESTORE_EPOCH = 1L << 52;
 
-  private final Node.Settings settings;
+  private final NodeSettings settings;
   private final NodeState state;
   private final StoredIdentity stored;
   private final Roles roles;
@@ -36,7 +39,7 @@ public final class ClusterGuard {
 
   private ClusterIdentity echoed = ClusterIdentity.NONE;
 
-  ClusterGuard(Node.Settings settings, NodeState state, Roles roles, PersistenceWaits persisting) {
+  ClusterGuard(NodeSettings settings, NodeState state, Roles roles, PersistenceWaits persisting) {
     this.settings = settings;
     this.state = state;
     this.stored = state.cluster();
@@ -68,8 +71,10 @@ public final class ClusterGuard {
 
   /** The header of a request to the node at this URL. */
   public ClusterHeader requestHeader(String to, long nowNanos) {
-    Leader serving = roles.serving();
-    boolean unchallenged = serving != null && serving.readableUntilNanos() > nowNanos;
+    boolean unchallenged =
+        roles.current() instanceof LeaderRole leading
+            && leading.isServing()
+            && leading.leader().readableUntilNanos() > nowNanos;
     return new ClusterHeader(requestIdentity(), enteredEpoch(), unchallenged, to);
   }
 
@@ -79,13 +84,14 @@ public final class ClusterGuard {
   }
 
   private boolean isElecting() {
-    Leader leader = roles.leader();
-    return leader == null ? roles.candidacy() != null : !leader.isWon();
+    return roles.current() instanceof LeaderRole leading
+        ? !leading.leader().isWon()
+        : roles.current().isCandidate();
   }
 
   /** The header of a response. Without a disk, a follower that holds nothing is free to leave. */
   public ClusterHeader responseHeader() {
-    boolean free = !settings.durable() && state.isEmpty() && roles.leader() == null;
+    boolean free = !settings.durable() && state.isEmpty() && !roles.current().isLeader();
     return free
         ? ClusterHeader.of(ClusterIdentity.NONE)
         : new ClusterHeader(stored.get(), enteredEpoch(), false, "");
@@ -143,8 +149,7 @@ public final class ClusterGuard {
 
   /** A peer is out of reach. Unless it may have voted, its identity no longer matters. */
   void onLost(int peer) {
-    Candidacy candidacy = roles.candidacy();
-    if (candidacy == null || candidacy.stage() == Candidacy.Stage.ASKING) {
+    if (!(roles.current() instanceof CandidateRole candidate) || candidate.election().isPreVote()) {
       stored.observe(peer, ClusterIdentity.NONE);
     }
   }
@@ -173,7 +178,7 @@ public final class ClusterGuard {
    */
   public void onHeartbeat(@Nullable ClusterHeader sender, Leadership leadership) {
     boolean follows =
-        leadership.epoch() > 0 && roles.leader() == null && state.granted().equals(leadership);
+        leadership.epoch() > 0 && !roles.current().isLeader() && state.granted().equals(leadership);
     if (follows
         && sender != null
         && sender.identity().id() != 0
@@ -197,13 +202,12 @@ public final class ClusterGuard {
     if (conflict != null) {
       return conflict;
     }
-    Leader leader = roles.leader();
     if (isElecting()) {
       stored.observe(peer, theirs.identity());
-    } else if (leader != null
+    } else if (roles.current() instanceof LeaderRole leading
         && !stored.get().isBinding()
         && reply.counts()
-        && reply.granted().equals(leader.leadership())) {
+        && reply.granted().equals(leading.leader().leadership())) {
       noteEcho(peer, theirs.identity());
     }
     return null;
@@ -226,17 +230,19 @@ public final class ClusterGuard {
    * every write needs. Followers of an earlier release serve, but store nothing.
    */
   void advance() {
-    Leader serving = stored.get().isBinding() ? null : roles.serving();
-    if (serving == null) {
+    if (stored.get().isBinding()
+        || !(roles.current() instanceof LeaderRole leading)
+        || !leading.isServing()) {
       return;
     }
+    Leader serving = leading.leader();
     Leadership leadership = serving.leadership();
     ClusterIdentity own = stored.get();
     int holders = own.equals(echoed) ? Long.bitCount(echoes) : 0;
     if (own.proposedEpoch() != leadership.epoch()) {
       stored.propose(leadership.epoch(), leadership.id()); // the disk refused it at the election
     } else if (!settings.durable()
-        || holders >= Math.min(settings.minWriteQuorum(), serving.size())) {
+        || holders >= Math.min(settings.minWriteQuorum(), serving.followers().size())) {
       stored.set(own.bound());
     }
   }

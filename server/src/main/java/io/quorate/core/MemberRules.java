@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
  */
 record MemberRules(boolean durable, int minWriteQuorum) {
 
-  static final String UNDER_WAY = "another change of the nodes is under way";
+  static final String UNDER_WAY = "another membership change is under way";
 
   /** Why the nodes cannot be changed like this now, in words; null if they can. */
-  @Nullable String obstacle(MemberOrder order, Membership members, Leader leading, long nowNanos) {
+  @Nullable String rejection(MemberOrder order, Membership members, Leader leading, long nowNanos) {
     Votes votes = members.votes();
     int leaving = order.leaves() == null ? Votes.NOBODY : members.find(order.leaves());
     boolean isGivenUp =
         order.comes() == null && leaving != Votes.NOBODY && leaving == votes.learner();
     if (isGivenUp) {
-      return tooFewToElect(leading.spareNodes(nowNanos));
+      return tooFewToElect(leading.followers().spareNodes(nowNanos));
     } else if (!durable) {
       return "nodes come and go only where all have a DATA_DIR";
     } else if (votes.size() == 1) {
@@ -49,7 +49,7 @@ record MemberRules(boolean durable, int minWriteQuorum) {
     int followers = members.votes().size() - 1;
     return followers >= Leader.MAX_FOLLOWERS
         ? "the leader has " + followers + " followers, which is the limit"
-        : tooFewToElect(leading.spareNodes(nowNanos));
+        : tooFewToElect(leading.followers().spareNodes(nowNanos));
   }
 
   private @Nullable String tooFewStay(
@@ -64,8 +64,8 @@ record MemberRules(boolean durable, int minWriteQuorum) {
     // The next leadership needs enough of the present nodes, too: it could still be undone.
     return tooFewToElect(
         Math.min(
-            leading.spareNodes(nowNanos),
-            leading.spareNodes(nowNanos, members.followerOf(leaving))));
+            leading.followers().spareNodes(nowNanos),
+            leading.followers().spareNodes(nowNanos, members.followerOf(leaving))));
   }
 
   private static @Nullable String tooFewToElect(int spare) {

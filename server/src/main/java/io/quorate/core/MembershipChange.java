@@ -1,5 +1,7 @@
 package io.quorate.core;
 
+import io.quorate.core.RoleState.LeaderRole;
+import io.quorate.core.TransitionSlot.Transition;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Votes;
 import io.quorate.core.leader.Leader;
@@ -39,7 +41,7 @@ final class MembershipChange {
 
   private final Roles roles;
   private final NodeState state;
-  private final WriteGate gate;
+  private final TransitionSlot slot;
   private final Switchover switchover;
   private final LeaderLimits limits;
   private final MemberRules rules;
@@ -64,41 +66,42 @@ final class MembershipChange {
   MembershipChange(
       NodeState state,
       Roles roles,
-      WriteGate gate,
+      TransitionSlot slot,
       Switchover switchover,
       MemberRules rules,
       LeaderLimits limits) {
     this.roles = roles;
     this.switchover = switchover;
     this.state = state;
-    this.gate = gate;
+    this.slot = slot;
     this.rules = rules;
     this.limits = limits;
   }
 
   /** Whether writes wait for a next leadership. */
-  boolean isUnderWay() {
+  private boolean isUnderWay() {
     return stage != Stage.IDLE;
   }
 
   /** Why the order cannot be carried out now, in words; null if it can. */
-  @Nullable String obstacle(MemberOrder order, long nowNanos) {
-    Leader leading = roles.serving();
+  @Nullable String rejection(MemberOrder order, long nowNanos) {
     Membership members = state.membership();
-    if (leading == null || members == null) {
-      return roles.obstacle().orElse("this node does not lead");
+    if (!(roles.current() instanceof LeaderRole leading)
+        || !leading.isServing()
+        || members == null) {
+      return roles.servingState().describe();
     }
-    if (switchover.isUnderWay()) {
-      return "a switchover is under way";
+    if (slot.isOccupied()) {
+      return slot.rejection();
     }
-    return asked != null || isUnderWay()
+    return asked != null
         ? MemberRules.UNDER_WAY
-        : rules.obstacle(order, members, leading, nowNanos);
+        : rules.rejection(order, members, leading.leader(), nowNanos);
   }
 
   void begin(
       MemberOrder order, long deadlineNanos, Consumer<HandoverOutcome> answer, long nowNanos) {
-    String obstacle = obstacle(order, nowNanos);
+    String obstacle = rejection(order, nowNanos);
     Membership members = state.membership();
     if (members == null || obstacle != null) {
       answer.accept(HandoverOutcome.refused(String.valueOf(obstacle)));
@@ -113,7 +116,7 @@ final class MembershipChange {
     stage = Stage.CLOSING;
     step = next;
     closedNanos = nowNanos;
-    gate.close();
+    slot.occupy(Transition.MEMBERSHIP_CHANGE);
     look(nowNanos);
   }
 
@@ -122,7 +125,7 @@ final class MembershipChange {
     step = null;
     pausedNanos += nowNanos - closedNanos;
     againNanos = nowNanos + limits.linkTimeoutNanos();
-    gate.open();
+    slot.release(Transition.MEMBERSHIP_CHANGE);
   }
 
   /** Goes on as far as it can. Call this after each step of the node. */
@@ -131,23 +134,25 @@ final class MembershipChange {
     if (present == null) {
       return;
     }
-    Leader serving = roles.serving();
-    if (stage == Stage.BEGINNING && serving != null) {
+    boolean serving = roles.current().isServing();
+    if (stage == Stage.BEGINNING && serving) {
       open(nowNanos);
       judge(present, nowNanos);
-    } else if (serving == null && (stage == Stage.CLOSING || roles.isRemoved())) {
+    } else if (!serving && (stage == Stage.CLOSING || roles.isRemoved())) {
       open(nowNanos);
       end(HandoverOutcome.unknown("this node no longer leads"));
-    } else if (stage == Stage.CLOSING && serving != null && isReady(present, serving, nowNanos)) {
+    } else if (stage == Stage.CLOSING
+        && roles.current() instanceof LeaderRole leading
+        && isReady(present, leading.leader(), nowNanos)) {
       stage = Stage.BEGINNING;
-      roles.leadOnWith(present.members(), nowNanos);
+      roles.reconfigure(present.members(), nowNanos);
     }
   }
 
   private static boolean isReady(Step next, Leader serving, long nowNanos) {
     return serving.isQuiet()
         && (next.levelFollower() == Votes.NOBODY
-            || serving.isCaughtUp(next.levelFollower(), nowNanos));
+            || serving.followers().isCaughtUp(next.levelFollower(), nowNanos));
   }
 
   /** This node leads again: either the step was taken, or all is as before. */
@@ -160,7 +165,7 @@ final class MembershipChange {
     if (waiting.order().isDone(members)) {
       end(HandoverOutcome.done(state.epochState().leadership().epoch(), pausedNanos));
     } else if (taken.levelFollower() == Votes.NOBODY && !members.hasNodesOf(taken.members())) {
-      end(HandoverOutcome.refused(roles.changeFailure()));
+      end(HandoverOutcome.refused(roles.reconfigurationFailure()));
     }
     againNanos = nowNanos;
   }
@@ -171,14 +176,13 @@ final class MembershipChange {
     if (stage == Stage.CLOSING && nowNanos - closedNanos > limits.linkTimeoutNanos()) {
       open(nowNanos);
     }
-    Leader serving = roles.serving();
     Membership members = state.membership();
-    if (stage == Stage.IDLE
-        && serving != null
+    if (!slot.isOccupied()
+        && roles.current() instanceof LeaderRole leading
+        && leading.isServing()
         && members != null
-        && nowNanos >= againNanos
-        && !switchover.isUnderWay()) {
-      goOn(members, serving, nowNanos);
+        && nowNanos >= againNanos) {
+      goOn(members, leading.leader(), nowNanos);
     }
     Asked waiting = asked;
     if (waiting != null && nowNanos >= waiting.deadlineNanos()) {
@@ -189,10 +193,11 @@ final class MembershipChange {
   /** Begins what an order or a learner still needs, if anything. */
   private void goOn(Membership members, Leader serving, long nowNanos) {
     // This node could not lead on if too few nodes were there to elect it.
-    Step due = serving.spareNodes(nowNanos) < 0 ? null : due(members, serving, nowNanos);
+    Step due =
+        serving.followers().spareNodes(nowNanos) < 0 ? null : due(members, serving, nowNanos);
     if (due != null && !due.members().countsSelf()) {
       // The node that is to leave was elected meanwhile: another has to lead for it to go.
-      int heir = serving.heir(nowNanos);
+      int heir = serving.followers().transferTarget(nowNanos);
       againNanos = nowNanos + limits.linkTimeoutNanos();
       if (heir != Votes.NOBODY) {
         switchover.begin(heir, againNanos, outcome -> {}, nowNanos);
@@ -209,7 +214,7 @@ final class MembershipChange {
     // With a learner, the only order without a new node is to give the learner up.
     if (learner != Votes.NOBODY && (waiting == null || waiting.order().comes() != null)) {
       int follower = members.followerOf(learner);
-      return serving.isStreaming(follower, nowNanos)
+      return serving.followers().isStreaming(follower, nowNanos)
           ? new Step(members.withLearnerCounting(), follower)
           : null;
     }

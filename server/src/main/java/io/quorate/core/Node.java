@@ -1,5 +1,7 @@
 package io.quorate.core;
 
+import io.quorate.core.RoleState.CandidateRole;
+import io.quorate.core.RoleState.LeaderRole;
 import io.quorate.core.data.Append;
 import io.quorate.core.data.GrantRequest;
 import io.quorate.core.data.Heartbeat;
@@ -15,17 +17,15 @@ import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.Feed;
-import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
 import io.quorate.core.state.Reached;
+import io.quorate.core.state.ServingState;
 import io.quorate.core.state.VersionWaits;
-import io.quorate.core.state.WallClock;
 import io.quorate.core.store.Store;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,41 +37,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Node {
 
-  /**
-   * A node's settings at its start.
-   *
-   * @param configured the nodes of the cluster, on the node that is configured to lead. It does,
-   *     unless its state says that it followed last. Null on the others
-   * @param startQuorum without disks: followers that must have answered before it leads
-   * @param durable whether the nodes have disks
-   * @param automatic whether, by now, nodes with disks elect a new leader by themselves
-   * @param minWriteQuorum the least write quorum that writes may ask for
-   * @param leaseNanos how long a reply to a heartbeat allows confirmed reads, the same on all
-   *     nodes; 0 without disks
-   * @param owedNanos how long a lease that an earlier process of this node gave may still run; at
-   *     least {@code leaseNanos}
-   * @param wall the machine's wall clock
-   * @param ids random numbers
-   */
-  public record Settings(
-      ProcessIdentity process,
-      @Nullable Membership configured,
-      int startQuorum,
-      boolean durable,
-      BooleanSupplier automatic,
-      int minWriteQuorum,
-      long leaseNanos,
-      long owedNanos,
-      LeaderLimits limits,
-      WallClock wall,
-      LongSupplier ids) {}
-
-  private final Settings settings;
+  private final NodeSettings settings;
   private final NodeState state;
   private final ClusterClock clock;
   private final PersistenceWaits persisting;
   private final Follower follower;
   private final Roles roles;
+  private final TransitionSlot slot = new TransitionSlot();
   private final WriteGate gate;
   private final Switchover switchover;
   private final MembershipChange change;
@@ -88,7 +60,7 @@ public final class Node {
    *     any other node learns of it
    */
   public Node(
-      Settings settings, NodeState state, Outbox outbox, Runnable roleChanged, long nowNanos) {
+      NodeSettings settings, NodeState state, Outbox outbox, Runnable roleChanged, long nowNanos) {
     this.settings = settings;
     this.state = state;
     this.clock = new ClusterClock(settings.wall(), state.store(), nowNanos);
@@ -106,10 +78,10 @@ public final class Node {
     this.roles = new Roles(settings, state, maker, persisting, outbox, roleChanged);
     this.progress = new Progress(state, follower, roles, waits);
     this.guard = new ClusterGuard(settings, state, roles, persisting);
-    this.gate = new WriteGate(roles, follower, settings.limits());
-    this.switchover = new Switchover(roles, state, gate, outbox, settings.limits());
+    this.gate = new WriteGate(roles, slot, follower, settings.limits());
+    this.switchover = new Switchover(roles, state, slot, outbox, settings.limits());
     MemberRules rules = new MemberRules(settings.durable(), settings.minWriteQuorum());
-    this.change = new MembershipChange(state, roles, gate, switchover, rules, settings.limits());
+    this.change = new MembershipChange(state, roles, slot, switchover, rules, settings.limits());
     PullServer pulls = new PullServer(state, settings.process(), settings.limits().chunkBytes());
     this.answers = new Answers(state, follower, roles, switchover, change, persisting, pulls);
   }
@@ -150,7 +122,7 @@ public final class Node {
     if (roles.isStopped()) {
       return;
     }
-    roles.conclude(nowNanos);
+    roles.advance(nowNanos);
     guard.advance();
     change.look(nowNanos);
     gate.release(nowNanos);
@@ -163,7 +135,7 @@ public final class Node {
       clock.look(nowNanos);
       gate.expire(nowNanos);
       roles.tick(nowNanos);
-      if (roles.leader() == null) {
+      if (!roles.current().isLeader()) {
         state.collect();
       }
       switchover.tick(nowNanos);
@@ -195,11 +167,7 @@ public final class Node {
    */
   public void switchOver(
       int to, long deadlineNanos, Consumer<HandoverOutcome> answer, long nowNanos) {
-    if (change.isUnderWay()) {
-      answer.accept(HandoverOutcome.refused(MemberRules.UNDER_WAY));
-    } else {
-      switchover.begin(to, deadlineNanos, answer, nowNanos);
-    }
+    switchover.begin(to, deadlineNanos, answer, nowNanos);
     conclude(nowNanos);
   }
 
@@ -216,14 +184,14 @@ public final class Node {
   }
 
   /** Why the nodes cannot be changed like this now, in words; null if they can. */
-  public @Nullable String obstacle(MemberOrder order, long nowNanos) {
-    return change.obstacle(order, nowNanos);
+  public @Nullable String rejection(MemberOrder order, long nowNanos) {
+    return change.rejection(order, nowNanos);
   }
 
   /** The settings that the next leader takes over have changed. Has no effect unless it leads. */
   public void changeSettings(int writeQuorum, long minDelayNanos, long maxDelayNanos) {
     Membership members = state.membership();
-    if (members != null && roles.leader() != null) {
+    if (members != null && roles.current().isLeader()) {
       state.member(members.with(writeQuorum, minDelayNanos, maxDelayNanos));
     }
   }
@@ -247,7 +215,7 @@ public final class Node {
    * say. Used only if this node follows that leadership.
    */
   public void onTime(Leadership leadership, long clusterMillis, long nowNanos) {
-    if (clusterMillis != 0 && roles.leader() == null && follower.follows(leadership)) {
+    if (clusterMillis != 0 && !roles.current().isLeader() && follower.follows(leadership)) {
       clock.follow(clusterMillis, nowNanos);
     }
   }
@@ -309,73 +277,49 @@ public final class Node {
 
   /** Another node answered a heartbeat. */
   public void onHeartbeatReply(int peer, long number, Reply reply, long nowNanos) {
-    Leader leading = roles.leader();
-    Candidacy running = roles.candidacy();
-    if (leading != null) {
-      leading.onHeartbeatReply(peer, number, reply, nowNanos);
+    RoleState role = roles.current();
+    role.onHeartbeatReply(peer, number, reply, nowNanos);
+    if (role.isLeader()) {
       switchover.onHeartbeatReply(peer, reply);
-    } else if (running != null) {
-      running.onHeartbeatReply(peer, number, reply, nowNanos);
     }
     conclude(nowNanos);
   }
 
   /** Another node answered a request for its grant. */
   public void onGrantReply(int peer, long number, Reply reply, long nowNanos) {
-    Candidacy running = roles.candidacy();
-    if (running != null) {
-      running.onGrantReply(peer, number, reply, nowNanos);
-    }
+    roles.current().onGrantReply(peer, number, reply, nowNanos);
     conclude(nowNanos);
   }
 
   /** Another node answered a request for its state. */
   public void onPulled(int peer, long number, @Nullable SnapshotChunk chunk, long nowNanos) {
-    Candidacy running = roles.candidacy();
-    if (running != null) {
-      running.onPulled(peer, number, chunk, nowNanos);
-    }
+    roles.current().onPulled(peer, number, chunk, nowNanos);
     conclude(nowNanos);
   }
 
   /** A follower answered an append. */
   public void onAppendReply(int peer, Reply reply, long nowNanos) {
-    Leader leading = roles.leader();
-    if (leading != null) {
-      leading.onAppendReply(peer, reply, nowNanos);
-    }
+    roles.current().onAppendReply(peer, reply, nowNanos);
     conclude(nowNanos);
   }
 
   /** A follower answered a chunk of a snapshot. */
   public void onSnapshotReply(int peer, SnapshotChunk chunk, Reply reply, long nowNanos) {
-    Leader leading = roles.leader();
-    if (leading != null) {
-      leading.onSnapshotReply(peer, chunk, reply, nowNanos);
-    }
+    roles.current().onSnapshotReply(peer, chunk, reply, nowNanos);
     conclude(nowNanos);
   }
 
   /** A request of this session failed, or was not answered in time. */
   public void onLost(int peer, long session, long nowNanos) {
     guard.onLost(peer);
-    Leader leading = roles.leader();
-    Candidacy running = roles.candidacy();
-    if (leading != null) {
-      leading.onLost(peer, session, nowNanos);
-    } else if (running != null) {
-      running.onLost(peer);
-    }
+    roles.current().onLost(peer, session, nowNanos);
     conclude(nowNanos);
   }
 
   /** The log is persisted through this position. */
   public void onPersisted(long position, long nowNanos) {
     persisting.onPersisted(position);
-    Leader leading = roles.leader();
-    if (leading != null) {
-      leading.onPersisted(position);
-    }
+    roles.current().onPersisted(position);
     conclude(nowNanos);
   }
 
@@ -388,39 +332,37 @@ public final class Node {
     progress.expire(Long.MAX_VALUE);
   }
 
-  /** This node's leader, whether it has won its epoch yet or not; null when it has none. */
+  public RoleState role() {
+    return roles.current();
+  }
+
+  /** The leader, even if it does not serve yet; null in the other roles. */
   public @Nullable Leader leader() {
-    return roles.leader();
+    return roles.current() instanceof LeaderRole leading ? leading.leader() : null;
   }
 
-  /** Why it does not lead, or does not serve yet; empty when it does. */
-  public Optional<String> obstacle() {
-    return roles.obstacle();
+  public ServingState servingState() {
+    return roles.servingState();
   }
 
-  /** Whether it asks to lead now. */
-  public boolean isCandidate() {
-    return roles.candidacy() != null;
+  public NodeView view() {
+    return new NodeView(
+        Optional.ofNullable(gate.leaderAddress()),
+        roles.isRemoved(),
+        roles.isAutomatic(),
+        roles.isElectionFor(CandidacySettings.Cause.SILENCE),
+        roles.wantsToLead(),
+        slot.pending() == TransitionSlot.Transition.MEMBERSHIP_CHANGE,
+        slot.isOccupied() || roles.expectsLeader(),
+        follower.confirmedVersion());
   }
 
-  /** Whether it was removed from its cluster: it serves nothing any more. */
-  public boolean isRemoved() {
-    return roles.isRemoved();
-  }
-
-  /** Whether it asks to lead because no leader makes contact. */
-  public boolean standsByItself() {
-    return roles.standsByItself();
-  }
-
-  /** Whether it leads, asks to lead, or will ask again. */
-  public boolean wantsToLead() {
-    return roles.wantsToLead();
-  }
-
-  /** Whether the nodes elect a new leader by themselves. */
-  public boolean isAutomatic() {
-    return roles.isAutomatic();
+  /** Whether this node, while it does not lead, may serve local reads. */
+  public boolean isCaughtUp() {
+    return !roles.isRemoved()
+        && (follower.isCaughtUp()
+            || (roles.current() instanceof CandidateRole candidate
+                && candidate.election().isReadable()));
   }
 
   public int minWriteQuorum() {
@@ -440,33 +382,9 @@ public final class Node {
     return settings.process();
   }
 
-  /** The URL at which the leader that it follows serves clients; empty when it follows none. */
-  public Optional<LeaderAddress> leaderAddress() {
-    return roles.hasLostLeader() || roles.isRemoved()
-        ? Optional.empty()
-        : Optional.ofNullable(follower.leaderAddress());
-  }
-
   /** Whether it follows a leader that has made contact within a lease. */
   public boolean hearsLeader(long nowNanos) {
-    return leaderAddress().isPresent() && !roles.hearsNobody(nowNanos);
-  }
-
-  /** Whether it ends its leadership, or has ended it, only to lead on with other nodes. */
-  public boolean leadsOn() {
-    return change.isUnderWay();
-  }
-
-  /** Whether there will soon be a leader, although this node knows of none. */
-  public boolean expectsLeader() {
-    return switchover.isUnderWay() || change.isUnderWay() || roles.expectsLeader();
-  }
-
-  /** Whether this node, while it does not lead, may serve local reads. */
-  public boolean isCaughtUp() {
-    Candidacy running = roles.candidacy();
-    return !roles.isRemoved()
-        && (follower.isCaughtUp() || (running != null && running.isReadable()));
+    return gate.leaderAddress() != null && !roles.isLeaderSilent(nowNanos);
   }
 
   /**
@@ -474,8 +392,8 @@ public final class Node {
    */
   public boolean isLastResort(long nowNanos) {
     // Without disks there are no leases, so a follower does not notice that its leader is gone.
-    boolean hearsNone = settings.durable() ? !hearsLeader(nowNanos) : roles.candidacy() != null;
-    boolean leaderless = roles.leader() == null ? hearsNone : roles.serving() == null;
+    boolean hearsNone = settings.durable() ? !hearsLeader(nowNanos) : roles.current().isCandidate();
+    boolean leaderless = roles.current().isLeader() ? !roles.current().isServing() : hearsNone;
     return leaderless
         && !roles.isStopped()
         && state.isComplete()
@@ -486,21 +404,6 @@ public final class Node {
   /** What is confirmed, for watches. */
   public Feed feed() {
     return progress.feed();
-  }
-
-  /** On a follower: all versions through this one are confirmed, as far as its leader has said. */
-  public long confirmedVersion() {
-    return follower.confirmedVersion();
-  }
-
-  /** Newest version seen or assigned. */
-  public long lastVersion() {
-    return state.lastVersion();
-  }
-
-  /** All versions through this one are applied. */
-  public long appliedVersion() {
-    return state.applied().through();
   }
 
   /** Any thread may read it. */

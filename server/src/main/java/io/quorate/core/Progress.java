@@ -1,5 +1,6 @@
 package io.quorate.core;
 
+import io.quorate.core.RoleState.LeaderRole;
 import io.quorate.core.data.Token;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.Feed;
@@ -47,21 +48,20 @@ final class Progress {
   }
 
   private boolean has(Token token) {
-    Leader serving = roles.serving();
-    return roles.leader() == null
-        ? state.has(token)
-        : serving != null && serving.hasConfirmed(token);
+    return roles.current() instanceof LeaderRole leading
+        ? leading.isServing() && leading.leader().hasConfirmed(token)
+        : state.has(token);
   }
 
   /** Call this after each step. */
   void tell() {
     showConfirmed();
     if (!waits.isEmpty()) {
-      Leader serving = roles.serving();
-      if (roles.leader() == null) {
+      if (!(roles.current() instanceof LeaderRole leading)) {
         waits.reached(
             new Token(state.epochState().leadership().epoch(), state.applied().through()));
-      } else if (serving != null) {
+      } else if (leading.isServing()) {
+        Leader serving = leading.leader();
         waits.reached(new Token(serving.leadership().epoch(), serving.confirmedVersion()));
       }
     }
@@ -71,10 +71,10 @@ final class Progress {
    * Shows watches what is newly confirmed. What a leader has taken over counts only once it serves.
    */
   private void showConfirmed() {
-    Leader serving = roles.serving();
-    if (serving != null) {
+    if (roles.current() instanceof LeaderRole leading && leading.isServing()) {
+      Leader serving = leading.leader();
       feed.show(serving.confirmedVersion());
-    } else if (roles.leader() == null && follower.hasEntered()) {
+    } else if (!roles.current().isLeader() && follower.hasEntered()) {
       feed.show(Math.min(follower.confirmedVersion(), state.applied().through()));
     }
   }

@@ -5,6 +5,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Outbox;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.ClusterClock;
+import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
 import io.quorate.core.state.RequestNumbers;
@@ -13,7 +14,7 @@ import io.quorate.core.state.VersionWaits;
 /** Makes a node's leader or candidate, and opens its links. */
 final class RoleMaker {
 
-  private final Node.Settings settings;
+  private final NodeSettings settings;
   private final NodeState state;
   private final Follower follower;
   private final PersistenceWaits persisting;
@@ -23,7 +24,7 @@ final class RoleMaker {
   private final RequestNumbers numbers = new RequestNumbers();
 
   RoleMaker(
-      Node.Settings settings,
+      NodeSettings settings,
       NodeState state,
       Follower follower,
       PersistenceWaits persisting,

@@ -1,363 +1,270 @@
 package io.quorate.core;
 
 import io.quorate.core.CandidacySettings.Cause;
+import io.quorate.core.RoleState.CandidateRole;
+import io.quorate.core.RoleState.FollowerRole;
+import io.quorate.core.RoleState.LeaderRole;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Outbox;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.Lease;
+import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
-import java.util.Optional;
+import io.quorate.core.state.ServingState;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Which role a node has: it follows, asks to lead, or leads. Owned by {@link Node}.
- *
- * <pre>
- *   FOLLOWS ----- stand -----> ASKS ----- enough grants -----> LEADS
- *      ^                        |                                |
- *      +-------- failed --------+                                |
- *      +------------ a later epoch was granted ------------------+
- * </pre>
- */
+/** Decides when a node changes its role. {@link RoleState} has the diagram. */
 final class Roles {
 
-  /**
-   * A leader that stepped down asks to lead again after this many link timeouts, if nobody leads by
-   * then.
-   */
-  private static final int RETURN_TIMEOUTS = 12;
-
-  /** What a node says of itself that was removed. */
-  private static final String REMOVED = "this node was removed from its cluster";
-
   /** A leader steps down when its disk has persisted nothing new for this many link timeouts. */
-  private static final int STUCK_TIMEOUTS = 3;
+  private static final int STALL_TIMEOUTS = 3;
 
-  /**
-   * Link timeouts between elections at new addresses: time for a pause and a pre-vote at the stored
-   * ones.
-   */
-  private static final int MOVE_PAUSE_TIMEOUTS = 4;
-
-  private final Node.Settings settings;
+  private final NodeSettings settings;
   private final NodeState state;
-  private final RoleMaker maker;
+  private final RoleMaker factory;
   private final PersistenceWaits persisting;
   private final Outbox outbox;
-  private final Runnable changed;
-  private final LeaderSilence silence;
-  private @Nullable Leader leader;
-  private @Nullable Candidacy candidacy;
-  private @Nullable Promotion promotion;
+  private final Runnable listener;
+  private final LeaderSilence electionTimer;
+  private final ElectionSchedule schedule;
+  private final Promotion promotion = new Promotion();
 
-  /** Whether it asks to lead again by itself, because it led last. */
-  private boolean comesBack;
-
-  /** When to ask again. */
-  private long nextCandidacyNanos;
-
-  /** When its last candidacy failed. */
-  private long failedNanos;
+  /** Changed only by {@link #transitionTo}. */
+  private RoleState role = new FollowerRole();
 
   /**
-   * Whether the leader that it followed is lost, or is being replaced, and no other has made
-   * contact. Only if nodes elect their leaders, or if this node is being removed.
+   * Whether the leader that this node followed has timed out or is being replaced, and no other has
+   * made contact.
    */
-  private boolean leaderless;
+  private boolean leaderLost;
 
-  /** The leadership that it ended to lead on with other nodes; it may no longer rely on leases. */
-  private Leadership released = Leadership.NONE;
-
-  /** Why it does not lead with other nodes; empty if it never tried. */
-  private String changeFailure = "";
-
-  /** Since when it has led. */
-  private long leadsSinceNanos;
-
-  /**
-   * The configured nodes, if they may be the stored ones at new addresses; null once there is a
-   * leader.
-   */
-  private @Nullable Membership moved;
-
-  /** When to look for the nodes at their configured addresses next. */
-  private long nextMoveNanos;
+  /** Why the last election for a membership change failed; empty if none has. */
+  private String reconfigurationFailure = "";
 
   private boolean stopped;
 
   /**
-   * @param changed called whenever this node starts or stops leading or asking to lead
+   * @param listener called after each transition
    */
   Roles(
-      Node.Settings settings,
+      NodeSettings settings,
       NodeState state,
-      RoleMaker maker,
+      RoleMaker factory,
       PersistenceWaits persisting,
       Outbox outbox,
-      Runnable changed) {
+      Runnable listener) {
     this.settings = settings;
     this.state = state;
-    this.maker = maker;
+    this.factory = factory;
     this.persisting = persisting;
     this.outbox = outbox;
-    this.changed = changed;
-    this.silence = new LeaderSilence(settings.leaseNanos());
+    this.listener = listener;
+    this.electionTimer = new LeaderSilence(settings.leaseNanos());
+    this.schedule = new ElectionSchedule(settings.limits());
   }
 
-  /** Begins to lead, to ask to lead, or to follow. A stored role outranks the configured one. */
-  void start(long nowNanos) {
-    silence.start(nowNanos);
-    nextMoveNanos = nowNanos;
-    failedNanos = nowNanos - settings.limits().linkTimeoutNanos();
-    Membership configured = settings.configured();
-    boolean isNew = state.isUninitialised() || state.cluster().get().isFreshlyRestored();
-    Membership kept = isNew ? null : state.membership();
-    boolean led = kept != null ? state.epochState().own() : configured != null;
-    if (kept != null
-        && configured != null
-        && (kept.votes().epoch() > 0 || !kept.hasOthers(configured.others()))) {
-      // Other nodes go by the stored list, so a different one could elect a second leader.
-      boolean mayHaveMoved =
-          kept.votes().epoch() == 0 && kept.urls().size() == configured.urls().size();
-      moved = mayHaveMoved ? configured : null;
-      // A quorum that was meant for a list of another length is ignored with it.
-      configured =
-          mayHaveMoved || kept.votes().epoch() > 0 ? kept.withSettingsOf(configured) : kept;
+  RoleState current() {
+    return role;
+  }
+
+  private void transitionTo(RoleState next) {
+    if (!role.mayBecome(next)) {
+      throw new IllegalStateException("no transition from " + role + " to " + next);
     }
+    role = next;
+    listener.run();
+  }
+
+  /** Chooses the first role. The stored role takes precedence over the configured one. */
+  void start(long nowNanos) {
+    StartupMembership members = StartupMembership.of(settings.configured(), state);
+    Membership configured = members.configured();
+    Membership stored = members.stored();
+    electionTimer.start(nowNanos);
+    schedule.start(members.moved(), nowNanos);
+    boolean ledLast = stored != null ? state.epochState().own() : configured != null;
     if (configured != null && !settings.durable()) {
-      leader = maker.inMemory(configured, nowNanos);
-      changed.run();
-    } else if (led) {
+      transitionTo(new LeaderRole(factory.inMemory(configured, nowNanos), nowNanos));
+    } else if (ledLast) {
       if (configured != null) {
         state.member(configured);
       }
-      comesBack = countsInCluster();
-      nextCandidacyNanos = nowNanos;
-    } else if (configured != null && kept != null && isAutomatic()) {
-      state.member(kept.withSettingsOf(configured)); // in case that it is elected
+      schedule.resume(isVoter(), nowNanos);
+    } else if (configured != null && stored != null && isAutomatic()) {
+      state.member(stored.withSettingsOf(configured)); // they apply if this node is elected
     }
   }
 
   void tick(long nowNanos) {
-    if (leader != null && isAutomatic() && isDiskStuck(leader, nowNanos)) {
-      stepDown(nowNanos);
-    } else if (leader != null) {
-      leader.tick(nowNanos);
-    } else if (moved != null && nowNanos >= nextMoveNanos && mayInterrupt()) {
-      stand(Cause.MOVED, false, moved, nowNanos);
-    } else if (candidacy != null) {
-      candidacy.tick(nowNanos);
-    } else if (nowNanos >= nextCandidacyNanos
-        && ((comesBack && countsInCluster()) || isForsaken(nowNanos))) {
-      stand(comesBack ? Cause.LED_LAST : Cause.SILENCE, false, nowNanos);
-    } else if (nowNanos >= nextCandidacyNanos && silence.isTooLong(nowNanos)) {
-      pollIfLeaving(nowNanos);
+    Membership moved = schedule.dueMove(nowNanos);
+    if (role instanceof LeaderRole leading) {
+      if (isAutomatic() && isDiskStalled(leading.leader(), nowNanos)) {
+        stepDown(nowNanos);
+      } else {
+        leading.leader().tick(nowNanos);
+      }
+    } else if (moved != null && mayRestartElection()) {
+      startElection(Cause.MOVED, false, moved, nowNanos);
+    } else if (role instanceof CandidateRole candidate) {
+      candidate.election().tick(nowNanos);
+    } else if (schedule.isDue(nowNanos)) {
+      startElectionIfNeeded(nowNanos);
     }
-    conclude(nowNanos);
-    Promotion asked = promotion;
-    if (asked != null && nowNanos >= asked.deadlineNanos()) {
-      endPromotion(asked);
+    advance(nowNanos);
+    if (promotion.isOverdue(nowNanos)) {
+      timeOutPromotion();
     }
   }
 
-  private boolean mayInterrupt() {
-    return candidacy == null
-        || (promotion == null
-            && candidacy.cause() != Cause.MOVED
-            && candidacy.stage() == Candidacy.Stage.ASKING);
+  private boolean mayRestartElection() {
+    return !(role instanceof CandidateRole candidate)
+        || (!promotion.isPending()
+            && candidate.election().cause() != Cause.MOVED
+            && candidate.election().isPreVote());
   }
 
-  /**
-   * A node that is being removed may miss the heartbeat that completes its removal, and later
-   * leaders do not contact it. So it runs a pre-vote that it cannot win: the responses have the
-   * current membership.
-   */
-  private void pollIfLeaving(long nowNanos) {
+  private void startElectionIfNeeded(long nowNanos) {
     Membership members = state.membership();
-    if (members != null && members.isLeaving()) {
-      stand(Cause.SILENCE, false, members.withoutGone(), nowNanos);
+    if ((schedule.ledLast() && isVoter()) || electionTimedOut(nowNanos)) {
+      startElection(schedule.ledLast() ? Cause.LED_LAST : Cause.SILENCE, false, nowNanos);
+    } else if (electionTimer.isTooLong(nowNanos) && members != null && members.isLeaving()) {
+      // A node that is being removed may miss the heartbeat that completes its removal, and later
+      // leaders do not contact it. The responses to a pre-vote have the current membership.
+      startElection(Cause.SILENCE, false, members.withoutGone(), nowNanos);
     }
   }
 
-  boolean isAutomatic() {
-    return settings.durable() && settings.automatic().getAsBoolean();
-  }
-
-  /**
-   * Whether another node should lead because this one's disk no longer writes. Followers do not
-   * notice, because heartbeats do not need the disk. A full disk is no reason: the others may be
-   * full, too, and reads go on.
-   */
-  private boolean isDiskStuck(Leader leading, long nowNanos) {
-    return persisting.isStuck(STUCK_TIMEOUTS * settings.limits().linkTimeoutNanos(), nowNanos)
-        && state.disk().roomBytes() > 0
-        && leading.spareNodes(nowNanos) > 0;
-  }
-
-  /** Whether there seems to be no leader, and this node may stand by itself. */
-  private boolean isForsaken(long nowNanos) {
+  /** Whether no leader has made contact in time, and this node may run without an operator. */
+  private boolean electionTimedOut(long nowNanos) {
     return isAutomatic()
-        && silence.isTooLong(nowNanos)
-        && countsInCluster()
+        && electionTimer.isTooLong(nowNanos)
+        && isVoter()
         && state.isComplete()
         && !state.isUninitialised();
   }
 
   /**
-   * Ends each step: a candidate may have won or lost, a leader may begin to serve or have to step
-   * down.
+   * Whether another node should lead because this node's disk has stalled. Followers do not notice,
+   * because heartbeats do not need the disk. A full disk is no reason: the others may be full, too,
+   * and reads continue.
    */
-  void conclude(long nowNanos) {
-    afterCandidacy(nowNanos);
-    afterLeading(nowNanos);
+  private boolean isDiskStalled(Leader leader, long nowNanos) {
+    return persisting.isStuck(STALL_TIMEOUTS * settings.limits().linkTimeoutNanos(), nowNanos)
+        && state.disk().roomBytes() > 0
+        && leader.followers().spareNodes(nowNanos) > 0;
   }
 
-  /** A leader may begin to serve, or have to step down. */
-  private void afterLeading(long nowNanos) {
-    Leader leading = leader;
-    if (leading == null) {
-      return;
-    }
-    if (leading.settings().granted() && leading.newer() != null) {
-      stepDown(nowNanos);
-    } else if (leading.obstacle().isEmpty()) {
-      answerPromotion(PromotionOutcome.done(state.epochState()));
-    }
-  }
-
-  private void answerPromotion(PromotionOutcome outcome) {
-    Promotion asked = promotion;
-    if (asked != null) {
-      promotion = null;
-      asked.answer().accept(outcome);
-    }
-  }
-
-  /** Whether it knows its cluster, and has a say there. */
-  private boolean countsInCluster() {
-    Membership members = state.membership();
-    return members != null && members.countsSelf();
-  }
-
-  /** Asks to lead: by itself, for an operator, or because the leader invited it. */
-  private void stand(Cause cause, boolean force, long nowNanos) {
-    Membership members = state.membership();
-    if (members != null && members.countsSelf()) {
-      stand(cause, force, members.withoutGone(), nowNanos);
-    }
-  }
-
-  private void stand(Cause cause, boolean force, Membership members, long nowNanos) {
-    Candidacy running = maker.candidacy(cause, force, released, members, nowNanos);
-    candidacy = running;
-    leaderless |= cause == Cause.SILENCE;
-    changed.run();
-    running.tick(nowNanos);
-  }
-
-  /** A candidate may have won, or lost. */
-  private void afterCandidacy(long nowNanos) {
-    Candidacy running = candidacy;
-    if (running == null) {
-      return;
-    }
-    switch (running.stage()) {
-      case ASKING, GRANTING, PULLING, PERSISTING -> {}
-      case WON -> lead(running, nowNanos);
-      case LOST -> {
-        candidacy = null;
-        failedNanos = nowNanos;
-        leaderless &= !running.hasFoundLeader();
-        if (running.cause() == Cause.MOVED) { // the stored addresses get their turn
-          nextMoveNanos = nowNanos + MOVE_PAUSE_TIMEOUTS * settings.limits().linkTimeoutNanos();
-        }
-        outbox.close();
-        comesBack = (running.cause() == Cause.LED_LAST || comesBack) && !running.isReplaced();
-        changeFailure = running.cause() == Cause.CHANGE ? running.reason() : changeFailure;
-        long pauseNanos =
-            running.cause() == Cause.SILENCE || running.cause() == Cause.CHANGE
-                ? settings.limits().heartbeatNanos()
-                : settings.limits().linkTimeoutNanos();
-        // By chance, so that it does not fail again and again together with another candidate.
-        long chanceNanos = running.cause() == Cause.LED_LAST ? running.draw(pauseNanos) : 0;
-        nextCandidacyNanos = Math.max(nextCandidacyNanos, nowNanos + pauseNanos + chanceNanos);
-        answerPromotion(
-            PromotionOutcome.refused(
-                running.reason(), running.grants().nodes(), running.grants().needed()));
-        changed.run();
+  /**
+   * Ends each step: a candidate may have won or lost, and a leader may serve or have been replaced.
+   */
+  void advance(long nowNanos) {
+    advanceElection(nowNanos);
+    if (role instanceof LeaderRole leading) {
+      Leader leader = leading.leader();
+      if (leader.settings().granted() && leader.newer() != null) {
+        stepDown(nowNanos);
+      } else if (promotion.isPending() && leader.isServing()) {
+        promotion.complete(PromotionOutcome.done(state.epochState()));
       }
     }
   }
 
-  private void lead(Candidacy won, long nowNanos) {
-    candidacy = null;
-    released = Leadership.NONE;
-    comesBack = true;
-    moved = null;
-    leadsSinceNanos = nowNanos;
-    leader = maker.leader(won, nowNanos);
-    changed.run();
+  private void advanceElection(long nowNanos) {
+    if (role instanceof CandidateRole candidate) {
+      switch (candidate.election().stage()) {
+        case ASKING, GRANTING, PULLING, PERSISTING -> {}
+        case WON -> becomeLeader(candidate.election(), nowNanos);
+        case LOST -> concede(candidate.election(), nowNanos);
+      }
+    }
+  }
+
+  private void startElection(Cause cause, boolean force, long nowNanos) {
+    Membership members = state.membership();
+    if (members != null && members.countsSelf()) {
+      startElection(cause, force, members.withoutGone(), nowNanos);
+    }
+  }
+
+  private void startElection(Cause cause, boolean force, Membership members, long nowNanos) {
+    Candidacy election = factory.candidacy(cause, force, schedule.released(), members, nowNanos);
+    leaderLost |= cause == Cause.SILENCE;
+    transitionTo(new CandidateRole(election));
+    election.tick(nowNanos);
+  }
+
+  private void becomeLeader(Candidacy election, long nowNanos) {
+    schedule.onWon();
+    Leader leader = factory.leader(election, nowNanos);
+    transitionTo(new LeaderRole(leader, nowNanos));
     leader.tick(nowNanos);
   }
 
-  /** Stops leading: waiting writes end with an unknown outcome. */
+  private void concede(Candidacy election, long nowNanos) {
+    leaderLost &= !election.hasFoundLeader();
+    outbox.close();
+    schedule.onLost(election, nowNanos);
+    if (election.cause() == Cause.CHANGE) {
+      reconfigurationFailure = election.reason();
+    }
+    transitionTo(new FollowerRole());
+    promotion.complete(
+        PromotionOutcome.refused(
+            election.reason(), election.grants().nodes(), election.grants().needed()));
+  }
+
+  /** Stops leading, if this node leads. Waiting writes end with an unknown outcome. */
   void stepDown(long nowNanos) {
-    Leader leading = leader;
-    if (leading != null) {
-      leader = null;
-      silence.end(nowNanos);
-      comesBack = !isAutomatic();
-      nextCandidacyNanos =
-          comesBack ? nowNanos + RETURN_TIMEOUTS * settings.limits().linkTimeoutNanos() : nowNanos;
+    if (role instanceof LeaderRole leading) {
+      electionTimer.end(nowNanos);
+      schedule.onSteppedDown(isAutomatic(), nowNanos);
       outbox.close();
-      // Before the store stops showing confirmed values, so that a reader on another thread learns
-      // in time that what it sees is no longer a leader's.
-      changed.run();
-      leading.stop();
+      // The transition comes before the store stops showing confirmed values, so that a reader on
+      // another thread learns in time that it no longer reads a leader's store.
+      transitionTo(new FollowerRole());
+      leading.leader().stop();
     }
   }
 
   /**
-   * Ends this leadership and begins the next one, of these nodes, if enough of them grant it.
-   * Otherwise, it asks to lead those that it has led until now.
+   * Ends this epoch and runs for the next with these members. If that fails, the node runs again
+   * with the present ones.
    */
-  void leadOnWith(Membership members, long nowNanos) {
-    Leader leading = leader;
-    if (leading != null) {
-      Leadership ending = leading.leadership();
+  void reconfigure(Membership members, long nowNanos) {
+    if (role instanceof LeaderRole leading) {
+      Leadership ending = leading.leader().leadership();
       stepDown(nowNanos);
-      released = ending;
-      comesBack = true;
-      nextCandidacyNanos = nowNanos;
-      stand(Cause.CHANGE, false, members, nowNanos);
+      schedule.onReleased(ending, nowNanos);
+      startElection(Cause.CHANGE, false, members, nowNanos);
     }
   }
 
-  /** Why it last did not get to lead with other nodes; empty if it never tried. */
-  String changeFailure() {
-    return changeFailure;
+  String reconfigurationFailure() {
+    return reconfigurationFailure;
   }
 
   void promote(
-      boolean force, long deadlineNanos, Consumer<PromotionOutcome> answer, long nowNanos) {
-    String obstacle = promotionObstacle(force);
-    if (obstacle != null) {
-      answer.accept(PromotionOutcome.refused(obstacle, 0, 0));
+      boolean force, long deadlineNanos, Consumer<PromotionOutcome> callback, long nowNanos) {
+    String rejection = promotionRejection(force);
+    if (rejection != null) {
+      callback.accept(PromotionOutcome.refused(rejection, 0, 0));
       return;
     }
     stepDown(nowNanos);
-    promotion = new Promotion(deadlineNanos, answer);
-    stand(Cause.ORDER, force, nowNanos);
+    promotion.begin(deadlineNanos, callback);
+    startElection(Cause.ORDER, force, nowNanos);
   }
 
-  private @Nullable String promotionObstacle(boolean force) {
-    if (leader != null && leader.isWon() && !(force && leader.lacksFollowers())) {
+  private @Nullable String promotionRejection(boolean force) {
+    if (role instanceof LeaderRole leading
+        && leading.leader().isWon()
+        && !(force && leading.leader().lacksFollowers())) {
       return "this node leads already";
     }
-    if (promotion != null || (candidacy != null && candidacy.cause() == Cause.ORDER)) {
+    if (promotion.isPending() || isElectionFor(Cause.ORDER)) {
       return "a promotion of this node is under way";
     }
     Membership members = state.membership();
@@ -367,82 +274,85 @@ final class Roles {
     if (members.countsSelf()) {
       return null;
     }
-    boolean learns = members.votes().learner() == members.self();
-    return members.isRemoved()
-        ? REMOVED
-        : learns ? "this node still learns" : "this node leaves its cluster";
-  }
-
-  private void endPromotion(Promotion asked) {
-    promotion = null;
-    Candidacy running = candidacy;
-    String reason = obstacle().orElse("");
-    if (running != null) {
-      reason = running.reason();
-      running.giveUp(reason);
+    if (members.isRemoved()) {
+      return ServingState.Basic.REMOVED.describe();
     }
-    asked.answer().accept(PromotionOutcome.timedOut(reason));
+    return members.votes().learner() == members.self()
+        ? "this node is still a learner"
+        : "this node is being removed from its cluster";
   }
 
-  /** The leader invites this node, a follower, to take over. */
+  private void timeOutPromotion() {
+    ServingState serving = servingState();
+    String reason = serving.isServing() ? "" : serving.describe();
+    if (role instanceof CandidateRole candidate) {
+      reason = candidate.election().reason();
+      candidate.election().giveUp(reason);
+    }
+    promotion.complete(PromotionOutcome.timedOut(reason));
+  }
+
+  /**
+   * The leader transfers its leadership to this node, like TimeoutNow (Ongaro's dissertation,
+   * section 3.10).
+   */
   void onInvited(long nowNanos) {
-    if (promotion == null && candidacy == null) {
-      stand(Cause.ORDER, false, nowNanos);
+    if (!promotion.isPending() && !role.isCandidate()) {
+      startElection(Cause.ORDER, false, nowNanos);
     }
   }
 
-  /** It handed its leadership over, but nobody took it: it asks to lead again. */
-  void comeBack(boolean isOverdue, long nowNanos) {
-    boolean isPause = nowNanos - failedNanos < settings.limits().linkTimeoutNanos();
-    boolean isAbandoned = settings.durable() ? silence.isTooLong(nowNanos) : isOverdue;
-    if (leader == null && candidacy == null && isAbandoned && !isPause) {
-      stand(Cause.LED_LAST, false, nowNanos);
+  /** This node stepped down for a switchover. It runs again if the target has not taken over. */
+  void reclaimLeadership(boolean switchoverTimedOut, long nowNanos) {
+    boolean abandoned = settings.durable() ? electionTimer.isTooLong(nowNanos) : switchoverTimedOut;
+    if (role instanceof FollowerRole && abandoned && !schedule.hasJustLost(nowNanos)) {
+      startElection(Cause.LED_LAST, false, nowNanos);
     }
   }
 
-  /** This node follows the leadership now. */
+  /** This node has accepted a heartbeat of this leadership. */
   void onFollowing(Leadership leadership, long nowNanos) {
-    silence.end(nowNanos);
-    leaderless = false;
-    moved = null;
-    comesBack = false;
-    released = Leadership.NONE;
-    Candidacy running = candidacy;
-    if (running != null
-        && (running.cause() != Cause.ORDER
-            || running.isBehind(leadership)
-            || isRemoved()
-            || running.hasStaleList())) {
-      running.giveUp("epoch " + leadership.epoch() + " has begun");
-      afterCandidacy(nowNanos);
-      comesBack = false;
+    electionTimer.end(nowNanos);
+    leaderLost = false;
+    schedule.onFollowing();
+    if (role instanceof CandidateRole candidate) {
+      Candidacy election = candidate.election();
+      if (election.cause() != Cause.ORDER
+          || election.isBehind(leadership)
+          || isRemoved()
+          || election.hasStaleList()) {
+        election.giveUp("epoch " + leadership.epoch() + " has begun");
+        advanceElection(nowNanos);
+        schedule.cancelReturn();
+      }
     }
   }
 
-  /** A candidate with this node's grant makes contact. It gets the time to win. */
+  /** A candidate that has this node's vote has made contact, and gets time to win. */
   void onCandidate(long nowNanos) {
-    silence.end(nowNanos);
-    leaderless = isAutomatic();
-    Candidacy running = candidacy;
-    if (running != null
-        && running.cause() == Cause.SILENCE
-        && running.stage() == Candidacy.Stage.ASKING) {
-      running.giveUp("another node asks to lead");
+    electionTimer.end(nowNanos);
+    leaderLost = isAutomatic();
+    if (role instanceof CandidateRole candidate
+        && candidate.election().cause() == Cause.SILENCE
+        && candidate.election().isPreVote()) {
+      candidate.election().giveUp("another node is a candidate");
     }
   }
 
-  /** This node has granted an epoch, perhaps to another node. */
-  void onGranted(long nowNanos) {
-    Candidacy running = candidacy;
-    if (running != null && running.isBehind(state.granted()) && !running.is(state.granted())) {
-      running.giveUp("this node has granted epoch " + state.granted().epoch() + " to another");
+  /** This node may have voted for another node. If so, its own election is lost. */
+  void onGranted() {
+    Leadership vote = state.granted();
+    if (role instanceof CandidateRole candidate
+        && candidate.election().isBehind(vote)
+        && !candidate.election().is(vote)) {
+      candidate.election().giveUp("this node has voted for another in epoch " + vote.epoch());
     }
   }
 
   void stop() {
     stopped = true;
-    if (leader != null) {
-      leader.stop();
+    if (role instanceof LeaderRole leading) {
+      leading.leader().stop();
     }
     outbox.close();
   }
@@ -451,22 +361,36 @@ final class Roles {
     return stopped;
   }
 
-  /** This node's leader, whether it has won its epoch yet or not; null when it has none. */
-  @Nullable Leader leader() {
-    return leader;
+  /** Whether the nodes elect a new leader without an operator. */
+  boolean isAutomatic() {
+    return settings.durable() && settings.automatic().getAsBoolean();
+  }
+
+  private boolean isVoter() {
+    Membership members = state.membership();
+    return members != null && members.countsSelf();
+  }
+
+  boolean isRemoved() {
+    Membership members = state.membership();
+    return members != null && members.isRemoved();
+  }
+
+  boolean isElectionFor(Cause cause) {
+    return role instanceof CandidateRole candidate && candidate.election().cause() == cause;
   }
 
   /**
-   * Whether this node leads and others should not stand. One that too few followers answer says no:
-   * otherwise a link that fails in one direction could keep the cluster without a leader.
+   * Whether this node tells candidates that it leads, which ends their pre-vote. A leader that too
+   * few followers respond to does not, like Raft's CheckQuorum. Otherwise a link that fails in one
+   * direction could keep the cluster without a working leader.
    */
-  boolean isLeading(long nowNanos) {
-    Leader leading = leader;
-    return leading != null
-        && leading.isWon()
+  boolean assertsLeadership(long nowNanos) {
+    return role instanceof LeaderRole leading
+        && leading.leader().isWon()
         && (!isAutomatic()
-            || leading.readableUntilNanos() > nowNanos
-            || nowNanos - leadsSinceNanos < Lease.withMargin(settings.leaseNanos()));
+            || leading.leader().readableUntilNanos() > nowNanos
+            || nowNanos - leading.sinceNanos() < Lease.withMargin(settings.leaseNanos()));
   }
 
   /** Whether the nodes are going to elect a leader. */
@@ -474,74 +398,50 @@ final class Roles {
     return !stopped && isAutomatic() && state.membership() != null && !isRemoved();
   }
 
-  /** Whether this node was removed from its cluster. */
-  boolean isRemoved() {
-    Membership members = state.membership();
-    return members != null && members.isRemoved();
-  }
-
-  /** Whether the leader that it followed last leads no longer, as far as it knows. */
   boolean hasLostLeader() {
-    return leaderless;
+    return leaderLost;
   }
 
-  /** Whether no leader has made contact for a lease. Not every node stands then. */
-  boolean hearsNobody(long nowNanos) {
-    return silence.isTooLong(nowNanos);
-  }
-
-  /** Whether it asks to lead because it has lost its leader. */
-  boolean standsByItself() {
-    return candidacy != null && candidacy.cause() == Cause.SILENCE;
-  }
-
-  /** This node's leader if it serves; else null. */
-  @Nullable Leader serving() {
-    return leader != null && leader.obstacle().isEmpty() ? leader : null;
-  }
-
-  @Nullable Candidacy candidacy() {
-    return candidacy;
+  /** Whether no leader has made contact for an election timeout. Not every node runs then. */
+  boolean isLeaderSilent(long nowNanos) {
+    return electionTimer.isTooLong(nowNanos);
   }
 
   /**
-   * Whether the leadership is won but does not serve yet, or is so new that the followers needed by
-   * a write may still be connecting.
+   * Whether this node is a new leader that does not serve yet, or whose followers for a write with
+   * this quorum may still be connecting.
    */
-  boolean isTaking(int required, long nowNanos) {
-    Leader leading = leader;
-    if (stopped || leading == null || !leading.isWon()) {
+  boolean isTakingOver(int required, long nowNanos) {
+    if (stopped || !(role instanceof LeaderRole leading) || !leading.leader().isWon()) {
       return false;
     }
+    Leader leader = leading.leader();
     boolean isNew =
-        leading.settings().granted()
-            && nowNanos - leadsSinceNanos < settings.limits().linkTimeoutNanos();
-    return leading.obstacle().isPresent()
-        || (isNew && leading.connected(nowNanos) < Math.min(required, leading.size()));
+        leader.settings().granted()
+            && nowNanos - leading.sinceNanos() < settings.limits().linkTimeoutNanos();
+    return !leader.isServing()
+        || (isNew
+            && leader.followers().connected(nowNanos)
+                < Math.min(required, leader.followers().size()));
   }
 
-  /** Whether it leads, asks to lead, or will ask again. */
+  /** Whether this node leads, runs without an operator, or will run again. */
   boolean wantsToLead() {
-    return leader != null || (candidacy != null && candidacy.cause() != Cause.ORDER) || comesBack;
+    return role.isLeader()
+        || (role.isCandidate() && !isElectionFor(Cause.ORDER))
+        || schedule.ledLast();
   }
 
-  /** Why it does not lead, or does not serve yet; empty when it does. */
-  Optional<String> obstacle() {
+  ServingState servingState() {
     if (stopped) {
-      return Optional.of("this node is stopping");
+      return ServingState.Basic.STOPPING;
     }
-    if (leader != null) {
-      return leader.obstacle();
+    if (role instanceof LeaderRole leading) {
+      return leading.leader().servingState();
     }
-    if (candidacy != null && !countsInCluster()) {
-      return Optional.of(candidacy.reason());
+    if (role instanceof CandidateRole candidate) {
+      return new ServingState.Electing(isVoter(), candidate.election().reason());
     }
-    if (candidacy != null) {
-      return Optional.of("this node asks to lead: " + candidacy.reason());
-    }
-    if (isRemoved()) {
-      return Optional.of(REMOVED);
-    }
-    return Optional.of("this node does not lead");
+    return isRemoved() ? ServingState.Basic.REMOVED : ServingState.Basic.FOLLOWER;
   }
 }

@@ -1,9 +1,12 @@
 package io.quorate.core;
 
+import io.quorate.core.RoleState.LeaderRole;
+import io.quorate.core.TransitionSlot.Transition;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Outbox;
 import io.quorate.core.data.Reply;
+import io.quorate.core.leader.Followers;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
@@ -35,7 +38,7 @@ final class Switchover {
 
   private final Roles roles;
   private final NodeState state;
-  private final WriteGate gate;
+  private final TransitionSlot slot;
   private final Outbox outbox;
   private final LeaderLimits limits;
   private @Nullable Handover handover;
@@ -52,30 +55,19 @@ final class Switchover {
   /** Since when it is out of reach; null while it is not. */
   private @Nullable Long awaySinceNanos;
 
-  Switchover(Roles roles, NodeState state, WriteGate gate, Outbox outbox, LeaderLimits limits) {
+  Switchover(
+      Roles roles, NodeState state, TransitionSlot slot, Outbox outbox, LeaderLimits limits) {
     this.roles = roles;
     this.state = state;
-    this.gate = gate;
+    this.slot = slot;
     this.outbox = outbox;
     this.limits = limits;
   }
 
   void begin(int to, long deadlineNanos, Consumer<HandoverOutcome> answer, long nowNanos) {
-    Leader leading = roles.serving();
-    if (handover != null) {
-      answer.accept(HandoverOutcome.refused("a switchover is under way"));
-    } else if (leading == null) {
-      answer.accept(HandoverOutcome.refused(roles.obstacle().orElse("")));
-    } else if (!leading.isConnected(to, nowNanos)) {
-      answer.accept(HandoverOutcome.refused("the follower is out of reach"));
-    } else if (leading.followers(nowNanos).get(to).learns()) {
-      answer.accept(HandoverOutcome.refused("the follower still learns"));
-    } else if (leading.spareNodes(nowNanos) < 0) {
-      answer.accept(
-          HandoverOutcome.refused(
-              "too few nodes can be reached to elect a leader: "
-                  + -leading.spareNodes(nowNanos)
-                  + " more are needed"));
+    String rejection = rejection(to, nowNanos);
+    if (rejection != null) {
+      answer.accept(HandoverOutcome.refused(rejection));
     } else {
       handover =
           new Handover(
@@ -84,9 +76,29 @@ final class Switchover {
       stands = false;
       retreats = 0;
       awaySinceNanos = null;
-      gate.close();
+      slot.occupy(Transition.SWITCHOVER);
       tick(nowNanos);
     }
+  }
+
+  private @Nullable String rejection(int to, long nowNanos) {
+    if (slot.isOccupied()) {
+      return slot.rejection();
+    }
+    if (!(roles.current() instanceof LeaderRole leading) || !leading.isServing()) {
+      return roles.servingState().describe();
+    }
+    Followers followers = leading.leader().followers();
+    if (!followers.isConnected(to, nowNanos)) {
+      return "the follower is out of reach";
+    }
+    if (followers.views(nowNanos).get(to).learns()) {
+      return "the follower is still a learner";
+    }
+    int spare = followers.spareNodes(nowNanos);
+    return spare < 0
+        ? "too few nodes can be reached to elect a leader: " + -spare + " more are needed"
+        : null;
   }
 
   private @Nullable String urlOf(int follower) {
@@ -99,26 +111,22 @@ final class Switchover {
     if (present == null) {
       return;
     }
-    Leader leading = roles.leader();
-    if (leading == null) {
-      roles.comeBack(
-          nowNanos >= present.deadlineNanos(),
-          nowNanos); // writes wait until it leads again, or another node does
-    } else if (leading.leadership().epoch() > present.from().epoch()) {
+    if (!(roles.current() instanceof LeaderRole role)) {
+      // Writes wait until this node leads again, or another node does.
+      roles.reclaimLeadership(nowNanos >= present.deadlineNanos(), nowNanos);
+    } else if (role.leader().leadership().epoch() > present.from().epoch()) {
       end(present, HandoverOutcome.refused("the follower was not elected"));
       return;
-    } else if (isAway(leading, present.to(), nowNanos)) {
+    } else if (isAway(role.leader(), present.to(), nowNanos)) {
       end(
           present,
           invited
               ? HandoverOutcome.unknown("the follower is out of reach, and may yet take over")
               : HandoverOutcome.refused("the follower is out of reach"));
       return;
-    }
-    if (leading != null
-        && !invited
-        && leading.isQuiet()
-        && leading.isCaughtUp(present.to(), nowNanos)) {
+    } else if (!invited
+        && role.leader().isQuiet()
+        && role.leader().followers().isCaughtUp(present.to(), nowNanos)) {
       invited = true;
       outbox.invite(present.to(), present.from());
     }
@@ -134,7 +142,7 @@ final class Switchover {
   /** Whether it has been out of reach for some time: a single request may fail. */
   private boolean isAway(Leader leading, int follower, long nowNanos) {
     Long since = awaySinceNanos;
-    if (leading.isConnected(follower, nowNanos)) {
+    if (leading.followers().isConnected(follower, nowNanos)) {
       awaySinceNanos = null;
       return false;
     }
@@ -151,11 +159,6 @@ final class Switchover {
     if (present != null) {
       end(present, HandoverOutcome.unknown("this node is stopping"));
     }
-  }
-
-  /** Whether the leadership is being handed over. */
-  boolean isUnderWay() {
-    return handover != null;
   }
 
   /** The follower answered the invitation. If it refused, this node goes on. */
@@ -183,7 +186,7 @@ final class Switchover {
 
   private void goOn(String why) {
     Handover present = handover;
-    if (present != null && roles.leader() != null) {
+    if (present != null && roles.current().isLeader()) {
       end(present, HandoverOutcome.refused(why));
     }
   }
@@ -205,7 +208,7 @@ final class Switchover {
 
   private void end(Handover ended, HandoverOutcome outcome) {
     handover = null;
-    gate.open();
+    slot.release(Transition.SWITCHOVER);
     ended.answer().accept(outcome);
   }
 }

@@ -1,10 +1,11 @@
 package io.quorate.core;
 
+import io.quorate.core.RoleState.LeaderRole;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.leader.HeldWrites;
-import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.ServingState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,17 +16,16 @@ import org.jspecify.annotations.Nullable;
 final class WriteGate {
 
   private final Roles roles;
+  private final TransitionSlot slot;
   private final Follower follower;
   private final HeldWrites held;
-
-  /** Whether the leadership is being handed over. */
-  private boolean closed;
 
   /** Whether held writes are being handed on: those that arrive meanwhile wait behind them. */
   private boolean releasing;
 
-  WriteGate(Roles roles, Follower follower, LeaderLimits limits) {
+  WriteGate(Roles roles, TransitionSlot slot, Follower follower, LeaderLimits limits) {
     this.roles = roles;
+    this.slot = slot;
     this.follower = follower;
     this.held = new HeldWrites(limits);
   }
@@ -41,38 +41,39 @@ final class WriteGate {
 
   /** Passes it to this node's leader, or redirects it to the one that this node follows. */
   private void handOn(WriteRequest asked, long nowNanos) {
-    Leader leading = roles.leader();
     LeaderAddress address = leaderAddress();
-    if (leading != null) {
-      leading.put(asked, nowNanos);
+    if (roles.current() instanceof LeaderRole leading) {
+      leading.leader().put(asked, nowNanos);
     } else if (address != null) {
       asked.waiter().refused(Refusal.moved(address.forClients()));
     } else {
-      String obstacle = roles.obstacle().orElse("not leading");
-      asked.waiter().refused(new Refusal(Refusal.Kind.NOT_LEADING, obstacle));
+
+      asked
+          .waiter()
+          .refused(new Refusal(Refusal.Kind.NOT_LEADING, roles.servingState().describe()));
     }
   }
 
   private boolean mustWait(int required, long nowNanos) {
-    return closed || roles.isTaking(required, nowNanos) || awaitsElection();
+    return slot.isOccupied() || roles.isTakingOver(required, nowNanos) || awaitsElection();
   }
 
   /** Whether this node does not lead, knows of no leader, and the nodes are electing one. */
   private boolean awaitsElection() {
-    return roles.leader() == null
+    return !roles.current().isLeader()
         && !roles.isStopped()
         && roles.expectsLeader()
         && leaderAddress() == null;
   }
 
   /** Where the leader is that this node follows; null while it knows none. */
-  private @Nullable LeaderAddress leaderAddress() {
+  @Nullable LeaderAddress leaderAddress() {
     return roles.hasLostLeader() || roles.isRemoved() ? null : follower.leaderAddress();
   }
 
   /** Hands on the held writes that need not wait any more. */
   void release(long nowNanos) {
-    if (releasing || closed || held.isEmpty() || awaitsElection()) {
+    if (releasing || slot.isOccupied() || held.isEmpty() || awaitsElection()) {
       return;
     }
     releasing = true;
@@ -85,23 +86,21 @@ final class WriteGate {
 
   /** Deletes expired values, unless writes wait: no such delete may overtake them. */
   void deleteExpired(long nowNanos) {
-    Leader serving = roles.serving();
-    if (serving != null && !closed && !releasing && held.isEmpty()) {
-      serving.deleteExpired(nowNanos);
+    if (roles.current() instanceof LeaderRole leading
+        && !slot.isOccupied()
+        && !releasing
+        && held.isEmpty()) {
+      leading.leader().deleteExpired(nowNanos);
     }
-  }
-
-  /** Holds all writes from now on. */
-  void close() {
-    closed = true;
-  }
-
-  void open() {
-    closed = false;
   }
 
   /** Refuses held writes whose deadline has passed. */
   void expire(long nowNanos) {
-    held.expire(nowNanos, roles.obstacle().orElse("the leadership is being handed over"));
+    if (!held.isEmpty()) {
+      ServingState serving = roles.servingState();
+      held.expire(
+          nowNanos,
+          serving.isServing() ? "the leadership is being handed over" : serving.describe());
+    }
   }
 }

@@ -1,8 +1,8 @@
 package io.quorate.node;
 
-import io.quorate.core.Node;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.WallClock;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.replication.api.Role;
@@ -22,7 +22,7 @@ final class CoreSettings {
    * @param failover whether, by now, nodes elect a new leader by themselves
    * @param nodeUrl where other nodes reach this one
    */
-  static Node.Settings of(
+  static NodeSettings of(
       NodeConfig config,
       long incarnation,
       long earlierLeaseNanos,
@@ -32,7 +32,7 @@ final class CoreSettings {
       SecureRandom random) {
     boolean durable = config.dataDirectory().isPresent();
     long leaseNanos = durable ? config.leaseNanos() : 0;
-    return new Node.Settings(
+    return new NodeSettings(
         new ProcessIdentity(incarnation, random.nextLong()),
         config.role() == Role.LEADER ? cluster(config, nodeUrl) : null,
         config.settings().writeQuorum(),

@@ -220,7 +220,7 @@ final class Node {
               config.followerUrls().size(),
               addresses.forNodes(),
               failover,
-              live.leaderSearch(),
+              live.services().leaderSearch(),
               toLeader,
               owner)
           .tell();

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** What a node shows to clients while it does not lead. */
-final class FollowerNode implements FollowerReplica {
+final class FollowerNode implements FollowerReplica, PublishedRole {
 
   private final LiveNode live;
   private final boolean leadsOn;
@@ -29,14 +29,14 @@ final class FollowerNode implements FollowerReplica {
 
   FollowerNode(LiveNode live) {
     this.live = live;
-    this.leadsOn = live.core().leadsOn();
+    this.leadsOn = live.core().view().reconfiguring();
   }
 
-  /** Updates what other threads read. Runs on the loop. */
-  void note() {
+  @Override
+  public void note(long nowNanos) {
     Node core = live.core();
     caughtUp = core.isCaughtUp();
-    removed = core.isRemoved();
+    removed = core.view().removed();
     Membership members = core.state().membership();
     joining = members != null && members.isJoining();
     leaderless = leaderUrl().isPresent() ? null : whyLeaderless(core);
@@ -44,8 +44,8 @@ final class FollowerNode implements FollowerReplica {
 
   private String whyLeaderless(Node core) {
     String reason =
-        core.wantsToLead() || core.isRemoved()
-            ? core.obstacle().orElse("this node wants to lead")
+        core.view().wantsToLead() || core.view().removed()
+            ? core.servingState().describe()
             : "no leader has made contact";
     String problem = live.peerProblem();
     return problem == null ? reason : reason + "; " + problem;
@@ -61,7 +61,7 @@ final class FollowerNode implements FollowerReplica {
 
   @Override
   public NodeServices node() {
-    return live;
+    return live.services();
   }
 
   @Override
@@ -120,9 +120,9 @@ final class FollowerNode implements FollowerReplica {
         leader == null ? null : leader.url(),
         identity.incarnationHex(),
         identity.transport(),
-        core.lastVersion(),
-        core.appliedVersion(),
-        core.confirmedVersion(),
+        core.state().lastVersion(),
+        core.state().appliedVersion(),
+        core.view().confirmedVersion(),
         null,
         members == null ? null : (Integer) members.writeQuorum(),
         members == null ? null : (Long) members.minDelayNanos(),

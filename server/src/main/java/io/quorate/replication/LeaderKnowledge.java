@@ -46,7 +46,7 @@ final class LeaderKnowledge implements LeaderSearch {
 
   /** Updates what other threads read, and ends the waits that are over. Runs on the loop. */
   void note(Node core, long nowNanos) {
-    promising = core.expectsLeader();
+    promising = core.view().expectsLeader();
     found = find(core);
     endWaits(nowNanos);
   }
@@ -55,12 +55,12 @@ final class LeaderKnowledge implements LeaderSearch {
     Leader leading = core.leader();
     if (leading != null) {
       Membership members = core.state().membership();
-      return promising && leading.obstacle().isPresent()
+      return promising && !leading.servingState().isServing()
           ? null
           : new LeaderAddress(
               identity.advertiseUrl(), members == null ? null : members.urls().get(members.self()));
     }
-    return core.leaderAddress().orElse(null);
+    return core.view().leaderAddress().orElse(null);
   }
 
   private void endWaits(long nowNanos) {

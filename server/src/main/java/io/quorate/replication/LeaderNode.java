@@ -5,6 +5,7 @@ import io.quorate.core.HandoverOutcome;
 import io.quorate.core.data.Token;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.Background;
 import io.quorate.replication.api.Convergence;
@@ -30,7 +31,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What a node shows to clients while it leads. Passes writes to the core's loop. */
-final class LeaderNode implements LeaderReplica {
+final class LeaderNode implements LeaderReplica, PublishedRole {
 
   private final LiveNode live;
   private final EventLoop loop;
@@ -50,8 +51,7 @@ final class LeaderNode implements LeaderReplica {
   /** How many followers are connected. */
   private volatile int connected;
 
-  /** Why it does not lead, or does not serve yet; null when it does. */
-  private volatile @Nullable String obstacle = "starting";
+  private volatile ServingState servingState = ServingState.Basic.STARTING;
 
   /** Until when confirmed reads may be served; {@link Long#MAX_VALUE} when they need no lease. */
   private volatile long readableUntilNanos = Long.MIN_VALUE;
@@ -66,7 +66,7 @@ final class LeaderNode implements LeaderReplica {
     this.loop = live.loop();
     this.leader = leader;
     this.settings = settings;
-    this.links = live.links().present().subList(0, leader.known());
+    this.links = live.links().present().subList(0, leader.followers().known());
     this.followerIds = links.stream().map(FollowerLink::nodeId).toList();
     this.reports = new LeaderReports(live, leader, links);
     this.orders = new MemberOrders(live, leader, reports);
@@ -93,28 +93,24 @@ final class LeaderNode implements LeaderReplica {
         delays);
   }
 
-  /** Whether this object shows that leadership. */
-  boolean shows(Leader other) {
-    return leader == other;
-  }
-
   /**
    * Refuses all reads of this leadership from now on. Call this on the loop, before the store stops
    * showing confirmed values and before any other node hears that the leadership is over.
    *
-   * <p>Other threads read the store first and {@link #obstacle} second, both volatile. A thread
+   * <p>Other threads read the store first and {@link #servingState} second, both volatile. A thread
    * that read the store after this call, or after another leader confirmed something newer,
-   * therefore sees the obstacle. A thread that does not see it read the store while this node led.
+   * therefore sees the final state. A thread that does not see it read the store while this node
+   * led.
    */
-  void end(String why) {
-    obstacle = why;
+  void end(ServingState last) {
+    servingState = last;
     readableUntilNanos = Long.MIN_VALUE;
   }
 
-  /** Updates what other threads read, while the leadership lasts. Runs on the loop. */
-  void note(long nowNanos) {
-    obstacle = leader.obstacle().orElse(null);
-    connected = leader.connected(nowNanos);
+  @Override
+  public void note(long nowNanos) {
+    servingState = leader.servingState();
+    connected = leader.followers().connected(nowNanos);
     readableUntilNanos = leader.readableUntilNanos();
   }
 
@@ -170,7 +166,7 @@ final class LeaderNode implements LeaderReplica {
 
   @Override
   public NodeServices node() {
-    return live;
+    return live.services();
   }
 
   @Override
@@ -180,7 +176,7 @@ final class LeaderNode implements LeaderReplica {
 
   @Override
   public int followers() {
-    return leader.size();
+    return leader.followers().size();
   }
 
   @Override
@@ -189,37 +185,38 @@ final class LeaderNode implements LeaderReplica {
   }
 
   @Override
-  public Optional<String> obstacle() {
-    return Optional.ofNullable(obstacle);
+  public ServingState servingState() {
+    return servingState;
   }
 
   @Override
   public boolean isBetweenLeaders() {
-    return obstacle != null && live.leaderSearch().isPromising();
+    return !servingState.isServing() && live.services().leaderSearch().isPromising();
   }
 
   @Override
-  public @Nullable String confirmedReadObstacle() {
-    String inTheWay = obstacle;
-    if (inTheWay != null) {
-      return inTheWay;
+  public ServingState confirmedReadState() {
+    ServingState present = servingState;
+    if (!present.isServing()) {
+      return present;
     }
     long until = readableUntilNanos;
     boolean held =
         until == Long.MAX_VALUE || (until != Long.MIN_VALUE && System.nanoTime() - until < 0);
-    return held
-        ? null
-        : "too few followers have answered within LEASE_MS: another node may lead by now";
+    return held ? present : ServingState.Basic.LEASE_EXPIRED;
   }
 
   /** Ready only when it leads and could confirm a write with the default quorum. */
   @Override
   public Optional<String> unready() {
-    Optional<String> inTheWay = obstacle();
+    ServingState present = servingState;
+    if (!present.isServing()) {
+      return Optional.of(present.describe());
+    }
     int quorum = settings.writeQuorum();
     int reached = connected;
-    return inTheWay.isPresent() || reached >= quorum
-        ? inTheWay
+    return reached >= quorum
+        ? Optional.empty()
         : Optional.of(
             "the write quorum is " + quorum + ", and " + reached + " followers are connected");
   }

@@ -4,7 +4,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.leader.FollowerView;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.Write;
+import io.quorate.core.leader.LeaderStatus;
 import io.quorate.core.leader.WriteView;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Identity;
@@ -62,7 +62,7 @@ final class LeaderReports {
         leader.lastVersion(),
         leader.lastVersion(),
         leader.confirmedVersion(),
-        heldBack(leader.heldBackBy()),
+        heldBack(leader.status().heldBackBy()),
         settings.writeQuorum(),
         settings.minDelayNanos(),
         settings.maxDelayNanos(),
@@ -75,8 +75,8 @@ final class LeaderReports {
         live.persistence().status(),
         live.standing(
             leaseLeftNanos(nowNanos),
-            leader.obstacle().isEmpty(),
-            Math.max(0, leader.spareNodes(nowNanos))));
+            leader.servingState().isServing(),
+            Math.max(0, leader.followers().spareNodes(nowNanos))));
   }
 
   /** Null when confirmed reads need no lease. */
@@ -106,13 +106,13 @@ final class LeaderReports {
 
   /** Call this at every tick. */
   void noteVersions(long nowNanos) {
-    long through = Math.min(leader.confirmedVersion(), leader.leastAcknowledged());
+    long through = Math.min(leader.confirmedVersion(), leader.status().leastAcknowledged());
     versionTimes.note(leader.lastVersion(), through, nowNanos);
   }
 
   Measures measures(Settings settings, long nowNanos) {
     List<Measures.OfFollower> followers = new ArrayList<>();
-    for (FollowerView view : leader.followers(nowNanos)) {
+    for (FollowerView view : leader.followers().views(nowNanos)) {
       FollowerLink link = links.get(followers.size());
       followers.add(
           new Measures.OfFollower(
@@ -123,13 +123,13 @@ final class LeaderReports {
     }
     Measures.OfLeader ofLeader =
         new Measures.OfLeader(
-            leader.load(),
+            leader.status().load(),
             versionTimes.behindNanos(leader.confirmedVersion(), nowNanos),
             followers);
     return new Measures(status(settings, nowNanos), live.persistence().measures(), ofLeader);
   }
 
-  private static @Nullable HeldBack heldBack(@Nullable Write write) {
+  private static @Nullable HeldBack heldBack(LeaderStatus.@Nullable Pending write) {
     return write == null
         ? null
         : new HeldBack(
@@ -138,7 +138,7 @@ final class LeaderReports {
 
   private List<FollowerStatus> followers(long nowNanos) {
     List<FollowerStatus> followers = new ArrayList<>();
-    for (FollowerView view : leader.followers(nowNanos)) {
+    for (FollowerView view : leader.followers().views(nowNanos)) {
       FollowerLink link = links.get(followers.size());
       Long contactNanos = view.lastContactNanos();
       followers.add(
@@ -177,7 +177,7 @@ final class LeaderReports {
   Members members(long nowNanos) {
     List<Members.Member> nodes = new ArrayList<>();
     nodes.add(new Members.Member(identity.id(), ownUrl(), Members.Part.LEADER));
-    for (FollowerView view : leader.followers(nowNanos)) {
+    for (FollowerView view : leader.followers().views(nowNanos)) {
       FollowerLink link = links.get(nodes.size() - 1);
       Members.Part part = view.learns() ? Members.Part.LEARNER : Members.Part.FOLLOWER;
       nodes.add(new Members.Member(link.nodeId(), link.url().toString(), part));
@@ -220,7 +220,7 @@ final class LeaderReports {
   @Nullable String tooOldForChanges(long nowNanos) {
     for (int follower = 0; follower < links.size(); follower++) {
       FollowerLink link = links.get(follower);
-      if (leader.isConnected(follower, nowNanos) && !link.knowsThatNodesChange()) {
+      if (leader.followers().isConnected(follower, nowNanos) && !link.knowsThatNodesChange()) {
         return link.nodeId() + " is of an earlier release: upgrade all nodes first";
       }
     }
@@ -249,7 +249,7 @@ final class LeaderReports {
 
   /** What keeps a follower from taking over, worded to follow its name. */
   String condition(int follower, long nowNanos) {
-    FollowerView view = leader.followers(nowNanos).get(follower);
+    FollowerView view = leader.followers().views(nowNanos).get(follower);
     String problem = problem(view, links.get(follower));
     if (!view.connected()) {
       return "is not connected" + (problem == null ? "" : " and " + problem);
@@ -257,7 +257,7 @@ final class LeaderReports {
     if (view.lag() > 0) {
       return "is " + view.lag() + " versions behind";
     }
-    Write waiting = leader.heldBackBy();
+    LeaderStatus.Pending waiting = leader.status().heldBackBy();
     return "has caught up"
         + (waiting == null
             ? ""
@@ -270,7 +270,8 @@ final class LeaderReports {
     for (int follower = 0; follower < links.size(); follower++) {
       holders.add(
           new WriteReport.Holder(
-              links.get(follower).nodeId(), leader.hasAcknowledged(follower, mutation.version())));
+              links.get(follower).nodeId(),
+              leader.followers().hasAcknowledged(follower, mutation.version())));
     }
     return new WriteReport(
         mutation.epoch(),
@@ -283,7 +284,7 @@ final class LeaderReports {
 
   ConvergenceCheck.Standing standing(boolean leading, long nowNanos) {
     List<ConvergenceCheck.Standing.Follower> followers = new ArrayList<>();
-    for (FollowerView view : leader.followers(nowNanos)) {
+    for (FollowerView view : leader.followers().views(nowNanos)) {
       FollowerLink link = links.get(followers.size());
       followers.add(
           new ConvergenceCheck.Standing.Follower(

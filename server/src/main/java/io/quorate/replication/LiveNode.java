@@ -1,36 +1,26 @@
 package io.quorate.replication;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.quorate.access.Credentials;
 import io.quorate.core.Node;
-import io.quorate.core.PromotionOutcome;
 import io.quorate.core.data.Heartbeat;
-import io.quorate.core.data.Key;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.Token;
 import io.quorate.core.data.Votes;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
-import io.quorate.core.state.Reached;
+import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
-import io.quorate.core.store.TestDoor;
-import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.Fatal;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Identity;
-import io.quorate.replication.api.LeaderSearch;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Replica;
 import io.quorate.replication.api.Settings;
-import io.quorate.replication.api.SnapshotStream;
-import io.quorate.replication.api.StoreDigest;
-import io.quorate.replication.api.Transition;
-import io.quorate.replication.api.WatchStart;
 import io.quorate.replication.convergence.Digests;
 import io.quorate.replication.format.LeaderCard;
 import io.quorate.replication.link.FollowerLink;
@@ -42,7 +32,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,7 +47,7 @@ import org.slf4j.LoggerFactory;
  *  on threads of their own  the log, digests, comparisons, snapshots, name look-ups
  * </pre>
  */
-public final class LiveNode implements NodeServices {
+public final class LiveNode {
 
   private static final Logger LOG = LoggerFactory.getLogger(LiveNode.class);
 
@@ -67,32 +56,22 @@ public final class LiveNode implements NodeServices {
   private final Identity identity;
   private final EventLoop loop;
   private final Persistence persistence;
-  private final Node.Settings terms;
+  private final NodeSettings terms;
   private final Failover failover;
   private final Links links;
   private final Node core;
   private final Requests requests;
-  private final Consumer<Replica> serving;
   private final long writeTimeoutNanos;
-
-  /** The leadership that ended only for the nodes to change; null once the next has begun. */
-  private @Nullable LeaderNode leadsOnFrom;
 
   private final Digests digests;
   private final StateExport export;
   private final Watches watches;
-  private final RoleLog log = new RoleLog();
+
   private final PeerProblems problems;
-  private final LeaderKnowledge leaderKnowledge;
-
-  /** The epoch that this node has entered; 0 before the first. Any thread may read it. */
-  private volatile long epoch;
-
-  private volatile boolean lastResort;
+  private final RolePublisher publisher;
+  private final NodeServices services;
 
   private @Nullable Future<?> ticking;
-  private @Nullable LeaderNode leader;
-  private @Nullable FollowerNode follower;
 
   /**
    * Does nothing before {@link #start}.
@@ -109,7 +88,7 @@ public final class LiveNode implements NodeServices {
       Identity identity,
       EventLoop loop,
       Class<? extends Channel> channelType,
-      Node.Settings terms,
+      NodeSettings terms,
       Credentials credentials,
       Failover failover,
       NodeState state,
@@ -123,7 +102,7 @@ public final class LiveNode implements NodeServices {
     this.persistence = persistence;
     this.terms = terms;
     this.failover = failover;
-    this.serving = serving;
+
     this.writeTimeoutNanos = settings.writeTimeoutNanos();
     this.links =
         new Links(
@@ -136,8 +115,8 @@ public final class LiveNode implements NodeServices {
             terms.limits().linkTimeoutNanos(),
             settings,
             seed);
-    this.leaderKnowledge = new LeaderKnowledge(loop, identity);
-    this.core = new Node(terms, state, links, this::showRole, System.nanoTime());
+
+    this.core = new Node(terms, state, links, this::onTransition, System.nanoTime());
     this.digests = new Digests(loop, core);
     this.export = new StateExport(loop, core, terms.minWriteQuorum());
     this.watches = new Watches(loop, core);
@@ -145,6 +124,8 @@ public final class LiveNode implements NodeServices {
     this.requests =
         new Requests(
             loop, core, identity, digests, this::noteFollowing, this::heard, failover, problems);
+    this.publisher = new RolePublisher(this, failover, serving);
+    this.services = new LocalServices(this, export);
     links.serve(core);
   }
 
@@ -153,61 +134,37 @@ public final class LiveNode implements NodeServices {
     return CompletableFuture.runAsync(
         () -> {
           core.start(System.nanoTime());
-          if (leader == null) {
-            showRole();
-          }
+          publisher.start();
           ticking = loop.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
         },
         loop);
   }
 
-  /** The core has started or stopped being leader or candidate. */
-  private void showRole() {
-    assert loop.inEventLoop();
-    Leader leading = core.leader();
-    LeaderNode before = leader;
-    if (before != null && (leading == null || !before.shows(leading))) {
-      before.end("this node no longer leads");
-      leadsOnFrom = core.leadsOn() ? before : null;
-    }
-    if (leading == null) {
-      leader = null;
-      if (follower == null) {
-        showFollower();
-      }
-    } else if (leader == null || !leader.shows(leading)) {
-      follower = null;
-      Settings settings = settings(core.state().membership());
-      if (leadsOnFrom != null) {
-        settings = leadsOnFrom.passOn(settings, links.present().subList(0, leading.known()));
-        leadsOnFrom = null;
-      }
-      links.change(settings);
-      if (terms.durable() && core.state().epochState().ancestors().isEmpty()) {
-        failover.learnFirst(true); // the first leadership of a new cluster
-      }
-      LeaderNode shown = new LeaderNode(this, leading, settings);
-      leader = shown;
-      serving.accept(shown);
-    }
-    note();
+  private void onTransition() {
+    publisher.onTransition();
   }
 
-  private void showFollower() {
-    FollowerNode shown = new FollowerNode(this);
-    follower = shown;
-    serving.accept(shown);
+  /** Updates what other threads read of the core. Runs on the loop. */
+  void note() {
+    publisher.refresh();
   }
 
-  /** Once nodes have left, a majority of the followers may be less than the least write quorum. */
-  private Settings settings(@Nullable Membership members) {
-    return members == null
-        ? new Settings(0, 0, 0, writeTimeoutNanos)
-        : new Settings(
-            members.writeQuorum() == 0 ? 0 : Math.max(members.writeQuorum(), minWriteQuorum()),
-            members.minDelayNanos(),
-            members.maxDelayNanos(),
-            writeTimeoutNanos);
+  /** What the node offers in every role. */
+  public NodeServices services() {
+    return services;
+  }
+
+  /** The epoch that this node has entered; 0 before the first. Any thread may call. */
+  public long epoch() {
+    return publisher.epoch();
+  }
+
+  RolePublisher publisher() {
+    return publisher;
+  }
+
+  boolean isDurable() {
+    return terms.durable();
   }
 
   private void tick() {
@@ -221,8 +178,7 @@ public final class LiveNode implements NodeServices {
         problems.checkOwnList(now);
       }
       note();
-      LeaderNode leading = leader;
-      if (leading != null) {
+      if (publisher.published() instanceof LeaderNode leading) {
         leading.tick(now);
       }
       export.look(now);
@@ -231,30 +187,6 @@ public final class LiveNode implements NodeServices {
       Fatal.check(bug);
       LOG.error("the node's tick failed", bug);
     }
-  }
-
-  /**
-   * Updates what other threads read of the core, and logs what the operator must know. Runs on the
-   * loop, before anyone is told of a change of leaders.
-   */
-  void note() {
-    long now = System.nanoTime();
-    LeaderNode leading = leader;
-    if (leading != null) {
-      leading.note(now);
-    }
-    leaderKnowledge.note(core, now);
-    if (follower != null && follower.leadsOn() && !core.leadsOn()) {
-      leadsOnFrom = null; // another node was elected
-      showFollower();
-    }
-    FollowerNode following = follower;
-    if (following != null) {
-      following.note();
-    }
-    epoch = core.state().epochState().leadership().epoch();
-    lastResort = core.isLastResort(now);
-    log.note(core, clusterId(), now);
   }
 
   /** Whether it leads, or hears a leader that has no learner. Runs on the loop. */
@@ -284,8 +216,7 @@ public final class LiveNode implements NodeServices {
     loop.execute(
         () -> {
           core.onPersisted(position, System.nanoTime());
-          LeaderNode leading = leader;
-          if (leading != null) {
+          if (publisher.published() instanceof LeaderNode leading) {
             leading.note(System.nanoTime());
           }
         });
@@ -301,7 +232,10 @@ public final class LiveNode implements NodeServices {
         () -> {
           long now = System.nanoTime();
           Leader leading = core.leader();
-          int heir = leading == null || !core.isAutomatic() ? Votes.NOBODY : leading.heir(now);
+          int heir =
+              leading == null || !core.view().automaticFailover()
+                  ? Votes.NOBODY
+                  : leading.followers().transferTarget(now);
           if (heir == Votes.NOBODY) {
             ended.complete(null);
           } else {
@@ -316,9 +250,8 @@ public final class LiveNode implements NodeServices {
   public CompletionStage<Void> stop() {
     return CompletableFuture.runAsync(
         () -> {
-          LeaderNode leading = leader;
-          if (leading != null) {
-            leading.end("this node is stopping");
+          if (publisher.published() instanceof LeaderNode leading) {
+            leading.end(ServingState.Basic.STOPPING);
           }
           core.stop();
           watches.stop();
@@ -333,17 +266,10 @@ public final class LiveNode implements NodeServices {
 
   /** The core has handled another node's request. */
   private void heard() {
-    FollowerNode following = follower;
-    if (following != null) {
+    if (publisher.published() instanceof FollowerNode following) {
       following.noteCaughtUp();
     }
     export.look(System.nanoTime());
-  }
-
-  @Override
-  public CompletionStage<ReplicationAnswer> onReplication(
-      String path, @Nullable String formats, @Nullable String cluster, ByteBuf body) {
-    return requests.answer(path, formats, cluster, body);
   }
 
   /** Why this node does not fit with its peers; null if nothing is known. Runs on the loop. */
@@ -364,81 +290,8 @@ public final class LiveNode implements NodeServices {
     return cluster.isBinding() ? cluster.hex() : null;
   }
 
-  @Override
-  public boolean isLastResort() {
-    return lastResort;
-  }
-
-  @Override
-  public CompletionStage<Void> cut(HttpUrl to, boolean nowCut) {
-    return CompletableFuture.runAsync(() -> links.cut(to, nowCut), loop);
-  }
-
-  @Override
-  public CompletionStage<Transition> promote(boolean force, long timeoutNanos) {
-    CompletableFuture<Transition> ended = new CompletableFuture<>();
-    loop.execute(
-        () -> {
-          long now = System.nanoTime();
-          core.promote(
-              force,
-              now + timeoutNanos,
-              outcome -> {
-                note();
-                ended.complete(transition(outcome));
-              },
-              now);
-          note();
-        });
-    return ended;
-  }
-
-  private Transition transition(PromotionOutcome outcome) {
-    return switch (outcome.kind()) {
-      case DONE ->
-          new Transition.Done(
-              identity.id(),
-              outcome.epochState().leadership().epoch(),
-              outcome.epochState().base(),
-              outcome.epochState().unclean());
-      case REFUSED -> new Transition.Refused(outcome.reason(), outcome.grants(), outcome.needed());
-      case TIMED_OUT -> new Transition.TimedOut(outcome.reason());
-    };
-  }
-
-  @Override
-  public CompletableFuture<Reached> awaitVersion(Token token, long timeoutNanos) {
-    CompletableFuture<Reached> ended = new CompletableFuture<>();
-    long deadline = System.nanoTime() + timeoutNanos;
-    loop.execute(() -> awaitVersion(token, deadline, ended));
-    return ended;
-  }
-
-  private void awaitVersion(Token token, long deadlineNanos, CompletableFuture<Reached> ended) {
-    if (ended.isCancelled()) {
-      return;
-    }
-    Runnable cancel = core.awaitVersion(token, deadlineNanos, ended::complete, System.nanoTime());
-    ended.whenComplete(
-        (reached, failure) -> {
-          if (ended.isCancelled()) {
-            loop.execute(cancel);
-          }
-        });
-  }
-
   long writeTimeoutNanos() {
     return writeTimeoutNanos;
-  }
-
-  @Override
-  public LeaderSearch leaderSearch() {
-    return leaderKnowledge;
-  }
-
-  @Override
-  public SnapshotStream snapshot() {
-    return export.stream();
   }
 
   NodeStatus.Standing standing(
@@ -456,39 +309,8 @@ public final class LiveNode implements NodeServices {
         clusterId());
   }
 
-  @Override
-  public CompletionStage<Boolean> alter(Key key, Alteration alteration) {
-    return onLoop(
-        () ->
-            switch (alteration) {
-              case BYTE -> TestDoor.flipByte(store(), key);
-              case VERSION -> TestDoor.raiseVersion(store(), key);
-            });
-  }
-
-  @Override
-  public <T> CompletionStage<T> still(Function<Store, T> read) {
-    return onLoop(() -> read.apply(store()));
-  }
-
-  @Override
-  public CompletionStage<StoreDigest> digest() {
-    return digests.digest(identity.id());
-  }
-
-  @Override
-  public CompletionStage<WatchStart> watch(
-      @Nullable Token after, Key prefix, long heartbeatNanos, EventTexts texts) {
-    return watches.begin(after, prefix, heartbeatNanos, texts);
-  }
-
   <T> CompletionStage<T> onLoop(Supplier<T> read) {
     return CompletableFuture.supplyAsync(read, loop);
-  }
-
-  /** The epoch that this node has entered; 0 before the first. Any thread may call. */
-  public long epoch() {
-    return epoch;
   }
 
   int minWriteQuorum() {

@@ -46,7 +46,7 @@ final class MemberOrders {
     }
     MemberOrder order = new MemberOrder(add == null ? null : add.toString(), leaves);
     String old = reports.tooOldForChanges(now);
-    String obstacle = old == null ? live.core().obstacle(order, now) : old;
+    String obstacle = old == null ? live.core().rejection(order, now) : old;
     if (obstacle != null && isGathering(now)) {
       live.loop()
           .schedule(
@@ -72,8 +72,8 @@ final class MemberOrders {
   /** Whether followers may only seem to be missing, as they do right after the previous change. */
   private boolean isGathering(long nowNanos) {
     return nowNanos - begunNanos < GATHERING_NANOS
-        && !IntStream.range(0, leader.known())
-            .allMatch(follower -> leader.isStreaming(follower, nowNanos));
+        && !IntStream.range(0, leader.followers().known())
+            .allMatch(follower -> leader.followers().isStreaming(follower, nowNanos));
   }
 
   private void changeMembers(

@@ -41,7 +41,7 @@ final class RoleLog {
         + " of "
         + nodes
         + " nodes may be lost before none can be "
-        + (core.isAutomatic() ? "elected" : "promoted")
+        + (core.view().automaticFailover() ? "elected" : "promoted")
         + (more
             ? "; a higher MIN_WRITE_QUORUM than " + least + " allows more, but no write with less"
             : "");
@@ -53,15 +53,16 @@ final class RoleLog {
       loggedClusterId = clusterId;
       LOG.info("this node belongs to cluster {}", clusterId);
     }
-    if (core.isRemoved() != removed) {
-      removed = core.isRemoved();
+    if (core.view().removed() != removed) {
+      removed = core.view().removed();
       LOG.warn(
           removed
               ? "this node was removed from its cluster: it serves nothing, and may be stopped"
               : "this node is in a cluster again");
     }
-    boolean leadsOrAsks = core.leader() != null || core.isCandidate();
-    String now = leadsOrAsks ? core.obstacle().orElse(NONE) : "";
+    boolean leadsOrAsks = core.leader() != null || core.role().isCandidate();
+    String now =
+        !leadsOrAsks ? "" : core.servingState().isServing() ? NONE : core.servingState().describe();
     if (now.equals(last)) {
       return;
     }

@@ -60,9 +60,11 @@ final class StateExport {
     }
     Leader leader = core.leader();
     if (leader != null) {
-      return leader.obstacle().isEmpty();
+      return leader.servingState().isServing();
     }
-    return core.isCaughtUp() && state.isComplete() && core.appliedVersion() == core.lastVersion();
+    return core.isCaughtUp()
+        && state.isComplete()
+        && core.state().appliedVersion() == core.state().lastVersion();
   }
 
   private SnapshotFile.Head head() {

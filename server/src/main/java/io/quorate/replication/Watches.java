@@ -5,7 +5,7 @@ import io.quorate.core.Node;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Token;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.Write;
+import io.quorate.core.leader.LeaderStatus;
 import io.quorate.core.state.Feed;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.Fatal;
@@ -81,7 +81,7 @@ final class Watches {
     open.add(watch);
     if (stopped) {
       watch.end("this node is stopping");
-    } else if (core.isRemoved()) {
+    } else if (core.view().removed()) {
       watch.end(REMOVED);
     }
     return new WatchStart.Begun(watch, after);
@@ -145,12 +145,12 @@ final class Watches {
   }
 
   void tick(long nowNanos) {
-    if (core.isRemoved()) {
+    if (core.view().removed()) {
       List.copyOf(open).forEach(watch -> watch.end(REMOVED));
       return;
     }
     Token now = core.feed().now();
-    if (!now.equals(shown) || core.lastVersion() <= now.version()) {
+    if (!now.equals(shown) || core.state().lastVersion() <= now.version()) {
       shown = now;
       heldSinceNanos = nowNanos;
     }
@@ -162,12 +162,13 @@ final class Watches {
 
   private String heldBack() {
     Leader leader = core.leader();
-    Write write = leader == null || leader.obstacle().isPresent() ? null : leader.heldBackBy();
+    LeaderStatus.Pending write =
+        leader == null || !leader.servingState().isServing() ? null : leader.status().heldBackBy();
     return write == null
         ? "held back: confirmed through "
             + shown
             + " as far as this node knows, applied through "
-            + core.appliedVersion()
+            + core.state().appliedVersion()
         : "held back by "
             + write.last().token()
             + ", "

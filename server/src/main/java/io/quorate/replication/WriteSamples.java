@@ -66,7 +66,7 @@ final class WriteSamples {
   void answered(int follower, long nowNanos) {
     for (Open write : open) {
       if (write.ackNanos[follower] == SampledWrite.NOT_YET
-          && leader.hasAcknowledged(follower, write.token.version())) {
+          && leader.followers().hasAcknowledged(follower, write.token.version())) {
         write.ackNanos[follower] = nowNanos - write.sinceNanos;
       }
     }
@@ -103,7 +103,7 @@ final class WriteSamples {
     }
     for (int follower = 0; follower < followers; follower++) {
       if (write.ackNanos[follower] == SampledWrite.NOT_YET
-          && leader.isConnected(follower, nowNanos)) {
+          && leader.followers().isConnected(follower, nowNanos)) {
         return false;
       }
     }

@@ -10,6 +10,7 @@ import io.quorate.core.data.Reply;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.identity.ClusterIdentity;
+import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.TestLimits;
 import java.util.List;
@@ -24,7 +25,7 @@ final class ClusterGuardTest {
   private Node startFirstNode() {
     var members = new Membership(List.of("http://n0", "http://n1", "http://n2"), 0, 1, 0, 0);
     var settings =
-        new Node.Settings(
+        new NodeSettings(
             new ProcessIdentity(1, 1),
             members,
             0,

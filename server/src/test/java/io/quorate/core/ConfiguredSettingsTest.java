@@ -7,6 +7,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
 import io.quorate.core.state.TestLimits;
@@ -30,8 +31,8 @@ final class ConfiguredSettingsTest {
     kept.granted(FOLLOWED);
     kept.entered(new EpochState(FOLLOWED, 0, false, false, List.of()));
     kept.membership(KEPT);
-    Node.Settings settings =
-        new Node.Settings(
+    NodeSettings settings =
+        new NodeSettings(
             new ProcessIdentity(1, 2),
             CONFIGURED,
             2,

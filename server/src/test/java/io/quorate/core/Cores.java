@@ -11,6 +11,7 @@ import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.state.WallClock;
@@ -94,9 +95,9 @@ public final class Cores {
     return leading(leader);
   }
 
-  private static Node.Settings settings(
+  private static NodeSettings settings(
       ProcessIdentity process, @Nullable Membership members, int startQuorum, LeaderLimits limits) {
-    return new Node.Settings(
+    return new NodeSettings(
         process,
         members,
         startQuorum,

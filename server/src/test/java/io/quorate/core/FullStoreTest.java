@@ -78,7 +78,7 @@ final class FullStoreTest {
         leader.onHeartbeatReply(0, number, one.onHeartbeat(heartbeat, nowNanos), nowNanos);
       }
     }
-    assertThat(leader.obstacle()).isEmpty();
+    assertThat(leader.servingState().isServing()).isTrue();
     return leader;
   }
 

@@ -73,14 +73,14 @@ final class MemberRulesTest {
             nowNanos);
       }
     }
-    assertThat(leader.obstacle()).isEmpty();
+    assertThat(leader.servingState().isServing()).isTrue();
     return leader;
   }
 
   private @Nullable String obstacle(
       @Nullable String comes, @Nullable String leaves, Membership members) {
     int nodes = members.votes().size();
-    return RULES.obstacle(
+    return RULES.rejection(
         new MemberOrder(comes, leaves), members, leader(nodes, nodes - 1), nowNanos);
   }
 
@@ -102,7 +102,7 @@ final class MemberRulesTest {
     Leader leader = leader(3, 2);
     for (MemberOrder order :
         List.of(new MemberOrder(NEW, null), new MemberOrder(null, "http://n1"))) {
-      assertThat(inMemory.obstacle(order, cluster(3), leader, nowNanos))
+      assertThat(inMemory.rejection(order, cluster(3), leader, nowNanos))
           .isEqualTo("nodes come and go only where all have a DATA_DIR");
     }
   }
@@ -151,9 +151,9 @@ final class MemberRulesTest {
   void asManyFollowersStayAsTheLeastQuorumNeeds() {
     MemberRules two = new MemberRules(true, 2);
     MemberOrder order = new MemberOrder(null, "http://n1");
-    assertThat(two.obstacle(order, cluster(3), leader(3, 2), nowNanos))
+    assertThat(two.rejection(order, cluster(3), leader(3, 2), nowNanos))
         .isEqualTo("1 follower would be left, and MIN_WRITE_QUORUM is 2");
-    assertThat(two.obstacle(order, cluster(4), leader(4, 3), nowNanos)).isNull();
+    assertThat(two.rejection(order, cluster(4), leader(4, 3), nowNanos)).isNull();
   }
 
   @ParameterizedTest
@@ -169,14 +169,14 @@ final class MemberRulesTest {
     Membership members = cluster(nodes);
     String lost = "http://n" + (nodes - 1);
     String tooFew = "too few nodes can be reached to elect a leader: it takes 1 more";
-    assertThat(RULES.obstacle(new MemberOrder(null, lost), members, leader, nowNanos))
+    assertThat(RULES.rejection(new MemberOrder(null, lost), members, leader, nowNanos))
         .isEqualTo(possible ? null : tooFew);
-    assertThat(RULES.obstacle(new MemberOrder(NEW, lost), members, leader, nowNanos))
+    assertThat(RULES.rejection(new MemberOrder(NEW, lost), members, leader, nowNanos))
         .isEqualTo(possible ? null : tooFew);
-    assertThat(RULES.obstacle(new MemberOrder(NEW, null), members, leader, nowNanos))
+    assertThat(RULES.rejection(new MemberOrder(NEW, null), members, leader, nowNanos))
         .isEqualTo(possible ? null : tooFew);
     Membership learning = members.withLearner(NEW, Votes.NOBODY);
-    assertThat(RULES.obstacle(new MemberOrder(null, NEW), learning, leader, nowNanos))
+    assertThat(RULES.rejection(new MemberOrder(null, NEW), learning, leader, nowNanos))
         .as("the learner is given up")
         .isEqualTo(possible ? null : tooFew);
   }
@@ -184,7 +184,7 @@ final class MemberRulesTest {
   @Test
   void enoughOfTheNodesThatStayCanBeReached() {
     MemberOrder reached = new MemberOrder(null, "http://n1");
-    assertThat(RULES.obstacle(reached, cluster(3), leader(3, 1), nowNanos))
+    assertThat(RULES.rejection(reached, cluster(3), leader(3, 1), nowNanos))
         .isEqualTo("too few nodes can be reached to elect a leader: it takes 1 more");
   }
 }

@@ -58,8 +58,8 @@ class OneNodeUnderTwoNamesTest {
             now++);
       }
     }
-    assertThat(leader.obstacle()).isEmpty();
-    List<FollowerView> views = leader.followers(now);
+    assertThat(leader.servingState().isServing()).isTrue();
+    List<FollowerView> views = leader.followers().views(now);
     assertThat(views.stream().filter(FollowerView::connected)).hasSize(1);
     assertThat(views.stream().map(FollowerView::problem))
         .containsExactlyInAnyOrder(null, "is the same node as one");
@@ -81,8 +81,10 @@ class OneNodeUnderTwoNamesTest {
           met.onHeartbeat(heartbeat.heartbeat(), 1),
           1);
     }
-    assertThat(leader.obstacle()).as("the other has answered, as one must").isEmpty();
-    assertThat(leader.followers(1).stream().map(FollowerView::problem))
+    assertThat(leader.servingState().isServing())
+        .as("the other has answered, as one must")
+        .isTrue();
+    assertThat(leader.followers().views(1).stream().map(FollowerView::problem))
         .containsExactly("is this leader itself, which is none of its followers", null);
   }
 
@@ -97,7 +99,7 @@ class OneNodeUnderTwoNamesTest {
           itself.onHeartbeat(heartbeat.heartbeat(), 1),
           1);
     }
-    assertThat(leader.obstacle()).isPresent();
+    assertThat(leader.servingState().isServing()).isFalse();
   }
 
   @Test
@@ -123,7 +125,7 @@ class OneNodeUnderTwoNamesTest {
           node.onHeartbeat(heartbeat.heartbeat(), 1),
           1);
     }
-    assertThat(wantsTwo.obstacle()).isPresent();
+    assertThat(wantsTwo.servingState().isServing()).isFalse();
   }
 
   private final class Asking extends Nowhere {

@@ -8,6 +8,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Reply;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.TestLimits;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ final class OtherClusterTest {
   private final NodeState state = new NodeState(1 << 20);
   private final Node node =
       new Node(
-          new Node.Settings(
+          new NodeSettings(
               new ProcessIdentity(1, 1),
               null,
               0,

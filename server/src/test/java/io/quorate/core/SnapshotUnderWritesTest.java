@@ -98,7 +98,7 @@ final class SnapshotUnderWritesTest extends Nowhere {
   void oneSnapshotSufficesWhileWritesGoOn() {
     leader.tick(0);
     messages.remove().run();
-    assertThat(leader.obstacle()).isEmpty();
+    assertThat(leader.servingState().isServing()).isTrue();
     messages.clear();
     for (int key = 0; key < KEYS; key++) {
       write(key);
@@ -119,6 +119,6 @@ final class SnapshotUnderWritesTest extends Nowhere {
     assertThat(chunks).isGreaterThan(50);
     assertThat((long) writes * 100).isGreaterThan(4 * limits.backlogBytes());
     assertThat(followed.head().appliedVersion()).isEqualTo(leader.lastVersion());
-    assertThat(leader.followers(1).get(0).state()).isEqualTo(FollowerState.STREAMING);
+    assertThat(leader.followers().views(1).get(0).state()).isEqualTo(FollowerState.STREAMING);
   }
 }

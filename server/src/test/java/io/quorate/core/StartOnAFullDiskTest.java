@@ -13,6 +13,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
 import io.quorate.core.state.TestLimits;
@@ -41,8 +42,8 @@ final class StartOnAFullDiskTest {
     kept.membership(members);
     kept.stored(new Mutation(KEY, new byte[3], 1, 1));
     state.attach(disk);
-    Node.Settings settings =
-        new Node.Settings(
+    NodeSettings settings =
+        new NodeSettings(
             PROCESS, members, 0, true, () -> false, 1, 0, 0, LIMITS, Cores.WALL, () -> 22);
     Node node = new Node(settings, state, heartbeats, () -> {}, 0);
     node.start(0);
@@ -58,7 +59,7 @@ final class StartOnAFullDiskTest {
       node.tick(now);
       assertThat(node.leader()).isNull();
       assertThat(node.isCaughtUp()).isTrue();
-      assertThat(node.obstacle().orElse("")).contains("no room on this node's disk");
+      assertThat(node.servingState().describe()).contains("no room on this node's disk");
     }
     assertThat(node.store().newest(KEY)).isNotNull();
 
@@ -68,7 +69,7 @@ final class StartOnAFullDiskTest {
       node.tick(now);
     }
 
-    assertThat(node.obstacle()).isEmpty();
+    assertThat(node.servingState().isServing()).isTrue();
     assertThat(Cores.leading(node).leadership()).isEqualTo(new Leadership(2, 22));
   }
 
@@ -80,7 +81,7 @@ final class StartOnAFullDiskTest {
     node.tick(2);
     assertThat(node.state().granted()).isEqualTo(new Leadership(2, 22));
     assertThat(node.isCaughtUp()).isFalse();
-    assertThat(node.obstacle().orElse("")).contains("no room on this node's disk");
+    assertThat(node.servingState().describe()).contains("no room on this node's disk");
   }
 
   /** The reply of a follower that has everything. */

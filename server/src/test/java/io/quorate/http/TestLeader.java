@@ -14,6 +14,7 @@ import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.leader.WriteView;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.Reached;
+import io.quorate.core.state.ServingState;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.Store;
 import io.quorate.http.text.QuorumRange;
@@ -82,13 +83,13 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
 
   public CompletionStage<Transition> change = new CompletableFuture<>();
 
-  /** What {@link #confirmedReadObstacle} returns, and what it does before that. */
-  public @Nullable String leaseObstacle;
+  /** What {@link #confirmedReadState} returns, and what it does before that. */
+  public boolean leaseExpired;
 
   public Runnable beforeLeaseIsRead = () -> {};
 
-  /** What {@link #obstacle} does before it answers. */
-  public Runnable beforeObstacleIsRead = () -> {};
+  /** What {@link #servingState} does before it answers. */
+  public Runnable beforeServingStateIsRead = () -> {};
 
   public int minWriteQuorum = 1;
 
@@ -249,9 +250,9 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
   }
 
   @Override
-  public Optional<String> obstacle() {
-    beforeObstacleIsRead.run();
-    return leader.obstacle();
+  public ServingState servingState() {
+    beforeServingStateIsRead.run();
+    return leader.servingState();
   }
 
   @Override
@@ -286,7 +287,9 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
     List<WriteReport.Holder> holders =
         IntStream.range(0, followers.size())
             .mapToObj(
-                i -> new WriteReport.Holder("f" + i, leader.hasAcknowledged(i, token.version())))
+                i ->
+                    new WriteReport.Holder(
+                        "f" + i, leader.followers().hasAcknowledged(i, token.version())))
             .toList();
     return CompletableFuture.completedFuture(
         Optional.of(
@@ -361,7 +364,8 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
         new Measures(
             STATUS,
             null,
-            new Measures.OfLeader(leader.load(), 2_000_000_000L, List.of(follower, follower))));
+            new Measures.OfLeader(
+                leader.status().load(), 2_000_000_000L, List.of(follower, follower))));
   }
 
   @Override
@@ -388,9 +392,9 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
   }
 
   @Override
-  public @Nullable String confirmedReadObstacle() {
+  public ServingState confirmedReadState() {
     beforeLeaseIsRead.run();
-    return leaseObstacle == null ? obstacle().orElse(null) : leaseObstacle;
+    return leaseExpired ? ServingState.Basic.LEASE_EXPIRED : servingState();
   }
 
   @Override

@@ -6,7 +6,7 @@ import java.util.List;
  * A fault planted in the production sources.
  *
  * @param caughtBy the promise, named invariant or test that must detect it; no other failure counts
- * @param edits replacements of exact texts, each of which must occur exactly once
+ * @param edits replacements of texts, each of which must occur exactly once, ignoring whitespace
  */
 public record Mutant(String name, String caughtBy, List<Edit> edits) {
 

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.DiagnosticCollector;
@@ -68,14 +70,23 @@ final class MutantCompiler {
     Map<String, String> edited = new HashMap<>();
     for (Mutant.Edit edit : mutant.edits()) {
       String source = edited.computeIfAbsent(edit.file(), this::read);
-      int at = source.indexOf(edit.text());
-      if (at < 0 || source.indexOf(edit.text(), at + 1) >= 0) {
+      Matcher matches = ignoringWhitespace(edit.text()).matcher(source);
+      if (matches.results().count() != 1) {
         throw new IllegalStateException(
             mutant.name() + ": not exactly once in " + edit.file() + ": " + edit.text());
       }
-      edited.put(edit.file(), source.replace(edit.text(), edit.replacement()));
+      edited.put(edit.file(), matches.replaceFirst(Matcher.quoteReplacement(edit.replacement())));
     }
     return edited;
+  }
+
+  /** Matches the text wherever the formatter has broken its lines. */
+  private static Pattern ignoringWhitespace(String text) {
+    return Pattern.compile(
+        text.chars()
+            .filter(c -> !Character.isWhitespace(c))
+            .mapToObj(c -> Pattern.quote(Character.toString(c)))
+            .collect(Collectors.joining("\\s*")));
   }
 
   private Map<String, byte[]> compile(Mutant mutant) {

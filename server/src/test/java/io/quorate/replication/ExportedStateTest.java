@@ -65,7 +65,7 @@ final class ExportedStateTest {
   void stoppedLeaderExportsNothing() {
     put(nodes.first, "k", "v");
     join(nodes.first.live().stop());
-    assertThat(join(nodes.first.live().snapshot().begin(TIMEOUT_NANOS))).isFalse();
+    assertThat(join(nodes.first.live().services().snapshot().begin(TIMEOUT_NANOS))).isFalse();
   }
 
   @Test

@@ -109,8 +109,9 @@ final class LeadershipChangeTest {
     reader.isEnough = true;
     reader.join();
     assertThat(reader.wrong).isEmpty();
-    assertThat(reader.leader.obstacle()).contains("this node no longer leads");
-    assertThat(reader.leader.confirmedReadObstacle()).isEqualTo("this node no longer leads");
+    assertThat(reader.leader.servingState().describe()).contains("this node no longer leads");
+    assertThat(reader.leader.confirmedReadState().describe())
+        .isEqualTo("this node no longer leads");
   }
 
   private static void handOver(LoopbackNode from, LoopbackNode to) {
@@ -147,7 +148,7 @@ final class LeadershipChangeTest {
     private void read() {
       boolean overwritten = isOverwritten;
       Entry entry = leader.store().confirmed(Key.of("k"));
-      if (leader.confirmedReadObstacle() == null) {
+      if (leader.confirmedReadState().isServing()) {
         answered++;
         if (entry == null) {
           wrong.add("nothing");
@@ -168,7 +169,7 @@ final class LeadershipChangeTest {
     first.whenShown(
         next -> {
           Entry entry = old.store().confirmed(Key.of("k"));
-          refusedInTime.complete(entry != null && old.confirmedReadObstacle() != null);
+          refusedInTime.complete(entry != null && !old.confirmedReadState().isServing());
         });
     handOver(first, second);
     assertThat(join(refusedInTime)).isTrue();
@@ -186,11 +187,11 @@ final class LeadershipChangeTest {
     Consumer<Reply> answered =
         reply ->
             refusedInTime.complete(
-                reply.verdict() == Reply.Verdict.ACCEPTED && old.confirmedReadObstacle() != null);
+                reply.verdict() == Reply.Verdict.ACCEPTED && !old.confirmedReadState().isServing());
     join(
         live.onLoop(
             () -> {
-              assertThat(old.confirmedReadObstacle()).isNull();
+              assertThat(old.confirmedReadState().isServing()).isTrue();
               live.core().onGrant(request, answered, System.nanoTime());
               return true;
             }));
@@ -202,7 +203,7 @@ final class LeadershipChangeTest {
     put(first, "k", "v");
     LeaderReplica stopped = first.leader();
     join(first.live().stop());
-    assertThat(stopped.confirmedReadObstacle()).isEqualTo("this node is stopping");
+    assertThat(stopped.confirmedReadState().describe()).isEqualTo("this node is stopping");
   }
 
   private String unknown(String to) {

@@ -19,10 +19,10 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.quorate.access.Credentials;
 import io.quorate.core.Cores;
-import io.quorate.core.Node;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.TestLimits;
 import io.quorate.replication.api.Failover;
@@ -156,7 +156,7 @@ final class LoopbackNode {
                 id, url(), url(), List.of(), "nio", process.incarnation(), System.nanoTime()),
             loop,
             NioSocketChannel.class,
-            new Node.Settings(
+            new NodeSettings(
                 process,
                 configured,
                 settings.writeQuorum(),
@@ -206,7 +206,7 @@ final class LoopbackNode {
 
   /** Whether it shows a leader that serves. */
   boolean serves() {
-    return shown() instanceof LeaderReplica leader && leader.obstacle().isEmpty();
+    return shown() instanceof LeaderReplica leader && leader.servingState().isServing();
   }
 
   LeaderReplica leader() {
@@ -231,6 +231,7 @@ final class LoopbackNode {
       String path = request.uri().substring("/v1/replication/".length());
       observer.heard(path, request.content().duplicate());
       live()
+          .services()
           .onReplication(
               path,
               request.headers().get(NodeServices.FORMATS),

@@ -2,6 +2,9 @@ package io.quorate.core.leader;
 
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.Votes;
+import io.quorate.core.state.Grants;
+import io.quorate.core.state.ServingState;
 import io.quorate.core.state.SnapshotReader;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** All followers of a leader, and what it asks about them together. */
-final class Followers {
+public final class Followers {
 
   private final List<FollowerProgress> all;
 
@@ -24,9 +27,15 @@ final class Followers {
 
   private final AppendedWrites writes;
   private final long linkTimeoutNanos;
+  private final int minWriteQuorum;
 
   Followers(
-      List<FollowerProgress> all, int knowingNeeded, AppendedWrites writes, long linkTimeoutNanos) {
+      List<FollowerProgress> all,
+      int knowingNeeded,
+      AppendedWrites writes,
+      long linkTimeoutNanos,
+      int minWriteQuorum) {
+    this.minWriteQuorum = minWriteQuorum;
     this.all = List.copyOf(all);
     this.knowingNeeded = knowingNeeded;
     this.counting = all.stream().filter(follower -> follower.counts).toList();
@@ -43,7 +52,7 @@ final class Followers {
   }
 
   /** How many count. */
-  int size() {
+  public int size() {
     return counting.size();
   }
 
@@ -124,14 +133,6 @@ final class Followers {
         all.stream().filter(follower -> follower.countedBefore && follower.knowsMembers).count();
   }
 
-  /** Whom the leader waits for because of a change of the nodes, in words. */
-  String missingKnowledge() {
-    return knowing()
-        + " nodes know of the change of the nodes, and "
-        + knowingNeeded
-        + " must before it serves";
-  }
-
   /**
    * The latest moment for which at least {@code count} followers have answered a heartbeat sent
    * then or later; null when fewer have answered any.
@@ -168,7 +169,7 @@ final class Followers {
     return streaming;
   }
 
-  int connected(long nowNanos) {
+  public int connected(long nowNanos) {
     int connected = 0;
     for (FollowerProgress follower : counting) {
       connected += isConnected(follower, nowNanos) ? 1 : 0;
@@ -181,8 +182,12 @@ final class Followers {
         && !follower.isSilent(nowNanos, linkTimeoutNanos);
   }
 
+  ServingState awaitingMembership() {
+    return new ServingState.AwaitingMembership((int) knowing(), knowingNeeded);
+  }
+
   /** Those that count or learn to. */
-  List<FollowerView> views(long nowNanos) {
+  public List<FollowerView> views(long nowNanos) {
     List<FollowerView> views = new ArrayList<>();
     for (FollowerProgress follower : all) {
       if (follower.leaves) {
@@ -201,5 +206,65 @@ final class Followers {
               !follower.counts));
     }
     return views;
+  }
+
+  public boolean isConnected(int follower, long nowNanos) {
+    return isConnected(get(follower), nowNanos);
+  }
+
+  /** Whether the follower gets each write as soon as it is appended. */
+  public boolean isStreaming(int follower, long nowNanos) {
+    FollowerProgress progress = get(follower);
+    return progress.entered
+        && progress.state == FollowerState.STREAMING
+        && isConnected(follower, nowNanos);
+  }
+
+  /** The follower that has most, of those that could lead; {@link Votes#NOBODY} if none could. */
+  public int transferTarget(long nowNanos) {
+    return all.stream()
+        .filter(follower -> follower.counts && isStreaming(follower.follower, nowNanos))
+        .max(Comparator.comparingLong(follower -> follower.acknowledged.through()))
+        .map(follower -> follower.follower)
+        .orElse(Votes.NOBODY);
+  }
+
+  /** Whether the follower can be reached and has acknowledged every write. */
+  public boolean isCaughtUp(int follower, long nowNanos) {
+    FollowerProgress progress = get(follower);
+    return progress.entered
+        && progress.acknowledged.through() >= writes.lastVersion()
+        && isConnected(follower, nowNanos);
+  }
+
+  /** Whether this follower's present process has acknowledged the version. */
+  public boolean hasAcknowledged(int follower, long version) {
+    return get(follower).acknowledged.contains(version);
+  }
+
+  /** How many followers there are, those that learn included. */
+  public int known() {
+    return (int) all.stream().filter(follower -> !follower.leaves).count();
+  }
+
+  /**
+   * How many nodes could be lost now, this one included, so that the others could still elect a
+   * leader; negative if they could not even now.
+   */
+  public int spareNodes(long nowNanos) {
+    return spareNodes(nowNanos, Votes.NOBODY);
+  }
+
+  /** The same for a cluster without this follower; {@link Votes#NOBODY} for all. */
+  public int spareNodes(long nowNanos, int without) {
+    int present = 1;
+    int voters = 0;
+    for (FollowerProgress follower : all) {
+      if (follower.counts && follower.follower != without) {
+        voters++;
+        present += follower.entered && isConnected(follower, nowNanos) ? 1 : 0;
+      }
+    }
+    return present - Grants.needed(voters, minWriteQuorum);
   }
 }

@@ -15,16 +15,14 @@ import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.Token;
 import io.quorate.core.data.Votes;
 import io.quorate.core.state.ClusterClock;
-import io.quorate.core.state.Grants;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
+import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -142,7 +140,8 @@ public final class Leader {
             progress,
             settings.knowingFollowers(state.membership()),
             writes,
-            limits.linkTimeoutNanos());
+            limits.linkTimeoutNanos(),
+            settings.minWriteQuorum());
     this.replicator =
         new Replicator(claim, settings, writes, retention, followers, outbox, limits, numbers);
     this.admission =
@@ -172,9 +171,8 @@ public final class Leader {
 
   /** Puts or deletes keys. The waiter learns the outcome, possibly before this returns. */
   public void put(WriteRequest asked, long nowNanos) {
-    Optional<String> obstacle = obstacle();
-    if (obstacle.isPresent()) {
-      asked.waiter().refused(new Refusal(Refusal.Kind.NOT_LEADING, obstacle.get()));
+    if (!isServing()) {
+      asked.waiter().refused(new Refusal(Refusal.Kind.NOT_LEADING, servingState().describe()));
       return;
     }
     if (writes.repeats(asked, followers)) {
@@ -199,7 +197,7 @@ public final class Leader {
    * milliseconds to tens of milliseconds while writes are accepted.
    */
   public void deleteExpired(long nowNanos) {
-    if (obstacle().isPresent()) {
+    if (!isServing()) {
       return;
     }
     for (Key ended : state.store().expiries().due(clock.millis(nowNanos), MOST_ENDED_LOOKED_AT)) {
@@ -323,35 +321,6 @@ public final class Leader {
     return writes.pending().waiting() == 0;
   }
 
-  public boolean isConnected(int follower, long nowNanos) {
-    return followers.isConnected(followers.get(follower), nowNanos);
-  }
-
-  /** Whether the follower gets each write as soon as it is appended. */
-  public boolean isStreaming(int follower, long nowNanos) {
-    FollowerProgress progress = followers.get(follower);
-    return progress.entered
-        && progress.state == FollowerState.STREAMING
-        && isConnected(follower, nowNanos);
-  }
-
-  /** The follower that has most, of those that could lead; {@link Votes#NOBODY} if none could. */
-  public int heir(long nowNanos) {
-    return followers.all().stream()
-        .filter(follower -> follower.counts && isStreaming(follower.follower, nowNanos))
-        .max(Comparator.comparingLong(follower -> follower.acknowledged.through()))
-        .map(follower -> follower.follower)
-        .orElse(Votes.NOBODY);
-  }
-
-  /** Whether the follower can be reached and has acknowledged every write. */
-  public boolean isCaughtUp(int follower, long nowNanos) {
-    FollowerProgress progress = followers.get(follower);
-    return progress.entered
-        && progress.acknowledged.through() >= writes.lastVersion()
-        && isConnected(follower, nowNanos);
-  }
-
   /**
    * An append of these mutations to {@code process}, with the present confirmed version and
    * tombstone floor.
@@ -393,27 +362,45 @@ public final class Leader {
     return claim.leadership();
   }
 
-  /** Why it does not lead; empty when it does. */
-  public Optional<String> obstacle() {
+  /** Whether this leader accepts reads and writes. */
+  public boolean isServing() {
+    return serving && !stopped;
+  }
+
+  public ServingState servingState() {
     if (stopped) {
-      return Optional.of("this node is stopping");
+      return ServingState.Basic.STOPPING;
     }
     if (!claim.isWon()) {
-      return Optional.of(claim.obstacle());
+      return claim.servingState();
     }
     if (serving) {
-      return Optional.empty();
+      return ServingState.Basic.SERVING;
     }
     int needed = settings.servingFollowers(followers.size());
-    return Optional.of(
-        followers.entered() >= needed
-            ? followers.missingKnowledge()
-            : followers.entered()
-                + " followers have entered epoch "
-                + claim.leadership().epoch()
-                + ", and "
-                + needed
-                + " must before it serves");
+    return followers.entered() >= needed
+        ? followers.awaitingMembership()
+        : new ServingState.AwaitingEpoch(claim.leadership().epoch(), followers.entered(), needed);
+  }
+
+  /** What this leader knows about its followers. */
+  public Followers followers() {
+    return followers;
+  }
+
+  public LeaderStatus status() {
+    PendingWrites pending = writes.pending();
+    Write oldest = pending.oldest();
+    return new LeaderStatus(
+        followers.leastAcknowledged(),
+        oldest == null
+            ? null
+            : new LeaderStatus.Pending(oldest.last(), oldest.required(), oldest.acknowledgements()),
+        new LeaderLoad(
+            pending.waiting(),
+            pending.overdue(),
+            pending.sizeBytes(),
+            writes.backlog().sizeBytes()));
   }
 
   /** Whether the leadership was granted, but some follower has not entered its epoch yet. */
@@ -447,77 +434,11 @@ public final class Leader {
         || (token.epoch() == epoch && writes.hasConfirmed(token.version()));
   }
 
-  /** The pending write that holds the confirmed version back; null when none does. */
-  public @Nullable Write heldBackBy() {
-    return writes.pending().oldest();
-  }
-
-  /**
-   * All followers have acknowledged all versions through this one, including those that are out of
-   * reach.
-   */
-  public long leastAcknowledged() {
-    return followers.leastAcknowledged();
-  }
-
-  /** Its present load. */
-  public LeaderLoad load() {
-    PendingWrites pending = writes.pending();
-    return new LeaderLoad(
-        pending.waiting(), pending.overdue(), pending.sizeBytes(), writes.backlog().sizeBytes());
-  }
-
   /**
    * The write of this version, as long as it is remembered: while it is pending, or in the backlog.
    */
   public @Nullable WriteView write(Token token) {
     return token.epoch() == leadership().epoch() ? writes.find(token.version()) : null;
-  }
-
-  /** Whether this follower's present process has acknowledged the version. */
-  public boolean hasAcknowledged(int follower, long version) {
-    return followers.get(follower).acknowledged.contains(version);
-  }
-
-  /** How many followers count. */
-  public int size() {
-    return followers.size();
-  }
-
-  /** How many followers there are, those that learn included. */
-  public int known() {
-    return (int) followers.all().stream().filter(follower -> !follower.leaves).count();
-  }
-
-  /** How many followers are connected. */
-  public int connected(long nowNanos) {
-    return followers.connected(nowNanos);
-  }
-
-  /**
-   * How many nodes could be lost now, this one included, so that the others could still elect a
-   * leader; negative if they could not even now.
-   */
-  public int spareNodes(long nowNanos) {
-    return spareNodes(nowNanos, Votes.NOBODY);
-  }
-
-  /** The same for a cluster without this follower; {@link Votes#NOBODY} for all. */
-  public int spareNodes(long nowNanos, int without) {
-    int present = 1;
-    int all = 0;
-    for (FollowerProgress follower : followers.all()) {
-      if (follower.counts && follower.follower != without) {
-        all++;
-        present += follower.entered && followers.isConnected(follower, nowNanos) ? 1 : 0;
-      }
-    }
-    return present - Grants.needed(all, settings.minWriteQuorum());
-  }
-
-  /** What is known of each follower that counts or learns to, in the order of their links. */
-  public List<FollowerView> followers(long nowNanos) {
-    return followers.views(nowNanos);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.quorate.core.leader;
 
 import io.quorate.core.data.Leadership;
+import io.quorate.core.state.ServingState;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -53,13 +54,12 @@ final class LeadershipClaim {
     return true;
   }
 
-  /** Why it does not lead. */
-  String obstacle() {
+  /** Why the claim is not won yet. */
+  ServingState servingState() {
     String holders = holders();
-    if (!holders.isEmpty()) {
-      return "followers hold mutations that this leader does not have: " + holders;
-    }
-    return answered() + " followers have answered, and " + needed + " must before this node leads";
+    return holders.isEmpty()
+        ? new ServingState.AwaitingFollowers(answered(), needed)
+        : new ServingState.FollowersHoldData(holders);
   }
 
   private int answered() {

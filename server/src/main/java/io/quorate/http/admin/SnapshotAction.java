@@ -2,6 +2,7 @@ package io.quorate.http.admin;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.util.AsciiString;
+import io.quorate.core.state.ServingState;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Answer;
 import io.quorate.http.exchange.AsyncAnswer;
@@ -54,11 +55,13 @@ public final class SnapshotAction implements Action {
 
   @Override
   public void answer(Exchange exchange) {
-    String obstacle =
-        replica instanceof LeaderReplica leader ? leader.obstacle().orElse(null) : null;
+    ServingState serving =
+        replica instanceof LeaderReplica leader
+            ? leader.servingState()
+            : ServingState.Basic.SERVING;
     boolean lastResort = replica.node().isLastResort();
-    if (obstacle != null && !lastResort) {
-      exchange.refuse(Problem.unavailable("this leader cannot serve now: " + obstacle));
+    if (!serving.isServing() && !lastResort) {
+      exchange.refuse(Problem.unavailable("this leader cannot serve now: " + serving.describe()));
     } else if (replica instanceof FollowerReplica follower
         && !follower.isCaughtUp()
         && !lastResort) {

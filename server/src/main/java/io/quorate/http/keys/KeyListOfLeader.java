@@ -1,5 +1,6 @@
 package io.quorate.http.keys;
 
+import io.quorate.core.state.ServingState;
 import io.quorate.core.store.KeyPage;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Answer;
@@ -37,10 +38,10 @@ public final class KeyListOfLeader implements Action {
   private Answer shown(KeyListRequest read, KeyPage page) {
     // Checked after the page is read, as in LeaderRead: what holds now also held when each of the
     // keys was read.
-    String obstacle =
+    ServingState serving =
         read.consistency() == Consistency.LOCAL
-            ? leader.obstacle().orElse(null)
-            : leader.confirmedReadObstacle();
-    return obstacle == null ? KeyListAnswer.of(page) : LeaderRead.refused(leader, obstacle);
+            ? leader.servingState()
+            : leader.confirmedReadState();
+    return serving.isServing() ? KeyListAnswer.of(page) : LeaderRead.refused(serving);
   }
 }

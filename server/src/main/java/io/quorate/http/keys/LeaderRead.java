@@ -1,6 +1,7 @@
 package io.quorate.http.keys;
 
 import io.quorate.core.data.Key;
+import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Entry;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Answer;
@@ -64,17 +65,19 @@ public final class LeaderRead implements Action {
     // value was read. No other leader can have confirmed a newer value by then, so the read is
     // linearizable. In the other order, the lease could end after the check, and another leader
     // confirm a write before the value is read.
-    String obstacle = local ? leader.obstacle().orElse(null) : leader.confirmedReadObstacle();
-    return obstacle == null
+    ServingState serving = local ? leader.servingState() : leader.confirmedReadState();
+    return serving.isServing()
         ? KeyAnswers.of(exchange, read, entry, leader.store())
-        : refused(leader, obstacle);
+        : refused(serving);
   }
 
   /** Refuses a read for this reason. */
-  static Answer refused(LeaderReplica leader, String obstacle) {
-    return Problem.unavailable(obstacle)
+  static Answer refused(ServingState serving) {
+    return Problem.unavailable(serving.describe())
         .counted(
-            leader.obstacle().isPresent() ? RequestOutcome.NOT_LEADING : RequestOutcome.NO_LEASE)
+            serving == ServingState.Basic.LEASE_EXPIRED
+                ? RequestOutcome.NO_LEASE
+                : RequestOutcome.NOT_LEADING)
         .answer();
   }
 }

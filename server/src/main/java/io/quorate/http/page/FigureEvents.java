@@ -70,7 +70,7 @@ final class FigureEvents implements BodyParts {
   }
 
   private void make(CompletableFuture<@Nullable ByteBuf> part) {
-    if (ended || (begun && leader.obstacle().isPresent())) {
+    if (ended || (begun && !leader.servingState().isServing())) {
       part.complete(null);
       return;
     }

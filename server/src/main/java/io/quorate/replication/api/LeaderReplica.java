@@ -2,6 +2,7 @@ package io.quorate.replication.api;
 
 import io.quorate.core.data.Token;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.state.ServingState;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -52,20 +53,20 @@ public interface LeaderReplica extends Replica {
   int followers();
 
   /**
-   * Why this node does not lead, and so serves no reads or writes; empty when it leads. Ask this
-   * after reading a value: if the answer is empty, this node led when the value was read.
+   * Whether this node serves. Call this after reading a value: if the node serves, it led when the
+   * value was read.
    */
-  Optional<String> obstacle();
+  ServingState servingState();
 
   /** Whether it does not serve, but some leader soon will: requests may wait for that. */
   boolean isBetweenLeaders();
 
   /**
-   * Why no confirmed read may be served now, including any {@link #obstacle}; null when one may.
-   * Ask this after reading the value: a leader whose lease still holds was the only one at the time
-   * of the read, so the value was the newest confirmed.
+   * Like {@link #servingState}, but the lease must hold, too. Call this after reading the value: a
+   * leader whose lease still holds was the only one at the time of the read (Ongaro's dissertation,
+   * section 6.4.1).
    */
-  @Nullable String confirmedReadObstacle();
+  ServingState confirmedReadState();
 
   /** The least {@code w} above 0 that is accepted. */
   int minWriteQuorum();

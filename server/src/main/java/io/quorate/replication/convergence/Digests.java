@@ -87,7 +87,7 @@ public final class Digests {
   private record Begun(Leadership leadership, long appliedVersion) {}
 
   private Begun begin() {
-    return new Begun(core.state().epochState().leadership(), core.appliedVersion());
+    return new Begun(core.state().epochState().leadership(), core.state().appliedVersion());
   }
 
   private BucketSums end(Begun begun, StoreDigester digester) {
@@ -96,6 +96,6 @@ public final class Digests {
         same ? begun.leadership() : Leadership.NONE,
         digester,
         begun.appliedVersion(),
-        core.lastVersion());
+        core.state().lastVersion());
   }
 }

@@ -84,7 +84,7 @@ final class LeaderTest {
   /** The same, and no follower had received the inherited writes. */
   private Leader leadFollowersWithoutWrites() {
     Leader leader = lead();
-    for (int follower = 0; follower < leader.size(); follower++) {
+    for (int follower = 0; follower < leader.followers().size(); follower++) {
       answers(leader, follower, 1, EARLIER, 0);
     }
     return leader;

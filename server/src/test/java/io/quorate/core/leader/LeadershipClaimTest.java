@@ -32,7 +32,8 @@ final class LeadershipClaimTest {
     assertThat(election.tryWin()).isFalse();
     assertThat(election.isWon()).isFalse();
     assertThat(election.leadership()).isEqualTo(Leadership.NONE);
-    assertThat(election.obstacle()).contains("1 followers have answered, and 2 must");
+    assertThat(election.servingState().describe())
+        .contains("1 followers have answered, and 2 must");
     followers.get(2).lastReply = reply(0, 0);
     assertThat(election.tryWin()).isTrue();
     assertThat(election.leadership()).isEqualTo(new Leadership(1, 77));
@@ -53,7 +54,7 @@ final class LeadershipClaimTest {
     followers.get(1).lastReply = reply(5, 12);
     followers.get(2).lastReply = reply(0, 0);
     assertThat(election.tryWin()).isFalse();
-    assertThat(election.obstacle()).contains("f2:80 holds mutations through 5.12");
+    assertThat(election.servingState().describe()).contains("f2:80 holds mutations through 5.12");
     followers.get(1).lastReply = reply(0, 0);
     assertThat(election.tryWin()).isTrue();
   }

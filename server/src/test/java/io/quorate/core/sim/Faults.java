@@ -178,7 +178,7 @@ final class Faults {
     SimNode leader = world.leader();
     if (leader != null) {
       int follower = random.nextInt(world.plan.followers());
-      operator.switchOver(leader, follower % Math.max(1, leader.leader().size()));
+      operator.switchOver(leader, follower % Math.max(1, leader.leader().followers().size()));
     }
   }
 

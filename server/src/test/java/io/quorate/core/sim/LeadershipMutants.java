@@ -60,8 +60,8 @@ final class LeadershipMutants {
             "a grant is answered before it is persisted",
             Promise.PERSISTED_FIRST,
             "Answers.java",
-            "roles.onGranted(nowNanos);\n    persisting.then(() -> answer.accept(reply));",
-            "roles.onGranted(nowNanos);\n    answer.accept(reply);"),
+            "roles.onGranted();\n    persisting.then(() -> answer.accept(reply));",
+            "roles.onGranted();\n    answer.accept(reply);"),
         Mutant.of(
             "appends of an older epoch are taken",
             Promise.OLDER_REFUSED,
@@ -132,7 +132,7 @@ final class LeadershipMutants {
             "nobody stands by itself",
             Promise.ELECTED,
             "Roles.java",
-            "&& silence.isTooLong(nowNanos)\n        && countsInCluster()",
+            "&& electionTimer.isTooLong(nowNanos) && isVoter()",
             "&& nowNanos < 0"),
         Mutant.of(
             "a node that stands by itself forces its election",
@@ -144,8 +144,8 @@ final class LeadershipMutants {
             "a node that has granted another goes on asking",
             Promise.LEADER_STAYS,
             "Roles.java",
-            "&& running.stage() == Candidacy.Stage.ASKING",
-            "&& nowNanos < 0"),
+            "Cause.SILENCE && candidate.election().isPreVote()",
+            "Cause.SILENCE && nowNanos < 0"),
         Mutant.of(
             "a node stands though others hear the leader",
             Promise.LEADER_STAYS,
@@ -234,8 +234,8 @@ final class LeadershipMutants {
             "an old leader does not give way",
             Promise.CONVERGENCE,
             "Roles.java",
-            "leading.settings().granted() && leading.newer() != null",
-            "leading.newer() != null && nowNanos < 0"),
+            "leader.settings().granted() && leader.newer() != null",
+            "leader.newer() != null && nowNanos < 0"),
         Mutant.of(
             "what was taken over counts as confirmed before it is served",
             Promise.ENTERED_BEFORE_SERVICE,

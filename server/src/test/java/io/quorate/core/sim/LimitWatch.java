@@ -20,7 +20,7 @@ final class LimitWatch {
     if (node.node().state().incoming().isArriving()) {
       throw new PromiseBroken(Promise.LIMITS, node + " leads, and waits for a snapshot");
     }
-    for (FollowerView view : leader.followers(node.nowNanos())) {
+    for (FollowerView view : leader.followers().views(node.nowNanos())) {
       if (view.inFlight() < 0
           || view.inFlight() >= world.plan.limits().windowVersions() + Plan.MOST_KEYS) {
         throw new PromiseBroken(Promise.LIMITS, "in flight: " + view.inFlight());
@@ -54,7 +54,7 @@ final class LimitWatch {
    */
   static void noteFloor(SimWorld world, SimNode node, long floor) {
     for (SimNode other : world.nodes) {
-      if (other != node && other.isRunning() && floor > other.node().appliedVersion()) {
+      if (other != node && other.isRunning() && floor > other.node().state().appliedVersion()) {
         world.tally.note(Happening.TOMBSTONE_DROPPED_EARLY);
         return;
       }

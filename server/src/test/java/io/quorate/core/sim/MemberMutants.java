@@ -24,8 +24,7 @@ final class MemberMutants {
             List.of(
                 "nodes += Votes.has(voters, members.nodeOf(peer.follower)) ? 1 : 0;",
                 "nodes += voters != 0 ? 1 : 0;",
-                "          && votes(peer)\n          && reply.counts()",
-                "          && reply.counts()")),
+                "&& votes(peer) && reply.counts() && which", "&& reply.counts() && which")),
         Mutant.of(
             "a node that was removed votes",
             Promise.GRANTS_NEEDED,

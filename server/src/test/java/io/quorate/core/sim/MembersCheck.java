@@ -27,12 +27,12 @@ final class MembersCheck {
     if (epoch > 0) {
       known.merge(node.index, epoch, Math::max);
     }
-    if (node.node().isRemoved()) {
+    if (node.node().view().removed()) {
       node.world().tally.note(Happening.REMOVED_TOLD);
       if (node.serves()
           || node.node().isCaughtUp()
-          || node.node().isCandidate()
-          || node.node().leadsOn()) {
+          || node.node().role().isCandidate()
+          || node.node().view().reconfiguring()) {
         throw new PromiseBroken(Promise.REMOVED, node + " serves, or asks to lead");
       }
     }

@@ -9,6 +9,7 @@ import io.quorate.core.leader.FollowerView;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.sim.PromiseBroken.Promise;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.state.ServingState;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -149,7 +150,7 @@ final class Operator {
   }
 
   private static boolean isAlone(SimNode leader) {
-    return leader.leader().followers(leader.nowNanos()).stream()
+    return leader.leader().followers().views(leader.nowNanos()).stream()
         .anyMatch(view -> view.problem() != null && view.problem().startsWith("has lost"));
   }
 
@@ -236,14 +237,16 @@ final class Operator {
   }
 
   private void restartNamed(SimNode node, Leader leader) {
-    String obstacle = leader.obstacle().orElse("");
-    List<FollowerView> views = leader.followers(node.nowNanos());
+    ServingState serving = leader.servingState();
+    List<FollowerView> views = leader.followers().views(node.nowNanos());
     for (SimNode other : world.nodes) {
       int peer = other.index < node.index ? other.index : other.index - 1;
       if (other == node || !other.isRunning()) {
         continue;
       }
-      boolean holds = obstacle.contains("n" + other.index + " holds");
+      boolean holds =
+          serving instanceof ServingState.FollowersHoldData refusal
+              && refusal.holders().contains("n" + other.index + " holds");
       if (holds) {
         world.tally.note(Happening.REFUSED_TO_LEAD);
       }

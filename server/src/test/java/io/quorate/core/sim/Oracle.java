@@ -166,7 +166,7 @@ final class Oracle {
   }
 
   private void noteServing(SimNode node, Ledger ledger) {
-    if (!ledger.served && node.leader().obstacle().isEmpty()) {
+    if (!ledger.served && node.leader().servingState().isServing()) {
       ledger.served = true;
       world.tally.note(Happening.LEADERSHIP_SERVED);
       world.trace(() -> node + " serves " + ledger.leadership);

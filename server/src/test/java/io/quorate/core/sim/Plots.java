@@ -88,7 +88,7 @@ final class Plots {
   void hideChange(SplittableRandom random) {
     for (SimNode winner : world.nodes) {
       Membership members =
-          winner.isRunning() && winner.node().isCandidate()
+          winner.isRunning() && winner.node().role().isCandidate()
               ? winner.node().state().membership()
               : null;
       if (members != null

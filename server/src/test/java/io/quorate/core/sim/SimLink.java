@@ -105,7 +105,7 @@ final class SimLink {
   }
 
   void heartbeat(long number, Heartbeat message) {
-    if (home.node().standsByItself() && home.grantsToOthers > grantsAtOpening) {
+    if (home.node().view().electionTimedOut() && home.grantsToOthers > grantsAtOpening) {
       throw new PromiseBroken(
           PromiseBroken.Promise.LEADER_STAYS, home + " goes on asking, and has granted another");
     }

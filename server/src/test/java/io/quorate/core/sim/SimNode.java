@@ -14,6 +14,7 @@ import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.Votes;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,7 +120,7 @@ final class SimNode implements Outbox {
 
   boolean serves() {
     Leader leading = node == null ? null : node.leader();
-    return leading != null && leading.obstacle().isEmpty();
+    return leading != null && leading.servingState().isServing();
   }
 
   Leader leader() {
@@ -183,8 +184,8 @@ final class SimNode implements Outbox {
       world.tally.note(Happening.RESTARTED_WITH_DISK);
     }
     watch().begin(state);
-    Node.Settings settings =
-        new Node.Settings(
+    NodeSettings settings =
+        new NodeSettings(
             new ProcessIdentity(incarnation, random.nextLong()),
             index == 0 ? firstMembers(world.plan, 0) : null,
             world.plan.startQuorum(),
@@ -376,7 +377,7 @@ final class SimNode implements Outbox {
 
   @Override
   public void grant(int follower, long number, GrantRequest request) {
-    if (node().standsByItself()) {
+    if (node().view().electionTimedOut()) {
       world.tally.note(Happening.STOOD_BY_ITSELF);
       LeadershipCheck.standsByItself(world, this);
     }

@@ -94,7 +94,11 @@ final class Simulation {
     if (node == null || ledger == null) {
       StringBuilder obstacles = new StringBuilder("nobody leads");
       for (SimNode each : world.nodes) {
-        obstacles.append(", ").append(each).append(": ").append(each.node().obstacle());
+        obstacles
+            .append(", ")
+            .append(each)
+            .append(": ")
+            .append(each.node().servingState().describe());
       }
       return obstacles.toString();
     }
@@ -106,8 +110,8 @@ final class Simulation {
     if (members.votes().isChanging()) {
       return "the nodes are still changing: " + members;
     }
-    List<FollowerView> views = leader.followers(node.nowNanos());
-    if (leader.confirmedVersion() != ledger.appended() || leader.heldBackBy() != null) {
+    List<FollowerView> views = leader.followers().views(node.nowNanos());
+    if (leader.confirmedVersion() != ledger.appended() || leader.status().heldBackBy() != null) {
       return "confirmed through "
           + leader.confirmedVersion()
           + " of "

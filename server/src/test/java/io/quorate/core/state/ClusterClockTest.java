@@ -1,5 +1,6 @@
 package io.quorate.core.state;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Node;
@@ -72,7 +73,7 @@ final class ClusterClockTest {
     Membership alone = new Membership(List.of("http://leader"), 0, 0, 0, 0);
     Node node =
         new Node(
-            new Node.Settings(
+            new NodeSettings(
                 new ProcessIdentity(1, 1),
                 alone,
                 0,
@@ -108,7 +109,7 @@ final class ClusterClockTest {
     assertThat(node.store().keys()).isOne();
     node.tick(TTL_MILLIS * MILLI);
     assertThat(node.store().keys()).isZero();
-    assertThat(node.lastVersion()).isEqualTo(2);
+    assertThat(node.state().lastVersion()).isEqualTo(2);
   }
 
   @Test

@@ -131,7 +131,7 @@ final class MixUpOracle {
 
   private static int followers(StoryNode node) {
     Leader leader = node.node().leader();
-    return leader == null ? 0 : leader.size();
+    return leader == null ? 0 : leader.followers().size();
   }
 
   /** Checks that a write for all followers is not confirmed while one of them is a clone. */
@@ -154,7 +154,7 @@ final class MixUpOracle {
   private boolean serves(StoryNode node) {
     Leader leader = node.node().leader();
     return leader != null
-        && leader.obstacle().isEmpty()
+        && leader.servingState().isServing()
         && leader.readableUntilNanos() > story.nowNanos();
   }
 
@@ -227,7 +227,7 @@ final class MixUpOracle {
         + ", "
         + state.cluster().get()
         + ", "
-        + node.node().obstacle().orElse("serves");
+        + node.node().servingState().describe();
   }
 
   private final class Client implements Waiter {

@@ -100,9 +100,9 @@ final class MixUpSimulationTest {
           Mutant.of(
               "a configured list replaces the stored one",
               Promise.REPAIRED,
-              "Roles.java",
-              "(kept.votes().epoch() > 0 || !kept.hasOthers(configured.others()))",
-              "kept.votes().epoch() > 0"),
+              "StartupMembership.java",
+              "stored.hasOthers(configured.others())",
+              "true"),
           Mutant.of(
               "an ID is binding before any follower has stored it",
               Promise.ONE_ID,

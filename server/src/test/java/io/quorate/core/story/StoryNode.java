@@ -14,6 +14,7 @@ import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.Write;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
 import java.util.Objects;
@@ -50,8 +51,8 @@ final class StoryNode implements Waiter {
   void start(Membership members) throws ReflectiveOperationException {
     boolean durable = story.isDurable();
     long leaseNanos = durable ? limits.linkTimeoutNanos() : 0;
-    Node.Settings settings =
-        new Node.Settings(
+    NodeSettings settings =
+        new NodeSettings(
             new ProcessIdentity(disk.incarnation, story.nextId()),
             members.self() == 0 ? members : null,
             durable ? 0 : 1,
@@ -115,7 +116,7 @@ final class StoryNode implements Waiter {
       node().onPersisted(disk.persisted(), story.nowNanos());
     }
     Leader leader = node().leader();
-    boolean leads = leader != null && leader.obstacle().isEmpty();
+    boolean leads = leader != null && leader.servingState().isServing();
     String now = leads ? "leads epoch " + node().state().epochState().leadership().epoch() : "";
     if (!now.equals(role)) {
       tell(now.isEmpty() ? "no longer leads" : now);
@@ -202,7 +203,7 @@ final class StoryNode implements Waiter {
         leader == null ? node().isCaughtUp() : story.nowNanos() < leader.readableUntilNanos();
     Entry held = leader == null ? node().store().newest(key) : node().store().confirmed(key);
     if (!may) {
-      tell(node().isRemoved() ? "was removed, and serves no reads" : "does not answer reads");
+      tell(node().view().removed() ? "was removed, and serves no reads" : "does not answer reads");
     } else if (held == null || held.isTombstone()) {
       tell("has no " + key);
     } else {

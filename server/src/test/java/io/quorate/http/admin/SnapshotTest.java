@@ -245,7 +245,7 @@ final class SnapshotTest {
       assertThat(refused.header("Retry-After")).isEqualTo("1");
     }
     assertThat(new Wire(stopped).ask("GET", "/v1/snapshot").text())
-        .contains("cannot serve now: " + stopped.obstacle().orElseThrow());
+        .contains("cannot serve now: " + stopped.servingState().describe());
   }
 
   @Test

@@ -140,14 +140,14 @@ final class TransitionTest {
   @Test
   void onlyConfirmedReadsNeedALease() {
     toLeader.put("/v1/kv/k", "v");
-    leader.leaseObstacle = "the lease is over";
+    leader.leaseExpired = true;
     Response refused = toLeader.ask("GET", "/v1/kv/k");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(refused.text()).contains("the lease is over");
     assertThat(toLeader.ask("GET", "/v1/kv/none").status()).isEqualTo(503);
     assertThat(toLeader.ask("GET", "/v1/kv/k?consistency=local").text()).isEqualTo("v");
-    leader.leaseObstacle = null;
+    leader.leaseExpired = false;
     assertThat(toLeader.ask("GET", "/v1/kv/k").text()).isEqualTo("v");
   }
 
@@ -163,7 +163,7 @@ final class TransitionTest {
   @ValueSource(strings = {"confirmed", "local"})
   void readIsRefusedWhenLeadershipEndsMeanwhile(String consistency) {
     toLeader.put("/v1/kv/k", "v");
-    leader.beforeObstacleIsRead = leader::stopLeading;
+    leader.beforeServingStateIsRead = leader::stopLeading;
     for (String key : new String[] {"k", "none"}) {
       Response refused = toLeader.ask("GET", "/v1/kv/" + key + "?consistency=" + consistency);
       assertThat(refused.status()).isEqualTo(503);
@@ -174,9 +174,9 @@ final class TransitionTest {
   @Test
   void localReadChecksTheObstacleAfterReadingTheValue() {
     toLeader.put("/v1/kv/k", "old");
-    leader.beforeObstacleIsRead =
+    leader.beforeServingStateIsRead =
         () -> {
-          leader.beforeObstacleIsRead = () -> {};
+          leader.beforeServingStateIsRead = () -> {};
           new Wire(leader).put("/v1/kv/k", "new");
         };
     assertThat(toLeader.ask("GET", "/v1/kv/k?consistency=local").text()).isEqualTo("old");

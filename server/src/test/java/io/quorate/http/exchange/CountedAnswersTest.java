@@ -88,7 +88,7 @@ final class CountedAnswersTest {
 
   @Test
   void readsThatALeaderMayNotServeAreCountedByReason() {
-    leader.leaseObstacle = "the lease is over";
+    leader.leaseExpired = true;
     wire.askWith("GET", "/v1/kv/k", "");
     assertThat(counted(RequestKind.READ)).isEqualTo(Map.of(RequestOutcome.NO_LEASE, 1L));
     leader.stopLeading();

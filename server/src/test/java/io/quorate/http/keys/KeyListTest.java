@@ -160,7 +160,7 @@ final class KeyListTest {
   @Test
   void leaderRefusesAPageWhenItsLeaseEndsMeanwhile() {
     wire.put("/v1/kv/k", "v");
-    leader.beforeLeaseIsRead = () -> leader.leaseObstacle = "the lease is over";
+    leader.beforeLeaseIsRead = () -> leader.leaseExpired = true;
     Response refused = wire.ask("GET", "/v1/kv");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
@@ -170,7 +170,7 @@ final class KeyListTest {
 
   @Test
   void leaderRefusesEveryPageOnceItStopsLeading() {
-    leader.beforeObstacleIsRead = leader::stopLeading;
+    leader.beforeServingStateIsRead = leader::stopLeading;
     assertThat(wire.ask("GET", "/v1/kv?consistency=local").status()).isEqualTo(503);
     assertThat(wire.ask("GET", "/v1/kv").status()).isEqualTo(503);
   }

@@ -1,0 +1,27 @@
+package io.quorate.core;
+
+import java.util.Optional;
+
+/**
+ * What a node knows about its place in the cluster at one moment, for status, logs and redirects.
+ *
+ * @param leaderAddress of the leader that the node follows; empty if it follows none
+ * @param removed whether the node was removed from its cluster, and so serves nothing
+ * @param automaticFailover whether the nodes elect a new leader without an operator
+ * @param electionTimedOut whether the node is a candidate because no leader made contact
+ * @param wantsToLead whether the node leads, runs without an operator, or will run again
+ * @param reconfiguring whether the node is ending its epoch, or has ended it, for a membership
+ *     change
+ * @param expectsLeader whether there will soon be a leader, even if the node knows of none
+ * @param confirmedVersion on a follower: the leader has reported all versions through this one as
+ *     confirmed
+ */
+public record NodeView(
+    Optional<LeaderAddress> leaderAddress,
+    boolean removed,
+    boolean automaticFailover,
+    boolean electionTimedOut,
+    boolean wantsToLead,
+    boolean reconfiguring,
+    boolean expectsLeader,
+    long confirmedVersion) {}

@@ -1,0 +1,21 @@
+package io.quorate.core.leader;
+
+import io.quorate.core.data.Mutation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A leader's writes at one moment, for status and metrics.
+ *
+ * @param leastAcknowledged all followers, even unreachable ones, have acknowledged all versions
+ *     through this one
+ * @param heldBackBy the pending write that holds back the confirmed version; null if none does
+ */
+public record LeaderStatus(long leastAcknowledged, @Nullable Pending heldBackBy, LeaderLoad load) {
+
+  /** A write that waits for its quorum, named by its last mutation. */
+  public record Pending(Mutation last, int required, int acknowledgements) {
+    public long version() {
+      return last.version();
+    }
+  }
+}

@@ -1,0 +1,135 @@
+package io.quorate.replication;
+
+import io.quorate.core.Node;
+import io.quorate.core.RoleState.LeaderRole;
+import io.quorate.core.data.Membership;
+import io.quorate.core.leader.Leader;
+import io.quorate.core.state.ServingState;
+import io.quorate.replication.api.Failover;
+import io.quorate.replication.api.LeaderSearch;
+import io.quorate.replication.api.Replica;
+import io.quorate.replication.api.Settings;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Publishes the core's role to the HTTP layer and the log. Runs on the core's loop. */
+final class RolePublisher {
+
+  private final LiveNode live;
+  private final Node core;
+  private final Failover failover;
+  private final Consumer<Replica> subscriber;
+  private final LeaderKnowledge leaderKnowledge;
+  private final RoleLog log = new RoleLog();
+
+  private PublishedRole published;
+
+  /**
+   * The leader that stepped down for a membership change, whose settings the next one keeps; else
+   * null.
+   */
+  private @Nullable LeaderNode predecessor;
+
+  private volatile long epoch;
+  private volatile boolean lastResort;
+
+  /**
+   * @param subscriber receives the role at the start and at every change
+   */
+  RolePublisher(LiveNode live, Failover failover, Consumer<Replica> subscriber) {
+    this.live = live;
+    this.core = live.core();
+    this.failover = failover;
+    this.subscriber = subscriber;
+    this.leaderKnowledge = new LeaderKnowledge(live.loop(), live.identity());
+    this.published = new FollowerNode(live);
+  }
+
+  PublishedRole published() {
+    return published;
+  }
+
+  /** Publishes the first role, unless the core has become the leader during its start. */
+  void start() {
+    if (published instanceof FollowerNode) {
+      subscriber.accept(published);
+      refresh();
+    }
+  }
+
+  /** The core has changed its role. */
+  void onTransition() {
+    assert live.loop().inEventLoop();
+    if (core.role() instanceof LeaderRole leading) {
+      publishLeader(leading.leader());
+    } else if (published instanceof LeaderNode former) {
+      former.end(ServingState.Basic.STEPPED_DOWN);
+      predecessor = core.view().reconfiguring() ? former : null;
+      publish(new FollowerNode(live));
+    }
+    refresh();
+  }
+
+  private void publishLeader(Leader leader) {
+    Settings settings = storedSettings();
+    if (predecessor != null) {
+      settings =
+          predecessor.passOn(
+              settings, live.links().present().subList(0, leader.followers().known()));
+      predecessor = null;
+    }
+    live.links().change(settings);
+    if (live.isDurable() && core.state().epochState().ancestors().isEmpty()) {
+      failover.learnFirst(true); // the first leadership of a new cluster
+    }
+    publish(new LeaderNode(live, leader, settings));
+  }
+
+  private void publish(PublishedRole role) {
+    published = role;
+    subscriber.accept(role);
+  }
+
+  /**
+   * After nodes were removed, a majority of the followers may be below the minimum write quorum.
+   */
+  private Settings storedSettings() {
+    Membership members = core.state().membership();
+    if (members == null) {
+      return new Settings(0, 0, 0, live.writeTimeoutNanos());
+    }
+    int quorum =
+        members.writeQuorum() == 0 ? 0 : Math.max(members.writeQuorum(), core.minWriteQuorum());
+    return new Settings(
+        quorum, members.minDelayNanos(), members.maxDelayNanos(), live.writeTimeoutNanos());
+  }
+
+  /** Updates what other threads read of the core. Call it before telling anyone of a new leader. */
+  void refresh() {
+    long now = System.nanoTime();
+    if (published instanceof FollowerNode follower
+        && follower.leadsOn()
+        && !core.view().reconfiguring()) {
+      predecessor = null; // another node was elected
+      publish(new FollowerNode(live));
+    }
+    published.note(now);
+    leaderKnowledge.note(core, now);
+    epoch = core.state().epochState().leadership().epoch();
+    lastResort = core.isLastResort(now);
+    log.note(core, live.clusterId(), now);
+  }
+
+  /** Any thread may call this and the following methods. */
+  LeaderSearch leaderSearch() {
+    return leaderKnowledge;
+  }
+
+  long epoch() {
+    return epoch;
+  }
+
+  boolean isLastResort() {
+    return lastResort;
+  }
+}
