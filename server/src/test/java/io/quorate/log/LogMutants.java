@@ -217,8 +217,7 @@ final class LogMutants {
             "no room for the spare is a failure",
             Promise.FULL_IS_NO_FAILURE,
             "Spare.java",
-            "      full = true;\n      retryAtNanos = nowNanos + RETRY_NANOS;\n",
-            "      throw noRoom;\n"),
+            "discard(); full = true; retryAtNanos = nowNanos + RETRY_NANOS;", "discard(); throw noRoom;"),
         Mutant.of(
             "a full segment is not forced",
             Promise.STARTS,
