@@ -108,7 +108,7 @@ final class AccessIT {
     List<ProcessNode> again = List.of(all.get(1), all.get(2), all.get(0)); // the first leads now
     restart(again, "required", encrypted(all.get(0), admin));
     end(during);
-    assertThat(plain(all.get(0), admin).ask("/v1/status").status()).isEqualTo(426);
+    assertThat(plain(all.get(0), admin).request("/v1/status").status()).isEqualTo(426);
 
     Certificates next = new Certificates();
     Visitor both = new Visitor(authority.pem() + next.pem(), token);
@@ -125,7 +125,7 @@ final class AccessIT {
     restart(List.of(all.get(2)), "required", encrypted(all.get(1), renewed));
     end(young);
 
-    assertThat(encrypted(all.get(1), both).ask("/v1/status").status()).isEqualTo(401);
+    assertThat(encrypted(all.get(1), both).request("/v1/status").status()).isEqualTo(401);
     JsonNode proof = encrypted(all.get(1), renewed).convergence("20s");
     assertThat(proof.path("converged").toString()).isEqualTo("true");
   }
@@ -144,7 +144,7 @@ final class AccessIT {
     for (ProcessNode node : nodes) {
       if (leader.url().endsWith(node.id())) {
         String next = nodes.get(0).id();
-        Answer moved = leader.switchover(next, "timeout=10s");
+        Response moved = leader.switchover(next, "timeout=10s");
         assertThat(moved.status()).as("%s", moved).isEqualTo(200);
         leading = new NodeClient("https://" + next, admin);
       }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.Operation;
-import io.quorate.loadgen.history.Token;
+import io.quorate.loadgen.history.Revision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,23 +127,23 @@ final class BackupIT {
     return shown;
   }
 
-  private static Token newest(Map<String, Optional<Held>> shown) {
+  private static Revision newest(Map<String, Optional<Held>> shown) {
     return shown.values().stream()
         .flatMap(Optional::stream)
-        .map(Held::token)
+        .map(Held::revision)
         .max(Comparator.naturalOrder())
         .orElseThrow();
   }
 
   /** The state of a store that holds every write up to this version and none after it. */
-  private static Map<String, Optional<Held>> stateAt(Token version, History history) {
+  private static Map<String, Optional<Held>> stateAt(Revision version, History history) {
     Map<String, Optional<Held>> state = new TreeMap<>();
     history.operations().stream()
-        .filter(write -> write.token() != null && write.token().compareTo(version) <= 0)
-        .sorted(Comparator.comparing((Operation write) -> Objects.requireNonNull(write.token())))
+        .filter(write -> write.revision() != null && write.revision().compareTo(version) <= 0)
+        .sorted(Comparator.comparing((Operation write) -> Objects.requireNonNull(write.revision())))
         .forEach(
             write -> {
-              Token token = Objects.requireNonNull(write.token());
+              Revision token = Objects.requireNonNull(write.revision());
               String value = Objects.requireNonNull(write.value());
               state.put(write.key(), Optional.of(new Held(value, token.epoch(), token.version())));
             });

@@ -69,7 +69,7 @@ final class BatchIT {
       int earlier = number(node, forth ? "pair/a" : "pair/z");
       int later = number(node, forth ? "pair/z" : "pair/a");
       assertThat(later).as("of %s", node.url()).isGreaterThanOrEqualTo(earlier);
-      JsonNode keys = node.ask("/v1/kv?prefix=pair/").json().path("keys");
+      JsonNode keys = node.request("/v1/kv?prefix=pair/").json().path("keys");
       assertThat(keys).as("of %s", node.url()).hasSize(2);
       long apart = keys.path(0).path("version").asLong() - keys.path(1).path("version").asLong();
       assertThat(Math.abs(apart)).as("of %s: %s", node.url(), keys).isEqualTo(1);
@@ -140,7 +140,7 @@ final class BatchIT {
     Map<Integer, List<String>> parts = new TreeMap<>();
     String after = "";
     do {
-      JsonNode page = node.ask("/v1/kv?limit=1000&after=" + after).json();
+      JsonNode page = node.request("/v1/kv?limit=1000&after=" + after).json();
       for (JsonNode key : page.path("keys")) {
         String[] partAndNumber = key.path("key").asText().split("/", 2);
         parts

@@ -37,7 +37,7 @@ final class ClusterIdentityIT {
 
     last.start();
     assertThat(last.printedSinceStart()).contains("cluster " + oldId);
-    assertThat(last.client().ask("/v1/snapshot").header("Snapshot-May-Be-Behind"))
+    assertThat(last.client().request("/v1/snapshot").header("Snapshot-May-Be-Behind"))
         .isEqualTo("true");
     String lastDisk = last.disk().path().toString();
     Path backup = nodes.directory().resolve("backup");
@@ -55,8 +55,8 @@ final class ClusterIdentityIT {
     ProcessCluster restored = nodes.processesOn(disks, PLAN);
     NodeClient leader = restored.leader().client();
     assertThat(Leading.clusterId(restored.leader())).isNotEmpty().isNotEqualTo(oldId);
-    assertThat(leader.read("lost", "min_version=" + lost.token()).status()).isEqualTo(410);
-    assertThat(leader.read("kept", "min_version=" + kept.token()).status()).isEqualTo(200);
+    assertThat(leader.read("lost", "min_version=" + lost.revision()).status()).isEqualTo(410);
+    assertThat(leader.read("kept", "min_version=" + kept.revision()).status()).isEqualTo(200);
 
     ProcessNode follower = restored.follower(2);
     follower.kill();

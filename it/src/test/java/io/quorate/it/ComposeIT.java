@@ -171,7 +171,7 @@ final class ComposeIT {
     int leading = leading();
     int following = leading == 1 ? 2 : 1;
 
-    Answer redirect = node(following).ask("/v1/kv/key?consistency=confirmed");
+    Response redirect = node(following).request("/v1/kv/key?consistency=confirmed");
 
     assertThat(redirect.status()).isEqualTo(307);
     assertThat(redirect.header("Location")).startsWith(project().url(leading) + "/v1/kv/key");
@@ -184,7 +184,7 @@ final class ComposeIT {
     assumeTrue(Access.isClosed(), "this one is open");
     NodeClient owner = project().client(1);
     Visitor unknown = new Visitor(owner.visitor().issuers(), "");
-    assertThat(new NodeClient(project().url(1), unknown).ask("/v1/status").status()).isEqualTo(401);
+    assertThat(new NodeClient(project().url(1), unknown).request("/v1/status").status()).isEqualTo(401);
     String made = project().compose("run", "--rm", "credentials", "token", "reader", "read");
     String token =
         made.lines().filter(line -> line.startsWith("quorate_")).findFirst().orElseThrow();
@@ -269,7 +269,7 @@ final class ComposeIT {
   void firstPortTakesAllRequestsWhoeverLeads() {
     int next = leading() == 2 ? 3 : 2;
 
-    Answer moved = leader().switchover("follower-" + next + ":808" + next, "");
+    Response moved = leader().switchover("follower-" + next + ":808" + next, "");
 
     assertThat(moved.status()).as("%s", moved).isEqualTo(200);
     assertThat(leading()).isEqualTo(next);

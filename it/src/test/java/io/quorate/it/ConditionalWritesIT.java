@@ -103,7 +103,7 @@ final class ConditionalWritesIT {
             .contains("value " + number);
       }
     }
-    Answer never = cluster.follower(1).client().read("key", "min_version=999.1&timeout=100ms");
+    Response never = cluster.follower(1).client().read("key", "min_version=999.1&timeout=100ms");
     assertThat(never.status()).isEqualTo(504);
   }
 }

@@ -91,7 +91,7 @@ final class ContainerNode implements NodeHandle {
           if (!Boolean.TRUE.equals(state.getRunning())) {
             throw new IllegalStateException(name() + " ended at its start:\n" + printed());
           }
-          assertThat(client().ask("/livez").status()).isEqualTo(200);
+          assertThat(client().request("/livez").status()).isEqualTo(200);
         });
   }
 

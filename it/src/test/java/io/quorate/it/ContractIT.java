@@ -50,7 +50,7 @@ final class ContractIT {
 
   @Test
   void putReturnsVersionAndAcknowledgements() {
-    Answer written = put(KEY + "?w=2&timeout=2s", "value");
+    Response written = put(KEY + "?w=2&timeout=2s", "value");
     assertThat(written.status()).isEqualTo(200);
     JsonNode json = written.json();
     assertThat(json.path("key").asText()).isEqualTo("row");
@@ -63,7 +63,7 @@ final class ContractIT {
   void deleteSucceedsWhetherOrNotTheKeyExists() {
     long before = put(KEY, "value").json().path("version").asLong();
     for (int again = 1; again <= 2; again++) {
-      Answer deleted = send(leader(), "DELETE", KEY, "");
+      Response deleted = send(leader(), "DELETE", KEY, "");
       assertThat(deleted.status()).isEqualTo(200);
       assertThat(deleted.json().path("version").asLong()).isEqualTo(before + again);
       assertThat(send(leader(), "GET", KEY, "").status()).isEqualTo(404);
@@ -73,7 +73,7 @@ final class ContractIT {
   @Test
   void getReturnsAValueAsBytesOrJson() {
     String token = token(put(KEY, "värde").json());
-    Answer bytes = send(leader(), "GET", KEY, "");
+    Response bytes = send(leader(), "GET", KEY, "");
     assertThat(bytes.text()).isEqualTo("värde");
     assertThat(bytes.header("ETag")).isEqualTo('"' + token + '"');
     assertThat(bytes.header("Content-Type")).isEqualTo("application/octet-stream");
@@ -97,7 +97,7 @@ final class ContractIT {
   @Test
   void headReturnsHeadersWithoutABody() {
     String token = token(put(KEY, "value").json());
-    Answer head = send(leader(), "HEAD", KEY, "");
+    Response head = send(leader(), "HEAD", KEY, "");
     assertThat(head.status()).isEqualTo(200);
     assertThat(head.header("ETag")).isEqualTo('"' + token + '"');
     assertThat(head.header("Content-Length")).isEqualTo("5");
@@ -149,9 +149,9 @@ final class ContractIT {
   @Test
   void writesHonorIfMatchAndIfNoneMatch() {
     String tag = put(KEY, "one").header("ETag");
-    Answer updated = send(leader(), "PUT", KEY, "two", "If-Match", tag);
+    Response updated = send(leader(), "PUT", KEY, "two", "If-Match", tag);
     assertThat(updated.status()).isEqualTo(200);
-    Answer stale = send(leader(), "PUT", KEY, "three", "If-Match", tag);
+    Response stale = send(leader(), "PUT", KEY, "three", "If-Match", tag);
     assertRefused(stale, 412);
     assertThat(stale.header("ETag")).isEqualTo(updated.header("ETag"));
     assertRefused(send(leader(), "DELETE", KEY, "", "If-None-Match", updated.header("ETag")), 412);
@@ -172,9 +172,9 @@ final class ContractIT {
 
   @Test
   void retryWithAnIdempotencyKeyGetsTheFirstResult() {
-    Answer first = send(leader(), "PUT", KEY, "once", "Idempotency-Key", "contract");
+    Response first = send(leader(), "PUT", KEY, "once", "Idempotency-Key", "contract");
     put(KEY, "newer");
-    Answer retry = send(leader(), "PUT", KEY, "once", "Idempotency-Key", "contract");
+    Response retry = send(leader(), "PUT", KEY, "once", "Idempotency-Key", "contract");
     assertThat(retry.header("Idempotency-Replayed")).isEqualTo("true");
     assertThat(retry.header("ETag")).isEqualTo(first.header("ETag"));
     assertThat(send(leader(), "GET", KEY, "").text()).isEqualTo("newer");
@@ -197,7 +197,7 @@ final class ContractIT {
   @Test
   void readsHonorIfNoneMatch() {
     String tag = put(KEY, "value").header("ETag");
-    Answer unchanged = send(leader(), "GET", KEY, "", "If-None-Match", tag);
+    Response unchanged = send(leader(), "GET", KEY, "", "If-None-Match", tag);
     assertThat(unchanged.status()).isEqualTo(304);
     assertThat(unchanged.text()).isEmpty();
     put(KEY, "value");
@@ -207,7 +207,7 @@ final class ContractIT {
   @Test
   void followerRedirectsConfirmedReadsToTheLeader() {
     String token = token(put(KEY, "value").json());
-    Answer moved = send(follower(), "GET", KEY + "?consistency=confirmed", "");
+    Response moved = send(follower(), "GET", KEY + "?consistency=confirmed", "");
     assertThat(moved.status()).isEqualTo(307);
     assertThat(moved.header("Location")).isEqualTo(leader() + KEY + "?consistency=confirmed");
     String local = KEY + "?consistency=local&min_version=" + token;
@@ -220,7 +220,7 @@ final class ContractIT {
     for (int write = 0; write < 20; write++) {
       String token = token(put(KEY + "?w=0", "value " + write).json());
       for (String node : List.of(leader(), follower())) {
-        Answer read = send(node, "GET", KEY + "?min_version=" + token, "");
+        Response read = send(node, "GET", KEY + "?min_version=" + token, "");
         assertThat(read.text()).isEqualTo("value " + write);
       }
     }
@@ -240,7 +240,7 @@ final class ContractIT {
 
   @Test
   void followerRedirectsWritesToTheLeader() {
-    Answer moved = send(follower(), "PUT", KEY + "?w=1", "value");
+    Response moved = send(follower(), "PUT", KEY + "?w=1", "value");
     assertRefused(moved, 307);
     assertThat(moved.header("Location")).isEqualTo(leader() + KEY + "?w=1");
   }
@@ -250,7 +250,7 @@ final class ContractIT {
     ProcessCluster own = nodes.processes(ClusterPlan.of(2).with("LINK_TIMEOUT_MS", "4000"));
     String leader = own.leader().url();
     own.follower(1).pause();
-    Answer late = send(leader, "PUT", KEY + "?w=2&timeout=2s", "value");
+    Response late = send(leader, "PUT", KEY + "?w=2&timeout=2s", "value");
     assertThat(late.status()).isEqualTo(504);
     JsonNode problem = late.json();
     assertThat(problem.path("outcome").asText()).isEqualTo("unconfirmed");
@@ -265,7 +265,7 @@ final class ContractIT {
     assertThat(report.path("followers")).hasSize(2);
     Eventually.asserted(
         () -> {
-          Answer refused = send(leader, "PUT", KEY + "?w=2&timeout=200ms", "value");
+          Response refused = send(leader, "PUT", KEY + "?w=2&timeout=200ms", "value");
           assertRefused(refused, 503);
           assertThat(refused.header("Retry-After")).isNotEmpty();
         });
@@ -295,7 +295,7 @@ final class ContractIT {
                 .isOne());
     Eventually.asserted(
         () -> {
-          Answer refused = send(own.leader().url(), "PUT", KEY + "?w=1&timeout=1ms", "other");
+          Response refused = send(own.leader().url(), "PUT", KEY + "?w=1&timeout=1ms", "other");
           assertRefused(refused, 429);
           assertThat(refused.header("Retry-After")).isNotEmpty();
         });
@@ -398,7 +398,7 @@ final class ContractIT {
 
   @Test
   void metricsArePrometheusText() {
-    Answer metrics = send(leader(), "GET", "/metrics", "");
+    Response metrics = send(leader(), "GET", "/metrics", "");
     assertThat(metrics.status()).isEqualTo(200);
     assertThat(metrics.header("Content-Type")).startsWith("text/plain");
     assertThat(metrics.text()).contains("# TYPE quorate_");
@@ -412,17 +412,17 @@ final class ContractIT {
     return cluster.follower(1).url();
   }
 
-  private Answer put(String path, String value) {
+  private Response put(String path, String value) {
     return send(leader(), "PUT", path, value);
   }
 
   private JsonNode json(String node, String path) {
-    Answer answer = send(node, "GET", path, "");
+    Response answer = send(node, "GET", path, "");
     assertThat(answer.status()).as(path).isEqualTo(200);
     return answer.json();
   }
 
-  private Answer send(String node, String method, String path, String body, String... headers) {
+  private Response send(String node, String method, String path, String body, String... headers) {
     HttpRequest.Builder request =
         Access.request(node + path).method(method, BodyPublishers.ofString(body));
     if (headers.length > 0) {
@@ -431,9 +431,9 @@ final class ContractIT {
     return exchange(request);
   }
 
-  private Answer exchange(HttpRequest.Builder request) {
+  private Response exchange(HttpRequest.Builder request) {
     try {
-      return new Answer(http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray()));
+      return new Response(http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray()));
     } catch (IOException unanswered) {
       throw new AssertionError(request.build() + " is not answered", unanswered);
     } catch (InterruptedException interrupted) {
@@ -442,7 +442,7 @@ final class ContractIT {
     }
   }
 
-  private static void assertRefused(Answer answer, int status) {
+  private static void assertRefused(Response answer, int status) {
     assertThat(answer.status()).as(answer.text()).isEqualTo(status);
     assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
     assertThat(answer.json().path("outcome").asText()).isEqualTo("not_applied");

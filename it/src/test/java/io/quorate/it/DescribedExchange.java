@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param headers of the request
  */
 record DescribedExchange(
-    String method, String target, Map<String, String> headers, Buffer body, Answer answer) {
+    String method, String target, Map<String, String> headers, Buffer body, Response answer) {
 
   /** The media type that the description gives for values. */
   static final String ANY_TYPE = "*/*";
@@ -60,7 +60,7 @@ record DescribedExchange(
     try {
       HttpResponse<byte[]> response = HTTP.send(request.build(), BodyHandlers.ofByteArray());
       return new DescribedExchange(
-          method, target, headers, Buffer.buffer(body), new Answer(response));
+          method, target, headers, Buffer.buffer(body), new Response(response));
     } catch (IOException unanswered) {
       throw new UncheckedIOException(method + " " + target, unanswered);
     } catch (InterruptedException interrupted) {

@@ -34,7 +34,7 @@ final class ForwardingIT {
         loads.forEach(load -> load.awaitConfirmed(50));
         NodeHandle next = led.follower(1 + round % 2);
         NodeHandle asked = led.nodes().get(round % 3); // it may not be the leader
-        Answer moved = asked.client().switchover(next.id(), "timeout=10s");
+        Response moved = asked.client().switchover(next.id(), "timeout=10s");
         assertThat(moved.status()).as("%s", moved).isEqualTo(200);
         led = led.ledBy(next);
         led.awaitStreaming();
@@ -54,7 +54,7 @@ final class ForwardingIT {
     NodeHandle first = cluster.leader();
     assertThat(first.client().put("key", "before", "w=2").status()).isEqualTo(200);
     first.kill();
-    Answer read = cluster.follower(1).client().read("key", "consistency=confirmed&timeout=20s");
+    Response read = cluster.follower(1).client().read("key", "consistency=confirmed&timeout=20s");
     assertThat(read.status()).as("%s", read).isEqualTo(200);
 
     first.start();

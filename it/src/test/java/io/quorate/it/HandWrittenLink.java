@@ -146,7 +146,7 @@ final class HandWrittenLink {
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       out.writeByte(FORMAT);
       body.write(out);
-      Answer answer = follower.post("/v1/replication/" + request, bytes.toByteArray());
+      Response answer = follower.post("/v1/replication/" + request, bytes.toByteArray());
       if (answer.status() != 200 && answer.status() != 409) {
         throw new AssertionError(request + " was answered " + answer);
       }

@@ -1,14 +1,14 @@
 package io.quorate.it;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.loadgen.history.Token;
+import io.quorate.loadgen.history.Revision;
 import java.util.Optional;
 
 /** The value of a key on a node, and the epoch and version of its write. */
 record Held(String value, long epoch, long version) {
 
   /** The value in an answer; empty if that is 404. Any other status but 200 is an error. */
-  static Optional<Held> of(Answer answer) {
+  static Optional<Held> of(Response answer) {
     if (answer.status() == 404) {
       return Optional.empty();
     }
@@ -23,7 +23,7 @@ record Held(String value, long epoch, long version) {
             json.path("version").asLong()));
   }
 
-  Token token() {
-    return new Token(epoch, version);
+  Revision revision() {
+    return new Revision(epoch, version);
   }
 }

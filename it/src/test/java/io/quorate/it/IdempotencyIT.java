@@ -17,18 +17,18 @@ final class IdempotencyIT {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     NodeClient leader = cluster.leader().client();
     cluster.follower(2).pause();
-    Answer first = leader.put("key", "value", "w=2&timeout=200ms", "order-1");
+    Response first = leader.put("key", "value", "w=2&timeout=200ms", "order-1");
     assertThat(first.status()).as("%s", first).isEqualTo(504);
     assertThat(leader.put("key", "newer", "w=1").status()).isEqualTo(200);
-    Answer second = leader.put("key", "value", "w=2&timeout=200ms", "order-1");
+    Response second = leader.put("key", "value", "w=2&timeout=200ms", "order-1");
     assertThat(second.status()).as("%s", second).isEqualTo(504);
     assertThat(second.header("Location")).isEqualTo(first.header("Location"));
 
     cluster.follower(2).resume();
-    Answer third = leader.put("key", "value", "w=2&timeout=20s", "order-1");
+    Response third = leader.put("key", "value", "w=2&timeout=20s", "order-1");
 
     assertThat(third.status()).as("%s", third).isEqualTo(200);
-    assertThat("/v1/writes/" + Written.of(third).token()).isEqualTo(first.header("Location"));
+    assertThat("/v1/writes/" + Written.of(third).revision()).isEqualTo(first.header("Location"));
     assertThat(third.header("Idempotency-Replayed")).isEqualTo("true");
     assertThat(leader.get("key", "").map(Held::value)).contains("newer");
     Replicas.assertConverged(cluster);
@@ -37,22 +37,22 @@ final class IdempotencyIT {
   @Test
   void retryAtTheNextLeaderReturnsTheOriginalVersion() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
-    Answer first = cluster.leader().client().put("key", "value", "w=1", "order-2");
+    Response first = cluster.leader().client().put("key", "value", "w=1", "order-2");
     assertThat(first.status()).isEqualTo(200);
     cluster.leader().kill();
     Cluster led = Leading.promote(cluster, cluster.follower(1));
     NodeClient next = led.leader().client();
     long epoch = Leading.epochOf(led.leader());
 
-    Answer again = next.put("key", "value", "w=1", "order-2");
+    Response again = next.put("key", "value", "w=1", "order-2");
 
     assertThat(again.status()).as("%s", again).isEqualTo(200);
     assertThat(again.header("ETag")).isEqualTo(first.header("ETag"));
     assertThat(Written.of(again).epoch()).isLessThan(epoch);
     assertThat(again.header("Idempotency-Replayed")).isEqualTo("true");
-    Answer other = next.put("key", "other", "w=1", "order-2");
+    Response other = next.put("key", "other", "w=1", "order-2");
     assertThat(other.status()).as("%s", other).isEqualTo(422);
-    assertThat(Written.of(other).token()).isEqualTo(Written.of(first).token());
+    assertThat(Written.of(other).revision()).isEqualTo(Written.of(first).revision());
     assertThat(Written.of(other).outcome()).isEqualTo("not_applied");
     assertThat(next.get("key", "").map(Held::value)).contains("value");
   }
@@ -61,12 +61,12 @@ final class IdempotencyIT {
   @Test
   void retryGetsTheFirstResultAlthoughItsQuorumIsOutOfReach() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
-    Answer first = cluster.leader().client().put("key", "value", "w=2", "order-4");
+    Response first = cluster.leader().client().put("key", "value", "w=2", "order-4");
     assertThat(first.status()).isEqualTo(200);
     cluster.leader().kill();
     NodeClient next = Leading.promote(cluster, cluster.follower(1)).leader().client();
 
-    Answer again = next.put("key", "value", "w=2", "order-4");
+    Response again = next.put("key", "value", "w=2", "order-4");
     assertThat(again.status()).as("%s", again).isEqualTo(200);
     assertThat(again.header("ETag")).isEqualTo(first.header("ETag"));
     assertThat(again.json().path("acks").asInt()).isEqualTo(2);
@@ -79,7 +79,7 @@ final class IdempotencyIT {
   void idempotencyKeyExpires() {
     Cluster cluster = nodes.processes(ClusterPlan.of(1).everywhere("IDEMPOTENCY_MS", "2000"));
     NodeClient leader = cluster.leader().client();
-    Answer first = leader.put("key", "value", "w=1", "order-3");
+    Response first = leader.put("key", "value", "w=1", "order-3");
     assertThat(leader.put("key", "value", "w=1", "order-3").header("ETag"))
         .isEqualTo(first.header("ETag"));
     Eventually.asserted(

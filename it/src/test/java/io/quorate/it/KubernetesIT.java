@@ -118,7 +118,7 @@ final class KubernetesIT {
     Pod leader = awaitSettled(pods);
     List<Pod> removed = pods.subList(FIRST_NODES, MOST_NODES);
     if (removed.contains(leader)) {
-      Answer moved = leader.client().switchover(pods.get(0).url(), "");
+      Response moved = leader.client().switchover(pods.get(0).url(), "");
       assertThat(moved.status()).as("%s", moved).isEqualTo(200);
     }
     removed.forEach(pod -> change(pods.get(0), "remove=" + pod.url()));
@@ -129,7 +129,7 @@ final class KubernetesIT {
   }
 
   private static void change(Pod asked, String members) {
-    Answer changed = asked.client().post("/v1/members?timeout=25s&" + members, new byte[0]);
+    Response changed = asked.client().post("/v1/members?timeout=25s&" + members, new byte[0]);
     assertThat(changed.status()).as("%s: %s", members, changed).isEqualTo(200);
   }
 

@@ -32,7 +32,7 @@ final class LeaderRestartIT {
 
     Eventually.asserted(
         () -> {
-          Answer readiness = leader.readiness();
+          Response readiness = leader.readiness();
           assertThat(readiness.status()).isEqualTo(503);
           for (NodeHandle follower : cluster.followers()) {
             assertThat(readiness.detail())

@@ -20,7 +20,7 @@ final class Leading {
   static boolean serves(NodeAddress node) {
     NodeClient client = node.client().within(LIMIT);
     try {
-      Answer status = client.ask("/v1/status");
+      Response status = client.request("/v1/status");
       return status.status() == 200
           && status.json().path("role").asText().equals("leader")
           && client.readiness().status() == 200;
@@ -80,11 +80,11 @@ final class Leading {
    * retries while the refusal names a voter that is running but has not responded yet.
    */
   static Cluster promote(Cluster cluster, NodeHandle node) {
-    Answer answer =
+    Response answer =
         Eventually.present(
             "responses of the voters to " + node.name(),
             () -> {
-              Answer response = node.client().promote("timeout=20s");
+              Response response = node.client().promote("timeout=20s");
               return response.text().contains("has not answered yet") ? null : response;
             });
     assertThat(answer.status()).as("promotion of %s: %s", node.name(), answer).isEqualTo(200);

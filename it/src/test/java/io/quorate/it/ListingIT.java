@@ -39,7 +39,7 @@ final class ListingIT {
       assertListed(node.client(), "consistency=local&limit=1000", expected);
       assertListed(node.client(), "prefix=goes", Map.of());
     }
-    Answer sent = cluster.follower(1).client().ask("/v1/kv?limit=5&consistency=confirmed");
+    Response sent = cluster.follower(1).client().request("/v1/kv?limit=5&consistency=confirmed");
     assertThat(sent.status()).isEqualTo(307);
     URI leader = URI.create(sent.header("Location"));
     assertThat(sent.header("Location"))
@@ -91,15 +91,15 @@ final class ListingIT {
     cluster.nodes().forEach(NodeHandle::kill);
     NodeHandle follower = cluster.follower(1);
     follower.start();
-    assertUnavailable(follower.client().ask("/v1/kv"), "caught up");
-    assertUnavailable(follower.client().ask("/v1/kv?consistency=confirmed"), "leader");
+    assertUnavailable(follower.client().request("/v1/kv"), "caught up");
+    assertUnavailable(follower.client().request("/v1/kv?consistency=confirmed"), "leader");
     follower.kill();
     cluster.leader().start();
-    assertUnavailable(cluster.leader().client().ask("/v1/kv"), "");
-    assertUnavailable(cluster.leader().client().ask("/v1/kv?consistency=local"), "");
+    assertUnavailable(cluster.leader().client().request("/v1/kv"), "");
+    assertUnavailable(cluster.leader().client().request("/v1/kv?consistency=local"), "");
   }
 
-  private static void assertUnavailable(Answer answer, String why) {
+  private static void assertUnavailable(Response answer, String why) {
     assertThat(answer.status()).as("%s", answer).isEqualTo(503);
     assertThat(answer.header("Retry-After")).isEqualTo("1");
     assertThat(answer.detail()).contains(why);
@@ -111,7 +111,7 @@ final class ListingIT {
     for (int i = 0; i < STAYING; i++) {
       Written written = leader.put("stays/" + i, "value " + i, "w=1");
       assertThat(written.status()).isEqualTo(200);
-      tokens.put("stays/" + i, written.token());
+      tokens.put("stays/" + i, written.revision());
     }
     return tokens;
   }
@@ -126,7 +126,7 @@ final class ListingIT {
     String after = "";
     String last = "";
     while (true) {
-      Answer answer = client.ask("/v1/kv?" + query + "&after=" + after);
+      Response answer = client.request("/v1/kv?" + query + "&after=" + after);
       assertThat(answer.status()).as("%s", answer).isEqualTo(200);
       JsonNode page = answer.json();
       for (JsonNode one : page.path("keys")) {

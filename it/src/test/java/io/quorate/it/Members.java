@@ -27,7 +27,7 @@ final class Members {
   }
 
   static void change(NodeHandle leader, String query) {
-    Answer answer = leader.client().changeMembers(query + TIMEOUT);
+    Response answer = leader.client().changeMembers(query + TIMEOUT);
     System.out.println("nodes changed: " + answer);
     assertThat(answer.status()).as("%s: %s", query, answer).isEqualTo(200);
     assertThat(answer.json().path("epoch").asLong()).isEqualTo(Leading.epochOf(leader));

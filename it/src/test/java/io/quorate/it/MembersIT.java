@@ -76,14 +76,14 @@ final class MembersIT {
     Eventually.asserted(() -> assertThat(client.readiness().detail()).contains(REMOVED));
     assertThat(client.readiness().status()).isEqualTo(503);
     for (String consistency : List.of("local", "confirmed")) {
-      Answer read = client.read("key-1", "consistency=" + consistency);
+      Response read = client.read("key-1", "consistency=" + consistency);
       assertThat(read.status()).as("%s", read).isEqualTo(503);
       assertThat(read.detail()).contains(REMOVED);
     }
     Written written = client.put("key-1", "to a removed node", "w=1");
     assertThat(written.status()).isEqualTo(503);
     assertThat(written.outcome()).isEqualTo("not_applied");
-    Answer promoted = client.promote("timeout=1s");
+    Response promoted = client.promote("timeout=1s");
     assertThat(promoted.status()).as("%s", promoted).isEqualTo(409);
     assertThat(promoted.detail()).contains(REMOVED);
   }
@@ -94,7 +94,7 @@ final class MembersIT {
     Cluster cluster = nodes.processes(patient(2));
     NodeClient leader = cluster.leader().client();
     String own = "{\"" + cluster.follower(2).id() + "\":{\"min_delay_ms\":1,\"max_delay_ms\":2}}";
-    Answer set = leader.patchConfig("{\"write_timeout_ms\":9000,\"followers\":" + own + "}");
+    Response set = leader.patchConfig("{\"write_timeout_ms\":9000,\"followers\":" + own + "}");
     assertThat(set.status()).isEqualTo(200);
     assertThat(leader.put("key", "value", "").status()).isEqualTo(200);
     cluster.follower(1).pause();
@@ -104,12 +104,12 @@ final class MembersIT {
             () -> change(cluster.leader(), "remove=" + cluster.follower(1).id()));
     Eventually.asserted(
         () -> assertThat(changed.isDone() || !Leading.isLeader(cluster.leader())).isTrue());
-    CompletableFuture<Answer> read = CompletableFuture.supplyAsync(() -> leader.read("key", ""));
+    CompletableFuture<Response> read = CompletableFuture.supplyAsync(() -> leader.read("key", ""));
 
     assertThat(leader.put("other", "value", "w=all").status()).isEqualTo(200);
     assertThat(read.join().status()).isEqualTo(200);
     changed.join();
-    assertThat(leader.ask("/v1/config").json()).isEqualTo(set.json());
+    assertThat(leader.request("/v1/config").json()).isEqualTo(set.json());
   }
 
   @Test

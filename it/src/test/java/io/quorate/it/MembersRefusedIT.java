@@ -36,7 +36,7 @@ final class MembersRefusedIT {
   }
 
   private static void assertRefused(NodeHandle leader, String query, int status, String why) {
-    Answer refused = leader.client().changeMembers(query);
+    Response refused = leader.client().changeMembers(query);
     assertThat(refused.status()).as("%s: %s", query, refused).isEqualTo(status);
     assertThat(refused.json().path("outcome").asText()).isEqualTo("not_applied");
     assertThat(refused.detail().lines()).singleElement().asString().contains(why);
@@ -69,7 +69,7 @@ final class MembersRefusedIT {
     Members.slowDownLearning(leader);
     NodeHandle learner = nodes.newcomer(plan);
 
-    Answer late = leader.client().changeMembers("add=" + learner.url() + "&timeout=5s");
+    Response late = leader.client().changeMembers("add=" + learner.url() + "&timeout=5s");
 
     assertThat(late.status()).as("%s", late).isEqualTo(503);
     assertThat(late.json().path("outcome").asText()).isEqualTo("unknown");

@@ -79,7 +79,7 @@ final class NodeClient implements Writable {
   }
 
   /** A put with an idempotency key, so that it may be repeated. */
-  Answer put(String key, String value, String query, String idempotencyKey) {
+  Response put(String key, String value, String query, String idempotencyKey) {
     return send(
         "PUT",
         keyPath(key, query),
@@ -89,12 +89,12 @@ final class NodeClient implements Writable {
   }
 
   /** A put that is applied only if the key still has the version of this entity tag. */
-  Answer putIfMatch(String key, String value, String query, String entityTag) {
+  Response putIfMatch(String key, String value, String query, String entityTag) {
     return send("PUT", keyPath(key, query), BodyPublishers.ofString(value), "If-Match", entityTag);
   }
 
   /** Puts all of these, or none. */
-  Answer putTogether(Map<String, String> values, String query) {
+  Response putTogether(Map<String, String> values, String query) {
     ArrayNode items = JsonNodeFactory.instance.arrayNode();
     values.forEach(
         (key, value) -> items.addObject().put("op", "put").put("key", key).put("value", value));
@@ -111,7 +111,7 @@ final class NodeClient implements Writable {
   }
 
   /** The same, with whatever answer comes. */
-  Answer read(String key, String query) {
+  Response read(String key, String query) {
     return send("GET", keyPath(key, query), BodyPublishers.noBody());
   }
 
@@ -129,17 +129,17 @@ final class NodeClient implements Writable {
   }
 
   /** What the leader remembers of a write, or 404. */
-  Answer write(String token) {
-    return ask("/v1/writes/" + token);
+  Response write(String token) {
+    return request("/v1/writes/" + token);
   }
 
   /** Promotes the node. */
-  Answer promote(String query) {
+  Response promote(String query) {
     return post("/v1/promote?" + query, new byte[0]);
   }
 
   /** Has the node hand over its leadership. */
-  Answer switchover(String to, String query) {
+  Response switchover(String to, String query) {
     String target = URLEncoder.encode(to, StandardCharsets.UTF_8);
     return post("/v1/switchover?to=" + target + "&" + query, new byte[0]);
   }
@@ -154,7 +154,7 @@ final class NodeClient implements Writable {
    *
    * @param query such as {@code add=http://host:8080&remove=host:8081}
    */
-  Answer changeMembers(String query) {
+  Response changeMembers(String query) {
     return post("/v1/members?" + query, new byte[0]);
   }
 
@@ -167,8 +167,8 @@ final class NodeClient implements Writable {
     }
   }
 
-  Answer readiness() {
-    return ask("/readyz");
+  Response readiness() {
+    return request("/readyz");
   }
 
   /**
@@ -180,28 +180,28 @@ final class NodeClient implements Writable {
     ok("POST", "/v1/test/alter?what=" + what + "&key=" + key);
   }
 
-  Answer ask(String path) {
+  Response request(String path) {
     return send("GET", path, BodyPublishers.noBody());
   }
 
-  Answer post(String path, byte[] body) {
+  Response post(String path, byte[] body) {
     return send("POST", path, BodyPublishers.ofByteArray(body));
   }
 
   /** Changes settings of the leader. */
-  Answer patchConfig(String json) {
+  Response patchConfig(String json) {
     return send("PATCH", "/v1/config", BodyPublishers.ofString(json));
   }
 
   private JsonNode ok(String method, String path) {
-    Answer answer = send(method, path, BodyPublishers.noBody());
+    Response answer = send(method, path, BodyPublishers.noBody());
     if (answer.status() != 200) {
       throw new AssertionError(method + " " + path + " of " + url + ": " + answer);
     }
     return answer.json();
   }
 
-  private Answer send(String method, String path, BodyPublisher body, String... headers) {
+  private Response send(String method, String path, BodyPublisher body, String... headers) {
     HttpRequest.Builder request =
         visitor
             .request(url + path)
@@ -211,7 +211,7 @@ final class NodeClient implements Writable {
     if (headers.length > 0) {
       request.headers(headers);
     }
-    return new Answer(exchange(request.build(), BodyHandlers.ofByteArray()));
+    return new Response(exchange(request.build(), BodyHandlers.ofByteArray()));
   }
 
   private <T> HttpResponse<T> exchange(HttpRequest request, BodyHandler<T> body) {

@@ -83,8 +83,8 @@ final class OpenApiIT {
   void everyAnswerMatchesItsDescription() {
     ProcessCluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     ApiDescription described = descriptionOf(cluster.leader());
-    assertThat(cluster.follower(1).client().ask(DESCRIPTION).bytes())
-        .isEqualTo(cluster.leader().client().ask(DESCRIPTION).bytes());
+    assertThat(cluster.follower(1).client().request(DESCRIPTION).bytes())
+        .isEqualTo(cluster.leader().client().request(DESCRIPTION).bytes());
     assertThat(described.faultsOfBodyExamples()).isEmpty();
 
     runExamples(described, cluster);
@@ -102,7 +102,7 @@ final class OpenApiIT {
   }
 
   private static ApiDescription descriptionOf(NodeHandle node) {
-    Answer served = node.client().ask(DESCRIPTION);
+    Response served = node.client().request(DESCRIPTION);
     assertThat(served.status()).isEqualTo(200);
     assertThat(served.header("Content-Type")).isEqualTo("application/yaml");
     return ApiDescription.of(VERTX, served.text());
@@ -293,7 +293,7 @@ final class OpenApiIT {
   @Test
   void checkerFindsWrongDescriptions() {
     NodeHandle leader = nodes.processes(ClusterPlan.of(0)).leader();
-    String right = leader.client().ask(DESCRIPTION).text();
+    String right = leader.client().request(DESCRIPTION).text();
     DescribedExchange put =
         DescribedExchange.with(
             leader, "PUT", KEY + "?w=0", Map.of(), "value".getBytes(StandardCharsets.US_ASCII));

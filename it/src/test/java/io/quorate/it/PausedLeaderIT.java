@@ -38,7 +38,7 @@ final class PausedLeaderIT {
     old.pause();
     cluster.followers().forEach(NodeHandle::resume);
     // Sent while it is paused: it receives them only once it resumes.
-    List<CompletableFuture<Answer>> reads = new ArrayList<>();
+    List<CompletableFuture<Response>> reads = new ArrayList<>();
     for (int count = 0; count < READS; count++) {
       reads.add(askInBackground(() -> old.client().read("key", "consistency=confirmed")));
     }
@@ -50,7 +50,7 @@ final class PausedLeaderIT {
     assertThat(toTheNew.put("key", "of the new", "w=1").status()).isEqualTo(200);
     old.resume();
 
-    for (CompletableFuture<Answer> read : reads) {
+    for (CompletableFuture<Response> read : reads) {
       assertThat(statusOf(read)).isIn(UNANSWERED, 307, 503);
     }
     assertThat(statusOf(askInBackground(() -> old.client().read("key", "consistency=confirmed"))))
@@ -68,11 +68,11 @@ final class PausedLeaderIT {
     Histories.assertHolds(led, history);
   }
 
-  private static CompletableFuture<Answer> askInBackground(Supplier<Answer> question) {
+  private static CompletableFuture<Response> askInBackground(Supplier<Response> question) {
     return CompletableFuture.supplyAsync(question);
   }
 
-  private static int statusOf(CompletableFuture<Answer> asked) throws Exception {
+  private static int statusOf(CompletableFuture<Response> asked) throws Exception {
     try {
       return asked.get(20, TimeUnit.SECONDS).status();
     } catch (java.util.concurrent.ExecutionException failed) {

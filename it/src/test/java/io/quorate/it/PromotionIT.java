@@ -42,7 +42,7 @@ final class PromotionIT {
     }
     assertThat(Leading.isLeader(old)).isFalse();
     assertThat(Leading.isUnclean(led.leader())).isFalse();
-    Answer refused = led.leader().client().promote(TIMEOUT);
+    Response refused = led.leader().client().promote(TIMEOUT);
     assertThat(refused.status()).isEqualTo(409);
     assertThat(refused.detail()).contains("leads");
     for (NodeHandle follower : led.followers()) {
@@ -104,7 +104,7 @@ final class PromotionIT {
     gone.forEach(NodeHandle::kill);
     NodeHandle promoted = cluster.follower(1);
 
-    Answer refused = promoted.client().promote("timeout=1s");
+    Response refused = promoted.client().promote("timeout=1s");
 
     assertThat(refused.status()).as("%s", refused).isEqualTo(409);
     assertThat(refused.json().path("needed").asInt()).as("%s", refused).isEqualTo(3);
@@ -114,7 +114,7 @@ final class PromotionIT {
         .endsWith("without them, confirmed writes that only they hold could be lost");
     assertThat(Leading.isLeader(promoted)).isFalse();
 
-    Answer forced = promoted.client().promote("force=true&" + TIMEOUT);
+    Response forced = promoted.client().promote("force=true&" + TIMEOUT);
 
     assertThat(forced.status()).as("%s", forced).isEqualTo(200);
     assertThat(forced.json().path("unclean").asBoolean()).isTrue();
@@ -147,7 +147,7 @@ final class PromotionIT {
     wiped.wipe();
     List.of(behind, wiped).parallelStream().forEach(NodeHandle::start);
 
-    Answer forced = behind.client().promote("force=true&" + TIMEOUT);
+    Response forced = behind.client().promote("force=true&" + TIMEOUT);
 
     assertThat(forced.status()).as("%s", forced).isEqualTo(200);
     assertThat(forced.json().path("unclean").asBoolean()).isTrue();
@@ -170,11 +170,11 @@ final class PromotionIT {
         Readers readers = Readers.ofAnyLeader(cluster, shape, history)) {
       load.awaitConfirmed(100);
       cluster.leader().kill();
-      List<CompletableFuture<Answer>> promotions =
+      List<CompletableFuture<Response>> promotions =
           cluster.followers().stream()
               .map(node -> CompletableFuture.supplyAsync(() -> node.client().promote(TIMEOUT)))
               .toList();
-      List<Answer> answers = promotions.stream().map(CompletableFuture::join).toList();
+      List<Response> answers = promotions.stream().map(CompletableFuture::join).toList();
       System.out.println("two promotions at once: " + answers);
       assertThat(answers)
           .filteredOn(answer -> answer.status() == 200)
@@ -192,7 +192,7 @@ final class PromotionIT {
   }
 
   /** If both gave way to each other, neither leads, and one is promoted again. */
-  private static Cluster onlyLeader(Cluster cluster, List<Answer> answers) {
+  private static Cluster onlyLeader(Cluster cluster, List<Response> answers) {
     if (answers.stream().noneMatch(answer -> answer.status() == 200)) {
       assertThat(cluster.followers()).noneMatch(Leading::serves);
       return Leading.promote(cluster, cluster.follower(1));
@@ -212,7 +212,7 @@ final class PromotionIT {
     cluster.leader().kill();
     NodeHandle promoted = cluster.follower(1);
 
-    Answer answer = promoted.client().promote("force=true&" + TIMEOUT);
+    Response answer = promoted.client().promote("force=true&" + TIMEOUT);
 
     assertThat(answer.status()).as("%s", answer).isEqualTo(200);
     assertThat(answer.json().path("unclean").asBoolean()).isTrue();

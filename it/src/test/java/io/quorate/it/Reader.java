@@ -31,7 +31,7 @@ final class Reader {
    * the same, versions do not go back. Empty if the node does not say, or is between two epochs.
    */
   Optional<String> incarnation() {
-    Answer answer = client.ask("/v1/status");
+    Response answer = client.request("/v1/status");
     if (answer.status() != 200) {
       return Optional.empty();
     }
@@ -51,7 +51,7 @@ final class Reader {
   Optional<Operation> read(String key, Kind kind, String incarnation) {
     String consistency = kind == Kind.CONFIRMED_READ ? "confirmed" : "local";
     long invokedNanos = history.now();
-    Answer answer = client.read(key, "consistency=" + consistency);
+    Response answer = client.read(key, "consistency=" + consistency);
     long completedNanos = history.now();
     if (answer.status() != 200 && answer.status() != 404) {
       return Optional.empty();
@@ -66,7 +66,7 @@ final class Reader {
             key,
             kind,
             held == null ? null : held.value(),
-            held == null ? null : held.token(),
+            held == null ? null : held.revision(),
             Outcome.OK));
   }
 }

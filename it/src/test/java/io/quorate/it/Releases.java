@@ -72,7 +72,7 @@ final class Releases {
     cluster.followers().forEach(follower -> change(cluster, follower, release));
     NodeHandle last = cluster.leader();
     NodeHandle next = cluster.follower(1);
-    Answer handedOver = last.client().switchover(next.id(), "timeout=10s");
+    Response handedOver = last.client().switchover(next.id(), "timeout=10s");
     assertThat(handedOver.status()).as("%s", handedOver).isEqualTo(200);
     Cluster led = cluster.ledBy(next);
     led.awaitStreaming();

@@ -66,7 +66,7 @@ final class ReleasesIT {
     assertThat(Leading.status(cluster.leader()).path("failover").asText()).isEqualTo("automatic");
     assertThat(cluster.leader().client().put("key", "value", "w=2").status()).isEqualTo(200);
     NodeHandle old = Releases.node(nodes, "old", Release.B189245, Map.of());
-    Answer added = cluster.leader().client().changeMembers("add=" + old.url());
+    Response added = cluster.leader().client().changeMembers("add=" + old.url());
     assertThat(added.status()).isEqualTo(409);
     assertThat(added.detail()).contains("is of an earlier release");
     Cluster led = Releases.changeAll(cluster, Release.B189245);
@@ -84,7 +84,7 @@ final class ReleasesIT {
     assertThat(leader.delete("gone", "w=2").status()).isEqualTo(200);
     Map<String, String> together = Map.of("one", "of two", "two", "of two");
     assertThat(leader.putTogether(together, "w=2").status()).isEqualTo(200);
-    Answer marked = leader.put("marked", "value", "w=2", "order-1");
+    Response marked = leader.put("marked", "value", "w=2", "order-1");
     assertThat(leader.putIfMatch("marked", "newer", "w=2", marked.header("ETag")).status())
         .isEqualTo(200);
     assertThat(leader.putIfMatch("marked", "late", "w=2", marked.header("ETag")).status())
@@ -97,7 +97,7 @@ final class ReleasesIT {
     refillAfterDiskLoss(led, cluster.leader());
 
     NodeClient next = led.leader().client();
-    Answer again = next.put("marked", "value", "w=2", "order-1");
+    Response again = next.put("marked", "value", "w=2", "order-1");
     assertThat(again.header("ETag")).isEqualTo(marked.header("ETag"));
     assertThat(again.header("Idempotency-Replayed")).isEqualTo("true");
     for (NodeHandle node : led.nodes()) {

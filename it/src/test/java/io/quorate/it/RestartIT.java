@@ -118,7 +118,7 @@ final class RestartIT {
     cluster.leader().pause();
     restarted.start();
 
-    Answer refused = restarted.client().read("key", "consistency=local");
+    Response refused = restarted.client().read("key", "consistency=local");
 
     assertThat(refused.status()).as("%s", refused).isEqualTo(503);
     cluster.leader().resume();
@@ -164,7 +164,7 @@ final class RestartIT {
     wiped.wipe();
     wiped.start();
 
-    Answer refused = cluster.follower(1).client().promote("timeout=1s");
+    Response refused = cluster.follower(1).client().promote("timeout=1s");
 
     assertThat(refused.status()).as("%s", refused).isEqualTo(409);
     assertThat(refused.json().path("grants").asInt()).as("%s", refused).isEqualTo(1);

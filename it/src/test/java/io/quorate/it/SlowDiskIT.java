@@ -24,7 +24,7 @@ final class SlowDiskIT {
     node =
         new ProcessNode("reading", settings, 64, Path.of("target", "nodes", "reading.log"), null);
     node.spawn();
-    Eventually.asserted(() -> assertThat(node.client().ask("/livez").status()).isEqualTo(200));
+    Eventually.asserted(() -> assertThat(node.client().request("/livez").status()).isEqualTo(200));
   }
 
   @AfterEach
@@ -34,7 +34,7 @@ final class SlowDiskIT {
 
   @Test
   void nodeReadingItsDiskIsLiveButNotReadyAndStopsWhenAsked() {
-    assertThat(node.client().ask("/readyz").status()).isEqualTo(503);
+    assertThat(node.client().request("/readyz").status()).isEqualTo(503);
     assertThat(node.printed()).doesNotContain("listening on");
     node.askToStop();
     assertThat(node.awaitExit()).isZero();

@@ -45,7 +45,7 @@ final class SnapshotIT {
     Written firstMissed = leader.put("big-0", bigValue("changed", 0), "w=1");
     expected.putAll(changeAndDelete(leader));
     cluster.awaitState(paused, "probing");
-    assertThat(leader.write(firstMissed.token()).status())
+    assertThat(leader.write(firstMissed.revision()).status())
         .as("the leader has forgotten the first write that the follower missed")
         .isEqualTo(404);
 

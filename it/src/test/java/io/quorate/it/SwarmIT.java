@@ -126,7 +126,7 @@ final class SwarmIT {
 
   private static void assertRemovedNodeGetsNoClients(List<Machine> nodes) {
     makeLeader(nodes.get(0), nodes);
-    Answer removed = nodes.get(0).client().changeMembers("remove=" + nodes.get(2).url());
+    Response removed = nodes.get(0).client().changeMembers("remove=" + nodes.get(2).url());
     assertThat(removed.status()).as("%s", removed).isEqualTo(200);
     Eventually.asserted(
         Swarm.PATIENCE,

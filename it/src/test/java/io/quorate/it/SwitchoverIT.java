@@ -51,7 +51,7 @@ final class SwitchoverIT {
 
   private static void switchOver(NodeHandle from, NodeHandle to, String named) {
     long begunNanos = System.nanoTime();
-    Answer answer = from.client().switchover(named, TIMEOUT);
+    Response answer = from.client().switchover(named, TIMEOUT);
     long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
     assertThat(answer.status()).as("%s", answer).isEqualTo(200);
     JsonNode moved = answer.json();
@@ -93,7 +93,7 @@ final class SwitchoverIT {
       cluster.follower(down).kill();
       cluster.awaitState(cluster.follower(down), "probing");
     }
-    Answer refused =
+    Response refused =
         cluster.leader().client().switchover(cluster.follower(1).id(), "timeout=3600s");
     assertThat(refused.status()).as("%s", refused).isEqualTo(409);
     assertThat(refused.detail()).contains("too few nodes can be reached");
@@ -107,14 +107,14 @@ final class SwitchoverIT {
     assertThat(leader.put("key", "before", "w=2").status()).isEqualTo(200);
 
     assertThat(leader.switchover("nobody:1", TIMEOUT).status()).isEqualTo(400);
-    Answer redirect = cluster.follower(1).client().switchover(cluster.follower(1).id(), TIMEOUT);
+    Response redirect = cluster.follower(1).client().switchover(cluster.follower(1).id(), TIMEOUT);
     assertThat(redirect.status()).isEqualTo(307);
     assertThat(redirect.header("Location")).startsWith(cluster.leader().url());
 
     NodeHandle down = cluster.follower(2);
     down.kill();
     cluster.awaitState(down, "probing");
-    Answer refused = leader.switchover(down.id(), "timeout=1s");
+    Response refused = leader.switchover(down.id(), "timeout=1s");
     assertThat(refused.status()).as("%s", refused).isEqualTo(409);
     assertThat(refused.detail()).isNotBlank();
     assertThat(Leading.serves(cluster.leader())).isTrue();

@@ -31,7 +31,7 @@ final class TimeToLiveIT {
       assertThat(System.currentTimeMillis() + CLOCK_MILLIS).isGreaterThanOrEqualTo(endsAt);
     }
 
-    Answer delete = leader.write(ends.epoch() + "." + (ends.version() + 1));
+    Response delete = leader.write(ends.epoch() + "." + (ends.version() + 1));
     assertThat(delete.json().path("key").asText()).isEqualTo("ends");
     assertThat(leader.status().path("last_version").asLong()).isEqualTo(ends.version() + 1);
     Replicas.assertConverged(cluster);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.Operation;
-import io.quorate.loadgen.history.Token;
+import io.quorate.loadgen.history.Revision;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,12 +55,12 @@ final class WatchIT {
 
   private static List<Operation> confirmed(History history) {
     return history.operations().stream()
-        .filter(write -> write.outcome() == Operation.Outcome.OK && write.token() != null)
+        .filter(write -> write.outcome() == Operation.Outcome.OK && write.revision() != null)
         .toList();
   }
 
-  private static Token token(Operation write) {
-    Token token = write.token();
+  private static Revision token(Operation write) {
+    Revision token = write.revision();
     if (token == null) {
       throw new AssertionError(write + " has no token");
     }

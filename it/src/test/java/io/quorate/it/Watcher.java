@@ -2,7 +2,7 @@ package io.quorate.it;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quorate.loadgen.history.Token;
+import io.quorate.loadgen.history.Revision;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,7 +31,7 @@ final class Watcher implements AutoCloseable {
    *
    * @param value null for a delete
    */
-  record Event(Token token, String key, @Nullable String value) {}
+  record Event(Revision token, String key, @Nullable String value) {}
 
   private final HttpClient client = Access.client().build();
   private final List<NodeHandle> nodes;
@@ -68,7 +68,7 @@ final class Watcher implements AutoCloseable {
     return changes.get();
   }
 
-  void awaitToken(Token token) {
+  void awaitToken(Revision token) {
     Eventually.present(
         name + " comes to " + token,
         () ->
@@ -118,7 +118,7 @@ final class Watcher implements AutoCloseable {
   private void note(JsonNode write) {
     events.add(
         new Event(
-            new Token(write.path("epoch").asLong(), write.path("version").asLong()),
+            new Revision(write.path("epoch").asLong(), write.path("version").asLong()),
             write.path("key").asText(),
             write.has("value") ? write.path("value").asText() : null));
   }

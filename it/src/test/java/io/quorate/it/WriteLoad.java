@@ -1,7 +1,7 @@
 package io.quorate.it;
 
 import io.quorate.loadgen.history.History;
-import io.quorate.loadgen.history.Token;
+import io.quorate.loadgen.history.Revision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,7 @@ final class WriteLoad implements AutoCloseable {
   }
 
   /** A write that was answered 200, and what the key holds after it: nothing after a delete. */
-  private record Confirmed(Token token, Optional<Held> left) {}
+  private record Confirmed(Revision token, Optional<Held> left) {}
 
   private final Writer leader;
   private final Shape shape;
@@ -126,7 +126,7 @@ final class WriteLoad implements AutoCloseable {
     Optional<Held> left = value.map(written -> new Held(written, answer.epoch(), answer.version()));
     newest.merge(
         key,
-        new Confirmed(new Token(answer.epoch(), answer.version()), left),
+        new Confirmed(new Revision(answer.epoch(), answer.version()), left),
         (known, other) -> known.token().compareTo(other.token()) > 0 ? known : other);
   }
 

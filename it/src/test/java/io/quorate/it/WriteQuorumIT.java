@@ -36,7 +36,7 @@ final class WriteQuorumIT {
     assertThat(four.outcome()).isEqualTo("unconfirmed");
     assertThat(four.acknowledged()).isEqualTo(3);
     assertThat(four.required()).isEqualTo(4);
-    assertThat(four.location()).isEqualTo("/v1/writes/" + four.token());
+    assertThat(four.location()).isEqualTo("/v1/writes/" + four.revision());
     assertHeldByTheThreeRunningFollowers(cluster, four);
     assertThat(leader.get(KEY, "consistency=confirmed"))
         .contains(new Held("before", before.epoch(), before.version()));
@@ -95,6 +95,6 @@ final class WriteQuorumIT {
   }
 
   private static JsonNode report(NodeClient leader, Written write) {
-    return leader.write(write.token()).json();
+    return leader.write(write.revision()).json();
   }
 }

@@ -2,7 +2,7 @@ package io.quorate.it;
 
 import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.Operation.Outcome;
-import io.quorate.loadgen.history.Token;
+import io.quorate.loadgen.history.Revision;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -52,7 +52,7 @@ final class Writer {
     }
     Outcome outcome = outcome(answer);
     boolean assigned = answer.version() > 0 && outcome != Outcome.NOT_APPLIED;
-    Token token = assigned ? new Token(answer.epoch(), answer.version()) : null;
+    Revision token = assigned ? new Revision(answer.epoch(), answer.version()) : null;
     history.write(invokedNanos, node.url(), key, value, outcome, token);
     return answer;
   }

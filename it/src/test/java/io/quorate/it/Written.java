@@ -34,7 +34,7 @@ record Written(
     return UNANSWERED;
   }
 
-  static Written of(Answer answer) {
+  static Written of(Response answer) {
     JsonNode json = answer.json();
     return new Written(
         answer.status(),
@@ -47,7 +47,7 @@ record Written(
   }
 
   /** {@code epoch.version}. */
-  String token() {
+  String revision() {
     return epoch + "." + version;
   }
 }

@@ -138,8 +138,8 @@ public class AcknowledgementBenchmark {
     private long confirmed;
 
     @Override
-    public void answered(Write write, Answer answer) {
-      Expect.equal(Answer.CONFIRMED, answer);
+    public void completed(Write write, Outcome answer) {
+      Expect.equal(Outcome.CONFIRMED, answer);
       confirmed++;
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.core;
+import io.quorate.core.follower.Follower;
 
-import io.quorate.core.data.GrantRequest;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
@@ -121,7 +122,7 @@ public final class MetLeader implements Outbox {
   public void close() {}
 
   @Override
-  public void grant(int follower, long number, GrantRequest request) {}
+  public void requestVote(int follower, long number, VoteRequest request) {}
 
   @Override
   public void pull(int follower, long number, Pull pull) {}

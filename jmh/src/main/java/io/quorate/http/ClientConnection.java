@@ -17,7 +17,7 @@ final class ClientConnection {
     HttpOptions options = HttpOptions.DEFAULT;
     channel =
         new EmbeddedChannel(
-            new HttpPipeline(
+            new HttpChannelInitializer(
                 HttpServer.routes(replica, options),
                 options,
                 new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),

@@ -151,7 +151,7 @@ public class BatchBenchmark {
   /** Nobody waits for the writes that fill the backlog; each must get its version. */
   private static final class Unheard implements Waiter {
     @Override
-    public void answered(Write write, Answer answer) {}
+    public void completed(Write write, Outcome answer) {}
 
     @Override
     public void refused(Refusal refusal) {

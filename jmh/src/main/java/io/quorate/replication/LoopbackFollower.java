@@ -28,7 +28,7 @@ public final class LoopbackFollower {
     long second = TimeUnit.SECONDS.toNanos(1);
     LeaderLimits limits = Unreached.limits(second, second);
     List<Replica> shown = new ArrayList<>();
-    new LiveNode(
+    new NodeDriver(
             new Identity(
                 "f0:8080",
                 "http://f0:8080",

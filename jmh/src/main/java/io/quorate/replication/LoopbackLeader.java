@@ -7,7 +7,7 @@ import io.quorate.core.MetLeader;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Reply;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.ServingState;
@@ -201,7 +201,7 @@ public final class LoopbackLeader implements LeaderReplica {
   }
 
   @Override
-  public CompletionStage<Optional<WriteReport>> find(Token token) {
+  public CompletionStage<Optional<WriteReport>> find(Revision token) {
     throw new UnsupportedOperationException();
   }
 

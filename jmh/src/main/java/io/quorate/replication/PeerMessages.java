@@ -13,7 +13,7 @@ import io.quorate.core.data.Reply;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.replication.format.Bytes;
 import io.quorate.replication.format.Formats;
-import io.quorate.replication.format.LeaderCard;
+import io.quorate.replication.format.LeaderInfo;
 import io.quorate.replication.format.ReplicationFormat;
 import io.quorate.replication.format.ReplyFormat;
 import java.nio.charset.StandardCharsets;
@@ -30,8 +30,8 @@ public final class PeerMessages {
   /** A leader's complete request that makes a follower follow it. */
   public static ByteBuf heartbeat() {
     ByteBuf body = Unpooled.buffer();
-    LeaderCard card =
-        new LeaderCard(
+    LeaderInfo card =
+        new LeaderInfo(
             "leader:8080",
             "http://leader:8080",
             new Membership(List.of("http://leader:8080", "http://f0:8080"), 1, 1, 0, 0),

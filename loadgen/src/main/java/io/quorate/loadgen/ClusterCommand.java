@@ -1,7 +1,7 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.json.JsonValue;
-import io.quorate.loadgen.client.Answer;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderSearch;
 import io.quorate.loadgen.client.NodeUrl;
@@ -175,7 +175,7 @@ final class ClusterCommand implements Callable<Integer> {
 
   /** Whether the nodes elect a new leader by themselves. */
   private static boolean isAutomatic(HttpClient client, NodeUrl node) {
-    Answer answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
+    Response answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
     JsonValue status = JsonValue.parseObject(answer.body());
     return status != null && "automatic".equals(status.getString("failover"));
   }

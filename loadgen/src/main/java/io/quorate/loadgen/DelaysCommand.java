@@ -1,6 +1,6 @@
 package io.quorate.loadgen;
 
-import io.quorate.loadgen.client.Answer;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.client.NodeUrl;
@@ -144,7 +144,7 @@ final class DelaysCommand implements Callable<Integer> {
   /** Sets the delay. The leader then discards what it has measured. */
   private static void setDelay(HttpClient client, NodeUrl leader, double delayMs) throws Refusal {
     String patch = "{\"min_delay_ms\":" + delayMs + ",\"max_delay_ms\":" + delayMs + "}";
-    Answer answer = client.ask(leader, Request.patchJson("/v1/config", patch), ANSWER_LIMIT);
+    Response answer = client.ask(leader, Request.patchJson("/v1/config", patch), ANSWER_LIMIT);
     if (answer.status() != OK) {
       throw Refusal.failed("PATCH /v1/config " + patch + ": " + answer.describe());
     }

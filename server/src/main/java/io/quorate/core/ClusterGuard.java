@@ -1,12 +1,13 @@
 package io.quorate.core;
+import io.quorate.core.role.RoleManager;
 
-import io.quorate.core.RoleState.CandidateRole;
-import io.quorate.core.RoleState.LeaderRole;
+import io.quorate.core.role.RoleState.CandidateRole;
+import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Reply;
-import io.quorate.core.data.Token;
-import io.quorate.core.data.Votes;
+import io.quorate.core.data.Revision;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.identity.ClusterConflict;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.identity.ClusterIdentity;
@@ -31,7 +32,7 @@ public final class ClusterGuard {
   private final NodeSettings settings;
   private final NodeState state;
   private final StoredIdentity stored;
-  private final Roles roles;
+  private final RoleManager roles;
   private final PersistenceWaits persisting;
 
   /** Voters that have stored {@link #echoed}, this leader's proposal: bit f is follower f. */
@@ -39,7 +40,7 @@ public final class ClusterGuard {
 
   private ClusterIdentity echoed = ClusterIdentity.NONE;
 
-  ClusterGuard(NodeSettings settings, NodeState state, Roles roles, PersistenceWaits persisting) {
+  ClusterGuard(NodeSettings settings, NodeState state, RoleManager roles, PersistenceWaits persisting) {
     this.settings = settings;
     this.state = state;
     this.stored = state.cluster();
@@ -55,7 +56,7 @@ public final class ClusterGuard {
     Leadership entered = state.epochState().leadership();
     var contents =
         new ClusterIdentity.Backup(
-            entered.id(), new Token(entered.epoch(), state.applied().through()));
+            entered.id(), new Revision(entered.epoch(), state.applied().through()));
     ClusterIdentity own = stored.get();
     if (own.isFreshlyRestored() && !contents.equals(own.backup())) {
       stored.derive(ClusterIdentity.NONE); // it was discarded, or an earlier release has run on it
@@ -64,8 +65,8 @@ public final class ClusterGuard {
     }
     if (stored.get().isFreshlyRestored()) {
       long wallMillis = Math.min(settings.wall().millis(nowNanos), MAX_RESTORE_EPOCH);
-      long epoch = Math.max(state.granted().epoch() + 1, wallMillis);
-      state.grant(new Leadership(epoch, settings.ids().getAsLong()));
+      long epoch = Math.max(state.votedFor().epoch() + 1, wallMillis);
+      state.voteFor(new Leadership(epoch, settings.ids().getAsLong()));
     }
   }
 
@@ -133,13 +134,13 @@ public final class ClusterGuard {
         || sender.enteredEpoch() > 0
         || ours == null
         || !hasOwnDisk()
-        || ours.votes().epoch() > 0) {
+        || ours.config().epoch() > 0) {
       return null; // after a membership change, the response corrects the sender's list
     }
     List<String> urls = theirs.urls();
     boolean same =
         urls.size() == ours.urls().size()
-            && urls.stream().skip(1).allMatch(url -> ours.find(url) != Votes.NOBODY);
+            && urls.stream().skip(1).allMatch(url -> ours.find(url) != JointConfig.NOBODY);
     return same
         ? null
         : "belongs to a cluster of "
@@ -178,7 +179,7 @@ public final class ClusterGuard {
    */
   public void onHeartbeat(@Nullable ClusterHeader sender, Leadership leadership) {
     boolean follows =
-        leadership.epoch() > 0 && !roles.current().isLeader() && state.granted().equals(leadership);
+        leadership.epoch() > 0 && !roles.current().isLeader() && state.votedFor().equals(leadership);
     if (follows
         && sender != null
         && sender.identity().id() != 0
@@ -207,7 +208,7 @@ public final class ClusterGuard {
     } else if (roles.current() instanceof LeaderRole leading
         && !stored.get().isBinding()
         && reply.counts()
-        && reply.granted().equals(leading.leader().leadership())) {
+        && reply.votedFor().equals(leading.leader().leadership())) {
       noteEcho(peer, theirs.identity());
     }
     return null;
@@ -219,7 +220,7 @@ public final class ClusterGuard {
       stored.set(theirs);
     } else if (theirs.equals(stored.get())
         && members != null
-        && Votes.has(members.votes().now(), members.nodeOf(follower))) {
+        && JointConfig.has(members.config().incoming(), members.nodeOf(follower))) {
       echoes = (theirs.equals(echoed) ? echoes : 0) | 1L << follower;
       echoed = theirs;
     }

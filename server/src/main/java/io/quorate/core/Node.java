@@ -1,9 +1,24 @@
 package io.quorate.core;
+import io.quorate.core.role.WriteGate;
+import io.quorate.core.role.TransitionSlot;
+import io.quorate.core.role.RoleState;
+import io.quorate.core.role.RoleManager;
+import io.quorate.core.role.RoleFactory;
+import io.quorate.core.role.PromotionOutcome;
+import io.quorate.core.membership.TransitionOutcome;
+import io.quorate.core.membership.Switchover;
+import io.quorate.core.membership.MembershipRules;
+import io.quorate.core.membership.MembershipChangeRequest;
+import io.quorate.core.membership.MembershipChange;
+import io.quorate.core.follower.PullServer;
+import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.follower.Follower;
+import io.quorate.core.election.ElectionSettings;
 
-import io.quorate.core.RoleState.CandidateRole;
-import io.quorate.core.RoleState.LeaderRole;
+import io.quorate.core.role.RoleState.CandidateRole;
+import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.data.Append;
-import io.quorate.core.data.GrantRequest;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
@@ -12,7 +27,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Pull;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.ClusterClock;
@@ -42,13 +57,13 @@ public final class Node {
   private final ClusterClock clock;
   private final PersistenceWaits persisting;
   private final Follower follower;
-  private final Roles roles;
+  private final RoleManager roles;
   private final TransitionSlot slot = new TransitionSlot();
   private final WriteGate gate;
   private final Switchover switchover;
   private final MembershipChange change;
-  private final Answers answers;
-  private final Progress progress;
+  private final PeerRequestHandler answers;
+  private final CommitNotifier progress;
   private final ClusterGuard guard;
 
   /**
@@ -74,16 +89,16 @@ public final class Node {
             settings.owedNanos(),
             nowNanos);
     VersionWaits waits = new VersionWaits(settings.limits().waitingWrites());
-    RoleMaker maker = new RoleMaker(settings, state, follower, persisting, outbox, clock, waits);
-    this.roles = new Roles(settings, state, maker, persisting, outbox, roleChanged);
-    this.progress = new Progress(state, follower, roles, waits);
+    RoleFactory maker = new RoleFactory(settings, state, follower, persisting, outbox, clock, waits);
+    this.roles = new RoleManager(settings, state, maker, persisting, outbox, roleChanged);
+    this.progress = new CommitNotifier(state, follower, roles, waits);
     this.guard = new ClusterGuard(settings, state, roles, persisting);
     this.gate = new WriteGate(roles, slot, follower, settings.limits());
     this.switchover = new Switchover(roles, state, slot, outbox, settings.limits());
-    MemberRules rules = new MemberRules(settings.durable(), settings.minWriteQuorum());
+    MembershipRules rules = new MembershipRules(settings.durable(), settings.minWriteQuorum());
     this.change = new MembershipChange(state, roles, slot, switchover, rules, settings.limits());
     PullServer pulls = new PullServer(state, settings.process(), settings.limits().chunkBytes());
-    this.answers = new Answers(state, follower, roles, switchover, change, persisting, pulls);
+    this.answers = new PeerRequestHandler(state, follower, roles, switchover, change, persisting, pulls);
   }
 
   /** Begins to lead, to ask to lead, or to follow. A stored role outranks the configured one. */
@@ -99,7 +114,7 @@ public final class Node {
    */
   public void put(WriteRequest asked, long nowNanos) {
     gate.put(asked, nowNanos);
-    conclude(nowNanos);
+    advance(nowNanos);
   }
 
   /**
@@ -110,7 +125,7 @@ public final class Node {
    * @return cancels the wait, on this node's thread; has no effect after the callback
    */
   public Runnable awaitVersion(
-      Token token, long deadlineNanos, Consumer<Reached> callback, long nowNanos) {
+      Revision token, long deadlineNanos, Consumer<Reached> callback, long nowNanos) {
     return progress.await(token, deadlineNanos, callback, nowNanos);
   }
 
@@ -118,15 +133,15 @@ public final class Node {
    * Ends each step: the role may have changed, held writes may go on, and whoever waits for a
    * version, or watches, learns of this node's progress.
    */
-  private void conclude(long nowNanos) {
+  private void advance(long nowNanos) {
     if (roles.isStopped()) {
       return;
     }
     roles.advance(nowNanos);
     guard.advance();
-    change.look(nowNanos);
+    change.advance(nowNanos);
     gate.release(nowNanos);
-    progress.tell();
+    progress.notifyWaiters();
   }
 
   /** Does what is due. Call it every few milliseconds to tens of milliseconds. */
@@ -141,7 +156,7 @@ public final class Node {
       switchover.tick(nowNanos);
       change.tick(nowNanos);
       gate.deleteExpired(nowNanos);
-      conclude(nowNanos);
+      advance(nowNanos);
       progress.expire(nowNanos);
     }
   }
@@ -156,7 +171,7 @@ public final class Node {
   public void promote(
       boolean force, long deadlineNanos, Consumer<PromotionOutcome> answer, long nowNanos) {
     roles.promote(force, deadlineNanos, answer, nowNanos);
-    conclude(nowNanos);
+    advance(nowNanos);
   }
 
   /**
@@ -166,9 +181,9 @@ public final class Node {
    * @param answer called once, with the outcome
    */
   public void switchOver(
-      int to, long deadlineNanos, Consumer<HandoverOutcome> answer, long nowNanos) {
+      int to, long deadlineNanos, Consumer<TransitionOutcome> answer, long nowNanos) {
     switchover.begin(to, deadlineNanos, answer, nowNanos);
-    conclude(nowNanos);
+    advance(nowNanos);
   }
 
   /**
@@ -178,13 +193,13 @@ public final class Node {
    * @param answer called once, with the outcome
    */
   public void changeMembers(
-      MemberOrder order, long deadlineNanos, Consumer<HandoverOutcome> answer, long nowNanos) {
+      MembershipChangeRequest order, long deadlineNanos, Consumer<TransitionOutcome> answer, long nowNanos) {
     change.begin(order, deadlineNanos, answer, nowNanos);
-    conclude(nowNanos);
+    advance(nowNanos);
   }
 
   /** Why the nodes cannot be changed like this now, in words; null if they can. */
-  public @Nullable String rejection(MemberOrder order, long nowNanos) {
+  public @Nullable String rejection(MembershipChangeRequest order, long nowNanos) {
     return change.rejection(order, nowNanos);
   }
 
@@ -192,14 +207,14 @@ public final class Node {
   public void changeSettings(int writeQuorum, long minDelayNanos, long maxDelayNanos) {
     Membership members = state.membership();
     if (members != null && roles.current().isLeader()) {
-      state.member(members.with(writeQuorum, minDelayNanos, maxDelayNanos));
+      state.storeMembership(members.with(writeQuorum, minDelayNanos, maxDelayNanos));
     }
   }
 
   /** The follower answered the invitation to take over. */
   public void onInviteReply(Reply reply, long nowNanos) {
     switchover.onInviteReply(reply);
-    conclude(nowNanos);
+    advance(nowNanos);
   }
 
   /**
@@ -233,7 +248,7 @@ public final class Node {
   /** The leader that this node follows invites it to take over. */
   public void onInvite(Leadership from, Consumer<Reply> answer, long nowNanos) {
     answers.onInvite(from, answer, nowNanos);
-    conclude(nowNanos);
+    advance(nowNanos);
   }
 
   /**
@@ -249,25 +264,25 @@ public final class Node {
       Consumer<Reply> answer,
       long nowNanos) {
     answers.onHeartbeat(heartbeat, address, members, answer, nowNanos);
-    conclude(nowNanos);
+    advance(nowNanos);
   }
 
   /** Mutations from the leader; answered once they, or newer ones, are persisted. */
   public void onAppend(Append append, Consumer<Reply> answer, long nowNanos) {
     answers.onAppend(append, answer, nowNanos);
-    conclude(nowNanos);
+    advance(nowNanos);
   }
 
   /** A part of the leader's state; answered once it is persisted. */
   public void onSnapshot(SnapshotChunk chunk, Consumer<Reply> answer, long nowNanos) {
     answers.onSnapshot(chunk, answer, nowNanos);
-    conclude(nowNanos);
+    advance(nowNanos);
   }
 
   /** A candidate asks for this node's grant; a leader that grants stops leading. */
-  public void onGrant(GrantRequest request, Consumer<Reply> answer, long nowNanos) {
-    answers.onGrant(request, answer, nowNanos);
-    conclude(nowNanos);
+  public void onVoteRequest(VoteRequest request, Consumer<Reply> answer, long nowNanos) {
+    answers.onVoteRequest(request, answer, nowNanos);
+    advance(nowNanos);
   }
 
   /** A candidate with this node's grant asks for a part of its state; any other gets null. */
@@ -282,45 +297,45 @@ public final class Node {
     if (role.isLeader()) {
       switchover.onHeartbeatReply(peer, reply);
     }
-    conclude(nowNanos);
+    advance(nowNanos);
   }
 
   /** Another node answered a request for its grant. */
-  public void onGrantReply(int peer, long number, Reply reply, long nowNanos) {
-    roles.current().onGrantReply(peer, number, reply, nowNanos);
-    conclude(nowNanos);
+  public void onVoteReply(int peer, long number, Reply reply, long nowNanos) {
+    roles.current().onVoteReply(peer, number, reply, nowNanos);
+    advance(nowNanos);
   }
 
   /** Another node answered a request for its state. */
   public void onPulled(int peer, long number, @Nullable SnapshotChunk chunk, long nowNanos) {
     roles.current().onPulled(peer, number, chunk, nowNanos);
-    conclude(nowNanos);
+    advance(nowNanos);
   }
 
   /** A follower answered an append. */
   public void onAppendReply(int peer, Reply reply, long nowNanos) {
     roles.current().onAppendReply(peer, reply, nowNanos);
-    conclude(nowNanos);
+    advance(nowNanos);
   }
 
   /** A follower answered a chunk of a snapshot. */
   public void onSnapshotReply(int peer, SnapshotChunk chunk, Reply reply, long nowNanos) {
     roles.current().onSnapshotReply(peer, chunk, reply, nowNanos);
-    conclude(nowNanos);
+    advance(nowNanos);
   }
 
   /** A request of this session failed, or was not answered in time. */
   public void onLost(int peer, long session, long nowNanos) {
     guard.onLost(peer);
     roles.current().onLost(peer, session, nowNanos);
-    conclude(nowNanos);
+    advance(nowNanos);
   }
 
   /** The log is persisted through this position. */
   public void onPersisted(long position, long nowNanos) {
     persisting.onPersisted(position);
     roles.current().onPersisted(position);
-    conclude(nowNanos);
+    advance(nowNanos);
   }
 
   /** Stops: waiting writes end with an unknown outcome; later ones are refused. */
@@ -350,7 +365,7 @@ public final class Node {
         Optional.ofNullable(gate.leaderAddress()),
         roles.isRemoved(),
         roles.isAutomatic(),
-        roles.isElectionFor(CandidacySettings.Cause.SILENCE),
+        roles.isElectionFor(ElectionSettings.Cause.TIMEOUT),
         roles.wantsToLead(),
         slot.pending() == TransitionSlot.Transition.MEMBERSHIP_CHANGE,
         slot.isOccupied() || roles.expectsLeader(),

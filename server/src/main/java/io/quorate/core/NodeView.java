@@ -1,4 +1,5 @@
 package io.quorate.core;
+import io.quorate.core.follower.LeaderAddress;
 
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.ReceivedBytes;
 import io.quorate.http.watch.EventText;
-import io.quorate.http.watch.WatchPlaces;
+import io.quorate.http.watch.WatchLimiter;
 import io.quorate.replication.api.EventTexts;
 import java.util.concurrent.Semaphore;
 
@@ -24,7 +24,7 @@ record Budgets(
     ReceivedBytes clientBodies,
     ReceivedBytes replicationBodies,
     Semaphore snapshots,
-    WatchPlaces watches,
+    WatchLimiter watches,
     EventTexts events,
     HttpCounts counts) {
 
@@ -38,7 +38,7 @@ record Budgets(
         bodies(options),
         new ReceivedBytes(replication),
         new Semaphore(SnapshotAction.MOST_AT_A_TIME),
-        new WatchPlaces(options.watching().most()),
+        new WatchLimiter(options.watching().most()),
         new EventTexts(EventText.FORMAT, Runtime.getRuntime().maxMemory() / EVENTS_HEAP_SHARE),
         new HttpCounts());
   }

@@ -50,7 +50,7 @@ public final class HttpServer {
 
   private final Budgets budgets;
   private final Serving serving = new Serving();
-  private final HttpPipeline pipeline;
+  private final HttpChannelInitializer pipeline;
 
   /** Null if clients are always redirected to the leader. */
   private final @Nullable Forwarding forwarding;
@@ -79,7 +79,7 @@ public final class HttpServer {
                 forwards, toLeader, Budgets.bodies(options), this::answerInPresentRole);
     this.budgets = Budgets.of(options);
     this.pipeline =
-        new HttpPipeline(
+        new HttpChannelInitializer(
             serving, options, credentials, connections, () -> stopping, budgets.counts());
   }
 
@@ -156,7 +156,7 @@ public final class HttpServer {
 
   private void answerInPresentRole(Exchange exchange) {
     String path = exchange.target().path();
-    serving.now().routes().find(exchange.method(), path).action().answer(exchange);
+    serving.now().routes().find(exchange.method(), path).action().handle(exchange);
   }
 
   /**
@@ -201,7 +201,7 @@ public final class HttpServer {
 
   private void closeConnections(CompletableFuture<Void> stopped) {
     for (Channel connection : connections) {
-      connection.eventLoop().execute(() -> HttpPipeline.stop(connection));
+      connection.eventLoop().execute(() -> HttpChannelInitializer.stop(connection));
     }
     connections.newCloseFuture().addListener(closed -> stopped.complete(null));
   }

@@ -4,7 +4,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.http.access.Guard;
 import io.quorate.http.admin.NodeActions;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
@@ -38,7 +38,7 @@ final class StartingNode implements Action.Refusing {
   }
 
   @Override
-  public Answer refusal(Exchange exchange) {
+  public Response refusal(Exchange exchange) {
     long read = progress.readBytes();
     long total = progress.totalBytes();
     Problem starting =

@@ -292,9 +292,9 @@ public final class DataDirectory implements AutoCloseable {
     String unfinished = name + UNFINISHED;
     try (StorageFile file = storage.create(unfinished)) {
       file.write(bytes, 0);
-      file.force();
+      file.fsync();
     }
     storage.rename(unfinished, name);
-    storage.forceDirectory();
+    storage.fsyncDirectory();
   }
 }

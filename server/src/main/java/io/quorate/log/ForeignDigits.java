@@ -46,11 +46,11 @@ final class ForeignDigits {
       return;
     }
     storage.create(RENAMING).close();
-    storage.forceDirectory();
+    storage.fsyncDirectory();
     for (String file : others) {
       storage.rename(file, proper(file));
     }
-    storage.forceDirectory();
+    storage.fsyncDirectory();
     storage.delete(RENAMING);
   }
 

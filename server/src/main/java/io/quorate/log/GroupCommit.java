@@ -42,7 +42,7 @@ final class GroupCommit {
   private boolean awaitsFormat;
 
   /** Null once the log's end is repaired. */
-  private @Nullable Mending mending;
+  private @Nullable TailRepair mending;
 
   private volatile long persisted;
 
@@ -73,7 +73,7 @@ final class GroupCommit {
   /**
    * Continues a log. All of it is persisted once its end is repaired: at once, if there is room.
    */
-  void resume(Mending end) throws IOException {
+  void resume(TailRepair end) throws IOException {
     mending = end;
     if (tryMend()) {
       persisted = end.position();
@@ -81,7 +81,7 @@ final class GroupCommit {
   }
 
   private boolean tryMend() throws IOException {
-    Mending end = mending;
+    TailRepair end = mending;
     if (end == null) {
       return true;
     }

@@ -95,7 +95,7 @@ public final class Log implements Disk {
     if (snapshot != null) {
       plan.isThere(snapshot);
     }
-    commit.resume(new Mending(storage(), found));
+    commit.resume(new TailRepair(storage(), found));
     return Recovered.of(found);
   }
 
@@ -206,7 +206,7 @@ public final class Log implements Disk {
    * take here.
    */
   @Override
-  public long roomBytes() {
+  public long freeBytes() {
     if (commit.hasFailed()) {
       return 0;
     }
@@ -215,7 +215,7 @@ public final class Log implements Disk {
     return Math.max(0, room.bytes() - (queue.position() - room.written()) - reserve);
   }
 
-  /** Appends a mutation, which must fit in {@link #roomBytes}. */
+  /** Appends a mutation, which must fit in {@link #freeBytes}. */
   @Override
   public void stored(Mutation mutation) {
     queue.tell(records -> records.stored(mutation));
@@ -232,9 +232,9 @@ public final class Log implements Disk {
   }
 
   @Override
-  public void granted(Leadership leadership) {
+  public void voted(Leadership leadership) {
     commit.promise(queue.position());
-    queue.tell(records -> records.granted(leadership));
+    queue.tell(records -> records.voted(leadership));
   }
 
   @Override
@@ -275,7 +275,7 @@ public final class Log implements Disk {
 
   @Override
   public void membership(Membership membership) {
-    if (membership.votes().epoch() > 0) {
+    if (membership.config().epoch() > 0) {
       hasNewVotes = true;
       commit.promise(queue.position());
     }

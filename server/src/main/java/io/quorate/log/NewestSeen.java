@@ -68,7 +68,7 @@ final class NewestSeen implements Replay {
   }
 
   @Override
-  public void granted(Leadership leadership) {}
+  public void voted(Leadership leadership) {}
 
   @Override
   public void collected(long tombstoneFloor) {}

@@ -89,8 +89,8 @@ public final class ReadProgress {
     }
 
     @Override
-    public void force() throws IOException {
-      file.force();
+    public void fsync() throws IOException {
+      file.fsync();
     }
 
     @Override

@@ -54,7 +54,7 @@ public final class RealStorage implements Storage {
     }
     // The process that created it may have ended before forcing its name.
     if (!there || Files.isReadable(above)) {
-      DirectoryForce.of(above);
+      DirectoryFsync.of(above);
     }
   }
 
@@ -167,9 +167,9 @@ public final class RealStorage implements Storage {
   }
 
   @Override
-  public void forceDirectory() throws IOException {
+  public void fsyncDirectory() throws IOException {
     try {
-      DirectoryForce.of(directory);
+      DirectoryFsync.of(directory);
     } catch (IOException wrong) {
       throw named(wrong, directory, 0);
     }
@@ -237,7 +237,7 @@ public final class RealStorage implements Storage {
     }
 
     @Override
-    public void force() throws IOException {
+    public void fsync() throws IOException {
       try {
         channel.force(false);
       } catch (IOException wrong) {

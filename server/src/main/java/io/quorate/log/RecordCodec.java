@@ -6,7 +6,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.VersionRanges;
-import io.quorate.core.data.Votes;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.state.StateHead;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -78,9 +78,9 @@ final class RecordCodec {
       byte[] text = url.getBytes(StandardCharsets.UTF_8);
       out.i32(text.length).array(text);
     }
-    Votes votes = membership.votes();
+    JointConfig votes = membership.config();
     if (votes.epoch() > 0) {
-      out.i64(votes.epoch()).i64(votes.now()).i64(votes.before());
+      out.i64(votes.epoch()).i64(votes.incoming()).i64(votes.outgoing());
       out.i32(votes.learner()).i32(votes.replaced());
     }
   }
@@ -100,7 +100,7 @@ final class RecordCodec {
     }
     Membership first = new Membership(urls, self, writeQuorum, minDelayNanos, maxDelayNanos);
     return in.hasRemaining()
-        ? first.with(new Votes(in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.getInt()))
+        ? first.with(new JointConfig(in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.getInt()))
         : first;
   }
 
@@ -117,7 +117,7 @@ final class RecordCodec {
 
   static void write(GrowingBytes out, StateHead head) {
     write(out, head.epochState());
-    write(out, head.granted());
+    write(out, head.votedFor());
     out.i64(head.lastVersion()).i64(head.appliedVersion());
     write(out, head.appliedAbove());
     out.i64(head.tombstoneFloor()).flag(head.complete());

@@ -99,7 +99,7 @@ final class RecordFormat {
     switch (Type.of(records.get(place + TYPE))) {
       case STORED -> journal.stored(MutationBytes.read(in, body));
       case SKIPPED -> journal.skipped(in.getLong());
-      case GRANTED -> journal.granted(RecordCodec.leadership(in));
+      case GRANTED -> journal.voted(RecordCodec.leadership(in));
       case COLLECTED -> journal.collected(in.getLong());
       case INSTALL_BEGUN -> journal.installBegun(RecordCodec.snapshotHead(in));
       case SHOWN -> journal.shown(MutationBytes.read(in, body));

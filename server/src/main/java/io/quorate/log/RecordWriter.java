@@ -59,7 +59,7 @@ final class RecordWriter implements Journal {
   }
 
   @Override
-  public void granted(Leadership leadership) {
+  public void voted(Leadership leadership) {
     RecordCodec.write(begin(RecordFormat.Type.GRANTED), leadership);
     end();
   }

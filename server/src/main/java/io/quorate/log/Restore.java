@@ -117,7 +117,7 @@ public final class Restore {
 
   private static void begin(Storage storage) throws IOException {
     storage.create(ATTEMPT).close();
-    storage.forceDirectory();
+    storage.fsyncDirectory();
     for (String file : storage.list()) {
       if (!file.equals(ATTEMPT)) {
         storage.delete(file);
@@ -132,7 +132,7 @@ public final class Restore {
   private static void writeLog(Storage storage, long incarnation) throws IOException {
     try (StorageFile out = storage.create(SegmentFormat.name(1))) {
       out.write(SegmentFormat.header(1, POSITION, incarnation), 0);
-      out.force();
+      out.fsync();
     }
   }
 
@@ -147,7 +147,7 @@ public final class Restore {
       summary = SnapshotFile.read(name, snapshot, copy);
       checkStandalone(name, summary);
       copy.end();
-      out.force();
+      out.fsync();
     } catch (RefusedException | CorruptionException unusable) {
       storage.delete(unfinished);
       storage.delete(ATTEMPT);

@@ -28,7 +28,7 @@ final class SegmentWriter {
   private final int segmentBytes;
   private final LongSupplier nanoTime;
   private final Segments segments;
-  private final Spare spare;
+  private final PreallocatedSegment spare;
   private final GroupFormat groups;
   private final long incarnation;
   private final Durations forces = new Durations();
@@ -53,15 +53,15 @@ final class SegmentWriter {
   /** Whether a force has begun and not succeeded: the page cache may differ from the disk. */
   private boolean isDoubtful;
 
-  private final Shortage shortage;
+  private final DiskFullBackoff shortage;
 
   SegmentWriter(DataDirectory directory, int segmentBytes, LongSupplier nanoTime) {
     this.segmentBytes = segmentBytes;
     this.nanoTime = nanoTime;
     this.incarnation = directory.incarnation();
-    this.shortage = new Shortage(nanoTime);
+    this.shortage = new DiskFullBackoff(nanoTime);
     this.segments = new Segments(directory.storage());
-    this.spare = new Spare(directory.storage());
+    this.spare = new PreallocatedSegment(directory.storage());
     this.groups = new GroupFormat(incarnation);
     int largestGroup = Math.min(GroupFormat.FULL_BYTES, segmentBytes);
     this.output = ByteBuffer.allocateDirect(GroupFormat.HEADER_BYTES + largestGroup);
@@ -169,7 +169,7 @@ final class SegmentWriter {
     long sizeBytes = spare.readyBytes();
     StorageFile file = spare.file();
     file.write(SegmentFormat.header(next, written, incarnation), 0);
-    file.force();
+    file.fsync();
     spare.markTaken();
     Current full = current;
     if (full != null) {
@@ -190,7 +190,7 @@ final class SegmentWriter {
     }
     isDoubtful = true;
     long began = nanoTime.getAsLong();
-    segment().file().force();
+    segment().file().fsync();
     forces.add(nanoTime.getAsLong() - began);
     isDoubtful = false;
     forcedPlace = segment().place();
@@ -206,7 +206,7 @@ final class SegmentWriter {
     if (reader.skip() < segment.place()) {
       throw new IOException("a force failed, and what was to be forced is gone");
     }
-    Mending.rewrite(segment.file(), forcedPlace, segment.place());
+    TailRepair.rewrite(segment.file(), forcedPlace, segment.place());
   }
 
   /** Prepares more of the next segment. */

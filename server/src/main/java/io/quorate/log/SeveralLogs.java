@@ -86,9 +86,9 @@ final class SeveralLogs {
         storage.delete(file);
       }
     }
-    storage.forceDirectory();
+    storage.fsyncDirectory();
     storage.rename(JOINED, JOINED_NAME);
-    storage.forceDirectory();
+    storage.fsyncDirectory();
   }
 
   /**
@@ -147,7 +147,7 @@ final class SeveralLogs {
       storage.rename(name.getValue(), aside);
       LOG.warn("{}: a file of an earlier start is kept as {}: {}", storage.name(), aside, why);
     }
-    storage.forceDirectory();
+    storage.fsyncDirectory();
   }
 
   private NodeState state(List<Named> oldestFirst)
@@ -211,7 +211,7 @@ final class SeveralLogs {
 
   private NodeState joined(NodeState older, NodeState newer) {
     Leadership granted =
-        older.granted().epoch() > newer.granted().epoch() ? older.granted() : newer.granted();
+        older.votedFor().epoch() > newer.votedFor().epoch() ? older.votedFor() : newer.votedFor();
     boolean further = newer.appliedVersion() >= older.appliedVersion();
     NodeState state = newer;
     if (newer.isUninitialised() || (tells(older.epochState(), newer.epochState()) && !further)) {
@@ -221,8 +221,8 @@ final class SeveralLogs {
         && !tells(newer.epochState(), older.epochState())) {
       add(older, newer, granted);
     }
-    if (granted.epoch() > state.granted().epoch()) {
-      state.replay().granted(granted);
+    if (granted.epoch() > state.votedFor().epoch()) {
+      state.replay().voted(granted);
     }
     return state;
   }
@@ -274,11 +274,11 @@ final class SeveralLogs {
         }
       }
       out.write(writer.end(0), place);
-      out.force();
+      out.fsync();
     }
     Snapshots.read(storage, unfinished, identity.incarnation(), Snapshots.NOBODY);
     storage.rename(unfinished, JOINED);
-    storage.forceDirectory();
+    storage.fsyncDirectory();
   }
 
   private static long append(StorageFile out, SnapshotFile.Writer writer, long place)

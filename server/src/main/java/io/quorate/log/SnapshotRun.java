@@ -136,7 +136,7 @@ public final class SnapshotRun {
       throw new IllegalStateException("no file was begun");
     }
     append(out, writer.end(through));
-    out.force();
+    out.fsync();
     out.close();
     summary = Snapshots.read(storage, unfinished, head.incarnation(), Snapshots.NOBODY);
     log.commit().want(through);
@@ -146,7 +146,7 @@ public final class SnapshotRun {
 
   private Phase name() throws IOException {
     storage.rename(unfinished, Snapshots.name(head.position()));
-    storage.forceDirectory();
+    storage.fsyncDirectory();
     return Phase.TIDYING;
   }
 

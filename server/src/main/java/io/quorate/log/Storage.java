@@ -33,7 +33,7 @@ public interface Storage extends StoredFiles, AutoCloseable {
   void delete(String file) throws IOException;
 
   /** Forces created, renamed and deleted names to the disk. */
-  void forceDirectory() throws IOException;
+  void fsyncDirectory() throws IOException;
 
   /** About how many more bytes the file system has room for. */
   long usableBytes() throws IOException;

@@ -22,7 +22,7 @@ public interface StorageFile extends Closeable {
   void write(ByteBuffer bytes, long place) throws IOException;
 
   /** Forces all writes to the disk. After a failure it is unknown which of them are there. */
-  void force() throws IOException;
+  void fsync() throws IOException;
 
   /** The size of the file. */
   long sizeBytes() throws IOException;

@@ -10,10 +10,10 @@ import io.quorate.access.UnusableFileException;
 import io.quorate.core.data.Membership;
 import io.quorate.core.state.NodeState;
 import io.quorate.http.HttpServer;
-import io.quorate.http.forward.CloneCheck;
+import io.quorate.node.control.CloneCheck;
 import io.quorate.http.forward.LeaderConnections;
-import io.quorate.http.forward.Spare;
-import io.quorate.http.forward.StartSettings;
+import io.quorate.node.control.SpareController;
+import io.quorate.node.control.SettingsPusher;
 import io.quorate.log.ReadProgress;
 import io.quorate.node.config.HeapShares;
 import io.quorate.node.config.NodeConfig;
@@ -21,7 +21,7 @@ import io.quorate.node.config.StoredMembers;
 import io.quorate.node.config.Variable;
 import io.quorate.node.config.WrongVariableException;
 import io.quorate.node.logs.LogFacts;
-import io.quorate.replication.LiveNode;
+import io.quorate.replication.NodeDriver;
 import io.quorate.replication.Persistence;
 import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.Fatal;
@@ -60,7 +60,7 @@ final class Node {
   private final NodeConfig config;
   private final EventLoopGroup loops;
   private final HttpServer http;
-  private final LiveNode live;
+  private final NodeDriver live;
   private final @Nullable OpenDisk disk;
   private final AtomicBoolean stopping;
   private final String url;
@@ -69,7 +69,7 @@ final class Node {
       NodeConfig config,
       EventLoopGroup loops,
       HttpServer http,
-      LiveNode live,
+      NodeDriver live,
       @Nullable OpenDisk disk,
       AtomicBoolean stopping,
       String url) {
@@ -114,7 +114,7 @@ final class Node {
       if (credentials.tls() != Credentials.Tls.OFF) {
         LOG.info("TLS is {}, made by {}", credentials.tls(), Credentials.madeBy());
       }
-      OpenDoors.warning(config.bindAddress(), credentials.standing()).ifPresent(LOG::warn);
+      SecurityWarnings.warning(config.bindAddress(), credentials.standing()).ifPresent(LOG::warn);
       return node;
     } catch (CannotStartException | WrongVariableException cannot) {
       close(loops);
@@ -172,8 +172,8 @@ final class Node {
             incarnation,
             startedNanos);
     Failover failover = disk == null ? Failover.inMemory() : disk.failover();
-    LiveNode live =
-        new LiveNode(
+    NodeDriver live =
+        new NodeDriver(
             identity,
             owner,
             transport.clientChannel(),
@@ -215,7 +215,7 @@ final class Node {
     live.start().toCompletableFuture().join();
     reading.cancel(false);
     if (config.role() == Role.LEADER && disk != null && !ignoresList) {
-      new StartSettings(
+      new SettingsPusher(
               config.settings(),
               config.followerUrls().size(),
               addresses.forNodes(),
@@ -229,7 +229,7 @@ final class Node {
       cloneCheck.start();
     }
     if (!config.spareFor().isEmpty()) {
-      new Spare(
+      new SpareController(
               config.spareFor(),
               addresses.forNodes(),
               config.leaseNanos(),

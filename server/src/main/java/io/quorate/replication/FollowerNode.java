@@ -9,7 +9,7 @@ import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Role;
-import io.quorate.replication.format.LeaderCard;
+import io.quorate.replication.format.LeaderInfo;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** What a node shows to clients while it does not lead. */
 final class FollowerNode implements FollowerReplica, PublishedRole {
 
-  private final LiveNode live;
+  private final NodeDriver live;
   private final boolean leadsOn;
 
   private volatile boolean caughtUp;
@@ -27,7 +27,7 @@ final class FollowerNode implements FollowerReplica, PublishedRole {
   /** Why no leader is known; null when one is. */
   private volatile @Nullable String leaderless = "no leader has made contact";
 
-  FollowerNode(LiveNode live) {
+  FollowerNode(NodeDriver live) {
     this.live = live;
     this.leadsOn = live.core().view().reconfiguring();
   }
@@ -110,7 +110,7 @@ final class FollowerNode implements FollowerReplica, PublishedRole {
   private NodeStatus statusNow() {
     Node core = live.core();
     Identity identity = live.identity();
-    LeaderCard leader = leaderUrl().isEmpty() ? null : live.requests().leader();
+    LeaderInfo leader = leaderUrl().isEmpty() ? null : live.requests().leader();
     Membership members = leader == null ? null : leader.members();
     return new NodeStatus(
         identity.id(),

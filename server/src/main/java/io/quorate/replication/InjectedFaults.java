@@ -3,7 +3,7 @@ package io.quorate.replication;
 import io.netty.channel.EventLoop;
 import io.quorate.core.data.Key;
 import io.quorate.core.store.Store;
-import io.quorate.core.store.TestDoor;
+import io.quorate.core.store.FaultInjector;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.link.Links;
@@ -22,8 +22,8 @@ record InjectedFaults(EventLoop loop, Store store, Links links) {
     return CompletableFuture.supplyAsync(
         () ->
             switch (alteration) {
-              case BYTE -> TestDoor.flipByte(store, key);
-              case VERSION -> TestDoor.raiseVersion(store, key);
+              case BYTE -> FaultInjector.flipByte(store, key);
+              case VERSION -> FaultInjector.raiseVersion(store, key);
             },
         loop);
   }

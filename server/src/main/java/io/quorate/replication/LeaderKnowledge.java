@@ -3,7 +3,7 @@ package io.quorate.replication;
 import static java.util.Comparator.comparingLong;
 
 import io.netty.channel.EventLoop;
-import io.quorate.core.LeaderAddress;
+import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.Node;
 import io.quorate.core.data.Membership;
 import io.quorate.core.leader.Leader;

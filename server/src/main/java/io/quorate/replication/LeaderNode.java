@@ -1,8 +1,8 @@
 package io.quorate.replication;
 
 import io.netty.channel.EventLoop;
-import io.quorate.core.HandoverOutcome;
-import io.quorate.core.data.Token;
+import io.quorate.core.membership.TransitionOutcome;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.ServingState;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** What a node shows to clients while it leads. Passes writes to the core's loop. */
 final class LeaderNode implements LeaderReplica, PublishedRole {
 
-  private final LiveNode live;
+  private final NodeDriver live;
   private final EventLoop loop;
   private final Leader leader;
 
@@ -41,7 +41,7 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
   private final List<FollowerLink> links;
 
   private final LeaderReports reports;
-  private final MemberOrders orders;
+  private final MembershipRequests orders;
   private final WriteSamples samples;
   private final Background comparisons = new Background("convergence");
 
@@ -61,7 +61,7 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
    *
    * @param leader the core's leader while this object is shown
    */
-  LeaderNode(LiveNode live, Leader leader, Settings settings) {
+  LeaderNode(NodeDriver live, Leader leader, Settings settings) {
     this.live = live;
     this.loop = live.loop();
     this.leader = leader;
@@ -69,7 +69,7 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
     this.links = live.links().present().subList(0, leader.followers().known());
     this.followerIds = links.stream().map(FollowerLink::nodeId).toList();
     this.reports = new LeaderReports(live, leader, links);
-    this.orders = new MemberOrders(live, leader, reports);
+    this.orders = new MembershipRequests(live, leader, reports);
     this.samples = new WriteSamples(leader, links.size());
     for (int follower = 0; follower < links.size(); follower++) {
       int which = follower;
@@ -155,7 +155,7 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
     live.core().put(asked, nowNanos);
     long version = leader.lastVersion();
     if (version > before) {
-      samples.appended(new Token(leader.leadership().epoch(), version), asked.required(), nowNanos);
+      samples.appended(new Revision(leader.leadership().epoch(), version), asked.required(), nowNanos);
     }
   }
 
@@ -249,7 +249,7 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
   }
 
   @Override
-  public CompletionStage<Optional<WriteReport>> find(Token token) {
+  public CompletionStage<Optional<WriteReport>> find(Revision token) {
     return live.onLoop(() -> Optional.ofNullable(leader.write(token)).map(reports::write));
   }
 
@@ -300,7 +300,7 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
             now);
   }
 
-  private Transition moved(HandoverOutcome outcome, int follower, String id) {
+  private Transition moved(TransitionOutcome outcome, int follower, String id) {
     return switch (outcome.kind()) {
       case DONE ->
           new Transition.Moved(live.identity().id(), id, outcome.epoch(), outcome.pausedNanos());

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderReports {
 
-  private final LiveNode live;
+  private final NodeDriver live;
   private final Identity identity;
   private final Leader leader;
   private final List<FollowerLink> links;
@@ -43,7 +43,7 @@ final class LeaderReports {
    *
    * @param links that leadership's links, in the order of the followers
    */
-  LeaderReports(LiveNode live, Leader leader, List<FollowerLink> links) {
+  LeaderReports(NodeDriver live, Leader leader, List<FollowerLink> links) {
     this.live = live;
     this.identity = live.identity();
     this.leader = leader;
@@ -261,7 +261,7 @@ final class LeaderReports {
     return "has caught up"
         + (waiting == null
             ? ""
-            : ", and write " + waiting.last().token() + " waits for its quorum");
+            : ", and write " + waiting.last().revision() + " waits for its quorum");
   }
 
   WriteReport write(WriteView write) {

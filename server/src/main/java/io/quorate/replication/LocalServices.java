@@ -3,9 +3,9 @@ package io.quorate.replication;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
-import io.quorate.core.PromotionOutcome;
+import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.state.Reached;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.EventTexts;
@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 /** Passes the requests that do not depend on the node's role to the parts that handle them. */
 final class LocalServices implements NodeServices {
 
-  private final LiveNode live;
+  private final NodeDriver live;
   private final EventLoop loop;
   private final Node core;
   private final StateExport export;
   private final InjectedFaults faults;
 
-  LocalServices(LiveNode live, StateExport export) {
+  LocalServices(NodeDriver live, StateExport export) {
     this.live = live;
     this.loop = live.loop();
     this.core = live.core();
@@ -39,7 +39,7 @@ final class LocalServices implements NodeServices {
   }
 
   @Override
-  public CompletionStage<ReplicationAnswer> onReplication(
+  public CompletionStage<ReplicationResponse> onReplication(
       String path, @Nullable String formats, @Nullable String cluster, ByteBuf body) {
     return live.requests().answer(path, formats, cluster, body);
   }
@@ -77,14 +77,14 @@ final class LocalServices implements NodeServices {
   }
 
   @Override
-  public CompletableFuture<Reached> awaitVersion(Token token, long timeoutNanos) {
+  public CompletableFuture<Reached> awaitVersion(Revision token, long timeoutNanos) {
     CompletableFuture<Reached> ended = new CompletableFuture<>();
     long deadline = System.nanoTime() + timeoutNanos;
     loop.execute(() -> awaitVersion(token, deadline, ended));
     return ended;
   }
 
-  private void awaitVersion(Token token, long deadlineNanos, CompletableFuture<Reached> ended) {
+  private void awaitVersion(Revision token, long deadlineNanos, CompletableFuture<Reached> ended) {
     if (ended.isCancelled()) {
       return;
     }
@@ -113,7 +113,7 @@ final class LocalServices implements NodeServices {
   }
 
   @Override
-  public <T> CompletionStage<T> still(Function<Store, T> read) {
+  public <T> CompletionStage<T> readOnEventLoop(Function<Store, T> read) {
     return live.onLoop(() -> read.apply(core.store()));
   }
 
@@ -124,7 +124,7 @@ final class LocalServices implements NodeServices {
 
   @Override
   public CompletionStage<WatchStart> watch(
-      @Nullable Token after, Key prefix, long heartbeatNanos, EventTexts texts) {
+      @Nullable Revision after, Key prefix, long heartbeatNanos, EventTexts texts) {
     return live.watches().begin(after, prefix, heartbeatNanos, texts);
   }
 

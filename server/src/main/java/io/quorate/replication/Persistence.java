@@ -41,7 +41,7 @@ public record Persistence(@Nullable Log log, @Nullable LogThreads threads, @Null
 
   /** Null where everything is in memory. On the node's loop. */
   Measures.@Nullable OfLog measures() {
-    return log == null ? null : new Measures.OfLog(log.counts(), log.roomBytes());
+    return log == null ? null : new Measures.OfLog(log.counts(), log.freeBytes());
   }
 
   /** Persists all that was appended to the log, and closes it. Blocks. */

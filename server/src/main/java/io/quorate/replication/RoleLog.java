@@ -3,7 +3,7 @@ package io.quorate.replication;
 import io.quorate.core.Node;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Membership;
-import io.quorate.core.state.Grants;
+import io.quorate.core.state.ElectionQuorum;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,10 +33,10 @@ final class RoleLog {
   /** How many nodes may be lost, and what would allow more. */
   private static String elections(Node core) {
     Membership members = core.state().membership();
-    int nodes = members == null ? 1 : members.votes().size();
+    int nodes = members == null ? 1 : members.config().size();
     int least = core.minWriteQuorum();
-    int lost = nodes - Grants.needed(nodes - 1, least);
-    boolean more = lost < nodes - Grants.needed(nodes - 1, nodes);
+    int lost = nodes - ElectionQuorum.needed(nodes - 1, least);
+    boolean more = lost < nodes - ElectionQuorum.needed(nodes - 1, nodes);
     return lost
         + " of "
         + nodes

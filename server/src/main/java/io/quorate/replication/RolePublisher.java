@@ -1,7 +1,7 @@
 package io.quorate.replication;
 
 import io.quorate.core.Node;
-import io.quorate.core.RoleState.LeaderRole;
+import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.data.Membership;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.ServingState;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Publishes the core's role to the HTTP layer and the log. Runs on the core's loop. */
 final class RolePublisher {
 
-  private final LiveNode live;
+  private final NodeDriver live;
   private final Node core;
   private final Failover failover;
   private final Consumer<Replica> subscriber;
@@ -36,7 +36,7 @@ final class RolePublisher {
   /**
    * @param subscriber receives the role at the start and at every change
    */
-  RolePublisher(LiveNode live, Failover failover, Consumer<Replica> subscriber) {
+  RolePublisher(NodeDriver live, Failover failover, Consumer<Replica> subscriber) {
     this.live = live;
     this.core = live.core();
     this.failover = failover;

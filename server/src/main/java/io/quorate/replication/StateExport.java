@@ -17,7 +17,7 @@ final class StateExport {
   private final EventLoop loop;
   private final Node core;
   private final int minWriteQuorum;
-  private final StateMoments moments;
+  private final SnapshotBarrier moments;
   private final Background background = new Background("snapshot");
 
   /**
@@ -27,7 +27,7 @@ final class StateExport {
     this.loop = loop;
     this.core = core;
     this.minWriteQuorum = minWriteQuorum;
-    this.moments = new StateMoments(loop, this::isAtOneVersion);
+    this.moments = new SnapshotBarrier(loop, this::isAtOneVersion);
   }
 
   /** A stream that has not begun. Any thread may call. */

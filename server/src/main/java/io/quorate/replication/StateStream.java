@@ -24,7 +24,7 @@ final class StateStream implements SnapshotStream {
 
   private final EventLoop loop;
   private final Background background;
-  private final StateMoments moments;
+  private final SnapshotBarrier moments;
   private final Store store;
   private final Supplier<SnapshotFile.Head> head;
   private final long limitBytes;
@@ -44,7 +44,7 @@ final class StateStream implements SnapshotStream {
   StateStream(
       EventLoop loop,
       Background background,
-      StateMoments moments,
+      SnapshotBarrier moments,
       Store store,
       Supplier<SnapshotFile.Head> head,
       long limitBytes) {

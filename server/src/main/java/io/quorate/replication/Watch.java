@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.state.Feed;
 import io.quorate.core.state.FeedPart;
 import io.quorate.core.state.FeedWaits;
@@ -42,7 +42,7 @@ final class Watch implements WatchStream {
   private final long heartbeatNanos;
 
   /** Every matching event through this one was sent. */
-  private Token after;
+  private Revision after;
 
   /** The event that was sent in part; null between two events. */
   private EventTexts.@Nullable Text begun;
@@ -78,7 +78,7 @@ final class Watch implements WatchStream {
       Watches watches,
       Feed feed,
       EventTexts texts,
-      Token after,
+      Revision after,
       Key prefix,
       long heartbeatNanos) {
     this.loop = loop;
@@ -173,8 +173,8 @@ final class Watch implements WatchStream {
   private void take(FeedPart found) {
     List<byte[]> part = new ArrayList<>();
     int room = EventTexts.PART_BYTES;
-    Token last = after;
-    for (Token event : found.events()) {
+    Revision last = after;
+    for (Revision event : found.events()) {
       EventTexts.Text text = texts.of(event, feed);
       byte[] bytes = text.bytes();
       if (bytes == null || bytes.length > room) {
@@ -193,7 +193,7 @@ final class Watch implements WatchStream {
     sendEvents(part, found.reached());
   }
 
-  private void sendEvents(List<byte[]> part, Token reached) {
+  private void sendEvents(List<byte[]> part, Revision reached) {
     moveTo(reached);
     sendEvents(Unpooled.wrappedBuffer(part.toArray(byte[][]::new)));
   }
@@ -241,12 +241,12 @@ final class Watch implements WatchStream {
     }
   }
 
-  private void moveTo(Token reached) {
+  private void moveTo(Revision reached) {
     after = reached;
     bestMargin = Math.max(bestMargin, feed.margin(after));
   }
 
-  private void isNew(Token reached) {
+  private void isNew(Revision reached) {
     waiting = null;
     after = reached;
     watches.ready(this);

@@ -3,7 +3,7 @@ package io.quorate.replication;
 import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.LeaderStatus;
 import io.quorate.core.state.Feed;
@@ -43,7 +43,7 @@ final class Watches {
   private @Nullable EventTexts texts;
 
   /** How far the feed was at the last tick. */
-  private Token shown = Token.NONE;
+  private Revision shown = Revision.NONE;
 
   /** Since when the feed has not moved although there are newer writes. */
   private long heldSinceNanos;
@@ -64,15 +64,15 @@ final class Watches {
    * @param shared the encoded events, shared by all watches of this node
    */
   CompletionStage<WatchStart> begin(
-      @Nullable Token after, Key prefix, long heartbeatNanos, EventTexts shared) {
+      @Nullable Revision after, Key prefix, long heartbeatNanos, EventTexts shared) {
     return CompletableFuture.supplyAsync(
         () -> beginNow(after, prefix, heartbeatNanos, shared), loop);
   }
 
   private WatchStart beginNow(
-      @Nullable Token asked, Key prefix, long heartbeatNanos, EventTexts shared) {
+      @Nullable Revision asked, Key prefix, long heartbeatNanos, EventTexts shared) {
     Feed feed = core.feed();
-    Token after = asked == null ? feed.now() : asked;
+    Revision after = asked == null ? feed.now() : asked;
     if (!feed.reachesBackTo(after) || core.state().cluster().get().hasLost(after)) {
       return new WatchStart.Gone(feed.oldest());
     }
@@ -149,7 +149,7 @@ final class Watches {
       List.copyOf(open).forEach(watch -> watch.end(REMOVED));
       return;
     }
-    Token now = core.feed().now();
+    Revision now = core.feed().now();
     if (!now.equals(shown) || core.state().lastVersion() <= now.version()) {
       shown = now;
       heldSinceNanos = nowNanos;
@@ -170,7 +170,7 @@ final class Watches {
             + " as far as this node knows, applied through "
             + core.state().appliedVersion()
         : "held back by "
-            + write.last().token()
+            + write.last().revision()
             + ", "
             + write.acknowledgements()
             + " of "

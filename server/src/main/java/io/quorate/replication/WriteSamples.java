@@ -1,6 +1,6 @@
 package io.quorate.replication;
 
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
 import io.quorate.replication.api.LeaderReplica.SampledWrite;
 import io.quorate.replication.api.LeaderReplica.Samples;
@@ -30,7 +30,7 @@ final class WriteSamples {
   private static final int MOST_KEPT = 1_000;
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Open(Token token, int required, long sinceNanos, long[] ackNanos) {}
+  private record Open(Revision token, int required, long sinceNanos, long[] ackNanos) {}
 
   private final Leader leader;
   private final int followers;
@@ -55,7 +55,7 @@ final class WriteSamples {
   }
 
   /** The newest write got its version just now. */
-  void appended(Token token, int required, long nowNanos) {
+  void appended(Revision token, int required, long nowNanos) {
     long[] ackNanos = new long[followers];
     Arrays.fill(ackNanos, SampledWrite.NOT_YET);
     open.add(new Open(token, required, nowNanos, ackNanos));

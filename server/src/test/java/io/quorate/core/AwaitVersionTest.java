@@ -7,7 +7,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.state.Reached;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ final class AwaitVersionTest {
   }
 
   private Runnable await(long version, long deadlineNanos) {
-    return node.awaitVersion(new Token(1, version), deadlineNanos, results::add, 0);
+    return node.awaitVersion(new Revision(1, version), deadlineNanos, results::add, 0);
   }
 
   @Test

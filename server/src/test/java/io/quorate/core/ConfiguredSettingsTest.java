@@ -28,7 +28,7 @@ final class ConfiguredSettingsTest {
   private static @Nullable Membership atStart(boolean automatic) {
     NodeState state = new NodeState(LIMITS.backlogBytes());
     Replay kept = state.replay(LIMITS);
-    kept.granted(FOLLOWED);
+    kept.voted(FOLLOWED);
     kept.entered(new EpochState(FOLLOWED, 0, false, false, List.of()));
     kept.membership(KEPT);
     NodeSettings settings =

@@ -1,4 +1,5 @@
 package io.quorate.core;
+import io.quorate.core.follower.LeaderAddress;
 
 import io.quorate.core.data.Append;
 import io.quorate.core.data.Heartbeat;
@@ -38,7 +39,7 @@ public final class Cores {
   private Cores() {}
 
   /** The clock of a cluster that began at 0 ns. */
-  static ClusterClock clock() {
+   public static ClusterClock clock() {
     return new ClusterClock(WALL, new Store(), 0);
   }
 

@@ -1,4 +1,5 @@
 package io.quorate.core;
+import io.quorate.core.follower.Follower;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -86,14 +87,14 @@ final class FullFollowerTest {
   @Test
   void laterLeadersSnapshotReplacesOldKeysWithinTheStoreLimit() {
     holdOld();
-    state.grant(LATER);
+    state.voteFor(LATER);
     acceptsFullSnapshot(LATER);
   }
 
   @Test
   void recoveryOfAFullSnapshotStaysWithinTheStoreLimit() {
     Replay kept = state.replay();
-    kept.granted(FIRST);
+    kept.voted(FIRST);
     kept.entered(new EpochState(FIRST, 0, false, false, List.of()));
     for (int version = 1; version <= KEYS; version++) {
       kept.stored(put("old" + version, 1, version));
@@ -134,16 +135,16 @@ final class FullFollowerTest {
     for (int version = 1; version <= 2 * STORE_BYTES / 100; version++) {
       writes.add(put("same", 1, version));
     }
-    assertThat(state.room().isFor(writes)).isTrue();
+    assertThat(state.capacity().isFor(writes)).isTrue();
   }
 
   @Test
   void overfullStoreAcceptsDeletesAndOverwritesOfEqualSize() {
     state.apply(new Mutation(Key.of("a"), new byte[STORE_BYTES], 1, 1));
     assertThat(state.store().sizeBytes()).isGreaterThan(STORE_BYTES);
-    assertThat(state.room().isFor(List.of(put("b", 1, 2)))).isFalse();
-    assertThat(state.room().isFor(List.of(new Mutation(Key.of("a"), new byte[STORE_BYTES], 1, 2))))
+    assertThat(state.capacity().isFor(List.of(put("b", 1, 2)))).isFalse();
+    assertThat(state.capacity().isFor(List.of(new Mutation(Key.of("a"), new byte[STORE_BYTES], 1, 2))))
         .isTrue();
-    assertThat(state.room().isFor(List.of(new Mutation(Key.of("a"), null, 1, 2)))).isTrue();
+    assertThat(state.capacity().isFor(List.of(new Mutation(Key.of("a"), null, 1, 2)))).isTrue();
   }
 }

@@ -1,4 +1,5 @@
 package io.quorate.core;
+import io.quorate.core.follower.Follower;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -141,7 +142,7 @@ final class FullStoreTest {
     Follower small = new Follower(process, new NodeState(1 << 20, STORE_BYTES), 1, 0, 0, 0);
     small.onHeartbeat(Cores.heartbeat(leadership, process), 0);
     assertThat(append(small, leadership, process, 1, 1_000)).isEqualTo(Reply.Verdict.ACCEPTED);
-    assertThat(append(small, leadership, process, 2, 1_000)).isEqualTo(Reply.Verdict.NO_ROOM);
+    assertThat(append(small, leadership, process, 2, 1_000)).isEqualTo(Reply.Verdict.FULL);
     Mutation again = new Mutation(Key.of("key1"), new byte[1_000], 1, 2);
     assertThat(small.onAppend(new Append(leadership, process, 0, 0, List.of(again)), 1).verdict())
         .as("takes the place of as much")

@@ -1,6 +1,6 @@
 package io.quorate.core;
 
-import io.quorate.core.data.GrantRequest;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
@@ -31,7 +31,7 @@ public class Nowhere implements Outbox {
   public void snapshot(int follower, SnapshotChunk chunk) {}
 
   @Override
-  public void grant(int follower, long number, GrantRequest request) {}
+  public void requestVote(int follower, long number, VoteRequest request) {}
 
   @Override
   public void pull(int follower, long number, Pull pull) {}

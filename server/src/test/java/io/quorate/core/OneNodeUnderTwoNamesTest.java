@@ -1,4 +1,5 @@
 package io.quorate.core;
+import io.quorate.core.follower.Follower;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -137,7 +138,7 @@ class OneNodeUnderTwoNamesTest {
 
   private final class Ends implements Waiter {
     @Override
-    public void answered(Write write, Answer answer) {
+    public void completed(Write write, Outcome answer) {
       ends.add(answer.name());
     }
 

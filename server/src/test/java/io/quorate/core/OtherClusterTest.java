@@ -1,8 +1,9 @@
 package io.quorate.core;
+import io.quorate.core.follower.LeaderAddress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.data.GrantRequest;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
@@ -65,8 +66,8 @@ final class OtherClusterTest {
   }
 
   private Reply.Verdict grant(int minWriteQuorum, long leaseNanos) {
-    node.onGrant(
-        new GrantRequest(SECOND, Leadership.NONE, false, minWriteQuorum, leaseNanos, 0),
+    node.onVoteRequest(
+        new VoteRequest(SECOND, Leadership.NONE, false, minWriteQuorum, leaseNanos, 0),
         answers::add,
         0);
     return answers.get(answers.size() - 1).verdict();
@@ -79,9 +80,9 @@ final class OtherClusterTest {
     for (long other : new long[] {0, LEASE_NANOS - 1, LEASE_NANOS + 1}) {
       assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM, other)).isEqualTo(Reply.Verdict.OTHER_LEASE);
     }
-    assertThat(state.granted()).isEqualTo(Leadership.NONE);
+    assertThat(state.votedFor()).isEqualTo(Leadership.NONE);
     assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM, LEASE_NANOS)).isEqualTo(Reply.Verdict.ACCEPTED);
-    assertThat(state.granted()).isEqualTo(FIRST);
+    assertThat(state.votedFor()).isEqualTo(FIRST);
   }
 
   @Test
@@ -89,7 +90,7 @@ final class OtherClusterTest {
     assertThat(grant(MIN_WRITE_QUORUM + 1, LEASE_NANOS))
         .isEqualTo(Reply.Verdict.OTHER_MIN_WRITE_QUORUM);
     assertThat(grant(MIN_WRITE_QUORUM, LEASE_NANOS - 1)).isEqualTo(Reply.Verdict.OTHER_LEASE);
-    assertThat(state.granted()).isEqualTo(Leadership.NONE);
+    assertThat(state.votedFor()).isEqualTo(Leadership.NONE);
     assertThat(grant(MIN_WRITE_QUORUM, LEASE_NANOS)).isEqualTo(Reply.Verdict.ACCEPTED);
   }
 

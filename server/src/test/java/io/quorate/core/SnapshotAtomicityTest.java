@@ -1,4 +1,5 @@
 package io.quorate.core;
+import io.quorate.core.follower.Follower;
 
 import static io.quorate.core.Writes.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,7 +15,7 @@ import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.FollowerProgress;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
@@ -42,7 +43,7 @@ final class SnapshotAtomicityTest {
   }
 
   private static void holdOne(NodeState node) {
-    node.grant(FIRST);
+    node.voteFor(FIRST);
     node.enter(LED);
     node.apply(mutation("a", "before", 1, 1));
   }
@@ -84,7 +85,7 @@ final class SnapshotAtomicityTest {
     holdOne();
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
     state.incoming().show(mutation("a", "after", 1, 2));
-    state.grant(LATER);
+    state.voteFor(LATER);
     assertThat(state.incoming().isArriving()).isFalse();
     assertThat(versionOf(A)).isEqualTo(1);
     assertThat(state.head().lastVersion()).isEqualTo(1);
@@ -114,12 +115,12 @@ final class SnapshotAtomicityTest {
 
   @Test
   void incompleteFullSnapshotLeavesAnEmptyNodeEmpty() {
-    state.grant(FIRST);
+    state.voteFor(FIRST);
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 0, 0, LED));
     state.incoming().show(mutation("a", "shown", 1, 2));
     assertThat(state.store().isPartial()).isTrue();
     assertThat(state.isComplete()).isFalse();
-    state.grant(LATER);
+    state.voteFor(LATER);
     assertThat(state.store().newest(A)).isNull();
     assertThat(state.store().isPartial()).isFalse();
     assertThat(state.isComplete()).isTrue();
@@ -129,7 +130,7 @@ final class SnapshotAtomicityTest {
 
   @Test
   void enteringTheEpochDirectlyAbandonsTheIncomingSnapshot() {
-    state.grant(FIRST);
+    state.voteFor(FIRST);
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 0, 0, LED));
     state.enter(LED);
     assertThat(state.incoming().isArriving()).isFalse();
@@ -249,12 +250,12 @@ final class SnapshotAtomicityTest {
   /** The node entered an epoch empty, and was being filled when its leader went away. */
   @Test
   void takenOverStateReplacesRemainsOfAnInPlaceSnapshot() {
-    state.grant(FIRST);
+    state.voteFor(FIRST);
     state.enter(LED);
     state.incoming().begin(new SnapshotHead(FIRST, 1, 1, 0, 0, LED));
     state.incoming().show(withReceipt(B, 5));
     state.apply(mutation("a", "cut", 1, 4));
-    state.grant(LATER);
+    state.voteFor(LATER);
     assertThat(versionOf(B)).as("all there is, should nobody else have more").isEqualTo(5);
     assertThat(state.isComplete()).isFalse();
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 0, 0, LED));
@@ -276,12 +277,12 @@ final class SnapshotAtomicityTest {
    */
   private static NodeState nodeWithLostState(EpochState entered) {
     NodeState small = new NodeState(1);
-    small.grant(FIRST);
+    small.voteFor(FIRST);
     small.enter(entered);
     small.apply(mutation("a", "before", 1, 1));
     small.incoming().begin(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
     small.incoming().show(mutation("b", "cut", 1, 3));
-    small.grant(LATER);
+    small.voteFor(LATER);
     return small;
   }
 
@@ -321,10 +322,10 @@ final class SnapshotAtomicityTest {
 
   @Test
   void historyContinuesAfterAnAbandonedSnapshotIntoAnEmptyNode() {
-    state.grant(FIRST);
+    state.voteFor(FIRST);
     state.incoming().begin(new SnapshotHead(FIRST, 1, 1_000, 0, 0, LED));
     state.incoming().show(mutation("a", "shown", 1, 1_000));
-    state.grant(LATER);
+    state.voteFor(LATER);
     state.enter(new EpochState(LATER, 990, false, false, List.of()));
     state.apply(mutation("a", "later", 3, 991));
     assertThat(state.history().holdsAllAfter(990)).isTrue();
@@ -335,7 +336,7 @@ final class SnapshotAtomicityTest {
   void recoveryDiscardsAnAbandonedDifference() {
     Replay kept = replayOfPartialDifference(state);
     kept.chunkTaken(0);
-    kept.granted(LATER);
+    kept.voted(LATER);
     state.attach(Disk.NONE);
     assertThat(state.incoming().isArriving()).isFalse();
     assertThat(versionOf(A)).isEqualTo(1);
@@ -345,12 +346,12 @@ final class SnapshotAtomicityTest {
   @Test
   void recoveryReadsFromTheLogWhetherASnapshotWentInPlace() {
     NodeState small = new NodeState(1);
-    replayOfPartialDifference(small).granted(LATER);
+    replayOfPartialDifference(small).voted(LATER);
     assertThat(small.isComplete()).isTrue();
     assertThat(small.epochState()).isEqualTo(LED);
     Replay kept = replayOfPartialDifference(state);
     kept.wentInPlace();
-    kept.granted(LATER);
+    kept.voted(LATER);
     assertThat(state.isComplete()).isFalse();
     assertThat(state.epochState().isAbandoned()).isTrue();
     assertThat(versionOf(A)).isEqualTo(2);
@@ -358,7 +359,7 @@ final class SnapshotAtomicityTest {
 
   private static Replay replayOfPartialDifference(NodeState node) {
     Replay kept = node.replay();
-    kept.granted(FIRST);
+    kept.voted(FIRST);
     kept.entered(LED);
     kept.stored(mutation("a", "before", 1, 1));
     kept.installBegun(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
@@ -396,13 +397,13 @@ final class SnapshotAtomicityTest {
     NodeState small = new NodeState(1);
     holdOne(small);
     Leadership second = new Leadership(2, 20);
-    small.grant(second);
+    small.voteFor(second);
     small.incoming().begin(new SnapshotHead(second, 1, 9, 0, 0, LED));
     small.incoming().show(mutation("b", "cut", 2, 8));
-    small.grant(LATER);
+    small.voteFor(LATER);
     small.enter(new EpochState(LATER, 9, true, true, List.of()));
-    assertThat(small.history().reachesBackTo(new Token(2, 7))).isFalse();
-    assertThat(small.history().reachesBackTo(new Token(3, 9))).isTrue();
+    assertThat(small.history().reachesBackTo(new Revision(2, 7))).isFalse();
+    assertThat(small.history().reachesBackTo(new Revision(3, 9))).isTrue();
   }
 
   @Test

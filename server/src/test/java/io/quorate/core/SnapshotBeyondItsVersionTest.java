@@ -27,7 +27,7 @@ final class SnapshotBeyondItsVersionTest {
 
   @BeforeEach
   void installSnapshot() {
-    state.grant(FIRST);
+    state.voteFor(FIRST);
     state.enter(LED);
     state.apply(mutation("a", "first", 1, 1));
     state.incoming().begin(new SnapshotHead(FIRST, 1, 2, 1, 0, LED));
@@ -49,13 +49,13 @@ final class SnapshotBeyondItsVersionTest {
 
   @Test
   void historyHasAGap() {
-    state.grant(SECOND);
+    state.voteFor(SECOND);
     assertHistoryHasAGapAsLeader(state);
   }
 
   @Test
   void historyHasAGapAfterPullingOlderWritesFromAVoter() {
-    state.grant(SECOND);
+    state.voteFor(SECOND);
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 2, 0, LED));
     state.incoming().show(mutation("a", "pulled", 1, 3));
     state.incoming().complete();
@@ -67,7 +67,7 @@ final class SnapshotBeyondItsVersionTest {
     NodeState restarted = new NodeState(1 << 20);
     restarted.replay().head(state.head());
     restarted.attach(Disk.NONE);
-    restarted.grant(SECOND);
+    restarted.voteFor(SECOND);
     assertHistoryHasAGapAsLeader(restarted);
   }
 }

@@ -1,4 +1,5 @@
 package io.quorate.core;
+import io.quorate.core.follower.Follower;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

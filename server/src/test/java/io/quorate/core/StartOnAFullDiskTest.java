@@ -37,7 +37,7 @@ final class StartOnAFullDiskTest {
     Membership members = new Membership(List.of(urls), 0, 0, 0, 0);
     NodeState state = new NodeState(1 << 20);
     Replay kept = state.replay(LIMITS);
-    kept.granted(LED);
+    kept.voted(LED);
     kept.entered(new EpochState(LED, 0, true, false, List.of()));
     kept.membership(members);
     kept.stored(new Mutation(KEY, new byte[3], 1, 1));
@@ -79,7 +79,7 @@ final class StartOnAFullDiskTest {
     node.tick(0);
     node.onHeartbeatReply(0, heartbeats.number, standing(), 1);
     node.tick(2);
-    assertThat(node.state().granted()).isEqualTo(new Leadership(2, 22));
+    assertThat(node.state().votedFor()).isEqualTo(new Leadership(2, 22));
     assertThat(node.isCaughtUp()).isFalse();
     assertThat(node.servingState().describe()).contains("no room on this node's disk");
   }
@@ -111,12 +111,12 @@ final class StartOnAFullDiskTest {
     }
 
     @Override
-    public long roomBytes() {
+    public long freeBytes() {
       return full ? 0 : Long.MAX_VALUE;
     }
 
     @Override
-    public void granted(Leadership leadership) {
+    public void voted(Leadership leadership) {
       position++;
     }
 

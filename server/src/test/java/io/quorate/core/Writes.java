@@ -15,11 +15,11 @@ public final class Writes {
 
   /** Remembers how its writes ended. */
   public static final class RecordingWaiter implements Waiter {
-    public final List<Answer> answers = new ArrayList<>();
+    public final List<Outcome> answers = new ArrayList<>();
     final List<Refusal> refusals = new ArrayList<>();
 
     @Override
-    public void answered(Write write, Answer answer) {
+    public void completed(Write write, Outcome answer) {
       answers.add(answer);
     }
 

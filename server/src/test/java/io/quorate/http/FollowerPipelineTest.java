@@ -20,7 +20,7 @@ final class FollowerPipelineTest {
   void followerServesLocalReadsAndRedirectsConfirmedOnes() {
     assertThat(wire.ask("GET", "/v1/kv/k").text()).isEqualTo("v");
     assertThat(wire.ask("GET", "/v1/kv/k?consistency=local").header("ETag")).isEqualTo("\"1.1\"");
-    Response confirmed = wire.ask("GET", "/v1/kv/k?consistency=confirmed");
+    ReceivedResponse confirmed = wire.ask("GET", "/v1/kv/k?consistency=confirmed");
     assertThat(confirmed.status()).isEqualTo(307);
     assertThat(confirmed.header("Location"))
         .isEqualTo("http://leader:8080/v1/kv/k?consistency=confirmed");
@@ -29,7 +29,7 @@ final class FollowerPipelineTest {
   @Test
   void followerRefusesReadsUntilItHasCaughtUp() {
     follower.caughtUp = false;
-    Response get = wire.ask("GET", "/v1/kv/k");
+    ReceivedResponse get = wire.ask("GET", "/v1/kv/k");
     assertThat(get.status()).isEqualTo(503);
     assertThat(get.header("Retry-After")).isEqualTo("1");
   }
@@ -45,14 +45,14 @@ final class FollowerPipelineTest {
     "POST, /v1/switchover?to=f1"
   })
   void followerRedirectsRequestsThatOnlyTheLeaderCanAnswer(String method, String target) {
-    Response sent = wire.ask(method, target);
+    ReceivedResponse sent = wire.ask(method, target);
     assertThat(sent.status()).isEqualTo(307);
     assertThat(sent.header("Location")).isEqualTo("http://leader:8080" + target);
     assertThat(sent.header("Content-Type")).isEqualTo("application/problem+json");
     assertThat(sent.text().contains("\"outcome\":\"not_applied\""))
         .isEqualTo(!method.equals("GET"));
     follower.node.leaderSearch.found = Optional.empty();
-    Response nowhere = wire.ask(method, target);
+    ReceivedResponse nowhere = wire.ask(method, target);
     assertThat(nowhere.status()).isEqualTo(503);
     assertThat(nowhere.header("Retry-After")).isEqualTo("1");
   }
@@ -88,7 +88,7 @@ final class FollowerPipelineTest {
   void replicationReceivesItsPathAndWholeBody() {
     HttpOptions small = TestOptions.withMaxValueBytes(10);
     Wire link = new Wire(follower, small);
-    Response answer = link.askWith("POST", "/v1/replication/append", "x".repeat(100_000));
+    ReceivedResponse answer = link.askWith("POST", "/v1/replication/append", "x".repeat(100_000));
     assertThat(answer.status()).isEqualTo(200);
     assertThat(answer.text()).isEqualTo("append 100000");
     assertThat(answer.header("Content-Type")).isEqualTo("application/octet-stream");
@@ -125,7 +125,7 @@ final class FollowerPipelineTest {
   @Test
   void failureIsAnsweredAsInternalErrorWithoutItsTrace() {
     follower.node.digest = CompletableFuture.failedFuture(new IllegalStateException("planted"));
-    Response failed = wire.ask("GET", "/v1/digest");
+    ReceivedResponse failed = wire.ask("GET", "/v1/digest");
     assertThat(failed.status()).isEqualTo(500);
     assertThat(failed.text()).doesNotContain("planted").doesNotContain("Exception");
     assertThat(wire.isOpen()).isFalse();
@@ -135,7 +135,7 @@ final class FollowerPipelineTest {
   void digestIsRefusedTemporarilyWhenTooManyRun() {
     follower.node.digest =
         CompletableFuture.failedFuture(new RejectedExecutionException("planted"));
-    Response refused = wire.ask("GET", "/v1/digest");
+    ReceivedResponse refused = wire.ask("GET", "/v1/digest");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isNotNull();
     assertThat(wire.isOpen()).isTrue();
@@ -145,7 +145,7 @@ final class FollowerPipelineTest {
   @CsvSource({"404, nope", "400, not a valid request"})
   void unreadableReplicationRequestIsAnsweredWithAProblem(int status, String detail) {
     follower.node.replicationStatus = status;
-    Response refused = wire.askWith("POST", "/v1/replication/nope", "x");
+    ReceivedResponse refused = wire.askWith("POST", "/v1/replication/nope", "x");
     refused.assertNotApplied(status);
     assertThat(refused.text()).contains(detail);
     assertThat(wire.isOpen()).isTrue();
@@ -154,7 +154,7 @@ final class FollowerPipelineTest {
   @Test
   void refusalOfALeadershipUsesTheReplicationFormat() {
     follower.node.replicationStatus = 409;
-    Response refused = wire.askWith("POST", "/v1/replication/append", "x");
+    ReceivedResponse refused = wire.askWith("POST", "/v1/replication/append", "x");
     assertThat(refused.status()).isEqualTo(409);
     assertThat(refused.header("Content-Type")).isEqualTo("application/octet-stream");
     assertThat(refused.text()).isEqualTo("append 1");

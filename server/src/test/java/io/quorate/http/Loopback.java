@@ -51,8 +51,8 @@ public final class Loopback implements AutoCloseable {
   }
 
   /** All that comes until the other side closes. */
-  public static List<Response> untilClosed(Socket socket) throws IOException {
-    return Response.parse(socket.getInputStream().readAllBytes(), false);
+  public static List<ReceivedResponse> untilClosed(Socket socket) throws IOException {
+    return ReceivedResponse.parse(socket.getInputStream().readAllBytes(), false);
   }
 
   @Override

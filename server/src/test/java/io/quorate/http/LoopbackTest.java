@@ -36,7 +36,7 @@ final class LoopbackTest {
           Wire.request("PUT", "/v1/kv/k", "v".repeat(300_000))
               + Wire.request("GET", "/v1/kv/k", "").repeat(20)
               + Wire.request("GET", "/v1/kv/k", "", "Connection: close"));
-      List<Response> responses = Loopback.untilClosed(socket);
+      List<ReceivedResponse> responses = Loopback.untilClosed(socket);
       assertThat(responses).hasSize(22).allMatch(response -> response.status() == 200);
       assertThat(responses.get(21).body()).hasSize(300_000);
     }
@@ -50,7 +50,7 @@ final class LoopbackTest {
           socket, Wire.request("PUT", "/v1/kv/k", "v") + Wire.request("GET", "/v1/kv/k", ""));
       socket.shutdownOutput();
       assertThat(Loopback.untilClosed(socket))
-          .extracting(Response::status)
+          .extracting(ReceivedResponse::status)
           .containsExactly(200, 200);
     }
   }
@@ -76,7 +76,7 @@ final class LoopbackTest {
     int port = loopback.serve(new HttpServer(HttpOptions.DEFAULT), leader);
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(socket, Wire.request("PUT", "/v1/kv/k", "v".repeat(3_000_000)));
-      assertThat(Loopback.untilClosed(socket)).extracting(Response::status).containsExactly(413);
+      assertThat(Loopback.untilClosed(socket)).extracting(ReceivedResponse::status).containsExactly(413);
       assertThat(leader.lastVersion()).isZero();
     }
   }
@@ -104,7 +104,7 @@ final class LoopbackTest {
       assertThat(second.getInputStream().read()).isEqualTo('H');
       try (Socket third = Loopback.connect(port)) {
         Loopback.send(third, Wire.request("GET", "/livez", ""));
-        Response refused = Loopback.untilClosed(third).get(0);
+        ReceivedResponse refused = Loopback.untilClosed(third).get(0);
         assertThat(refused.status()).isEqualTo(503);
         assertThat(refused.header("Retry-After")).isEqualTo("1");
         assertThat(refused.header("Content-Type")).isEqualTo("application/problem+json");
@@ -132,7 +132,7 @@ final class LoopbackTest {
         leader.deliver(0, version);
       }
       Loopback.send(socket, Wire.request("GET", "/livez", "", "Connection: close"));
-      List<Response> responses = Loopback.untilClosed(socket);
+      List<ReceivedResponse> responses = Loopback.untilClosed(socket);
       assertThat(responses).hasSize(51);
       for (int i = 0; i < 50; i++) {
         assertThat(responses.get(i).text()).contains("\"key\":\"k" + i + "\"");
@@ -155,7 +155,7 @@ final class LoopbackTest {
       // Until the socket is full, and nothing more is asked for.
       await().during(Duration.ofMillis(300)).until(snapshot.asked::get, new Unchanged()::holds);
       assertThat(snapshot.asked.get()).isPositive().isLessThan(parts / 2);
-      Response whole = Loopback.untilClosed(socket).get(0);
+      ReceivedResponse whole = Loopback.untilClosed(socket).get(0);
       assertThat(whole.body()).hasSize(parts * (64 << 10));
       assertThat(snapshot.asked).hasValue(parts + 1);
       await().until(() -> snapshot.closed.get() == 1);
@@ -205,8 +205,8 @@ final class LoopbackTest {
       idle.getInputStream().readAllBytes();
       assertThat(stopped).isNotDone();
       leader.deliver(0, 1);
-      List<Response> responses = Loopback.untilClosed(busy);
-      assertThat(responses).extracting(Response::status).containsExactly(200);
+      List<ReceivedResponse> responses = Loopback.untilClosed(busy);
+      assertThat(responses).extracting(ReceivedResponse::status).containsExactly(200);
       assertThat(responses.get(0).header("Connection")).isEqualTo("close");
       await().until(stopped::isDone);
     }

@@ -38,7 +38,7 @@ final class RoleChangeTest {
   }
 
   /** The next answer; its head has the length of the body. */
-  private static Response read(Socket socket) throws IOException {
+  private static ReceivedResponse read(Socket socket) throws IOException {
     StringBuilder head = new StringBuilder();
     while (head.indexOf("\r\n\r\n") < 0) {
       int next = socket.getInputStream().read();
@@ -47,10 +47,10 @@ final class RoleChangeTest {
     }
     String length = head.toString().replaceAll("(?s).*content-length: (\\d+).*", "$1");
     byte[] body = socket.getInputStream().readNBytes(Integer.parseInt(length));
-    return Response.parse((head + new String(body, ISO_8859_1)).getBytes(ISO_8859_1), false).get(0);
+    return ReceivedResponse.parse((head + new String(body, ISO_8859_1)).getBytes(ISO_8859_1), false).get(0);
   }
 
-  private static Response ask(Socket socket, String request) throws IOException {
+  private static ReceivedResponse ask(Socket socket, String request) throws IOException {
     Loopback.send(socket, request);
     return read(socket);
   }

@@ -34,7 +34,7 @@ final class StartingNodeTest {
     "GET, /nowhere",
   })
   void otherRequestsAreRefusedWithProgressAndRetryAfter(String method, String target) {
-    Response refused = wire.ask(method, target);
+    ReceivedResponse refused = wire.ask(method, target);
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(refused.text())

@@ -10,7 +10,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.Measures;
@@ -36,7 +36,7 @@ public final class TestFollower implements FollowerReplica {
   public boolean caughtUp = true;
 
   public TestFollower() {
-    node.watchStart = new WatchStart.Gone(new Token(2, 7));
+    node.watchStart = new WatchStart.Gone(new Revision(2, 7));
     Cores.answer(follower, Cores.heartbeat(LEADERSHIP, follower.process()), 0);
     List<Mutation> write = List.of(put("k", 1));
     Cores.answer(follower, new Append(LEADERSHIP, follower.process(), 0, 0, write), 0);

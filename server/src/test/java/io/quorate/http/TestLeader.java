@@ -8,7 +8,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.SnapshotChunk;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.leader.WriteView;
@@ -96,7 +96,7 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
   public final TestNode node =
       new TestNode(this::store) {
         @Override
-        public CompletableFuture<Reached> awaitVersion(Token token, long timeoutNanos) {
+        public CompletableFuture<Reached> awaitVersion(Revision token, long timeoutNanos) {
           return awaitHere(token, timeoutNanos);
         }
       };
@@ -279,7 +279,7 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
   }
 
   @Override
-  public synchronized CompletionStage<Optional<WriteReport>> find(Token token) {
+  public synchronized CompletionStage<Optional<WriteReport>> find(Revision token) {
     WriteView write = leader.write(token);
     if (write == null) {
       return CompletableFuture.completedFuture(Optional.empty());
@@ -338,7 +338,7 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
     return node;
   }
 
-  private synchronized CompletableFuture<Reached> awaitHere(Token token, long timeoutNanos) {
+  private synchronized CompletableFuture<Reached> awaitHere(Revision token, long timeoutNanos) {
     CompletableFuture<Reached> ended = new CompletableFuture<>();
     core.awaitVersion(token, nowNanos + timeoutNanos, ended::complete, nowNanos);
     return ended;

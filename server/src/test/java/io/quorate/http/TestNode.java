@@ -3,10 +3,10 @@ package io.quorate.http;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.state.Reached;
 import io.quorate.core.store.Store;
-import io.quorate.core.store.TestDoor;
+import io.quorate.core.store.FaultInjector;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderSearch;
@@ -29,7 +29,7 @@ public class TestNode implements NodeServices {
 
   private final Supplier<Store> store;
 
-  /** What happens on the thread of the store's owner before {@link #still} gets its turn there. */
+  /** What happens on the thread of the store's owner before {@link #readOnEventLoop} gets its turn there. */
   public Runnable beforeStill = () -> {};
 
   /** How often that was called. */
@@ -60,7 +60,7 @@ public class TestNode implements NodeServices {
   public final List<String> watches = new ArrayList<>();
 
   public final TestWatch watch = new TestWatch();
-  WatchStart watchStart = new WatchStart.Begun(watch, new Token(3, 16));
+  WatchStart watchStart = new WatchStart.Begun(watch, new Revision(3, 16));
 
   public final TestLeaderSearch leaderSearch = new TestLeaderSearch();
 
@@ -69,7 +69,7 @@ public class TestNode implements NodeServices {
   }
 
   @Override
-  public <T> CompletionStage<T> still(Function<Store, T> read) {
+  public <T> CompletionStage<T> readOnEventLoop(Function<Store, T> read) {
     stills++;
     beforeStill.run();
     return CompletableFuture.completedFuture(read.apply(store.get()));
@@ -87,13 +87,13 @@ public class TestNode implements NodeServices {
 
   /** Responds with the path, the length of the body, and the same cluster header. */
   @Override
-  public CompletionStage<ReplicationAnswer> onReplication(
+  public CompletionStage<ReplicationResponse> onReplication(
       String path, @Nullable String formats, @Nullable String cluster, ByteBuf body) {
     replications++;
     String said = path + " " + body.readableBytes();
     body.release();
     return CompletableFuture.completedFuture(
-        new ReplicationAnswer(
+        new ReplicationResponse(
             replicationStatus, Unpooled.copiedBuffer(said, StandardCharsets.UTF_8), cluster));
   }
 
@@ -109,14 +109,14 @@ public class TestNode implements NodeServices {
   }
 
   @Override
-  public CompletableFuture<Reached> awaitVersion(Token token, long timeoutNanos) {
+  public CompletableFuture<Reached> awaitVersion(Revision token, long timeoutNanos) {
     awaited.add(token + " " + timeoutNanos);
     return reached;
   }
 
   @Override
   public CompletionStage<WatchStart> watch(
-      @Nullable Token after, Key prefix, long heartbeatNanos, EventTexts texts) {
+      @Nullable Revision after, Key prefix, long heartbeatNanos, EventTexts texts) {
     watches.add(after + " " + prefix + " " + heartbeatNanos);
     return CompletableFuture.completedFuture(watchStart);
   }
@@ -130,8 +130,8 @@ public class TestNode implements NodeServices {
   public CompletionStage<Boolean> alter(Key key, Alteration alteration) {
     return CompletableFuture.completedFuture(
         alteration == Alteration.BYTE
-            ? TestDoor.flipByte(store.get(), key)
-            : TestDoor.raiseVersion(store.get(), key));
+            ? FaultInjector.flipByte(store.get(), key)
+            : FaultInjector.raiseVersion(store.get(), key));
   }
 
   @Override

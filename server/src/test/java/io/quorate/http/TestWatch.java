@@ -1,6 +1,6 @@
 package io.quorate.http;
 
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.replication.api.WatchPart;
 import io.quorate.replication.api.WatchStream;
 import java.util.ArrayDeque;
@@ -51,7 +51,7 @@ public final class TestWatch implements WatchStream {
 
   @Override
   public void end(String reason) {
-    tell(new WatchPart.Cut(new Token(3, 17), reason));
+    tell(new WatchPart.Cut(new Revision(3, 17), reason));
   }
 
   @Override

@@ -103,7 +103,7 @@ final class TlsTest {
     for (String field : new String[] {"Accept: */*", "X-Slow: path"}) {
       try (Socket socket = Loopback.connect(port)) {
         Loopback.send(socket, Wire.request("GET", "/v1/kv/k", "", field));
-        Response answer = Loopback.untilClosed(socket).get(0);
+        ReceivedResponse answer = Loopback.untilClosed(socket).get(0);
         assertThat(answer.status()).isEqualTo(426);
         assertThat(answer.text()).contains("this port takes HTTPS only");
       }

@@ -73,7 +73,7 @@ final class UnreadAnswersTest {
   void slowClientIsCutOffOnlyOnceItStopsReading() {
     Throttled slow =
         new Throttled(
-            new HttpPipeline(
+            new HttpChannelInitializer(
                 HttpServer.routes(new TestFollower(), HttpOptions.DEFAULT),
                 HttpOptions.DEFAULT,
                 new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),
@@ -102,7 +102,7 @@ final class UnreadAnswersTest {
 
     private long room;
 
-    Throttled(HttpPipeline pipeline) {
+    Throttled(HttpChannelInitializer pipeline) {
       super(pipeline);
     }
 

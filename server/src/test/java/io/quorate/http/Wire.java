@@ -23,7 +23,7 @@ public final class Wire {
   private static final long AT_ONCE_NANOS = 1_000;
 
   public final EmbeddedChannel channel;
-  private final HttpPipeline pipeline;
+  private final HttpChannelInitializer pipeline;
   private final ByteArrayOutputStream received = new ByteArrayOutputStream();
 
   public Wire(Replica replica) {
@@ -40,7 +40,7 @@ public final class Wire {
 
   public Wire(Routes routes, HttpOptions options, Credentials credentials) {
     this(
-        new HttpPipeline(
+        new HttpChannelInitializer(
             new Serving(Serving.Part.of(routes, options)),
             options,
             credentials,
@@ -52,7 +52,7 @@ public final class Wire {
   /** A connection without the fast path: Netty's decoder decodes every request. */
   public static Wire withoutFastPath(Replica replica, HttpOptions options) {
     return new Wire(
-        new HttpPipeline(
+        new HttpChannelInitializer(
             new Serving(
                 new Serving.Part(HttpServer.routes(replica, options), PlainRequests.none())),
             options,
@@ -62,7 +62,7 @@ public final class Wire {
             new HttpCounts()));
   }
 
-  private Wire(HttpPipeline pipeline) {
+  private Wire(HttpChannelInitializer pipeline) {
     this.pipeline = pipeline;
     channel = new EmbeddedChannel(pipeline);
   }
@@ -100,13 +100,13 @@ public final class Wire {
     return received.toByteArray();
   }
 
-  public List<Response> responses() {
-    return Response.parse(received(), false);
+  public List<ReceivedResponse> responses() {
+    return ReceivedResponse.parse(received(), false);
   }
 
   /** The one response that has come back. */
-  public Response response() {
-    List<Response> responses = responses();
+  public ReceivedResponse response() {
+    List<ReceivedResponse> responses = responses();
     if (responses.size() != 1) {
       throw new AssertionError("not one response: " + responses);
     }
@@ -114,18 +114,18 @@ public final class Wire {
   }
 
   /** Sends a request without a body. */
-  public Response ask(String method, String target, String... fields) {
+  public ReceivedResponse ask(String method, String target, String... fields) {
     return askWith(method, target, "", fields);
   }
 
-  public Response put(String target, String value, String... fields) {
+  public ReceivedResponse put(String target, String value, String... fields) {
     return askWith("PUT", target, value, fields);
   }
 
   /** Sends a request with this body, unless it is empty. */
-  public Response askWith(String method, String target, String body, String... fields) {
+  public ReceivedResponse askWith(String method, String target, String body, String... fields) {
     send(request(method, target, body, fields));
-    List<Response> responses = Response.parse(received(), method.equals("HEAD"));
+    List<ReceivedResponse> responses = ReceivedResponse.parse(received(), method.equals("HEAD"));
     if (responses.size() != 1) {
       throw new AssertionError("not one response: " + responses);
     }

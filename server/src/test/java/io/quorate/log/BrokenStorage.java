@@ -60,9 +60,9 @@ final class BrokenStorage implements Storage {
       }
 
       @Override
-      public void force() throws IOException {
+      public void fsync() throws IOException {
         check("force " + name);
-        file.force();
+        file.fsync();
       }
 
       @Override
@@ -127,8 +127,8 @@ final class BrokenStorage implements Storage {
   }
 
   @Override
-  public void forceDirectory() throws IOException {
-    storage.forceDirectory();
+  public void fsyncDirectory() throws IOException {
+    storage.fsyncDirectory();
   }
 
   @Override

@@ -31,7 +31,7 @@ final class DamageTest {
     for (int i = 1; i <= RECORDS; i++) {
       int number = i;
       if (i % 7 == 0) {
-        process.tell(history, journal -> journal.granted(new Leadership(number, number)));
+        process.tell(history, journal -> journal.voted(new Leadership(number, number)));
       } else {
         byte[] value =
             i % 5 == 0 ? null : ("value " + i).getBytes(java.nio.charset.StandardCharsets.UTF_8);

@@ -9,7 +9,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.SnapshotHead;
-import io.quorate.core.data.Votes;
+import io.quorate.core.data.JointConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -77,7 +77,7 @@ final class JournalCalls {
   private Consumer<Journal> granted() {
     epoch++;
     Leadership leadership = new Leadership(epoch, random.nextLong());
-    return journal -> journal.granted(leadership);
+    return journal -> journal.voted(leadership);
   }
 
   private Consumer<Journal> entered(long lastVersion) {
@@ -102,9 +102,9 @@ final class JournalCalls {
   }
 
   /** Nodes have come or gone. */
-  private Votes votes() {
+  private JointConfig votes() {
     int learner = random.nextInt(3) - 1;
-    return new Votes(epoch, random.nextInt(4), random.nextInt(4), learner, Votes.NOBODY);
+    return new JointConfig(epoch, random.nextInt(4), random.nextInt(4), learner, JointConfig.NOBODY);
   }
 
   private Consumer<Journal> install(long lastVersion) {

@@ -56,7 +56,7 @@ final class LogProcess implements Log.Listener {
     call.accept(state);
     history.add(log.position(), call);
     StateHead now = state.stateHead();
-    if (!now.granted().equals(before.granted()) || !now.epochState().equals(before.epochState())) {
+    if (!now.votedFor().equals(before.votedFor()) || !now.epochState().equals(before.epochState())) {
       promised = log.position();
     }
   }

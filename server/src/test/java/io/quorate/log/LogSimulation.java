@@ -209,7 +209,7 @@ final class LogSimulation {
 
   private void mutation(LogProcess process) {
     List<Mutation> write = calls.write(process.state.lastVersion() + 1);
-    if (process.log.roomBytes() < write.stream().mapToInt(Mutation::sizeBytes).sum()) {
+    if (process.log.freeBytes() < write.stream().mapToInt(Mutation::sizeBytes).sum()) {
       tally.count("refused for want of room");
       return;
     }
@@ -225,7 +225,7 @@ final class LogSimulation {
   }
 
   private void other(LogProcess process) {
-    if (process.log.roomBytes() > 0) {
+    if (process.log.freeBytes() > 0) {
       process.tell(history, calls.other(process.state.lastVersion()));
     }
   }
@@ -282,9 +282,9 @@ final class LogSimulation {
     drain(process);
     drain(process);
     check(
-        process.failed != null || process.log.roomBytes() > settings.segmentBytes() / 3,
+        process.failed != null || process.log.freeBytes() > settings.segmentBytes() / 3,
         Promise.ROOM_COMES_BACK,
-        process.log.roomBytes() + " bytes");
+        process.log.freeBytes() + " bytes");
   }
 
   private void fault() {

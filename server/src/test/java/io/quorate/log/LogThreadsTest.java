@@ -63,7 +63,7 @@ final class LogThreadsTest {
     await().until(() -> !failures.isEmpty());
     assertThat(failures).hasSize(1);
     assertThat(failures.peek()).hasMessageContaining(bug);
-    assertThat(log.roomBytes()).isZero();
+    assertThat(log.freeBytes()).isZero();
   }
 
   @Test

@@ -225,7 +225,7 @@ public final class MemoryStorage implements Storage {
   }
 
   @Override
-  public void forceDirectory() throws IOException {
+  public void fsyncDirectory() throws IOException {
     change();
     if (failForces > 0) {
       failForces--;
@@ -294,7 +294,7 @@ public final class MemoryStorage implements Storage {
     }
 
     @Override
-    public void force() throws IOException {
+    public void fsync() throws IOException {
       checkBoot();
       change();
       if (failForces > 0) {

@@ -84,9 +84,9 @@ final class RealFilesTest {
         if (version == 1000) {
           untilPersisted(log);
         }
-        if (log.roomBytes() < 10_000) {
+        if (log.freeBytes() < 10_000) {
           untilPersisted(log);
-          await().until(() -> log.roomBytes() >= 10_000);
+          await().until(() -> log.freeBytes() >= 10_000);
         }
       }
       untilPersisted(log);
@@ -326,7 +326,7 @@ final class RealFilesTest {
     long written = log.position();
     assertThat(persisted.get()).isEqualTo(written);
     assertThat(log.counts().forced()).isLessThan(written);
-    log.granted(new Leadership(5, 6));
+    log.voted(new Leadership(5, 6));
     log.drain();
     assertThat(persisted.get()).isEqualTo(log.position());
     assertThat(log.counts().forced()).isEqualTo(log.position());
@@ -377,7 +377,7 @@ final class RealFilesTest {
       assertThat(persisted.get()).isEqualTo(log.position());
       Files.delete(ballast);
       log.skipped(version);
-      await().atMost(10, TimeUnit.SECONDS).until(() -> log.drain() > 0 && log.roomBytes() > 20_000);
+      await().atMost(10, TimeUnit.SECONDS).until(() -> log.drain() > 0 && log.freeBytes() > 20_000);
       log.stored(mutation(version + 1));
       log.drain();
       assertThat(persisted.get()).isEqualTo(log.position());
@@ -414,7 +414,7 @@ final class RealFilesTest {
       assertThat(full).hasMessageContaining("No space");
     }
     long version = 0;
-    while (log.roomBytes() >= mutation(version + 1).sizeBytes()) {
+    while (log.freeBytes() >= mutation(version + 1).sizeBytes()) {
       version++;
       log.stored(mutation(version));
       log.drain();

@@ -242,7 +242,7 @@ final class RestoreTest {
   void dataDirectoryWithoutIdentityIsNotTakenForAnUnfinishedRestore() throws Exception {
     MemoryStorage storage = new MemoryStorage(1);
     LogProcess process = start(storage);
-    process.tell(new History(), journal -> journal.granted(new Leadership(1, 1)));
+    process.tell(new History(), journal -> journal.voted(new Leadership(1, 1)));
     process.close();
     storage.delete(DataDirectory.IDENTITY);
     var before = storage.fingerprint();

@@ -35,7 +35,7 @@ final class SeveralLogsTest {
       throws Exception {
     MemoryStorage storage = new MemoryStorage(1);
     Log log = open(storage, new NodeState(1));
-    log.granted(leadership);
+    log.voted(leadership);
     log.entered(new EpochState(leadership, 0, own, false, List.of()));
     for (int i = 0; i < writes.length; i += 2) {
       byte[] value =

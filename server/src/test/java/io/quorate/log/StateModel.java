@@ -6,7 +6,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.SnapshotHead;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.state.Replay;
 import io.quorate.core.state.StateHead;
@@ -64,7 +64,7 @@ final class StateModel implements Replay {
     LogPromiseBroken.check(!hasHead && !hasCalls, Promise.REPLAY_ORDER, "a head that is not first");
     hasHead = true;
     epochState = head.epochState();
-    granted = head.granted();
+    granted = head.votedFor();
     lastVersion = head.lastVersion();
     tombstoneFloor = head.tombstoneFloor();
     complete = head.complete();
@@ -92,7 +92,7 @@ final class StateModel implements Replay {
   private void put(Mutation mutation) {
     Mutation held = entries.get(mutation.key());
     if (held == null
-        || Token.newer(mutation.epoch(), mutation.version(), held.epoch(), held.version())) {
+        || Revision.newer(mutation.epoch(), mutation.version(), held.epoch(), held.version())) {
       entries.put(mutation.key(), mutation);
     }
   }
@@ -118,7 +118,7 @@ final class StateModel implements Replay {
   }
 
   @Override
-  public void granted(Leadership leadership) {
+  public void voted(Leadership leadership) {
     hasCalls = true;
     granted = leadership;
   }

@@ -73,7 +73,7 @@ final class RareMutantsTest {
               "newer"),
           Mutant.of(
               "a candidacy without progress never ends",
-              "CandidacyTest#candidateGivesUpWhileAnUnreachableLeaderHoldsTooManyLeases",
+              "ElectionTest#candidateGivesUpWhileAnUnreachableLeaderHoldsTooManyLeases",
               "Candidacy.java",
               "nowNanos - progressNanos > patienceNanos",
               "nowNanos < 0"),

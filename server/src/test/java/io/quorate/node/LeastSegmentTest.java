@@ -69,6 +69,6 @@ final class LeastSegmentTest {
   /** The room once all records are written and the next segment is ready. */
   private static long roomBytes(Log log) {
     while (log.drain() == 0) {}
-    return log.roomBytes();
+    return log.freeBytes();
   }
 }

@@ -80,7 +80,7 @@ final class ExportedStateTest {
     assertThat(state.epochState().own()).isFalse();
     assertThat(state.epochState().unclean()).isTrue();
     assertThat(state.epochState().ancestors()).hasSize(1);
-    assertThat(state.granted().epoch()).isEqualTo(2);
+    assertThat(state.votedFor().epoch()).isEqualTo(2);
   }
 
   @Test

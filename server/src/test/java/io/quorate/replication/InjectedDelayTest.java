@@ -222,8 +222,8 @@ class InjectedDelayTest {
 
   private final class Counter implements Waiter {
     @Override
-    public void answered(Write write, Answer answer) {
-      if (answer == Answer.CONFIRMED) {
+    public void completed(Write write, Outcome answer) {
+      if (answer == Outcome.CONFIRMED) {
         confirmed.incrementAndGet();
       }
     }

@@ -7,7 +7,7 @@ import static io.quorate.replication.ThreeNodes.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.core.data.GrantRequest;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Reply;
@@ -153,7 +153,7 @@ final class LeadershipChangeTest {
         if (entry == null) {
           wrong.add("nothing");
         } else if (overwritten) {
-          wrong.add("a value that was overwritten before: " + entry.token());
+          wrong.add("a value that was overwritten before: " + entry.revision());
         }
       }
     }
@@ -179,9 +179,9 @@ final class LeadershipChangeTest {
   @Test
   void readsAreRefusedBeforeAGrantIsAnswered() {
     LeaderReplica old = first.leader();
-    LiveNode live = first.live();
-    GrantRequest request =
-        new GrantRequest(
+    NodeDriver live = first.live();
+    VoteRequest request =
+        new VoteRequest(
             new Leadership(100, 7), Leadership.NONE, true, live.minWriteQuorum(), 0, 0);
     CompletableFuture<Boolean> refusedInTime = new CompletableFuture<>();
     Consumer<Reply> answered =
@@ -192,7 +192,7 @@ final class LeadershipChangeTest {
         live.onLoop(
             () -> {
               assertThat(old.confirmedReadState().isServing()).isTrue();
-              live.core().onGrant(request, answered, System.nanoTime());
+              live.core().onVoteRequest(request, answered, System.nanoTime());
               return true;
             }));
     assertThat(join(refusedInTime)).isTrue();

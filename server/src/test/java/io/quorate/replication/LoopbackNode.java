@@ -77,7 +77,7 @@ final class LoopbackNode {
   private final Channel listening;
   private final SplittableRandom random;
 
-  private volatile @Nullable LiveNode live;
+  private volatile @Nullable NodeDriver live;
 
   /** Whether other nodes' requests get lost. */
   private volatile boolean ignoresRequests;
@@ -150,8 +150,8 @@ final class LoopbackNode {
 
   private LoopbackNode start(@Nullable Membership configured, Settings settings) {
     ProcessIdentity process = new ProcessIdentity(random.nextLong(), random.nextLong());
-    LiveNode made =
-        new LiveNode(
+    NodeDriver made =
+        new NodeDriver(
             new Identity(
                 id, url(), url(), List.of(), "nio", process.incarnation(), System.nanoTime()),
             loop,
@@ -191,7 +191,7 @@ final class LoopbackNode {
     watcher = newWatcher;
   }
 
-  LiveNode live() {
+  NodeDriver live() {
     return Objects.requireNonNull(live, "not started");
   }
 
@@ -241,7 +241,7 @@ final class LoopbackNode {
     }
   }
 
-  private static FullHttpResponse response(NodeServices.ReplicationAnswer answer) {
+  private static FullHttpResponse response(NodeServices.ReplicationResponse answer) {
     FullHttpResponse response =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.status()), answer.body());

@@ -54,7 +54,7 @@ final class OneVersionExportTest {
   }
 
   private void onFollower(BiConsumer<Node, ProcessIdentity> action) {
-    LiveNode live = nodes.second.live();
+    NodeDriver live = nodes.second.live();
     join(
         live.onLoop(
             () -> {

@@ -12,7 +12,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.quorate.replication.api.NodeServices.ReplicationAnswer;
+import io.quorate.replication.api.NodeServices.ReplicationResponse;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Settings;
 import io.quorate.replication.format.Formats;
@@ -94,7 +94,7 @@ final class OtherReleasesTest {
   void nodeAnswersALaterFormatWithTheFormatsItSpeaks() {
     LoopbackNode follower = node("f").follow();
     ByteBuf heartbeat = Unpooled.wrappedBuffer(new byte[] {9, 1, 2, 3});
-    ReplicationAnswer answer =
+    ReplicationResponse answer =
         join(
             follower
                 .shown()
@@ -114,7 +114,7 @@ final class OtherReleasesTest {
   void malformedMessageIsRefused() {
     LoopbackNode follower = node("f").follow();
     ByteBuf text = Unpooled.copiedBuffer("{}", StandardCharsets.US_ASCII);
-    ReplicationAnswer answer =
+    ReplicationResponse answer =
         join(follower.shown().node().onReplication(ReplicationFormat.HEARTBEAT, null, null, text));
     assertThat(answer.status()).isEqualTo(400);
   }
@@ -125,7 +125,7 @@ final class OtherReleasesTest {
     for (int format : List.of(6, 7)) {
       ByteBuf heartbeat = Unpooled.buffer();
       ReplicationFormat.writeHeartbeat(heartbeat, format, ReplicationFormatTest.HEARTBEAT);
-      ReplicationAnswer answer =
+      ReplicationResponse answer =
           join(
               follower
                   .shown()

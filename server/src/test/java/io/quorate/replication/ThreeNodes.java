@@ -103,7 +103,7 @@ final class ThreeNodes implements BeforeEachCallback, AfterEachCallback {
     final CompletableFuture<String> end = new CompletableFuture<>();
 
     @Override
-    public void answered(Write write, Answer answer) {
+    public void completed(Write write, Outcome answer) {
       end.complete(answer.name());
     }
 

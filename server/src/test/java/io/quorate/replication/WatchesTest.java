@@ -11,7 +11,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Refusal;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.Write;
@@ -48,7 +48,7 @@ final class WatchesTest {
   private static final Waiter NOBODY =
       new Waiter() {
         @Override
-        public void answered(Write write, Answer answer) {}
+        public void completed(Write write, Outcome answer) {}
 
         @Override
         public void refused(Refusal refusal) {}
@@ -58,7 +58,7 @@ final class WatchesTest {
       new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final EventLoop loop = loops.next();
   private final LoopbackNode node = new LoopbackNode(loop, "n", 1, (path, body) -> {});
-  private final List<Token> made = new ArrayList<>();
+  private final List<Revision> made = new ArrayList<>();
 
   @BeforeEach
   void lead() {
@@ -81,7 +81,7 @@ final class WatchesTest {
   }
 
   private byte[] text(Mutation event) {
-    made.add(event.token());
+    made.add(event.revision());
     byte[] value = event.value();
     return value == null ? new byte[0] : value;
   }
@@ -96,7 +96,7 @@ final class WatchesTest {
     WatchStart start =
         node.live()
             .watches()
-            .begin(Token.NONE, prefix, HEARTBEAT_NANOS, texts)
+            .begin(Revision.NONE, prefix, HEARTBEAT_NANOS, texts)
             .toCompletableFuture()
             .join();
     return ((WatchStart.Begun) start).stream();
@@ -206,7 +206,7 @@ final class WatchesTest {
         .isInstanceOfSatisfying(
             WatchPart.Cut.class,
             cut -> {
-              assertThat(cut.resume()).isEqualTo(new Token(1, 1));
+              assertThat(cut.resume()).isEqualTo(new Revision(1, 1));
             });
     assertThat(made).doesNotHaveDuplicates();
   }
@@ -218,7 +218,7 @@ final class WatchesTest {
     read(watch, 1);
     watch.end("it is over");
     read(watch, LARGE - EventTexts.PART_BYTES);
-    assertThat(ask(watch).join()).isEqualTo(new WatchPart.Cut(new Token(1, 1), "it is over"));
+    assertThat(ask(watch).join()).isEqualTo(new WatchPart.Cut(new Revision(1, 1), "it is over"));
   }
 
   @Test

@@ -5,7 +5,7 @@ import io.quorate.bench.tools.Ports;
 import io.quorate.bench.tools.Tool;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.charts.json.JsonValue;
-import io.quorate.loadgen.client.Answer;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.Request;
@@ -99,7 +99,7 @@ public final class EtcdMembers implements Killable {
   }
 
   private boolean isHealthy(NodeUrl member) {
-    return bench.client().ask(member, Request.get("/health"), ANSWER_LIMIT).status() == Answer.OK;
+    return bench.client().ask(member, Request.get("/health"), ANSWER_LIMIT).status() == Response.OK;
   }
 
   @Override
@@ -122,9 +122,9 @@ public final class EtcdMembers implements Killable {
   @Override
   public int leader() {
     for (int at = 0; at < members.size(); at++) {
-      Answer answer =
+      Response answer =
           bench.client().ask(members.get(at), post("/v3/maintenance/status", "{}"), ANSWER_LIMIT);
-      JsonValue said = answer.status() == Answer.OK ? JsonValue.parseObject(answer.body()) : null;
+      JsonValue said = answer.status() == Response.OK ? JsonValue.parseObject(answer.body()) : null;
       JsonValue header = said == null ? null : said.getObject("header");
       String leader = said == null ? null : said.getString("leader");
       if (header != null && leader != null && leader.equals(header.getString("member_id"))) {

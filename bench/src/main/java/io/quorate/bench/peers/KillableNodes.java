@@ -3,7 +3,7 @@ package io.quorate.bench.peers;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Ports;
 import io.quorate.charts.json.JsonValue;
-import io.quorate.loadgen.client.Answer;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.Request;
@@ -97,9 +97,9 @@ public final class KillableNodes implements Killable {
   }
 
   private @Nullable JsonValue status(int at) {
-    Answer answer =
+    Response answer =
         bench.client().ask(nodes.get(at).url(), Request.get("/v1/status"), ANSWER_LIMIT);
-    return answer.status() == Answer.OK ? JsonValue.parseObject(answer.body()) : null;
+    return answer.status() == Response.OK ? JsonValue.parseObject(answer.body()) : null;
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.quorate.bench.peers;
 
 import io.quorate.bench.tools.Bench;
-import io.quorate.loadgen.client.Answer;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.Request;
@@ -58,7 +58,7 @@ public final class LastingNode implements AutoCloseable {
   public void startAnswering() throws Refusal {
     start(Map.of());
     long deadlineNanos = System.nanoTime() + READY_LIMIT.toNanos();
-    while (bench.client().ask(url, Request.get("/v1/status"), END_LIMIT).status() != Answer.OK) {
+    while (bench.client().ask(url, Request.get("/v1/status"), END_LIMIT).status() != Response.OK) {
       String ended = ended();
       if (ended != null) {
         throw Refusal.failed(ended);

@@ -1,8 +1,8 @@
 package io.quorate.bench.peers;
 
 import io.quorate.bench.tools.Bench;
-import io.quorate.loadgen.client.Answer;
-import io.quorate.loadgen.client.HttpConnection;
+import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.client.HttpConnectionHandler;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Refusal;
 import java.time.Duration;
@@ -42,21 +42,21 @@ public final class RestlessClients implements AutoCloseable {
     return clients;
   }
 
-  private HttpConnection connection(int server) {
+  private HttpConnectionHandler connection(int server) {
     List<NodeUrl> urls = servers.urls();
     return bench.client().connection(urls.get(server % urls.size()), ANSWER_LIMIT);
   }
 
   /** Sends the next write once this one has ended. */
-  private void write(int client, int server, HttpConnection connection) {
+  private void write(int client, int server, HttpConnectionHandler connection) {
     if (stopped) {
       connection.close();
       return;
     }
-    CompletableFuture<Answer> asked = connection.ask(servers.put(client));
+    CompletableFuture<Response> asked = connection.ask(servers.put(client));
     asked.thenAcceptAsync(
         answer -> {
-          if (answer.status() == Answer.OK) {
+          if (answer.status() == Response.OK) {
             note(answer);
             write(client, server, connection);
           } else {
@@ -67,7 +67,7 @@ public final class RestlessClients implements AutoCloseable {
         bench.client().loop());
   }
 
-  private void note(Answer answer) {
+  private void note(Response answer) {
     if (answer.sentNanos() - sentNanos.get() > 0) {
       sentNanos.set(answer.sentNanos());
       confirmedNanos.set(answer.arrivedNanos());

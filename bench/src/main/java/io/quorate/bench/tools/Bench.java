@@ -2,7 +2,7 @@ package io.quorate.bench.tools;
 
 import io.quorate.charts.json.JsonValue;
 import io.quorate.loadgen.NodeCommand;
-import io.quorate.loadgen.client.Answer;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Refusal;
@@ -153,8 +153,8 @@ public record Bench(
   public void setDelay(NodeUrl leader, DelayRange delay) throws Refusal {
     String json =
         "{\"min_delay_ms\":" + delay.leastMs() + ",\"max_delay_ms\":" + delay.greatestMs() + "}";
-    Answer answer = client.ask(leader, Request.patchJson("/v1/config", json), ANSWER_LIMIT);
-    if (answer.status() != Answer.OK) {
+    Response answer = client.ask(leader, Request.patchJson("/v1/config", json), ANSWER_LIMIT);
+    if (answer.status() != Response.OK) {
       throw Refusal.failed("PATCH /v1/config " + json + ": " + answer.describe());
     }
   }
@@ -175,8 +175,8 @@ public record Bench(
 
   /** The status of a node. */
   public JsonValue status(NodeUrl node) throws Refusal {
-    Answer answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
-    JsonValue status = answer.status() == Answer.OK ? JsonValue.parseObject(answer.body()) : null;
+    Response answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
+    JsonValue status = answer.status() == Response.OK ? JsonValue.parseObject(answer.body()) : null;
     if (status == null) {
       throw Refusal.failed(node + " does not tell its status: " + answer.describe());
     }

@@ -69,15 +69,15 @@ final class HistoryCheckerCrossCheckTest {
     return history.stream()
         .anyMatch(
             operation ->
-                operation.token() == null
+                operation.revision() == null
                     ? operation.kind() == Kind.DELETE
                     : operation.outcome() == Outcome.UNKNOWN && isOfOldEpoch(operation, history));
   }
 
   private static boolean isOfOldEpoch(Operation write, List<Operation> history) {
-    long epoch = Objects.requireNonNull(write.token()).epoch();
+    long epoch = Objects.requireNonNull(write.revision()).epoch();
     return history.stream()
-        .map(Operation::token)
+        .map(Operation::revision)
         .anyMatch(token -> token != null && token.epoch() > epoch);
   }
 

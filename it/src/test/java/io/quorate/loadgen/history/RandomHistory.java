@@ -40,7 +40,7 @@ final class RandomHistory {
   /** What damaged reads may show: nothing, and each write's value at its version. */
   private final List<Shown> showable = new ArrayList<>(List.of(new Shown(null, null)));
 
-  private record Shown(@Nullable String value, @Nullable Token token) {}
+  private record Shown(@Nullable String value, @Nullable Revision token) {}
 
   RandomHistory(SplittableRandom random) {
     this.random = random;
@@ -63,7 +63,7 @@ final class RandomHistory {
         version -= random.nextLong(version + 1);
       }
       version += 1 + random.nextInt(2);
-      Token token = new Token(epoch, version);
+      Revision token = new Revision(epoch, version);
       if (next.to() == Operation.NEVER && epoch > 1 && random.nextInt(3) == 0) {
         operations.add(vanished(next, epoch - 1));
         continue;
@@ -92,13 +92,13 @@ final class RandomHistory {
     if (planned.to() != Operation.NEVER) {
       return operation(planned, held, Outcome.OK);
     }
-    Token token = random.nextBoolean() ? held.token() : null;
+    Revision token = random.nextBoolean() ? held.token() : null;
     return operation(planned, new Shown(held.value(), token), Outcome.UNKNOWN);
   }
 
   /** A write accepted by a leader that has been replaced, and lost with its epoch. */
   private Operation vanished(Planned planned, long epoch) {
-    Token token = new Token(epoch, VANISHED + lost++);
+    Revision token = new Revision(epoch, VANISHED + lost++);
     String value = planned.kind() == Kind.PUT ? "lost " + token : null;
     return operation(planned, new Shown(value, token), Outcome.UNKNOWN);
   }
@@ -126,9 +126,9 @@ final class RandomHistory {
     } else if (!operation.isWrite()) {
       Shown shown = showable.get(random.nextInt(showable.size()));
       operations.set(number, showing(operation, shown));
-    } else if (operation.token() != null) {
+    } else if (operation.revision() != null) {
       long version = 1L + random.nextInt(2 * operations.size());
-      Token other = new Token(1 + random.nextInt(3), version);
+      Revision other = new Revision(1 + random.nextInt(3), version);
       operations.set(number, showing(operation, new Shown(operation.value(), other)));
     }
   }
@@ -145,7 +145,7 @@ final class RandomHistory {
         operation.key(),
         operation.kind(),
         operation.value(),
-        operation.token(),
+        operation.revision(),
         operation.outcome());
   }
 

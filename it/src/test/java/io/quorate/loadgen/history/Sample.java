@@ -81,7 +81,7 @@ final class Sample {
       @Nullable String value,
       long version,
       Outcome outcome) {
-    Token token = version == 0 ? null : new Token(epoch, version);
+    Revision token = version == 0 ? null : new Revision(epoch, version);
     operations.add(new Operation(from, to, node, incarnation, key, kind, value, token, outcome));
     return this;
   }

@@ -28,9 +28,9 @@ final class VersionedRegister implements SequentialSpec {
    * @param highest version that took effect in each epoch
    */
   private record State(
-      Token token, boolean known, @Nullable String value, Map<Long, Long> highest) {
+      Revision token, boolean known, @Nullable String value, Map<Long, Long> highest) {
 
-    State at(Token next, @Nullable String shown) {
+    State at(Revision next, @Nullable String shown) {
       Map<Long, Long> reached = new HashMap<>(highest);
       reached.put(next.epoch(), next.version());
       return new State(next, true, shown, reached);
@@ -41,7 +41,7 @@ final class VersionedRegister implements SequentialSpec {
     }
 
     /** Whether the epoch of this version was replaced before it got that far. */
-    boolean hasLeft(Token other) {
+    boolean hasLeft(Revision other) {
       return other.epoch() < token.epoch()
           && highest.getOrDefault(other.epoch(), 0L) < other.version();
     }
@@ -77,22 +77,22 @@ final class VersionedRegister implements SequentialSpec {
   }
 
   private static boolean twoWritesHaveOneVersion(List<Operation> operations) {
-    Set<Token> assigned = new HashSet<>();
+    Set<Revision> assigned = new HashSet<>();
     return operations.stream()
-        .filter(operation -> operation.isWrite() && operation.token() != null)
-        .anyMatch(write -> !assigned.add(write.token()));
+        .filter(operation -> operation.isWrite() && operation.revision() != null)
+        .anyMatch(write -> !assigned.add(write.revision()));
   }
 
   @Override
   public Object initialState() {
-    return new State(Token.INITIAL, true, null, Map.of());
+    return new State(Revision.INITIAL, true, null, Map.of());
   }
 
   @Override
   public Optional<Object> nextState(Object currentState, Object input, Object output) {
     State state = (State) currentState;
     Operation operation = (Operation) input;
-    Token token = operation.token();
+    Revision token = operation.revision();
     if (operation.kind() == Kind.CONFIRMED_READ) {
       return read(state, operation.value(), token);
     }
@@ -106,7 +106,7 @@ final class VersionedRegister implements SequentialSpec {
     return vanished ? Optional.of(state) : Optional.empty();
   }
 
-  private static Optional<Object> read(State state, @Nullable String value, @Nullable Token token) {
+  private static Optional<Object> read(State state, @Nullable String value, @Nullable Revision token) {
     if (!Objects.equals(value, state.value())) {
       return Optional.empty();
     }

@@ -76,14 +76,14 @@ public final class HttpClient implements AutoCloseable {
   }
 
   /** A connection to {@code node}, opened by its first request, and again after it was lost. */
-  public HttpConnection connection(NodeUrl node, Duration answerLimit) {
+  public HttpConnectionHandler connection(NodeUrl node, Duration answerLimit) {
     EventLoop loop = group.next();
-    return new HttpConnection(loop, clock, bootstrap.clone(loop), node, access, answerLimit);
+    return new HttpConnectionHandler(loop, clock, bootstrap.clone(loop), node, access, answerLimit);
   }
 
   /** Sends one request on its own connection, and waits for the answer or a timeout. */
-  public Answer ask(NodeUrl node, Request request, Duration answerLimit) {
-    try (HttpConnection connection = connection(node, answerLimit)) {
+  public Response ask(NodeUrl node, Request request, Duration answerLimit) {
+    try (HttpConnectionHandler connection = connection(node, answerLimit)) {
       return connection.ask(request).join();
     }
   }

@@ -61,7 +61,7 @@ public final class LeaderSearch {
 
   private @Nullable Found ask(List<NodeUrl> nodes, List<String> problems) {
     for (NodeUrl node : nodes) {
-      Answer answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
+      Response answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
       JsonValue said = answer.status() == OK ? JsonValue.parseObject(answer.body()) : null;
       String role = said == null ? null : said.getString("role");
       if (!answer.arrived()) {
@@ -91,7 +91,7 @@ public final class LeaderSearch {
         + (leader == null ? "it knows of no leader" : "its leader is " + leader + ", not found");
   }
 
-  private @Nullable NodeStatus leading(JsonValue said, Answer answer) {
+  private @Nullable NodeStatus leading(JsonValue said, Response answer) {
     if (!"leader".equals(said.getString("role"))) {
       return null;
     }
@@ -121,7 +121,7 @@ public final class LeaderSearch {
             .distinct()
             .toList();
     for (NodeUrl candidate : candidates) {
-      Answer answer = client.ask(candidate, Request.get("/v1/status"), ANSWER_LIMIT);
+      Response answer = client.ask(candidate, Request.get("/v1/status"), ANSWER_LIMIT);
       JsonValue said = answer.status() == OK ? JsonValue.parseObject(answer.body()) : null;
       if (said != null && id.equals(said.getString("id"))) {
         NodeStatus status = leading(said, answer);

@@ -20,7 +20,7 @@ public final class StatusReader {
    * @throws Refusal when nothing answers there, or what answers is no leader
    */
   public NodeStatus ownLeader(NodeUrl node) throws Refusal {
-    Answer answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
+    Response answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
     if (!answer.arrived()) {
       throw Refusal.failed(node + " does not answer: " + answer.describe());
     }
@@ -33,7 +33,7 @@ public final class StatusReader {
 
   /** Whether a node says that its role is leader, ready or not. */
   public boolean isLeader(NodeUrl node) {
-    Answer answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
+    Response answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
     NodeStatus status = answer.status() == OK ? NodeStatus.of(answer.body()) : null;
     return status != null && status.isLeader();
   }

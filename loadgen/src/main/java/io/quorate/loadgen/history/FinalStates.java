@@ -19,10 +19,10 @@ final class FinalStates {
    */
   static void check(List<Operation> operations, Origins origins, Consumer<Violation> violations) {
     List<Operation> finals = new ArrayList<>();
-    Token newest = Token.INITIAL;
+    Revision newest = Revision.INITIAL;
     Operation newestConfirmed = null;
     for (Operation operation : operations) {
-      Token token = origins.tokenOf(operation);
+      Revision token = origins.tokenOf(operation);
       if (operation.kind() == Operation.Kind.FINAL_READ) {
         finals.add(operation);
       } else if (operation.showsConfirmed() && token != null && token.compareTo(newest) > 0) {
@@ -45,12 +45,12 @@ final class FinalStates {
 
   /** Whether a final read can be of a version no older than this. */
   private static boolean reaches(
-      Operation read, Token newest, List<Operation> operations, Origins origins) {
+      Operation read, Revision newest, List<Operation> operations, Origins origins) {
     if (read.value() != null) {
-      Token token = origins.tokenOf(read);
+      Revision token = origins.tokenOf(read);
       return token != null && token.compareTo(newest) >= 0;
     }
-    return newest.equals(Token.INITIAL)
+    return newest.equals(Revision.INITIAL)
         || operations.stream()
             .filter(Operation::mayDelete)
             .map(origins::tokenOf)
@@ -61,7 +61,7 @@ final class FinalStates {
     for (Operation read : finals) {
       Operation first = finals.get(0);
       if (!Objects.equals(first.value(), read.value())
-          || !Objects.equals(first.token(), read.token())) {
+          || !Objects.equals(first.revision(), read.revision())) {
         return read;
       }
     }

@@ -31,7 +31,7 @@ public final class History {
       String key,
       @Nullable String value,
       Outcome outcome,
-      @Nullable Token token) {
+      @Nullable Revision token) {
     Kind kind = value == null ? Kind.DELETE : Kind.PUT;
     long completedNanos = outcome == Outcome.UNKNOWN ? Operation.NEVER : now();
     add(new Operation(invokedNanos, completedNanos, node, "", key, kind, value, token, outcome));

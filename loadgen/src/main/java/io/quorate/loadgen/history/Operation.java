@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param incarnation of the node's data when it answered, with the epoch that it had entered; empty
  *     if nobody asked for them
  * @param value written or shown; null for a delete and for a read that found nothing
- * @param token of the write, or of the value shown; null where no answer named one
+ * @param revision of the write, or of the value shown; null where no answer named one
  */
 public record Operation(
     long invokedNanos,
@@ -24,7 +24,7 @@ public record Operation(
     String key,
     Kind kind,
     @Nullable String value,
-    @Nullable Token token,
+    @Nullable Revision revision,
     Outcome outcome) {
 
   /** Later than any operation is invoked. */
@@ -79,7 +79,7 @@ public record Operation(
         key,
         value == null ? "" : " = \"" + shortened(value) + "\"",
         isWrite() ? outcome.name().toLowerCase(Locale.ROOT) : value == null ? "nothing" : "at",
-        token == null ? "" : " " + token);
+        revision == null ? "" : " " + revision);
   }
 
   private static String millis(long nanos) {

@@ -21,8 +21,8 @@ final class Origins {
 
   private final Consumer<Violation> violations;
   private final Map<Put, Operation> puts = new HashMap<>();
-  private final Map<Put, Token> tokens = new HashMap<>();
-  private final Map<Token, Operation> byToken = new HashMap<>();
+  private final Map<Put, Revision> tokens = new HashMap<>();
+  private final Map<Revision, Operation> byToken = new HashMap<>();
 
   /**
    * Reports each read of a value that was never written to its key, not yet written, or refused,
@@ -65,7 +65,7 @@ final class Origins {
 
   /** Checks that a version belongs to one write, and that a value has one version. */
   private void named(Operation operation) {
-    Token token = operation.token();
+    Revision token = operation.revision();
     if (token == null) {
       if (!operation.isWrite()) {
         report(Promise.WRITTEN, "a value is shown without a version", operation);
@@ -77,7 +77,7 @@ final class Origins {
       report(Promise.WRITTEN, "one version of two writes", first, operation);
     }
     if (operation.value() != null) {
-      Token other = tokens.putIfAbsent(new Put(operation.key(), operation.value()), token);
+      Revision other = tokens.putIfAbsent(new Put(operation.key(), operation.value()), token);
       if (other != null && !other.equals(token)) {
         report(Promise.WRITTEN, "one write with two versions", byToken.get(other), operation);
       }
@@ -95,8 +95,8 @@ final class Origins {
   }
 
   /** The version of a write, or of the value that a read was shown; null where none is known. */
-  @Nullable Token tokenOf(Operation operation) {
-    Token token = operation.token();
+  @Nullable Revision tokenOf(Operation operation) {
+    Revision token = operation.revision();
     return token != null || operation.value() == null
         ? token
         : tokens.get(new Put(operation.key(), operation.value()));

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 final class VersionOrder {
 
   /** A place in the order of versions, and the operation there. */
-  private record Placed(Token token, @Nullable Operation operation) {
-    static final Placed NOTHING = new Placed(Token.INITIAL, null);
+  private record Placed(Revision token, @Nullable Operation operation) {
+    static final Placed NOTHING = new Placed(Revision.INITIAL, null);
   }
 
   /** Invocations sort before completions of the same time: such operations count as concurrent. */
@@ -58,10 +58,10 @@ final class VersionOrder {
   private final IdentityHashMap<Operation, Placed> boundAtInvocation = new IdentityHashMap<>();
 
   /** Deletes of known version that were requested so far. */
-  private final TreeMap<Token, Operation> deletes = new TreeMap<>();
+  private final TreeMap<Revision, Operation> deletes = new TreeMap<>();
 
   /** Versions that some read showed: such a write has not vanished. */
-  private final Set<Token> shown;
+  private final Set<Revision> shown;
 
   /** Whether a delete of unknown version was requested. */
   private boolean deletedSomewhere;
@@ -75,7 +75,7 @@ final class VersionOrder {
     this.shown =
         operations.stream()
             .filter(operation -> !operation.isWrite())
-            .map(Operation::token)
+            .map(Operation::revision)
             .filter(Objects::nonNull)
             .collect(Collectors.toSet());
     this.origins = origins;
@@ -128,7 +128,7 @@ final class VersionOrder {
   }
 
   private void writeInvoked(Operation write) {
-    Token token = origins.tokenOf(write);
+    Revision token = origins.tokenOf(write);
     if (token == null) {
       deletedSomewhere |= write.mayDelete();
       return;
@@ -149,7 +149,7 @@ final class VersionOrder {
   }
 
   private void writeCompleted(Operation write) {
-    Token token = origins.tokenOf(write);
+    Revision token = origins.tokenOf(write);
     if (promise == Promise.LINEARIZABLE && token != null) {
       raiseBound(token, write);
     }
@@ -161,7 +161,7 @@ final class VersionOrder {
       shownNothing(read, before);
       return;
     }
-    Token token = origins.tokenOf(read);
+    Revision token = origins.tokenOf(read);
     if (token == null) {
       return;
     }
@@ -172,10 +172,10 @@ final class VersionOrder {
   }
 
   private void shownNothing(Operation read, Placed before) {
-    if (deletedSomewhere || before.token().equals(Token.INITIAL)) {
+    if (deletedSomewhere || before.token().equals(Revision.INITIAL)) {
       return;
     }
-    Token delete = deletes.ceilingKey(before.token());
+    Revision delete = deletes.ceilingKey(before.token());
     if (delete == null) {
       report("nothing is shown, and no delete explains it", before, read);
     } else {
@@ -187,7 +187,7 @@ final class VersionOrder {
     }
   }
 
-  private void raiseBound(Token token, Operation operation) {
+  private void raiseBound(Revision token, Operation operation) {
     Placed placed = new Placed(token, operation);
     bound = higher(bound, placed);
     raiseEpoch(placed);

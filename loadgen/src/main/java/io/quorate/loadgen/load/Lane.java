@@ -2,8 +2,8 @@ package io.quorate.loadgen.load;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.quorate.loadgen.client.Answer;
-import io.quorate.loadgen.client.HttpConnection;
+import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.client.HttpConnectionHandler;
 import io.quorate.loadgen.client.KeyVersion;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * One client of a load, with at most one request under way. It has a connection to each node that
  * it has sent to. Only the event loop uses it.
  */
-final class Lane implements Consumer<Answer> {
+final class Lane implements Consumer<Response> {
   /** Instead of an intended start: measure latency from handing the request to the socket. */
   static final long WHEN_SENT = Long.MIN_VALUE;
 
   private static final int REQUEST_BYTES = 512;
 
   private final Traffic traffic;
-  private final @Nullable HttpConnection[] connections;
+  private final @Nullable HttpConnectionHandler[] connections;
 
   /** Reused for every request. Invariant: anyone else who holds it has yet to send it. */
   private ByteBuf request = ByteBufAllocator.DEFAULT.directBuffer(REQUEST_BYTES);
@@ -33,7 +33,7 @@ final class Lane implements Consumer<Answer> {
 
   Lane(Traffic traffic, int nodes) {
     this.traffic = traffic;
-    connections = new HttpConnection[nodes];
+    connections = new HttpConnectionHandler[nodes];
   }
 
   /** Sends the next request of the mix. Only when none is under way. */
@@ -47,7 +47,7 @@ final class Lane implements Consumer<Answer> {
     }
     request.clear();
     int node = traffic.encodeNext(this, request);
-    HttpConnection connection = connections[node];
+    HttpConnectionHandler connection = connections[node];
     if (connection == null) {
       connection = traffic.connect(node);
       connections[node] = connection;
@@ -64,7 +64,7 @@ final class Lane implements Consumer<Answer> {
   }
 
   @Override
-  public void accept(Answer answer) {
+  public void accept(Response answer) {
     if (!underWay) {
       return;
     }
@@ -76,7 +76,7 @@ final class Lane implements Consumer<Answer> {
       long fromNanos = intendedNanos == WHEN_SENT ? answer.sentNanos() : intendedNanos;
       recording.succeeded(answer.arrivedNanos() - fromNanos);
     } else {
-      boolean nameless = answer.status() == Answer.OK;
+      boolean nameless = answer.status() == Response.OK;
       recording.failed(nameless ? "200 without a version" : answer.kind());
     }
     if (!reading) {
@@ -91,12 +91,12 @@ final class Lane implements Consumer<Answer> {
   }
 
   /** A missing key is a valid answer, too. */
-  private static boolean isRead(Answer answer) {
-    return answer.status() == Answer.OK || answer.status() == Answer.NOT_FOUND;
+  private static boolean isRead(Response answer) {
+    return answer.status() == Response.OK || answer.status() == Response.NOT_FOUND;
   }
 
-  private static boolean isConfirmed(Answer answer) {
-    return answer.status() == Answer.OK && answer.version() != null;
+  private static boolean isConfirmed(Response answer) {
+    return answer.status() == Response.OK && answer.version() != null;
   }
 
   /** For the current or last operation. */
@@ -120,7 +120,7 @@ final class Lane implements Consumer<Answer> {
       }
     }
     underWay = false;
-    for (HttpConnection connection : connections) {
+    for (HttpConnectionHandler connection : connections) {
       if (connection != null) {
         connection.close();
       }

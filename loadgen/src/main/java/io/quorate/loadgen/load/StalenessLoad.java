@@ -1,9 +1,9 @@
 package io.quorate.loadgen.load;
 
 import io.netty.channel.EventLoop;
-import io.quorate.loadgen.client.Answer;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.HttpConnection;
+import io.quorate.loadgen.client.HttpConnectionHandler;
 import io.quorate.loadgen.client.KeyVersion;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Request;
@@ -29,8 +29,8 @@ public final class StalenessLoad implements AutoCloseable {
   private record Written(String key, KeyVersion version, long answeredNanos) {}
 
   private final EventLoop loop;
-  private final HttpConnection leader;
-  private final List<HttpConnection> followers;
+  private final HttpConnectionHandler leader;
+  private final List<HttpConnectionHandler> followers;
   private final String terms;
   private final String wait;
   private final WriteLog log;
@@ -100,9 +100,9 @@ public final class StalenessLoad implements AutoCloseable {
     leader.send(request, false, answer -> written(number, key, answer));
   }
 
-  private void written(long number, String key, Answer answer) {
+  private void written(long number, String key, Response answer) {
     KeyVersion version = answer.version();
-    if (answer.status() != Answer.OK || version == null) {
+    if (answer.status() != Response.OK || version == null) {
       log.unconfirmed(number);
       recording.writes().failed(answer.kind());
       writeLater();
@@ -116,14 +116,14 @@ public final class StalenessLoad implements AutoCloseable {
     read(follower, key, "", seen -> seen(follower, written, seen));
   }
 
-  private void read(int follower, String key, String query, Consumer<Answer> then) {
+  private void read(int follower, String key, String query, Consumer<Response> then) {
     Request request = Request.get("/v1/kv/" + key + query);
     followers.get(follower).send(request, false, then);
   }
 
   /** The follower has answered the read that was sent at once. */
-  private void seen(int follower, Written written, Answer answer) {
-    if (answer.status() != Answer.OK && answer.status() != Answer.NOT_FOUND) {
+  private void seen(int follower, Written written, Response answer) {
+    if (answer.status() != Response.OK && answer.status() != Response.NOT_FOUND) {
       failed(answer);
       return;
     }
@@ -140,8 +140,8 @@ public final class StalenessLoad implements AutoCloseable {
         later -> shown(written, later));
   }
 
-  private void shown(Written written, Answer answer) {
-    if (answer.status() == Answer.OK) {
+  private void shown(Written written, Response answer) {
+    if (answer.status() == Response.OK) {
       stale.incrementAndGet();
       recording.reads().succeeded(answer.arrivedNanos() - written.answeredNanos());
       write();
@@ -150,7 +150,7 @@ public final class StalenessLoad implements AutoCloseable {
     }
   }
 
-  private void failed(Answer answer) {
+  private void failed(Response answer) {
     recording.reads().failed(answer.kind());
     writeLater();
   }
@@ -170,6 +170,6 @@ public final class StalenessLoad implements AutoCloseable {
   public void close() {
     end();
     leader.close();
-    followers.forEach(HttpConnection::close);
+    followers.forEach(HttpConnectionHandler::close);
   }
 }

@@ -43,7 +43,7 @@ public final class Play {
     try (HttpClient client = new HttpClient();
         LocalCluster cluster = LocalCluster.start(shape, client, surroundings)) {
       Playground playground = new Playground(cluster, client);
-      Referee referee = new Referee(playground::forced);
+      SessionChecker referee = new SessionChecker(playground::forced);
       try (PlayClients clients = new PlayClients(client, playground, referee::round);
           PlayServer server = serve(port, playground, referee)) {
         clients.start();
@@ -68,13 +68,13 @@ public final class Play {
     }
   }
 
-  private static void judge(Referee referee, PlayClients clients, StopSignal stop) {
+  private static void judge(SessionChecker referee, PlayClients clients, StopSignal stop) {
     while (!stop.await(LOOK)) {
       referee.look(clients);
     }
   }
 
-  private static PlayServer serve(int port, Playground playground, Referee referee) throws Refusal {
+  private static PlayServer serve(int port, Playground playground, SessionChecker referee) throws Refusal {
     try {
       PlayServer server = new PlayServer(port, playground, referee::verdict);
       server.start();

@@ -1,14 +1,14 @@
 package io.quorate.loadgen.play;
 
 import io.quorate.charts.json.JsonValue;
-import io.quorate.loadgen.client.Answer;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.KeyVersion;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Request;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
-import io.quorate.loadgen.history.Token;
+import io.quorate.loadgen.history.Revision;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,7 +94,7 @@ final class PlayClients implements AutoCloseable {
     byte[] body = value.getBytes(StandardCharsets.UTF_8);
     String head =
         "PUT /v1/kv/" + key + "?timeout=2s HTTP/1.1\r\ncontent-length: " + body.length + "\r\n";
-    Answer answer = client.ask(node, new Request(head, body), ANSWER_LIMIT);
+    Response answer = client.ask(node, new Request(head, body), ANSWER_LIMIT);
     JsonValue said = JsonValue.parseObject(answer.body());
     if (said == null) {
       present.written(begun, Outcome.UNKNOWN, null, true);
@@ -102,7 +102,7 @@ final class PlayClients implements AutoCloseable {
     }
     Long epoch = said.getLong("epoch");
     Long version = said.getLong("version");
-    Token token = epoch == null || version == null ? null : new Token(epoch, version);
+    Revision token = epoch == null || version == null ? null : new Revision(epoch, version);
     boolean done = answer.status() == OK;
     Outcome outcome =
         done
@@ -118,7 +118,7 @@ final class PlayClients implements AutoCloseable {
   private boolean read(Round present, NodeUrl node, String key, Kind kind) {
     Round.Begun begun = present.begin(node.authority(), key, kind, null);
     String consistency = kind == Kind.LOCAL_READ ? "local" : "confirmed&timeout=2s";
-    Answer answer =
+    Response answer =
         client.ask(
             node, Request.get("/v1/kv/" + key + "?consistency=" + consistency), ANSWER_LIMIT);
     KeyVersion version = answer.version();
@@ -126,7 +126,7 @@ final class PlayClients implements AutoCloseable {
       present.read(
           begun,
           new String(answer.body(), StandardCharsets.UTF_8),
-          new Token(version.epoch(), version.version()));
+          new Revision(version.epoch(), version.version()));
       return true;
     }
     if (answer.status() == NOT_FOUND) {

@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.history.Operation;
-import io.quorate.loadgen.history.Token;
+import io.quorate.loadgen.history.Revision;
 import io.quorate.loadgen.history.Violation;
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,7 +64,7 @@ final class PlayServer implements AutoCloseable {
       Pattern.compile("\"epoch\":(\\d+),\"leader\".*?\"unclean\":true");
 
   private final Playground playground;
-  private final Supplier<Referee.Verdict> verdict;
+  private final Supplier<SessionChecker.Verdict> verdict;
   private final SessionLog log = new SessionLog();
   private final EventStream figures = new EventStream();
   private final EventStream plays = new EventStream();
@@ -83,7 +83,7 @@ final class PlayServer implements AutoCloseable {
           .build();
   private final HttpServer server;
 
-  PlayServer(int port, Playground playground, Supplier<Referee.Verdict> verdict)
+  PlayServer(int port, Playground playground, Supplier<SessionChecker.Verdict> verdict)
       throws IOException {
     this.playground = playground;
     this.verdict = verdict;
@@ -246,14 +246,14 @@ final class PlayServer implements AutoCloseable {
     try (JsonGenerator json = JSON.createGenerator(text)) {
       json.writeStartObject();
       nodes(json);
-      Referee.Verdict present = verdict.get();
+      SessionChecker.Verdict present = verdict.get();
       json.writeNumberField("operations", present.operations());
       json.writeNumberField("confirmed", present.confirmed());
-      for (Referee.Kind kind : Referee.Kind.values()) {
+      for (SessionChecker.Kind kind : SessionChecker.Kind.values()) {
         json.writeNumberField(word(kind), present.count(kind));
       }
       json.writeArrayFieldStart("shown");
-      for (Referee.Finding finding : present.shown()) {
+      for (SessionChecker.Finding finding : present.shown()) {
         finding(json, finding);
       }
       json.writeEndArray();
@@ -283,7 +283,7 @@ final class PlayServer implements AutoCloseable {
   }
 
   /** Who knew what, and when: the operations that show it, and the faults in between. */
-  private void finding(JsonGenerator json, Referee.Finding finding) throws IOException {
+  private void finding(JsonGenerator json, SessionChecker.Finding finding) throws IOException {
     Violation violation = finding.violation();
     long from = Long.MAX_VALUE;
     long to = 0;
@@ -301,7 +301,7 @@ final class PlayServer implements AutoCloseable {
       json.writeStringField("node", operation.node());
       json.writeStringField("key", operation.key());
       json.writeStringField("value", operation.value());
-      Token token = operation.token();
+      Revision token = operation.revision();
       json.writeStringField("token", token == null ? null : token.toString());
       json.writeNumberField("from_ms", (operation.invokedNanos() - from) / 1e6);
       json.writeNumberField("to_ms", (end(operation) - from) / 1e6);

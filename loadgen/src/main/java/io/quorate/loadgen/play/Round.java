@@ -3,7 +3,7 @@ package io.quorate.loadgen.play;
 import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
-import io.quorate.loadgen.history.Token;
+import io.quorate.loadgen.history.Revision;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ final class Round {
   }
 
   /** A write was answered, or will never be. */
-  synchronized void written(Begun write, Outcome outcome, @Nullable Token token, boolean promises) {
+  synchronized void written(Begun write, Outcome outcome, @Nullable Revision token, boolean promises) {
     open.remove(write);
     hoped.add(operation(write, write.kind, write.value, token, outcome));
     Outcome safe = promises || outcome != Outcome.OK ? outcome : Outcome.UNKNOWN;
@@ -68,7 +68,7 @@ final class Round {
   }
 
   /** A read was answered. */
-  synchronized void read(Begun read, @Nullable String value, @Nullable Token token) {
+  synchronized void read(Begun read, @Nullable String value, @Nullable Revision token) {
     open.remove(read);
     // Compared as if it promised the newest.
     hoped.add(operation(read, Kind.CONFIRMED_READ, value, token, Outcome.OK));
@@ -83,7 +83,7 @@ final class Round {
   }
 
   private static Operation operation(
-      Begun begun, Kind kind, @Nullable String value, @Nullable Token token, Outcome outcome) {
+      Begun begun, Kind kind, @Nullable String value, @Nullable Revision token, Outcome outcome) {
     return new Operation(
         begun.nanos,
         outcome == Outcome.UNKNOWN ? Operation.NEVER : System.nanoTime(),

@@ -1,7 +1,7 @@
 package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Sweep;
-import io.quorate.loadgen.client.Answer;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.client.NodeUrl;
@@ -75,8 +75,8 @@ public final class Completers {
   }
 
   private @Nullable NodeStatus status() {
-    Answer answer = client.ask(leader, Request.get("/v1/status"), ANSWER_LIMIT);
-    return answer.status() == Answer.OK ? NodeStatus.of(answer.body()) : null;
+    Response answer = client.ask(leader, Request.get("/v1/status"), ANSWER_LIMIT);
+    return answer.status() == Response.OK ? NodeStatus.of(answer.body()) : null;
   }
 
   /** Those of the light or open passes if there are any, else those of the loaded ones. */

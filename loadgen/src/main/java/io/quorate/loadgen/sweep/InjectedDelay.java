@@ -1,7 +1,7 @@
 package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Sweep;
-import io.quorate.loadgen.client.Answer;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Request;
@@ -80,8 +80,8 @@ final class InjectedDelay {
 
   private @Nullable String patch(DelayRange delays) {
     String json = json(delays);
-    Answer answer = client.ask(leader, Request.patchJson("/v1/config", json), ANSWER_LIMIT);
-    return answer.status() == Answer.OK
+    Response answer = client.ask(leader, Request.patchJson("/v1/config", json), ANSWER_LIMIT);
+    return answer.status() == Response.OK
         ? null
         : "PATCH /v1/config " + json + " of " + leader + ": " + answer.describe();
   }

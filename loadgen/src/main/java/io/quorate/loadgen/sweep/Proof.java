@@ -2,9 +2,9 @@ package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Sweep;
 import io.quorate.charts.json.JsonValue;
-import io.quorate.loadgen.client.Answer;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.HttpConnection;
+import io.quorate.loadgen.client.HttpConnectionHandler;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Request;
@@ -67,11 +67,11 @@ public final class Proof {
     String digest = askLeader(leader, followers.size(), stop);
     List<NodeUrl> nodes = new ArrayList<>(List.of(leader));
     nodes.addAll(followers);
-    List<HttpConnection> connections =
+    List<HttpConnectionHandler> connections =
         nodes.stream().map(node -> client.connection(node, ANSWER_SLACK)).toList();
     requireDistinct(nodes, connections);
     int compared = readAll(nodes, connections, keys, stop);
-    connections.forEach(HttpConnection::close);
+    connections.forEach(HttpConnectionHandler::close);
     if (compared < keys.size()) {
       problem("only " + compared + " of " + keys.size() + " keys were compared on every node");
     }
@@ -84,7 +84,7 @@ public final class Proof {
 
   /** Asks the leader whether all converged. Returns the digest that it reports. */
   private @Nullable String askLeader(NodeUrl leader, int followers, StopSignal stop) {
-    Answer answer = convergence(leader, stop);
+    Response answer = convergence(leader, stop);
     JsonValue said = answer.status() == OK ? JsonValue.parseObject(answer.body()) : null;
     if (said == null) {
       problem("GET /v1/convergence of the leader: " + answer.describe());
@@ -109,14 +109,14 @@ public final class Proof {
   }
 
   /** Waits for the leader's answer, or for the user's stop. */
-  private Answer convergence(NodeUrl leader, StopSignal stop) {
+  private Response convergence(NodeUrl leader, StopSignal stop) {
     String target = "/v1/convergence?timeout=" + convergenceTimeout.toMillis() + "ms";
-    try (HttpConnection connection =
+    try (HttpConnectionHandler connection =
         client.connection(leader, convergenceTimeout.plus(ANSWER_SLACK))) {
-      CompletableFuture<Answer> answer = connection.ask(Request.get(target));
+      CompletableFuture<Response> answer = connection.ask(Request.get(target));
       while (!answer.isDone()) {
         if (stop.await(STOP_POLL)) {
-          return answer.getNow(Answer.none(StopSignal.STOPPED));
+          return answer.getNow(Response.none(StopSignal.STOPPED));
         }
       }
       return answer.join();
@@ -124,13 +124,13 @@ public final class Proof {
   }
 
   /** Reports a node that answers under two URLs: it is only one replica. */
-  private void requireDistinct(List<NodeUrl> nodes, List<HttpConnection> connections) {
-    List<CompletableFuture<Answer>> asked =
+  private void requireDistinct(List<NodeUrl> nodes, List<HttpConnectionHandler> connections) {
+    List<CompletableFuture<Response>> asked =
         connections.stream().map(each -> each.ask(Request.get("/v1/status"))).toList();
     Map<String, NodeUrl> byIncarnation = new HashMap<>();
     for (int node = 0; node < nodes.size(); node++) {
       NodeUrl url = nodes.get(node);
-      Answer answer = asked.get(node).join();
+      Response answer = asked.get(node).join();
       NodeStatus status = answer.status() == OK ? NodeStatus.of(answer.body()) : null;
       if (status == null) {
         problem(url + ": cannot tell which node it is: " + answer.describe());
@@ -145,7 +145,7 @@ public final class Proof {
 
   /** Reads every key from every node, and returns how many were compared on all of them. */
   private int readAll(
-      List<NodeUrl> nodes, List<HttpConnection> connections, List<Integer> keys, StopSignal stop) {
+      List<NodeUrl> nodes, List<HttpConnectionHandler> connections, List<Integer> keys, StopSignal stop) {
     boolean[] unreadable = new boolean[nodes.size()];
     int compared = 0;
     for (int key : keys) {
@@ -153,14 +153,14 @@ public final class Proof {
         problem("stopped before every key was read");
         break;
       }
-      List<CompletableFuture<Answer>> asked = new ArrayList<>();
+      List<CompletableFuture<Response>> asked = new ArrayList<>();
       for (int node = 0; node < nodes.size(); node++) {
         asked.add(
             unreadable[node]
-                ? CompletableFuture.completedFuture(Answer.none("not read any more"))
+                ? CompletableFuture.completedFuture(Response.none("not read any more"))
                 : connections.get(node).ask(Request.get(target(key))));
       }
-      List<Answer> answers = asked.stream().map(CompletableFuture::join).toList();
+      List<Response> answers = asked.stream().map(CompletableFuture::join).toList();
       compared += compare(key, nodes, answers, unreadable) ? 1 : 0;
     }
     return compared;
@@ -172,11 +172,11 @@ public final class Proof {
 
   /** Compares one key. True if every node could be read, whatever the comparison found. */
   private boolean compare(
-      int key, List<NodeUrl> nodes, List<Answer> answers, boolean[] unreadable) {
-    Answer first = answers.get(0);
+      int key, List<NodeUrl> nodes, List<Response> answers, boolean[] unreadable) {
+    Response first = answers.get(0);
     boolean allRead = true;
     for (int node = 0; node < nodes.size(); node++) {
-      Answer answer = answers.get(node);
+      Response answer = answers.get(node);
       boolean held = answer.status() == OK && answer.version() != null;
       if (held || answer.status() == NOT_FOUND) {
         String wrong = log.problem(key, held ? answer.version() : null, answer.body());
@@ -198,11 +198,11 @@ public final class Proof {
     return allRead;
   }
 
-  private static boolean readable(Answer answer) {
+  private static boolean readable(Response answer) {
     return answer.status() == NOT_FOUND || answer.version() != null;
   }
 
-  private static boolean same(Answer one, Answer other) {
+  private static boolean same(Response one, Response other) {
     if (one.status() != other.status()) {
       return false;
     }
@@ -210,7 +210,7 @@ public final class Proof {
     return one.status() == NOT_FOUND || (sameVersion && Arrays.equals(one.body(), other.body()));
   }
 
-  private static String shown(Answer answer) {
+  private static String shown(Response answer) {
     return answer.version() == null
         ? "nothing"
         : "version " + answer.version() + " of " + answer.body().length + " bytes";

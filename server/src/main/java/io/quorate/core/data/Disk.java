@@ -18,7 +18,7 @@ public interface Disk extends Journal {
   long persisted();
 
   /** How many more bytes of mutations have room for certain. */
-  long roomBytes();
+  long freeBytes();
 
   /** For a node that keeps everything in memory: each record counts as persisted at once. */
   Disk NONE = new None();
@@ -37,7 +37,7 @@ public interface Disk extends Journal {
     }
 
     @Override
-    public long roomBytes() {
+    public long freeBytes() {
       return Long.MAX_VALUE;
     }
 
@@ -51,7 +51,7 @@ public interface Disk extends Journal {
     public void skipped(long version) {}
 
     @Override
-    public void granted(Leadership leadership) {}
+    public void voted(Leadership leadership) {}
 
     @Override
     public void collected(long tombstoneFloor) {}

@@ -7,7 +7,7 @@ package io.quorate.core.data;
  * @param base the version at which the leadership began
  * @param process the receiver's process, as the sender knows it; {@link ProcessIdentity#NONE} if it
  *     does not yet
- * @param granted whether the nodes have granted it: only then does a node with data of another
+ * @param elected whether the nodes have granted it: only then does a node with data of another
  *     leadership follow it
  * @param unclean whether confirmed writes may have been lost before it
  * @param lastVersion newest version assigned
@@ -22,7 +22,7 @@ public record Heartbeat(
     Leadership leadership,
     ProcessIdentity process,
     long base,
-    boolean granted,
+    boolean elected,
     boolean unclean,
     long lastVersion,
     long confirmedVersion,
@@ -32,7 +32,7 @@ public record Heartbeat(
     long leaseNanos) {
 
   /** From a node that does not lead. */
-  public static Heartbeat asking(int minWriteQuorum, long leaseNanos) {
+  public static Heartbeat preVote(int minWriteQuorum, long leaseNanos) {
     return new Heartbeat(
         Leadership.NONE,
         ProcessIdentity.NONE,

@@ -21,7 +21,7 @@ public interface Journal {
   void skipped(long version);
 
   /** From now on this node refuses every epoch below this leadership's. */
-  void granted(Leadership leadership);
+  void voted(Leadership leadership);
 
   /** Tombstones at or below it are gone. */
   void collected(long tombstoneFloor);

@@ -1,6 +1,6 @@
 package io.quorate.core.data;
 
-import static io.quorate.core.data.Votes.NOBODY;
+import static io.quorate.core.data.JointConfig.NOBODY;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  * The nodes of a cluster as its leader knows them, and the settings that a next leader takes over.
  *
  * @param urls where nodes reach each other; those that have left are last
- * @param self index of this node; {@link Votes#NOBODY} if it was removed from the cluster
+ * @param self index of this node; {@link JointConfig#NOBODY} if it was removed from the cluster
  * @param writeQuorum default for writes that do not ask for one
  * @param minDelayNanos lower bound of the injected delay
  * @param maxDelayNanos upper bound of the injected delay
- * @param votes which of the nodes count
+ * @param config which of the nodes count
  */
 public record Membership(
     List<String> urls,
@@ -24,7 +24,7 @@ public record Membership(
     int writeQuorum,
     long minDelayNanos,
     long maxDelayNanos,
-    Votes votes) {
+    JointConfig config) {
 
   public Membership {
     urls = List.copyOf(urls);
@@ -33,7 +33,7 @@ public record Membership(
   /** The nodes with which a cluster begins. */
   public Membership(
       List<String> urls, int self, int writeQuorum, long minDelayNanos, long maxDelayNanos) {
-    this(urls, self, writeQuorum, minDelayNanos, maxDelayNanos, Votes.ofFirst(urls.size()));
+    this(urls, self, writeQuorum, minDelayNanos, maxDelayNanos, JointConfig.ofFirst(urls.size()));
   }
 
   /**
@@ -42,8 +42,8 @@ public record Membership(
    */
   public Membership withSettingsOf(Membership other) {
     return with(
-        isMajority(other.writeQuorum, other.votes.size() - 1)
-            ? majority(votes.size() - 1)
+        isMajority(other.writeQuorum, other.config.size() - 1)
+            ? majority(config.size() - 1)
             : other.writeQuorum,
         other.minDelayNanos,
         other.maxDelayNanos);
@@ -54,14 +54,14 @@ public record Membership(
     return new Membership(
         urls,
         self,
-        Math.min(newQuorum, votes.size() - 1),
+        Math.min(newQuorum, config.size() - 1),
         newMinDelayNanos,
         newMaxDelayNanos,
-        votes);
+        config);
   }
 
   /** The same nodes, of which these count. */
-  public Membership with(Votes newVotes) {
+  public Membership with(JointConfig newVotes) {
     return new Membership(urls, self, writeQuorum, minDelayNanos, maxDelayNanos, newVotes);
   }
 
@@ -98,10 +98,10 @@ public record Membership(
     return self == NOBODY || node < self ? node : node - 1;
   }
 
-  /** The node at this URL, if it counts or learns; else {@link Votes#NOBODY}. */
+  /** The node at this URL, if it counts or learns; else {@link JointConfig#NOBODY}. */
   public int find(String url) {
     for (int node = 0; node < urls.size(); node++) {
-      if (votes.stays(node) && place(urls.get(node)).equals(place(url))) {
+      if (config.stays(node) && place(urls.get(node)).equals(place(url))) {
         return node;
       }
     }
@@ -133,8 +133,8 @@ public record Membership(
   /** Whether the same nodes count and learn. */
   public boolean hasNodesOf(Membership other) {
     return urls.equals(other.urls)
-        && votes.now() == other.votes.now()
-        && votes.learner() == other.votes.learner();
+        && config.incoming() == other.config.incoming()
+        && config.learner() == other.config.learner();
   }
 
   /** Whether this node was removed from the cluster. */
@@ -144,17 +144,17 @@ public record Membership(
 
   /** Whether this node learns, or counts by a change that can still be undone. */
   public boolean isJoining() {
-    return votes.stays(self) && !Votes.has(votes.before(), self);
+    return config.stays(self) && !JointConfig.has(config.outgoing(), self);
   }
 
   /** Whether this node is being removed by a change that, as far as it knows, can be undone. */
   public boolean isLeaving() {
-    return !isRemoved() && !votes.stays(self);
+    return !isRemoved() && !config.stays(self);
   }
 
   /** Whether this node counts. */
-  public boolean countsSelf() {
-    return Votes.has(votes.now(), self);
+  public boolean isVoter() {
+    return JointConfig.has(config.incoming(), self);
   }
 
   /** What the node at this URL has to know. */
@@ -164,23 +164,23 @@ public record Membership(
 
   /** What this node has to know: that it was removed, if nobody needs it any more. */
   public Membership seenBy(int node) {
-    int seen = node == NOBODY || votes.isGone(node) ? NOBODY : node;
-    return new Membership(urls, seen, writeQuorum, minDelayNanos, maxDelayNanos, votes);
+    int seen = node == NOBODY || config.isGone(node) ? NOBODY : node;
+    return new Membership(urls, seen, writeQuorum, minDelayNanos, maxDelayNanos, config);
   }
 
   /** The same, confirmed by the leadership of this epoch. */
   public Membership at(long epoch) {
-    return with(votes.at(epoch));
+    return with(config.at(epoch));
   }
 
   /** The latest change can no longer be undone. */
   public Membership settled() {
-    return with(votes.settled());
+    return with(config.settled());
   }
 
   /** Without the nodes that have left. */
   public Membership withoutGone() {
-    return ordered(IntStream.range(0, urls.size()).filter(node -> !votes.isGone(node)));
+    return ordered(IntStream.range(0, urls.size()).filter(node -> !config.isGone(node)));
   }
 
   private Membership ordered(IntStream nodes) {
@@ -191,23 +191,23 @@ public record Membership(
         writeQuorum,
         minDelayNanos,
         maxDelayNanos,
-        votes.ordered(order));
+        config.ordered(order));
   }
 
   /**
    * The next step when a node is to come: it learns, and counts for nothing.
    *
-   * @param replaced the node that is to leave then; {@link Votes#NOBODY} if none is
+   * @param replaced the node that is to leave then; {@link JointConfig#NOBODY} if none is
    */
   public Membership withLearner(String url, int replaced) {
     String leaves = replaced == NOBODY ? "" : urls.get(replaced);
     Membership present = withoutGone();
     List<String> all = new ArrayList<>(present.urls);
     all.add(url);
-    Votes had = present.votes;
-    Votes next =
-        new Votes(
-            had.epoch(), had.now(), had.before(), all.size() - 1, present.urls.indexOf(leaves));
+    JointConfig had = present.config;
+    JointConfig next =
+        new JointConfig(
+            had.epoch(), had.incoming(), had.outgoing(), all.size() - 1, present.urls.indexOf(leaves));
     return new Membership(all, present.self, writeQuorum, minDelayNanos, maxDelayNanos, next);
   }
 
@@ -215,14 +215,14 @@ public record Membership(
    * The next step when the learner has caught up: it counts, and the node that it replaces leaves.
    */
   public Membership withLearnerCounting() {
-    Votes had = votes;
-    long without = had.replaced() == NOBODY ? had.now() : had.now() & ~(1L << had.replaced());
+    JointConfig had = config;
+    long without = had.replaced() == NOBODY ? had.incoming() : had.incoming() & ~(1L << had.replaced());
     return changed(without | 1L << had.learner(), had.replaced());
   }
 
   /** The next step when a node is to leave. */
   public Membership without(int node) {
-    return changed(votes.now() & ~(1L << node), node);
+    return changed(config.incoming() & ~(1L << node), node);
   }
 
   /**
@@ -233,10 +233,10 @@ public record Membership(
   private Membership changed(long now, int leaves) {
     int followers = Long.bitCount(now) - 1;
     int quorum =
-        isMajority(writeQuorum, votes.size() - 1)
+        isMajority(writeQuorum, config.size() - 1)
             ? majority(followers)
             : Math.min(writeQuorum, followers);
-    Votes next = new Votes(votes.epoch(), now, votes.now(), NOBODY, NOBODY);
+    JointConfig next = new JointConfig(config.epoch(), now, config.incoming(), NOBODY, NOBODY);
     IntStream others =
         IntStream.range(0, urls.size()).filter(node -> node != leaves && !next.isGone(node));
     return new Membership(urls, self, quorum, minDelayNanos, maxDelayNanos, next)

@@ -66,8 +66,8 @@ public final class Mutation {
     return version;
   }
 
-  public Token token() {
-    return new Token(epoch, version);
+  public Revision revision() {
+    return new Revision(epoch, version);
   }
 
   /** How many bytes this mutation counts for in all limits on bytes. */

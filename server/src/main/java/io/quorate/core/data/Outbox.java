@@ -44,7 +44,7 @@ public interface Outbox {
   /**
    * Asks a node for its grant. At most one grant request, heartbeat or pull is under way per node.
    */
-  void grant(int follower, long number, GrantRequest request);
+  void requestVote(int follower, long number, VoteRequest request);
 
   /** Asks a node for a part of its state. */
   void pull(int follower, long number, Pull pull);

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
  * @param reason one sentence for the client
  * @param location the new leader's URL, without a slash at the end, if that is the reason and it is
  *     known; else null
- * @param token the key's version, if the condition does not hold and the key exists; the first
+ * @param revision the key's version, if the condition does not hold and the key exists; the first
  *     write's, if a repeat asks for something else; else null
  * @param place which change has the condition that does not hold, counted from 1; else 0
  */
 public record Refusal(
-    Kind kind, String reason, @Nullable String location, @Nullable Token token, int place) {
+    Kind kind, String reason, @Nullable String location, @Nullable Revision revision, int place) {
 
   /** A refusal without a redirect. */
   public Refusal(Kind kind, String reason) {
@@ -25,7 +25,7 @@ public record Refusal(
     return new Refusal(Kind.MOVED, "the leader is at " + url, url, null, 0);
   }
 
-  public static Refusal otherPayload(String id, Token first) {
+  public static Refusal otherPayload(String id, Revision first) {
     return new Refusal(
         Kind.OTHER_PAYLOAD,
         "the idempotency key \""
@@ -38,13 +38,13 @@ public record Refusal(
         0);
   }
 
-  public static Refusal unmet(String reason, @Nullable Token current) {
+  public static Refusal unmet(String reason, @Nullable Revision current) {
     return new Refusal(Kind.CONDITION_UNMET, reason, null, current, 0);
   }
 
   /** The same, for the condition of the change at this place. */
   public Refusal at(int changesPlace) {
-    return new Refusal(kind, reason, location, token, changesPlace);
+    return new Refusal(kind, reason, location, revision, changesPlace);
   }
 
   /** The reasons for which a write is refused. */

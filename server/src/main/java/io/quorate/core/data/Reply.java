@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
  * @param process who answers
  * @param leadership the leadership whose epoch it has entered; {@link Leadership#NONE} when none
  *     yet
- * @param granted the latest leadership that it has granted: it refuses every epoch below
+ * @param votedFor the latest leadership that it has granted: it refuses every epoch below
  * @param appliedVersion all versions through this one are applied
  * @param lastVersion newest version seen; 0 means that it holds nothing
  * @param complete whether it holds all that it ever acknowledged
  * @param leading whether it leads itself
- * @param standing whether it asks to lead
+ * @param candidate whether it asks to lead
  * @param removed whether it was removed from its cluster; told only to candidates
  * @param leaseLeftNanos how long it still grants nothing, because a leader holds a lease from it
  * @param install progress of the snapshot that is arriving
@@ -25,12 +25,12 @@ public record Reply(
     Verdict verdict,
     ProcessIdentity process,
     Leadership leadership,
-    Leadership granted,
+    Leadership votedFor,
     long appliedVersion,
     long lastVersion,
     boolean complete,
     boolean leading,
-    boolean standing,
+    boolean candidate,
     boolean removed,
     long leaseLeftNanos,
     Install install,
@@ -59,7 +59,7 @@ public record Reply(
     /** The node has another lease, or none because it has no disk. */
     OTHER_LEASE,
     /** Its disk or its memory has no room. */
-    NO_ROOM,
+    FULL,
     /** The candidate does not know of the latest change of the cluster's nodes. */
     OTHER_MEMBERS
   }
@@ -138,12 +138,12 @@ public record Reply(
 
   /** The same, of a node that was removed from its cluster. */
   public Reply ofRemoved() {
-    return with(leading, standing, true, members);
+    return with(leading, candidate, true, members);
   }
 
   /** The same, which tells the one that asks of a change of the cluster's nodes. */
   public Reply with(Membership newer) {
-    return with(leading, standing, removed, newer);
+    return with(leading, candidate, removed, newer);
   }
 
   private Reply with(
@@ -152,7 +152,7 @@ public record Reply(
         verdict,
         process,
         leadership,
-        granted,
+        votedFor,
         appliedVersion,
         lastVersion,
         complete,
@@ -190,6 +190,6 @@ public record Reply(
   public String holds() {
     return isEmpty()
         ? "holds nothing"
-        : "holds mutations through " + new Token(leadership.epoch(), lastVersion);
+        : "holds mutations through " + new Revision(leadership.epoch(), lastVersion);
   }
 }

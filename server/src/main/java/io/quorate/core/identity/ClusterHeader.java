@@ -1,6 +1,6 @@
 package io.quorate.core.identity;
 
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public record ClusterHeader(
       ClusterIdentity.Backup backup = null;
       String leadershipId = fields.get("backup");
       if (leadershipId != null) {
-        Optional<Token> revision = Token.parse(fields.getOrDefault("revision", ""));
+        Optional<Revision> revision = Revision.parse(fields.getOrDefault("revision", ""));
         if (revision.isEmpty()) {
           return Optional.empty();
         }

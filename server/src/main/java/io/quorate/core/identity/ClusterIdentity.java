@@ -1,6 +1,6 @@
 package io.quorate.core.identity;
 
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ public record ClusterIdentity(
   public static final ClusterIdentity NONE = new ClusterIdentity(0, 0, null, 0);
 
   /** Identifies a backup by its contents: the state of one leadership through one revision. */
-  public record Backup(long leadershipId, Token revision) {}
+  public record Backup(long leadershipId, Revision revision) {}
 
   /** Of a restored directory that has not joined a cluster yet. */
   public static ClusterIdentity restoredFrom(Backup backup) {
@@ -62,7 +62,7 @@ public record ClusterIdentity(
   }
 
   /** Whether the revision is newer than the backup and older than the restore, and so is lost. */
-  public boolean hasLost(Token revision) {
+  public boolean hasLost(Revision revision) {
     return backup != null
         && revision.compareTo(backup.revision()) > 0
         && revision.epoch() < firstEpoch;

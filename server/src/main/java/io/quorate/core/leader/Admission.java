@@ -45,7 +45,7 @@ final class Admission {
   /** Why it refuses the delete of an expired value; null when it accepts it. */
   @Nullable Refusal refusal(int required, long nowNanos) {
     Refusal refusal = pressure(required, nowNanos);
-    return refusal == null && disk.roomBytes() <= LARGEST_DELETE_BYTES ? fullDisk() : refusal;
+    return refusal == null && disk.freeBytes() <= LARGEST_DELETE_BYTES ? fullDisk() : refusal;
   }
 
   private @Nullable Refusal pressure(int required, long nowNanos) {
@@ -75,7 +75,7 @@ final class Admission {
 
   private @Nullable Refusal fullness(WriteRequest asked) {
     long overheadBytes = (long) MutationBytes.MOST_OVERHEAD_BYTES * asked.changes().size();
-    if (disk.roomBytes() <= asked.sizeBytes() + overheadBytes) {
+    if (disk.freeBytes() <= asked.sizeBytes() + overheadBytes) {
       return fullDisk();
     }
     Store store = writes.store();

@@ -112,7 +112,7 @@ final class AppendedWrites {
     boolean takenOver = first.epoch() != epoch();
     Write write = takenOver ? null : pending.get(first.version());
     if (!receipt.payload().equals(once.payload())) {
-      asked.waiter().refused(Refusal.otherPayload(once.id(), first.token()));
+      asked.waiter().refused(Refusal.otherPayload(once.id(), first.revision()));
       return true;
     }
     boolean waits =
@@ -201,7 +201,7 @@ final class AppendedWrites {
       completions.count(write.required(), write.completedBy());
     }
     write.confirm();
-    repeated.onEnd(write, Waiter.Answer.CONFIRMED);
+    repeated.onEnd(write, Waiter.Outcome.CONFIRMED);
     for (Mutation mutation : mutations) {
       unmet.onConfirmed(mutation);
       confirmed.accept(mutation);

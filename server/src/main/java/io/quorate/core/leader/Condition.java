@@ -40,6 +40,6 @@ public record Condition(@Nullable EntityTags match, @Nullable EntityTags noneMat
   }
 
   private static boolean isNamedBy(EntityTags tags, @Nullable Entry entry) {
-    return entry != null && !entry.isTombstone() && tags.name(entry.token());
+    return entry != null && !entry.isTombstone() && tags.name(entry.revision());
   }
 }

@@ -3,7 +3,7 @@ package io.quorate.core.leader;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Reply;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionSet;
 import io.quorate.core.state.SnapshotReader;
 import java.util.ArrayDeque;
@@ -46,7 +46,7 @@ public final class FollowerProgress {
    * The newest write that it had when it first replied; null if it had lost data, or has not
    * replied.
    */
-  @Nullable Token cameWith;
+  @Nullable Revision cameWith;
 
   /** When that process first replied. */
   long processSinceNanos;
@@ -116,7 +116,7 @@ public final class FollowerProgress {
   }
 
   /** Whether it is known not to have acknowledged this write of an earlier epoch. */
-  boolean cameWithout(Token write) {
+  boolean cameWithout(Revision write) {
     return cameWith != null && cameWith.compareTo(write) < 0;
   }
 

@@ -2,8 +2,8 @@ package io.quorate.core.leader;
 
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Votes;
-import io.quorate.core.state.Grants;
+import io.quorate.core.data.JointConfig;
+import io.quorate.core.state.ElectionQuorum;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.state.SnapshotReader;
 import java.util.ArrayList;
@@ -109,7 +109,7 @@ public final class Followers {
    */
   boolean missedQuorum(Mutation write) {
     long lacking =
-        counting.stream().filter(follower -> follower.cameWithout(write.token())).count();
+        counting.stream().filter(follower -> follower.cameWithout(write.revision())).count();
     int required = write.attributes().required();
     return required <= size() && size() - lacking < required;
   }
@@ -220,13 +220,13 @@ public final class Followers {
         && isConnected(follower, nowNanos);
   }
 
-  /** The follower that has most, of those that could lead; {@link Votes#NOBODY} if none could. */
+  /** The follower that has most, of those that could lead; {@link JointConfig#NOBODY} if none could. */
   public int transferTarget(long nowNanos) {
     return all.stream()
         .filter(follower -> follower.counts && isStreaming(follower.follower, nowNanos))
         .max(Comparator.comparingLong(follower -> follower.acknowledged.through()))
         .map(follower -> follower.follower)
-        .orElse(Votes.NOBODY);
+        .orElse(JointConfig.NOBODY);
   }
 
   /** Whether the follower can be reached and has acknowledged every write. */
@@ -252,10 +252,10 @@ public final class Followers {
    * leader; negative if they could not even now.
    */
   public int spareNodes(long nowNanos) {
-    return spareNodes(nowNanos, Votes.NOBODY);
+    return spareNodes(nowNanos, JointConfig.NOBODY);
   }
 
-  /** The same for a cluster without this follower; {@link Votes#NOBODY} for all. */
+  /** The same for a cluster without this follower; {@link JointConfig#NOBODY} for all. */
   public int spareNodes(long nowNanos, int without) {
     int present = 1;
     int voters = 0;
@@ -265,6 +265,6 @@ public final class Followers {
         present += follower.entered && isConnected(follower, nowNanos) ? 1 : 0;
       }
     }
-    return present - Grants.needed(voters, minWriteQuorum);
+    return present - ElectionQuorum.needed(voters, minWriteQuorum);
   }
 }

@@ -12,8 +12,8 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
-import io.quorate.core.data.Token;
-import io.quorate.core.data.Votes;
+import io.quorate.core.data.Revision;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
@@ -94,7 +94,7 @@ public final class Leader {
    *
    * @param members the nodes that it leads
    */
-  public static Leader granted(
+  public static Leader elected(
       NodeState state,
       Membership members,
       LeaderSettings settings,
@@ -151,11 +151,11 @@ public final class Leader {
   private static List<FollowerProgress> progress(Membership members, LeaderLimits limits) {
     List<String> names = members.others().stream().map(Membership::name).toList();
     List<FollowerProgress> progress = progress(names, limits);
-    Votes votes = members.votes();
+    JointConfig votes = members.config();
     for (FollowerProgress follower : progress) {
       int node = members.nodeOf(follower.follower);
-      follower.counts = Votes.has(votes.now(), node);
-      follower.countedBefore = Votes.has(votes.before(), node);
+      follower.counts = JointConfig.has(votes.incoming(), node);
+      follower.countedBefore = JointConfig.has(votes.outgoing(), node);
       follower.leaves = !votes.stays(node);
     }
     return progress;
@@ -255,7 +255,7 @@ public final class Leader {
   private void settleMembers() {
     Membership members = state.membership();
     if (members != null) {
-      state.member(members.settled());
+      state.storeMembership(members.settled());
     }
   }
 
@@ -405,7 +405,7 @@ public final class Leader {
 
   /** Whether the leadership was granted, but some follower has not entered its epoch yet. */
   public boolean lacksFollowers() {
-    return settings.granted() && followers.entered() < followers.size();
+    return settings.elected() && followers.entered() < followers.size();
   }
 
   /** Whether it has a leadership, serving or not. */
@@ -428,7 +428,7 @@ public final class Leader {
   }
 
   /** Whether this version is confirmed. Everything taken over from earlier epochs is. */
-  public boolean hasConfirmed(Token token) {
+  public boolean hasConfirmed(Revision token) {
     long epoch = leadership().epoch();
     return token.epoch() < epoch
         || (token.epoch() == epoch && writes.hasConfirmed(token.version()));
@@ -437,7 +437,7 @@ public final class Leader {
   /**
    * The write of this version, as long as it is remembered: while it is pending, or in the backlog.
    */
-  public @Nullable WriteView write(Token token) {
+  public @Nullable WriteView write(Revision token) {
     return token.epoch() == leadership().epoch() ? writes.find(token.version()) : null;
   }
 

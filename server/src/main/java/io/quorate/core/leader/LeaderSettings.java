@@ -2,8 +2,8 @@ package io.quorate.core.leader;
 
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Votes;
-import io.quorate.core.state.Grants;
+import io.quorate.core.data.JointConfig;
+import io.quorate.core.state.ElectionQuorum;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param process of the node that leads
  * @param base the version at which it began
- * @param granted whether the nodes have granted it, or were only found to be empty
+ * @param elected whether the nodes have granted it, or were only found to be empty
  * @param unclean whether confirmed writes may have been lost before it
  * @param minWriteQuorum the least write quorum that a write may ask for; 0 where there are no
  *     followers
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record LeaderSettings(
     ProcessIdentity process,
     long base,
-    boolean granted,
+    boolean elected,
     boolean unclean,
     int minWriteQuorum,
     long leaseNanos,
@@ -40,7 +40,7 @@ public record LeaderSettings(
 
   /** How many followers must have entered before it serves. */
   int servingFollowers(int followers) {
-    return granted ? Math.min(minWriteQuorum, followers) : 0;
+    return elected ? Math.min(minWriteQuorum, followers) : 0;
   }
 
   /**
@@ -48,12 +48,12 @@ public record LeaderSettings(
    * nobody who does not know of it can win an epoch.
    */
   int knowingFollowers(@Nullable Membership members) {
-    if (members == null || members.votes().isSettled()) {
+    if (members == null || members.config().isSettled()) {
       return 0;
     }
-    long before = members.votes().before();
-    boolean isLeaderNew = !Votes.has(before, members.self());
-    return Grants.blocking(Long.bitCount(before) - 1, minWriteQuorum) + (isLeaderNew ? 1 : 0);
+    long before = members.config().outgoing();
+    boolean isLeaderNew = !JointConfig.has(before, members.self());
+    return ElectionQuorum.blocking(Long.bitCount(before) - 1, minWriteQuorum) + (isLeaderNew ? 1 : 0);
   }
 
   /**
@@ -61,6 +61,6 @@ public record LeaderSettings(
    * leader itself grants none while it leads.
    */
   int leaseFollowers(int followers) {
-    return leaseNanos == 0 ? 0 : Grants.blocking(followers, minWriteQuorum);
+    return leaseNanos == 0 ? 0 : ElectionQuorum.blocking(followers, minWriteQuorum);
   }
 }

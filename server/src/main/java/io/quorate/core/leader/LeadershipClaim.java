@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a leader gets its epoch. Either the nodes have granted it ({@code Candidacy}). Or, without
+ * How a leader gets its epoch. Either the nodes have granted it ({@code Election}). Or, without
  * disks, the leader takes an epoch above all that its followers report, once enough of them have
  * answered and all of those are empty. Until then it does not lead, and says why.
  */
@@ -46,7 +46,7 @@ final class LeadershipClaim {
     long highest = 0;
     for (FollowerProgress follower : followers) {
       if (follower.lastReply != null) {
-        highest = Math.max(highest, follower.lastReply.granted().epoch());
+        highest = Math.max(highest, follower.lastReply.votedFor().epoch());
         follower.lastReply = null;
       }
     }

@@ -241,7 +241,7 @@ final class PendingWrites {
   /** Tells everyone who waits that the outcome is unknown. */
   void abandon() {
     for (Write write : between(0, Long.MAX_VALUE)) {
-      write.answer(Waiter.Answer.UNKNOWN);
+      write.answer(Waiter.Outcome.UNKNOWN);
     }
   }
 }

@@ -2,7 +2,7 @@ package io.quorate.core.leader;
 
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.state.Deadlines;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -42,7 +42,7 @@ final class RepeatedWrites {
   private final Set<Write> takenOver = new LinkedHashSet<>();
 
   /** The writes that were taken over, and whose repeats were confirmed. */
-  private final Set<Token> confirmed = new HashSet<>();
+  private final Set<Revision> confirmed = new HashSet<>();
 
   /** Who holds now what was taken over: bit f is set for follower f. */
   private long holders;
@@ -63,7 +63,7 @@ final class RepeatedWrites {
   static void answerConfirmed(Mutation first, long holders, WriteRequest asked) {
     Write confirmed = write(first, asked);
     confirmed.heldBy(holders, true);
-    asked.waiter().answered(confirmed, Waiter.Answer.CONFIRMED);
+    asked.waiter().completed(confirmed, Waiter.Outcome.CONFIRMED);
   }
 
   /**
@@ -73,12 +73,12 @@ final class RepeatedWrites {
   boolean lacksQuorum(Mutation first, Followers followers, EpochState epochState) {
     boolean lacks =
         !isHeld(first)
-            && !confirmed.contains(first.token())
+            && !confirmed.contains(first.revision())
             && followers.missedQuorum(first)
             && epochState.ancestors().stream()
                 .noneMatch(earlier -> earlier.leadership().epoch() > first.epoch());
     if (!lacks) {
-      confirmed.add(first.token());
+      confirmed.add(first.revision());
     }
     return lacks;
   }
@@ -114,12 +114,12 @@ final class RepeatedWrites {
     boolean held = isHeld(write.last());
     write.heldBy(holders, held);
     if (held) {
-      onEnd(write, Waiter.Answer.CONFIRMED);
+      onEnd(write, Waiter.Outcome.CONFIRMED);
     }
   }
 
   /** The write has ended: answers all that repeat it. */
-  void onEnd(Write write, Waiter.Answer answer) {
+  void onEnd(Write write, Waiter.Outcome answer) {
     List<Repeat> all = write.repeats();
     all.forEach(repeat -> answer(repeat, answer));
   }
@@ -128,7 +128,7 @@ final class RepeatedWrites {
   void expire(long nowNanos) {
     Repeat due = deadlines.due(nowNanos);
     while (due != null) {
-      answer(due, Waiter.Answer.UNCONFIRMED);
+      answer(due, Waiter.Outcome.UNCONFIRMED);
       due = deadlines.due(nowNanos);
     }
   }
@@ -137,15 +137,15 @@ final class RepeatedWrites {
   void abandon() {
     Repeat due = deadlines.due(Long.MAX_VALUE);
     while (due != null) {
-      answer(due, Waiter.Answer.UNKNOWN);
+      answer(due, Waiter.Outcome.UNKNOWN);
       due = deadlines.due(Long.MAX_VALUE);
     }
   }
 
-  private void answer(Repeat repeat, Waiter.Answer answer) {
+  private void answer(Repeat repeat, Waiter.Outcome answer) {
     deadlines.remove(repeat.place);
     repeat.write.leave(repeat);
     takenOver.remove(repeat.write);
-    repeat.waiter.answered(repeat.write, answer);
+    repeat.waiter.completed(repeat.write, answer);
   }
 }

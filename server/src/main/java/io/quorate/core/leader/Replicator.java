@@ -6,7 +6,7 @@ import io.quorate.core.data.Outbox;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.Lease;
@@ -88,7 +88,7 @@ final class Replicator {
   private Heartbeat heartbeat(@Nullable ProcessIdentity process) {
     return claim.isWon()
         ? leading(process == null ? ProcessIdentity.NONE : process)
-        : Heartbeat.asking(settings.minWriteQuorum(), settings.leaseNanos());
+        : Heartbeat.preVote(settings.minWriteQuorum(), settings.leaseNanos());
   }
 
   private Heartbeat leading(ProcessIdentity process) {
@@ -96,7 +96,7 @@ final class Replicator {
         claim.leadership(),
         process,
         settings.base(),
-        settings.granted(),
+        settings.elected(),
         settings.unclean(),
         writes.lastVersion(),
         writes.announcedConfirmedVersion(),
@@ -150,7 +150,7 @@ final class Replicator {
     }
     if (!reply.process().equals(follower.process)) {
       if (follower.process == null && reply.counts()) {
-        follower.cameWith = new Token(reply.leadership().epoch(), reply.lastVersion());
+        follower.cameWith = new Revision(reply.leadership().epoch(), reply.lastVersion());
       }
       enterProcess(follower, reply.process(), nowNanos);
       // The next heartbeat names this process: only then can it know when it has caught up.
@@ -163,11 +163,11 @@ final class Replicator {
         noteNewer(follower, reply);
         follower.problem =
             "follows another leadership, of epoch "
-                + reply.granted().epoch()
+                + reply.votedFor().epoch()
                 + ", "
                 + reply.holds();
       }
-      case NO_ROOM -> {
+      case FULL -> {
         noteLease(follower, reply);
         lose(follower, nowNanos);
         follower.problem = Reply.NO_ROOM;
@@ -221,7 +221,7 @@ final class Replicator {
   private void onAccepted(FollowerProgress follower, Reply reply) {
     follower.retryNanos = limits.heartbeatNanos();
     noteLease(follower, reply);
-    follower.knowsMembers |= reply.counts() && reply.granted().equals(claim.leadership());
+    follower.knowsMembers |= reply.counts() && reply.votedFor().equals(claim.leadership());
     if (follower.leaves) {
       return;
     }
@@ -260,7 +260,7 @@ final class Replicator {
    */
   private boolean mayEnter(FollowerProgress follower, ProcessIdentity process) {
     long sinceNanos = follower.processSinceNanos + Lease.withMargin(settings.leaseNanos());
-    return !settings.granted()
+    return !settings.elected()
         || settings.unclean()
         || settings.isMerged(process)
         || (followers.isChangeKnown()
@@ -270,8 +270,8 @@ final class Replicator {
 
   /** Notes that the node has granted a later epoch: this leadership is over, or will not last. */
   private void noteNewer(FollowerProgress follower, Reply reply) {
-    if (!follower.leaves && claim.isWon() && reply.granted().epoch() > claim.leadership().epoch()) {
-      newer = reply.granted();
+    if (!follower.leaves && claim.isWon() && reply.votedFor().epoch() > claim.leadership().epoch()) {
+      newer = reply.votedFor();
     }
   }
 
@@ -331,13 +331,13 @@ final class Replicator {
     }
     boolean sameProcess = reply.process().equals(follower.process);
     if (sameProcess && reply.verdict() == Reply.Verdict.ACCEPTED) {
-      return reply.granted().equals(claim.leadership());
+      return reply.votedFor().equals(claim.leadership());
     }
     noteNewer(follower, reply);
     boolean late = sameProcess && reply.verdict() == Reply.Verdict.OTHER_PROCESS;
     if (!late && follower.state != FollowerState.PROBING) {
       lose(follower, nowNanos);
-      follower.problem = reply.verdict() == Reply.Verdict.NO_ROOM ? Reply.NO_ROOM : null;
+      follower.problem = reply.verdict() == Reply.Verdict.FULL ? Reply.NO_ROOM : null;
     }
     return false;
   }

@@ -3,7 +3,7 @@ package io.quorate.core.leader;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Refusal;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.state.Deadlines;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
@@ -94,7 +94,7 @@ final class UnmetConditions {
     if (current == null || current.isTombstone()) {
       return Refusal.unmet("the condition does not hold: there is no such key", null);
     }
-    Token token = current.token();
+    Revision token = current.revision();
     return Refusal.unmet("the condition does not hold: the key is at " + token, token);
   }
 

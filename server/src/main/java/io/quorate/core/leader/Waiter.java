@@ -3,7 +3,7 @@ package io.quorate.core.leader;
 import io.quorate.core.data.Refusal;
 
 /**
- * Whoever asked for a write. Exactly one of {@link #answered} and {@link #refused} is called, once.
+ * Whoever asked for a write. Exactly one of {@link #completed} and {@link #refused} is called, once.
  * All methods are called on the leader's event loop, and must not call the leader.
  */
 public interface Waiter {
@@ -12,14 +12,14 @@ public interface Waiter {
   Waiter NOBODY =
       new Waiter() {
         @Override
-        public void answered(Write write, Answer answer) {}
+        public void completed(Write write, Outcome answer) {}
 
         @Override
         public void refused(Refusal refusal) {}
       };
 
   /** How a write that got a version ended for the one who asked for it. */
-  enum Answer {
+  enum Outcome {
     /** Its quorum has it. */
     CONFIRMED,
     /** Its deadline passed first: it is still being replicated and may yet be confirmed. */
@@ -35,7 +35,7 @@ public interface Waiter {
   default void repeats() {}
 
   /** The write got a version, and this is how waiting for its quorum ended. */
-  void answered(Write write, Answer answer);
+  void completed(Write write, Outcome answer);
 
   /** The write got no version and left no trace. */
   void refused(Refusal refusal);

@@ -153,20 +153,20 @@ public final class Write {
   }
 
   void confirm() {
-    answer(Waiter.Answer.CONFIRMED);
+    answer(Waiter.Outcome.CONFIRMED);
   }
 
   void markOverdue() {
     overdue = true;
-    answer(Waiter.Answer.UNCONFIRMED);
+    answer(Waiter.Outcome.UNCONFIRMED);
   }
 
   /** Answers whoever still waits for it, once. */
-  void answer(Waiter.Answer answer) {
+  void answer(Waiter.Outcome answer) {
     Waiter waiting = waiter;
     waiter = null;
     if (waiting != null) {
-      waiting.answered(this, answer);
+      waiting.completed(this, answer);
     }
   }
 

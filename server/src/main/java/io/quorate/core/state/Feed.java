@@ -2,7 +2,7 @@ package io.quorate.core.state;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.store.Store;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class Feed {
    */
   private long shown;
 
-  private Token shownToken;
+  private Revision shownToken;
 
   /** The value of {@link History#restarts} for which {@link #shown} is valid. */
   private long restarts;
@@ -57,7 +57,7 @@ public final class Feed {
     follow();
     if (version > shown) {
       long before = shown;
-      Token beforeToken = shownToken;
+      Revision beforeToken = shownToken;
       shown = version;
       shownToken = history.tokenAt(version);
       if (!waits.isEmpty()) {
@@ -76,14 +76,14 @@ public final class Feed {
     }
   }
 
-  private void wake(long before, Token beforeToken) {
+  private void wake(long before, Revision beforeToken) {
     if (shown - before > MOST_LOOKED_AT || !history.holdsAllAfter(before)) {
       waits.tellAll(beforeToken);
       return;
     }
-    Token behind = beforeToken;
+    Revision behind = beforeToken;
     for (long version = before + 1; version <= shown && !waits.isEmpty(); version++) {
-      Token token = history.tokenAt(version);
+      Revision token = history.tokenAt(version);
       Key key = history.backlog().key(version);
       if (key != null) {
         waits.tell(key, token, behind);
@@ -93,7 +93,7 @@ public final class Feed {
   }
 
   /** A watch that begins here has missed nothing: all writes shown so far are at or before it. */
-  public Token now() {
+  public Revision now() {
     follow();
     return later(shownToken, history.beginning());
   }
@@ -106,19 +106,19 @@ public final class Feed {
   }
 
   /** Whether this node holds, or will hold, every write newer than this. */
-  public boolean reachesBackTo(Token after) {
+  public boolean reachesBackTo(Revision after) {
     return history.reachesBackTo(after);
   }
 
   /** The oldest write held, or the next one if none is held. */
-  public Token oldest() {
+  public Revision oldest() {
     Backlog writes = history.backlog();
     for (long version = writes.first(); version <= writes.last(); version++) {
       if (writes.key(version) != null) {
         return history.tokenAt(version);
       }
     }
-    return new Token(history.tokenAt(writes.last()).epoch(), writes.last() + 1);
+    return new Revision(history.tokenAt(writes.last()).epoch(), writes.last() + 1);
   }
 
   /**
@@ -127,7 +127,7 @@ public final class Feed {
    *
    * @param mostBytes limit for the bytes of all events but the last
    */
-  public FeedPart next(Token after, Key prefix, int mostBytes) {
+  public FeedPart next(Revision after, Key prefix, int mostBytes) {
     follow();
     if (!history.reachesBackTo(after)) {
       return new FeedPart(FeedPart.Kind.LOST, List.of(), after);
@@ -137,7 +137,7 @@ public final class Feed {
       return new FeedPart(FeedPart.Kind.CAUGHT_UP, List.of(), later(after, shownToken));
     }
     long end = Math.min(shown, version + MOST_LOOKED_AT);
-    List<Token> events = new ArrayList<>();
+    List<Revision> events = new ArrayList<>();
     long bytes = 0;
     while (version < end && bytes < mostBytes) {
       version++;
@@ -157,7 +157,7 @@ public final class Feed {
    * The write with this token, its expiry converted to the machine's wall clock; null if it is no
    * longer held.
    */
-  public @Nullable Mutation read(Token token) {
+  public @Nullable Mutation read(Revision token) {
     Mutation write =
         history.tokenAt(token.version()).equals(token)
             ? history.backlog().get(token.version())
@@ -165,7 +165,7 @@ public final class Feed {
     return write == null ? null : store.inWallTime(write);
   }
 
-  static Token later(Token one, Token other) {
+  static Revision later(Revision one, Revision other) {
     return one.compareTo(other) >= 0 ? one : other;
   }
 
@@ -175,17 +175,17 @@ public final class Feed {
    *
    * @param callback called once, with the token to continue after; it must not call this feed
    */
-  public FeedWaits.Waiting await(Token after, Key prefix, Consumer<Token> callback) {
+  public FeedWaits.Waiting await(Revision after, Key prefix, Consumer<Revision> callback) {
     return waits.add(after, prefix, callback);
   }
 
   /** The token through which a waiting watch has seen all writes it wants. */
-  public Token reached(FeedWaits.Waiting waiting) {
+  public Revision reached(FeedWaits.Waiting waiting) {
     return later(waiting.after(), shownToken);
   }
 
   /** How many bytes of history may still be dropped before a watch at this token misses a write. */
-  public long margin(Token after) {
+  public long margin(Revision after) {
     Backlog writes = history.backlog();
     return writes.bytesBetween(writes.first() - 1, history.placeOf(after));
   }
@@ -195,7 +195,7 @@ public final class Feed {
    *
    * @param best the largest margin that it had
    */
-  public boolean isLate(Token after, long best) {
+  public boolean isLate(Revision after, long best) {
     long margin = margin(after);
     return history.placeOf(after) < shown
         && margin < history.limitBytes() / LATE_PART

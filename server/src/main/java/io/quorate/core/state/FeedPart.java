@@ -1,6 +1,6 @@
 package io.quorate.core.state;
 
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import java.util.List;
 
 /**
@@ -11,7 +11,7 @@ import java.util.List;
  * @param reached the watch has seen all writes it wants through this token; for {@link Kind#LOST}
  *     the token it asked with
  */
-public record FeedPart(Kind kind, List<Token> events, Token reached) {
+public record FeedPart(Kind kind, List<Revision> events, Revision reached) {
 
   /** Whether there may be more. */
   public enum Kind {

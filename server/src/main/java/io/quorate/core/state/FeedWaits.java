@@ -1,7 +1,7 @@
 package io.quorate.core.state;
 
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -22,18 +22,18 @@ public final class FeedWaits {
   /** One watch. */
   public static final class Waiting {
     private final FeedWaits waits;
-    private final Token after;
+    private final Revision after;
     private final Key prefix;
-    private final Consumer<Token> callback;
+    private final Consumer<Revision> callback;
 
-    private Waiting(FeedWaits waits, Token after, Key prefix, Consumer<Token> callback) {
+    private Waiting(FeedWaits waits, Revision after, Key prefix, Consumer<Revision> callback) {
       this.waits = waits;
       this.after = after;
       this.prefix = prefix;
       this.callback = callback;
     }
 
-    Token after() {
+    Revision after() {
       return after;
     }
 
@@ -52,7 +52,7 @@ public final class FeedWaits {
     return byLength.isEmpty();
   }
 
-  Waiting add(Token after, Key prefix, Consumer<Token> callback) {
+  Waiting add(Revision after, Key prefix, Consumer<Revision> callback) {
     Waiting waiting = new Waiting(this, after, prefix, callback);
     byLength
         .computeIfAbsent(prefix.bytes().length, length -> new HashMap<>())
@@ -80,7 +80,7 @@ public final class FeedWaits {
    * @param token the write's token
    * @param behind the token before it, which the watches continue after
    */
-  void tell(Key key, Token token, Token behind) {
+  void tell(Key key, Revision token, Revision behind) {
     byte[] bytes = key.bytes();
     for (int length : List.copyOf(byLength.headMap(bytes.length, true).keySet())) {
       Map<Key, Set<Waiting>> ofLength = byLength.get(length);
@@ -89,7 +89,7 @@ public final class FeedWaits {
     }
   }
 
-  private static void tell(@Nullable Set<Waiting> those, Token token, Token behind) {
+  private static void tell(@Nullable Set<Waiting> those, Revision token, Revision behind) {
     for (Waiting each : those == null ? List.<Waiting>of() : List.copyOf(those)) {
       if (token.compareTo(each.after) > 0) {
         tell(each, behind);
@@ -97,13 +97,13 @@ public final class FeedWaits {
     }
   }
 
-  private static void tell(Waiting each, Token behind) {
+  private static void tell(Waiting each, Revision behind) {
     each.cancel();
     each.callback.accept(Feed.later(each.after, behind));
   }
 
   /** Wakes all watches; they continue after this token. */
-  void tellAll(Token behind) {
+  void tellAll(Revision behind) {
     List<Waiting> all = new ArrayList<>();
     byLength.values().forEach(ofLength -> ofLength.values().forEach(all::addAll));
     all.forEach(each -> tell(each, behind));

@@ -1,7 +1,7 @@
 package io.quorate.core.state;
 
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -200,29 +200,29 @@ public final class History {
   }
 
   /** Whether it holds every write newer than this, now and after any later write. */
-  public boolean reachesBackTo(Token after) {
+  public boolean reachesBackTo(Revision after) {
     return beginning().compareTo(after) <= 0;
   }
 
   /** The token after which it holds every write. */
-  Token beginning() {
+  Revision beginning() {
     return tokenAt(backlog.first() - 1);
   }
 
   /** The token of the write with this version, or the one it would have. */
-  Token tokenAt(long version) {
+  Revision tokenAt(long version) {
     int span = spans.size() - 1;
     while (span > 0 && spans.get(span).base() >= version) {
       span--;
     }
-    return new Token(spans.get(span).epoch(), version);
+    return new Revision(spans.get(span).epoch(), version);
   }
 
   /**
    * The version just before the first write newer than this; beyond all versions if no epoch here
    * is as late.
    */
-  long placeOf(Token after) {
+  long placeOf(Revision after) {
     for (int i = 0; i < spans.size(); i++) {
       Span span = spans.get(i);
       if (span.epoch() > after.epoch()) {

@@ -149,7 +149,7 @@ public final class IncomingSnapshot {
     EpochState before = state.epochState();
     boolean entering = !led.leadership().equals(before.leadership());
     boolean own = before.own() && before.isOf(led.leadership());
-    boolean ofLeader = head.leadership().equals(state.granted());
+    boolean ofLeader = head.leadership().equals(state.votedFor());
     state.enterAt(
         new EpochState(led.leadership(), led.base(), own, led.unclean(), led.ancestors()),
         head.version());

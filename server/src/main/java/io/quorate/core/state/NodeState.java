@@ -7,7 +7,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotHead;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.data.VersionSet;
 import io.quorate.core.identity.StoredIdentity;
@@ -29,7 +29,7 @@ public final class NodeState {
   private final StoredIdentity cluster = new StoredIdentity();
   private final History history;
 
-  private final Room room;
+  private final Capacity capacity;
 
   private final IncomingSnapshot incoming;
 
@@ -42,7 +42,7 @@ public final class NodeState {
   private EpochState epochState = EpochState.NONE;
 
   /** Invariant: its epoch is the entered epoch or a later one. */
-  private Leadership granted = Leadership.NONE;
+  private Leadership votedFor = Leadership.NONE;
 
   private long lastVersion;
 
@@ -73,7 +73,7 @@ public final class NodeState {
    *     out
    */
   public NodeState(long historyBytes, long storeBytes) {
-    this.room = new Room(this, storeBytes);
+    this.capacity = new Capacity(this, storeBytes);
     this.history = new History(historyBytes);
     this.incoming = new IncomingSnapshot(this, historyBytes);
   }
@@ -97,7 +97,7 @@ public final class NodeState {
 
   void load(StateHead head) {
     epochState = head.epochState();
-    granted = head.granted();
+    votedFor = head.votedFor();
     lastVersion = head.lastVersion();
     applied.addThrough(head.appliedVersion());
     VersionRanges above = head.appliedAbove();
@@ -119,7 +119,7 @@ public final class NodeState {
   public StateHead head() {
     return new StateHead(
         epochState,
-        granted,
+        votedFor,
         lastVersion,
         applied.through(),
         applied.above(),
@@ -217,15 +217,15 @@ public final class NodeState {
   /**
    * Refuses every older epoch from now on, and abandons a snapshot that one of them was sending.
    */
-  public void grant(Leadership leadership) {
-    if (!leadership.equals(granted)) {
+  public void voteFor(Leadership leadership) {
+    if (!leadership.equals(votedFor)) {
       incoming.abandon();
       if (!complete) {
         leaveEpoch();
       }
     }
-    granted = leadership;
-    disk.granted(leadership);
+    votedFor = leadership;
+    disk.voted(leadership);
   }
 
   /**
@@ -264,8 +264,8 @@ public final class NodeState {
     epochState = entered;
     applied.addThrough(version);
     seenThrough(version);
-    if (Token.newer(entered.leadership().epoch(), 0, granted.epoch(), 0)) {
-      granted = entered.leadership();
+    if (Revision.newer(entered.leadership().epoch(), 0, votedFor.epoch(), 0)) {
+      votedFor = entered.leadership();
     }
   }
 
@@ -273,7 +273,7 @@ public final class NodeState {
    * Drops all data and votes, as if the node had started empty, by installing an empty snapshot.
    */
   public void discard() {
-    grant(Leadership.NONE);
+    voteFor(Leadership.NONE);
     incoming.begin(new SnapshotHead(Leadership.NONE, 1, 0, 0, 0, EpochState.NONE));
     incoming.complete();
   }
@@ -331,7 +331,7 @@ public final class NodeState {
     disk.collected(floor);
   }
 
-  public void member(Membership members) {
+  public void storeMembership(Membership members) {
     if (!members.equals(membership)) {
       membership = members;
       disk.membership(members);
@@ -388,8 +388,8 @@ public final class NodeState {
   }
 
   /** Checks that there is room for what the leader sends. */
-  public Room room() {
-    return room;
+  public Capacity capacity() {
+    return capacity;
   }
 
   public IncomingSnapshot incoming() {
@@ -409,8 +409,8 @@ public final class NodeState {
   }
 
   /** The node refuses every epoch below this one. */
-  public Leadership granted() {
-    return granted;
+  public Leadership votedFor() {
+    return votedFor;
   }
 
   public long lastVersion() {
@@ -427,7 +427,7 @@ public final class NodeState {
   }
 
   /** Whether it has applied all versions through this one, or entered a later epoch. */
-  public boolean has(Token token) {
+  public boolean has(Revision token) {
     long epoch = epochState.leadership().epoch();
     return token.epoch() < epoch
         || (token.epoch() == epoch && token.version() <= applied.through());

@@ -153,7 +153,7 @@ public final class SnapshotInstall {
   }
 
   private static Mutation newer(Mutation one, Mutation other) {
-    return one.token().compareTo(other.token()) > 0 ? one : other;
+    return one.revision().compareTo(other.revision()) > 0 ? one : other;
   }
 
   long stagedBytes() {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A node's state without the entries of its store.
  *
  * @param epochState the epoch that it has entered
- * @param granted it refuses every epoch below this one
+ * @param votedFor it refuses every epoch below this one
  * @param lastVersion newest version seen
  * @param appliedVersion all versions through it are applied
  * @param appliedAbove further versions applied
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record StateHead(
     EpochState epochState,
-    Leadership granted,
+    Leadership votedFor,
     long lastVersion,
     long appliedVersion,
     VersionRanges appliedAbove,
@@ -38,6 +38,6 @@ public record StateHead(
             epochState.unclean(),
             epochState.ancestors());
     return new StateHead(
-        notOwn, granted, lastVersion, appliedVersion, appliedAbove, tombstoneFloor, complete, null);
+        notOwn, votedFor, lastVersion, appliedVersion, appliedAbove, tombstoneFloor, complete, null);
   }
 }

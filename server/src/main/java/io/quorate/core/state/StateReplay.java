@@ -75,8 +75,8 @@ final class StateReplay implements Replay {
   }
 
   @Override
-  public void granted(Leadership leadership) {
-    state.grant(leadership);
+  public void voted(Leadership leadership) {
+    state.voteFor(leadership);
   }
 
   /** They are removed at the end, when all tombstones are known. */
@@ -92,7 +92,7 @@ final class StateReplay implements Replay {
 
   @Override
   public void shown(Mutation mutation) {
-    state.room().make(List.of(mutation));
+    state.capacity().make(List.of(mutation));
     state.incoming().takeShown(mutation);
   }
 
@@ -118,6 +118,6 @@ final class StateReplay implements Replay {
 
   @Override
   public void membership(Membership membership) {
-    state.member(membership);
+    state.storeMembership(membership);
   }
 }

@@ -1,7 +1,7 @@
 package io.quorate.core.state;
 
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -16,11 +16,11 @@ public final class VersionWaits {
 
   /** One reader. */
   public final class Waiting {
-    private final Token token;
+    private final Revision token;
     private final Consumer<Reached> callback;
     private final Deadlines.Place place;
 
-    private Waiting(Token token, long deadlineNanos, Consumer<Reached> callback) {
+    private Waiting(Revision token, long deadlineNanos, Consumer<Reached> callback) {
       this.token = token;
       this.callback = callback;
       this.place = deadlines.add(deadlineNanos, this);
@@ -38,7 +38,7 @@ public final class VersionWaits {
   }
 
   private final int most;
-  private final TreeMap<Token, Set<Waiting>> byToken = new TreeMap<>();
+  private final TreeMap<Revision, Set<Waiting>> byToken = new TreeMap<>();
   private final Deadlines<Waiting> deadlines = new Deadlines<>();
 
   public VersionWaits(int most) {
@@ -54,7 +54,7 @@ public final class VersionWaits {
   }
 
   /** Calls back once, unless it is cancelled. */
-  public Waiting add(Token token, long deadlineNanos, Consumer<Reached> callback) {
+  public Waiting add(Revision token, long deadlineNanos, Consumer<Reached> callback) {
     Waiting waiting = new Waiting(token, deadlineNanos, callback);
     byToken.computeIfAbsent(token, key -> new LinkedHashSet<>()).add(waiting);
     return waiting;
@@ -71,8 +71,8 @@ public final class VersionWaits {
   }
 
   /** The node has all versions through this one. */
-  public void reached(Token through) {
-    Map.Entry<Token, Set<Waiting>> first = byToken.firstEntry();
+  public void reached(Revision through) {
+    Map.Entry<Revision, Set<Waiting>> first = byToken.firstEntry();
     while (first != null && first.getKey().compareTo(through) <= 0) {
       there(first.getKey());
       first = byToken.firstEntry();
@@ -82,12 +82,12 @@ public final class VersionWaits {
   /** The node leads, and this write is confirmed. */
   public void confirmed(Mutation mutation) {
     if (!isEmpty()) {
-      there(mutation.token());
+      there(mutation.revision());
     }
   }
 
   /** The node has this version. */
-  void there(Token token) {
+  void there(Revision token) {
     Set<Waiting> same = byToken.get(token);
     while (same != null && !same.isEmpty()) {
       same.iterator().next().tell(Reached.YES);

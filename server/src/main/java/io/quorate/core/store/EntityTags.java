@@ -1,6 +1,6 @@
 package io.quorate.core.store;
 
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import java.util.List;
 
 /**
@@ -10,16 +10,16 @@ import java.util.List;
  * @param tokens the matching versions if not every one does
  * @param weak whether there were weak tags, which never match; the error answer mentions them
  */
-public record EntityTags(boolean any, List<Token> tokens, boolean weak) {
+public record EntityTags(boolean any, List<Revision> tokens, boolean weak) {
 
   /** Every version. */
   public static final EntityTags ANY = new EntityTags(true, List.of());
 
-  public EntityTags(boolean any, List<Token> tokens) {
+  public EntityTags(boolean any, List<Revision> tokens) {
     this(any, tokens, false);
   }
 
-  public boolean name(Token token) {
+  public boolean name(Revision token) {
     return any || tokens.contains(token);
   }
 }

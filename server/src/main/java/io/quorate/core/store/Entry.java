@@ -3,7 +3,7 @@ package io.quorate.core.store;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,8 +56,8 @@ public class Entry {
     return version;
   }
 
-  public Token token() {
-    return new Token(epoch.number(), version);
+  public Revision revision() {
+    return new Revision(epoch.number(), version);
   }
 
   /** When the value expires, as input for {@link Store#wallMillis}; 0 if it does not. */
@@ -78,7 +78,7 @@ public class Entry {
   }
 
   boolean isOlderThan(Mutation mutation) {
-    return Token.newer(mutation.epoch(), mutation.version(), epoch.number(), version);
+    return Revision.newer(mutation.epoch(), mutation.version(), epoch.number(), version);
   }
 
   boolean is(Mutation mutation) {

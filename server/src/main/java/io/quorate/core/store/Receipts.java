@@ -54,7 +54,7 @@ public final class Receipts {
       return;
     }
     Mutation held = find(receipt.id());
-    if (held == null || held.token().compareTo(mutation.token()) < 0) {
+    if (held == null || held.revision().compareTo(mutation.revision()) < 0) {
       put(mutation);
     }
   }

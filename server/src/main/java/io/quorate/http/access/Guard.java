@@ -7,7 +7,7 @@ import io.quorate.access.Credentials;
 import io.quorate.access.Login;
 import io.quorate.access.Role;
 import io.quorate.http.exchange.AllowedOrigins;
-import io.quorate.http.exchange.Answer;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Needs;
 import io.quorate.http.exchange.Paths;
@@ -27,8 +27,8 @@ public final class Guard {
 
   /** Browsers ask for name and password after the first, and send the token as password. */
   private static final AsciiString CHALLENGES =
-      Answer.field(HttpHeaderNames.WWW_AUTHENTICATE, "Basic realm=\"quorate\", charset=\"UTF-8\"")
-          .concat(Answer.field(HttpHeaderNames.WWW_AUTHENTICATE, "Bearer realm=\"quorate\""));
+      Response.field(HttpHeaderNames.WWW_AUTHENTICATE, "Basic realm=\"quorate\", charset=\"UTF-8\"")
+          .concat(Response.field(HttpHeaderNames.WWW_AUTHENTICATE, "Bearer realm=\"quorate\""));
 
   private final boolean open;
   private final AllowedOrigins origins;
@@ -49,7 +49,7 @@ public final class Guard {
       return false;
     }
     Needs needs = exchange.match().needs();
-    Answer refusal = refusal(exchange, needs);
+    Response refusal = refusal(exchange, needs);
     long waitMillis = exchange.login().equals(Login.UNKNOWN) ? wrongTokens.note(exchange) : 0;
     if (refusal == null) {
       if (needs == Needs.ADMIN) {
@@ -60,16 +60,16 @@ public final class Guard {
     if (exchange.login().isKnown() && needs.role() == Role.ADMIN) {
       exchange.audit();
     }
-    Answer whole = bodyFollows ? refusal.closing() : refusal;
+    Response whole = bodyFollows ? refusal.closing() : refusal;
     if (waitMillis == 0) {
-      exchange.answer(whole);
+      exchange.respond(whole);
     } else {
-      exchange.loop().schedule(() -> exchange.answer(whole), waitMillis, TimeUnit.MILLISECONDS);
+      exchange.loop().schedule(() -> exchange.respond(whole), waitMillis, TimeUnit.MILLISECONDS);
     }
     return true;
   }
 
-  private @Nullable Answer refusal(Exchange exchange, Needs needs) {
+  private @Nullable Response refusal(Exchange exchange, Needs needs) {
     if (exchange.caller().mustEncrypt()) {
       return isHealthCheck(exchange) ? null : plain(exchange);
     }
@@ -100,7 +100,7 @@ public final class Guard {
     return (path.equals(Paths.LIVE) || path.equals(Paths.READY)) && exchange.caller().isLocal();
   }
 
-  private static Answer plain(Exchange exchange) {
+  private static Response plain(Exchange exchange) {
     return exchange
         .refusal(
             Problem.of(
@@ -110,7 +110,7 @@ public final class Guard {
         .closing();
   }
 
-  private static Answer strange(Exchange exchange, String needed) {
+  private static Response strange(Exchange exchange, String needed) {
     String why =
         exchange.login().equals(Login.UNKNOWN)
             ? "this node does not know the token"
@@ -120,12 +120,12 @@ public final class Guard {
         .with(CHALLENGES);
   }
 
-  private static Answer forbidden(Exchange exchange, String why) {
+  private static Response forbidden(Exchange exchange, String why) {
     return exchange.refusal(Problem.of(HttpResponseStatus.FORBIDDEN, why));
   }
 
   /** The refusal of a request for keys beyond those to which its token is bound. */
-  public static Answer outside(Exchange exchange) {
+  public static Response outside(Exchange exchange) {
     Login login = exchange.login();
     return forbidden(
         exchange,

@@ -3,7 +3,7 @@ package io.quorate.http.admin;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
-import io.quorate.http.exchange.Answer;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +19,7 @@ public final class ApiDescription {
   private ApiDescription() {}
 
   public static void show(Exchange exchange) {
-    exchange.answer(Answer.of(HttpResponseStatus.OK, YAML, Unpooled.wrappedBuffer(TEXT)));
+    exchange.respond(Response.of(HttpResponseStatus.OK, YAML, Unpooled.wrappedBuffer(TEXT)));
   }
 
   private static byte[] read(String resource) {

@@ -1,8 +1,8 @@
 package io.quorate.http.admin;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.quorate.http.exchange.Answer;
-import io.quorate.http.exchange.AsyncAnswer;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.text.Faults;
@@ -23,7 +23,7 @@ public final class ConfigActions {
   }
 
   public void show(Exchange exchange) {
-    exchange.answer(shown(leader.settings(), leader.followerIds()));
+    exchange.respond(shown(leader.settings(), leader.followerIds()));
   }
 
   public void change(Exchange exchange) {
@@ -38,7 +38,7 @@ public final class ConfigActions {
     if (faults.any()) {
       exchange.refuse(faults);
     } else {
-      AsyncAnswer.then(
+      AsyncResponse.then(
           exchange,
           leader.change(before, settings),
           change -> answerChange(exchange, patch, change, settings));
@@ -48,15 +48,15 @@ public final class ConfigActions {
   private void answerChange(
       Exchange exchange, byte[] patch, LeaderReplica.Change change, Settings settings) {
     switch (change) {
-      case MADE -> exchange.answer(shown(settings, leader.followerIds()));
+      case MADE -> exchange.respond(shown(settings, leader.followerIds()));
       // Another patch came first: this one is applied to its result.
       case OTHERS_IN_FORCE -> change(exchange, patch);
       case NOT_LEADING -> exchange.refuse(Problem.unavailable("this node no longer leads"));
     }
   }
 
-  private static Answer shown(Settings settings, List<String> followerIds) {
-    return Answer.json(JsonText.object(json -> write(json, settings, followerIds)));
+  private static Response shown(Settings settings, List<String> followerIds) {
+    return Response.json(JsonText.object(json -> write(json, settings, followerIds)));
   }
 
   /** Writes the fields of the settings, as a patch takes them. */

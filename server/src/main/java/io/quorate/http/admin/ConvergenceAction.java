@@ -2,8 +2,8 @@ package io.quorate.http.admin;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
-import io.quorate.http.exchange.AsyncAnswer;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Faults;
 import io.quorate.http.text.JsonText;
@@ -28,14 +28,14 @@ public final class ConvergenceAction implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
+  public void handle(Exchange exchange) {
     Faults faults = new Faults();
     long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, faults);
     if (faults.any()) {
       exchange.refuse(faults);
     } else {
-      AsyncAnswer.answer(
-          exchange, leader.convergence(timeoutNanos), found -> Answer.json(json(found)));
+      AsyncResponse.answer(
+          exchange, leader.convergence(timeoutNanos), found -> Response.json(json(found)));
     }
   }
 

@@ -1,7 +1,7 @@
 package io.quorate.http.admin;
 
-import io.quorate.http.exchange.Answer;
-import io.quorate.http.exchange.AsyncAnswer;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.text.Faults;
@@ -30,7 +30,7 @@ public final class MembersActions {
 
   /** Answers with all nodes. */
   public void show(Exchange exchange) {
-    AsyncAnswer.answer(exchange, leader.members(), members -> Answer.json(json(members)));
+    AsyncResponse.answer(exchange, leader.members(), members -> Response.json(json(members)));
   }
 
   private static byte[] json(Members members) {
@@ -69,16 +69,16 @@ public final class MembersActions {
     if (faults.any()) {
       exchange.refuse(faults);
     } else {
-      AsyncAnswer.answer(
+      AsyncResponse.answer(
           exchange,
           leader.changeMembers(url.orElse(null), remove.isEmpty() ? null : remove, timeoutNanos),
           ended -> shown(exchange, remove, ended));
     }
   }
 
-  private static Answer shown(Exchange exchange, String remove, Transition ended) {
+  private static Response shown(Exchange exchange, String remove, Transition ended) {
     if (ended instanceof Transition.Reformed reformed) {
-      return Answer.json(
+      return Response.json(
           JsonText.object(
               json -> {
                 json.writeNumberField("epoch", reformed.epoch());
@@ -89,7 +89,7 @@ public final class MembersActions {
       return exchange.refusal(PromoteAction.refusal(refused));
     }
     if (ended instanceof Transition.TimedOut timedOut) {
-      return Problem.unavailable(timedOut.reason()).outcome(Problem.Outcome.UNKNOWN).answer();
+      return Problem.unavailable(timedOut.reason()).outcome(Problem.Outcome.UNKNOWN).toResponse();
     }
     if (ended instanceof Transition.UnknownTarget unknown) {
       return exchange.refusal(

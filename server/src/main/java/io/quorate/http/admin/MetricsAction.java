@@ -10,8 +10,8 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorate.access.Credentials;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
-import io.quorate.http.exchange.AsyncAnswer;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.text.Accepted;
@@ -32,7 +32,7 @@ import java.util.function.Function;
 public final class MetricsAction implements Action {
 
   private static final AsciiString VARY =
-      Answer.field(HttpHeaderNames.VARY, HttpHeaderNames.ACCEPT);
+      Response.field(HttpHeaderNames.VARY, HttpHeaderNames.ACCEPT);
 
   private final Replica replica;
   private final Credentials credentials;
@@ -46,13 +46,13 @@ public final class MetricsAction implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
+  public void handle(Exchange exchange) {
     boolean openMetrics =
         Accepted.prefers(
             exchange.headers().getAll(HttpHeaderNames.ACCEPT),
             "application/openmetrics-text",
             "text/plain");
-    AsyncAnswer.answer(
+    AsyncResponse.answer(
         exchange,
         replica
             .measures()
@@ -60,7 +60,7 @@ public final class MetricsAction implements Action {
         Function.identity());
   }
 
-  private Answer answer(Measures measures, boolean openMetrics) throws IOException {
+  private Response answer(Measures measures, boolean openMetrics) throws IOException {
     List<MetricSnapshot> all = new ArrayList<>(RequestMetrics.of(counts));
     all.addAll(NodeMetrics.of(measures, replica.unready().isEmpty()));
     all.addAll(AccessMetrics.of(credentials.standing(), counts));
@@ -72,7 +72,7 @@ public final class MetricsAction implements Action {
             : formats.getPrometheusTextFormatWriter();
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     writer.write(text, new MetricSnapshots(all));
-    return Answer.of(
+    return Response.of(
             HttpResponseStatus.OK,
             new AsciiString(writer.getContentType()),
             Unpooled.wrappedBuffer(text.toByteArray()))

@@ -3,8 +3,8 @@ package io.quorate.http.admin;
 import io.quorate.access.Credentials;
 import io.quorate.core.data.Key;
 import io.quorate.http.access.Guard;
-import io.quorate.http.exchange.Answer;
-import io.quorate.http.exchange.AsyncAnswer;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.text.Faults;
@@ -36,14 +36,14 @@ public final class NodeActions {
   }
 
   public void status(Exchange exchange) {
-    AsyncAnswer.answer(
+    AsyncResponse.answer(
         exchange,
         replica.status(),
-        status -> Answer.json(StatusText.of(status, credentials.standing())));
+        status -> Response.json(StatusText.of(status, credentials.standing())));
   }
 
   public void digest(Exchange exchange) {
-    AsyncAnswer.answer(exchange, replica.node().digest(), digest -> Answer.json(json(digest)));
+    AsyncResponse.answer(exchange, replica.node().digest(), digest -> Response.json(json(digest)));
   }
 
   private static byte[] json(StoreDigest digest) {
@@ -59,7 +59,7 @@ public final class NodeActions {
 
   /** Always succeeds: if the loop did not run, nobody would read the request. */
   public static void live(Exchange exchange) {
-    exchange.answer(ok());
+    exchange.respond(ok());
   }
 
   /** Tells strangers only whether it is ready, and not why. */
@@ -72,18 +72,18 @@ public final class NodeActions {
     } else if (reason.isPresent()) {
       exchange.refuse(Problem.unavailable(Guard.mayKnow(exchange) ? reason.get() : NOT_READY));
     } else {
-      AsyncAnswer.answer(
+      AsyncResponse.answer(
           exchange, replica.status(), status -> ready(status, maxLag, Guard.mayKnow(exchange)));
     }
   }
 
-  private static Answer ready(NodeStatus status, long maxLag, boolean detailed) {
+  private static Response ready(NodeStatus status, long maxLag, boolean detailed) {
     long lag = status.lastVersion() - status.appliedVersion();
     if (lag <= maxLag) {
-      return detailed ? Answer.json(readyText(status)) : ok();
+      return detailed ? Response.json(readyText(status)) : ok();
     }
     String behind = "this node is " + lag + " versions behind, more than max_lag=" + maxLag;
-    return Problem.unavailable(detailed ? behind : NOT_READY).answer();
+    return Problem.unavailable(detailed ? behind : NOT_READY).toResponse();
   }
 
   /** On a leader, names the followers that it does not count, and why. */
@@ -104,8 +104,8 @@ public final class NodeActions {
         });
   }
 
-  private static Answer ok() {
-    return Answer.json("{\"status\":\"ok\"}".getBytes(StandardCharsets.US_ASCII));
+  private static Response ok() {
+    return Response.json("{\"status\":\"ok\"}".getBytes(StandardCharsets.US_ASCII));
   }
 
   /** Alters stored data, for tests only: served only behind the test door. */
@@ -119,7 +119,7 @@ public final class NodeActions {
     String what = exchange.query().encodedParameter("what");
     for (Alteration alteration : Alteration.values()) {
       if (alteration.name().toLowerCase(Locale.ROOT).equals(what)) {
-        AsyncAnswer.answer(exchange, replica.node().alter(key, alteration), NodeActions::altered);
+        AsyncResponse.answer(exchange, replica.node().alter(key, alteration), NodeActions::altered);
         return;
       }
     }
@@ -141,11 +141,11 @@ public final class NodeActions {
     if (faults.any() || url.isEmpty()) {
       exchange.refuse(faults);
     } else {
-      AsyncAnswer.answer(exchange, replica.node().cut(url.get(), "true".equals(cut)), done -> ok());
+      AsyncResponse.answer(exchange, replica.node().cut(url.get(), "true".equals(cut)), done -> ok());
     }
   }
 
-  private static Answer altered(boolean there) {
-    return there ? ok() : Problem.notFound("this node has no such value to alter").answer();
+  private static Response altered(boolean there) {
+    return there ? ok() : Problem.notFound("this node has no such value to alter").toResponse();
   }
 }

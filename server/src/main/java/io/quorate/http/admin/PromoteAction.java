@@ -2,8 +2,8 @@ package io.quorate.http.admin;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
-import io.quorate.http.exchange.AsyncAnswer;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.text.Faults;
@@ -26,28 +26,28 @@ public final class PromoteAction implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
+  public void handle(Exchange exchange) {
     Faults faults = new Faults();
     boolean force = Parameters.flag(exchange.query(), "force", faults);
     long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, faults);
     if (faults.any()) {
       exchange.refuse(faults);
     } else {
-      AsyncAnswer.answer(
+      AsyncResponse.answer(
           exchange, replica.node().promote(force, timeoutNanos), ended -> shown(exchange, ended));
     }
   }
 
-  private static Answer shown(Exchange exchange, Transition ended) {
+  private static Response shown(Exchange exchange, Transition ended) {
     if (ended instanceof Transition.Done done) {
-      return Answer.json(json(done));
+      return Response.json(json(done));
     }
     if (ended instanceof Transition.Refused refused) {
       return exchange.refusal(refusal(refused));
     }
     if (ended instanceof Transition.TimedOut timedOut) {
       // The promotion may still complete.
-      return Problem.unavailable(timedOut.reason()).outcome(Problem.Outcome.UNKNOWN).answer();
+      return Problem.unavailable(timedOut.reason()).outcome(Problem.Outcome.UNKNOWN).toResponse();
     }
     throw new IllegalStateException("no end of a promotion: " + ended);
   }

@@ -4,14 +4,14 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
-import io.quorate.http.exchange.AsyncAnswer;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.text.PercentCode;
 import io.quorate.replication.api.NodeServices;
-import io.quorate.replication.api.NodeServices.ReplicationAnswer;
+import io.quorate.replication.api.NodeServices.ReplicationResponse;
 import io.quorate.replication.api.Replica;
 
 /** Passes the requests of other nodes to this node's replica. */
@@ -26,10 +26,10 @@ public final class ReplicationAction implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
+  public void handle(Exchange exchange) {
     exchange.traffic().noteLeader();
     String path = exchange.target().path().substring(Paths.REPLICATION.length());
-    AsyncAnswer.answer(
+    AsyncResponse.answer(
         exchange,
         replica
             .node()
@@ -42,7 +42,7 @@ public final class ReplicationAction implements Action {
   }
 
   /** Refusals without a body in the replication format become problems, as on all other paths. */
-  private static Answer shown(Exchange exchange, String path, ReplicationAnswer given) {
+  private static Response shown(Exchange exchange, String path, ReplicationResponse given) {
     HttpResponseStatus status = HttpResponseStatus.valueOf(given.status());
     if (status.equals(HttpResponseStatus.NOT_FOUND)) {
       given.body().release();
@@ -55,8 +55,8 @@ public final class ReplicationAction implements Action {
           Problem.badRequest(
               "the body is not a valid request from a node to " + Paths.REPLICATION + path));
     }
-    Answer response = Answer.of(status, Answer.OCTETS, given.body());
+    Response response = Response.of(status, Response.OCTETS, given.body());
     String cluster = given.cluster();
-    return cluster == null ? response : response.with(Answer.field(CLUSTER, cluster));
+    return cluster == null ? response : response.with(Response.field(CLUSTER, cluster));
   }
 }

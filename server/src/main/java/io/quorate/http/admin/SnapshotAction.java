@@ -4,8 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.util.AsciiString;
 import io.quorate.core.state.ServingState;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
-import io.quorate.http.exchange.AsyncAnswer;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.NoParts;
 import io.quorate.http.exchange.Problem;
@@ -40,7 +40,7 @@ public final class SnapshotAction implements Action {
           + " order or it is receiving a snapshot";
 
   private static final AsciiString MAY_BE_BEHIND =
-      Answer.field(AsciiString.cached("snapshot-may-be-behind"), "true");
+      Response.field(AsciiString.cached("snapshot-may-be-behind"), "true");
 
   private final Replica replica;
   private final Semaphore places;
@@ -54,7 +54,7 @@ public final class SnapshotAction implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
+  public void handle(Exchange exchange) {
     ServingState serving =
         replica instanceof LeaderReplica leader
             ? leader.servingState()
@@ -71,7 +71,7 @@ public final class SnapshotAction implements Action {
               ? "this node was removed from its cluster"
               : "this follower has not caught up with its leader: its data is incomplete");
     } else if (exchange.isHead()) {
-      exchange.answer(response(NoParts.INSTANCE));
+      exchange.respond(response(NoParts.INSTANCE));
     } else if (places.tryAcquire()) {
       begin(exchange);
     } else {
@@ -97,20 +97,20 @@ public final class SnapshotAction implements Action {
                     snapshot.close();
                   }
                 });
-    AsyncAnswer.then(
+    AsyncResponse.then(
         exchange,
         beginning,
         began -> {
           if (began) {
-            exchange.answer(response(snapshot));
+            exchange.respond(response(snapshot));
           } else {
             refuse(exchange, NO_MOMENT);
           }
         });
   }
 
-  private Answer response(BodyParts snapshot) {
-    Answer response = Answer.ofParts(Answer.OCTETS, snapshot);
+  private Response response(BodyParts snapshot) {
+    Response response = Response.ofParts(Response.OCTETS, snapshot);
     return replica.node().isLastResort() ? response.with(MAY_BE_BEHIND) : response;
   }
 

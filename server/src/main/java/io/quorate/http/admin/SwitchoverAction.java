@@ -1,8 +1,8 @@
 package io.quorate.http.admin;
 
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
-import io.quorate.http.exchange.AsyncAnswer;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.text.Faults;
@@ -26,7 +26,7 @@ public final class SwitchoverAction implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
+  public void handle(Exchange exchange) {
     Faults faults = new Faults();
     String to = exchange.query().parameter("to", faults);
     if (to.isEmpty()) {
@@ -36,20 +36,20 @@ public final class SwitchoverAction implements Action {
     if (faults.any()) {
       exchange.refuse(faults);
     } else {
-      AsyncAnswer.answer(
+      AsyncResponse.answer(
           exchange, leader.switchOver(to, timeoutNanos), ended -> shown(exchange, to, ended));
     }
   }
 
-  private static Answer shown(Exchange exchange, String to, Transition ended) {
+  private static Response shown(Exchange exchange, String to, Transition ended) {
     if (ended instanceof Transition.Moved moved) {
-      return Answer.json(json(moved));
+      return Response.json(json(moved));
     }
     if (ended instanceof Transition.Refused refused) {
       return exchange.refusal(PromoteAction.refusal(refused));
     }
     if (ended instanceof Transition.TimedOut timedOut) {
-      return Problem.unavailable(timedOut.reason()).outcome(Problem.Outcome.UNKNOWN).answer();
+      return Problem.unavailable(timedOut.reason()).outcome(Problem.Outcome.UNKNOWN).toResponse();
     }
     if (ended instanceof Transition.UnknownTarget unknown) {
       return exchange.refusal(

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public interface Action {
 
   /** Answers a complete request, now or later, exactly once. */
-  void answer(Exchange exchange);
+  void handle(Exchange exchange);
 
   /** Whether it reads the body of a request with these fields, if its route takes one. */
   default boolean readsBody(HttpHeaders headers) {
@@ -15,21 +15,21 @@ public interface Action {
   }
 
   /** The refusal that this request gets whatever its body is; null if that depends on the body. */
-  default @Nullable Answer refusedWithoutBody(Exchange exchange) {
+  default @Nullable Response refusedWithoutBody(Exchange exchange) {
     return null;
   }
 
   /** An action that refuses or redirects every request. */
   interface Refusing extends Action {
-    Answer refusal(Exchange exchange);
+    Response refusal(Exchange exchange);
 
     @Override
-    default void answer(Exchange exchange) {
-      exchange.answer(refusal(exchange));
+    default void handle(Exchange exchange) {
+      exchange.respond(refusal(exchange));
     }
 
     @Override
-    default Answer refusedWithoutBody(Exchange exchange) {
+    default Response refusedWithoutBody(Exchange exchange) {
       return refusal(exchange);
     }
   }

@@ -22,15 +22,15 @@ public final class AllowedOrigins {
 
   /** Fields that scripts need, and that browsers hide from them unless they are named here. */
   private static final AsciiString EXPOSED =
-      Answer.field(
+      Response.field(
           HttpHeaderNames.ACCESS_CONTROL_EXPOSE_HEADERS,
           "etag, location, retry-after, allow, idempotency-replayed, " + IgnoredParameters.NAME);
 
   private static final AsciiString ANY =
-      Answer.field(HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, "*").concat(EXPOSED);
+      Response.field(HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, "*").concat(EXPOSED);
 
   private static final AsciiString VARY =
-      Answer.field(HttpHeaderNames.VARY, HttpHeaderNames.ORIGIN);
+      Response.field(HttpHeaderNames.VARY, HttpHeaderNames.ORIGIN);
 
   private final boolean any;
 
@@ -67,8 +67,8 @@ public final class AllowedOrigins {
   }
 
   private static AsciiString fields(String origin) {
-    return Answer.field(HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, origin)
-        .concat(Answer.field(HttpHeaderNames.ACCESS_CONTROL_ALLOW_CREDENTIALS, "true"))
+    return Response.field(HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, origin)
+        .concat(Response.field(HttpHeaderNames.ACCESS_CONTROL_ALLOW_CREDENTIALS, "true"))
         .concat(EXPOSED);
   }
 

@@ -6,7 +6,7 @@ import io.netty.channel.EventLoop;
 public interface Connection {
 
   /** Answers a request, once; later calls are ignored. Any thread. */
-  void complete(Exchange exchange, Answer answer);
+  void complete(Exchange exchange, Response answer);
 
   /** Tells the client to send the body, once all earlier requests are answered. */
   void askForBody();

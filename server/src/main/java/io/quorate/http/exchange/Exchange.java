@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One request on its way to its answer. Owned by its connection's loop; only {@link #answer} may be
+ * One request on its way to its answer. Owned by its connection's loop; only {@link #respond} may be
  * called from elsewhere.
  */
 public final class Exchange {
@@ -54,7 +54,7 @@ public final class Exchange {
   private boolean awaitsContinue;
 
   /** Null until it is known. */
-  private @Nullable Answer answer;
+  private @Nullable Response respond;
 
   private @Nullable Runnable onDrop;
   private boolean audited;
@@ -262,7 +262,7 @@ public final class Exchange {
   }
 
   /** Answers it, once; later calls are ignored. Any thread. */
-  public void answer(Answer given) {
+  public void respond(Response given) {
     connection.complete(this, given);
   }
 
@@ -273,10 +273,10 @@ public final class Exchange {
 
   /** Answers with what is wrong with it. */
   public void refuse(Faults faults) {
-    answer(refusal(faults));
+    respond(refusal(faults));
   }
 
-  public Answer refusal(Faults faults) {
+  public Response refusal(Faults faults) {
     return refusal(Problem.of(faults.status(), faults.detail()));
   }
 
@@ -287,16 +287,16 @@ public final class Exchange {
   public void fail(Throwable cause) {
     LOG.error("{} {} failed", method, target().path(), cause);
     Problem problem = Problem.internal();
-    answer((isWrite() ? problem.outcome(Problem.Outcome.UNKNOWN) : problem).answer().closing());
+    respond((isWrite() ? problem.outcome(Problem.Outcome.UNKNOWN) : problem).toResponse().closing());
   }
 
   /** Answers with a problem; for a write, it says that nothing was applied. */
   public void refuse(Problem problem) {
-    answer(refusal(problem));
+    respond(refusal(problem));
   }
 
-  public Answer refusal(Problem problem) {
-    return (isWrite() ? problem.outcome(Problem.Outcome.NOT_APPLIED) : problem).answer();
+  public Response refusal(Problem problem) {
+    return (isWrite() ? problem.outcome(Problem.Outcome.NOT_APPLIED) : problem).toResponse();
   }
 
   /** Tells the client to send the body, as soon as all earlier requests are answered. */
@@ -337,11 +337,11 @@ public final class Exchange {
     }
   }
 
-  public @Nullable Answer known() {
-    return answer;
+  public @Nullable Response known() {
+    return respond;
   }
 
-  public void know(Answer given) {
-    answer = given;
+  public void know(Response given) {
+    respond = given;
   }
 }

@@ -30,7 +30,7 @@ public final class IgnoredParameters {
     }
     boolean ofBatch = exchange.method().equals(HttpMethod.POST);
     List<String> ignored = query.namesBut(ofBatch ? OF_BATCH : OF_KEY);
-    return ignored.isEmpty() ? AsciiString.EMPTY_STRING : Answer.field(NAME, shown(ignored));
+    return ignored.isEmpty() ? AsciiString.EMPTY_STRING : Response.field(NAME, shown(ignored));
   }
 
   private static String shown(List<String> names) {

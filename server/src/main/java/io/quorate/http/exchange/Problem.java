@@ -4,7 +4,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.http.text.JsonText;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -88,13 +88,13 @@ public final class Problem {
     return this;
   }
 
-  public Problem token(String name, Token token) {
+  public Problem token(String name, Revision token) {
     texts.put(name, token.toString());
     return this;
   }
 
   /** Adds the version that the key has now. */
-  public Problem etag(Token token) {
+  public Problem etag(Revision token) {
     return header(HttpHeaderNames.ETAG, '"' + token.toString() + '"');
   }
 
@@ -103,7 +103,7 @@ public final class Problem {
     return this;
   }
 
-  public Answer answer() {
+  public Response toResponse() {
     byte[] body =
         JsonText.object(
             json -> {
@@ -121,10 +121,10 @@ public final class Problem {
                 json.writeNumberField(number.getKey(), number.getValue());
               }
             });
-    Answer answer =
-        Answer.of(status, Answer.PROBLEM_JSON, Unpooled.wrappedBuffer(body)).counted(countedAs);
+    Response answer =
+        Response.of(status, Response.PROBLEM_JSON, Unpooled.wrappedBuffer(body)).counted(countedAs);
     for (Map.Entry<AsciiString, String> header : headers.entrySet()) {
-      answer = answer.with(Answer.field(header.getKey(), header.getValue()));
+      answer = answer.with(Response.field(header.getKey(), header.getValue()));
     }
     return answer;
   }

@@ -2,7 +2,7 @@ package io.quorate.http.forward;
 
 import io.netty.handler.codec.http.HttpHeaders;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.keys.ToLeader;
 import java.util.Locale;
@@ -38,12 +38,12 @@ public final class AsAsked implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
-    of(exchange).answer(exchange);
+  public void handle(Exchange exchange) {
+    of(exchange).handle(exchange);
   }
 
   @Override
-  public @Nullable Answer refusedWithoutBody(Exchange exchange) {
+  public @Nullable Response refusedWithoutBody(Exchange exchange) {
     return of(exchange).refusedWithoutBody(exchange);
   }
 }

@@ -1,11 +1,11 @@
 package io.quorate.http.forward;
 
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.ReceivedBytes;
 import io.quorate.http.keys.ToLeader;
-import io.quorate.http.request.BodyLimit;
+import io.quorate.http.request.BodyLimitHandler;
 import io.quorate.http.text.Faults;
 import io.quorate.http.text.Parameters;
 import io.quorate.replication.api.FollowerReplica;
@@ -34,13 +34,13 @@ public final class ForwardToLeader implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
-    if (CarriedFields.areIn(exchange.headers())) {
-      redirect.answer(exchange); // so that no request goes round in circles
+  public void handle(Exchange exchange) {
+    if (ForwardedHeaders.areIn(exchange.headers())) {
+      redirect.handle(exchange); // so that no request goes round in circles
       return;
     }
     if (!bodies.reserve(exchange.body().length)) {
-      exchange.answer(BodyLimit.overBudget(exchange));
+      exchange.respond(BodyLimitHandler.overBudget(exchange));
       return;
     }
     // A wrong timeout is for the leader to refuse.
@@ -48,13 +48,13 @@ public final class ForwardToLeader implements Action {
         Parameters.timeoutNanos(exchange.query(), follower.defaultTimeoutNanos(), new Faults());
     long now = System.nanoTime();
     long takenNanos = exchange.takenNanos(now);
-    new CarriedRequest(
+    new ForwardedRequest(
             exchange, takenNanos + timeoutNanos, takenNanos != now, follower, connections, bodies)
         .find();
   }
 
   @Override
-  public @Nullable Answer refusedWithoutBody(Exchange exchange) {
-    return CarriedFields.areIn(exchange.headers()) ? redirect.refusedWithoutBody(exchange) : null;
+  public @Nullable Response refusedWithoutBody(Exchange exchange) {
+    return ForwardedHeaders.areIn(exchange.headers()) ? redirect.refusedWithoutBody(exchange) : null;
   }
 }

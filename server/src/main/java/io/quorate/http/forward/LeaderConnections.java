@@ -84,7 +84,7 @@ public final class LeaderConnections {
       EventLoop loop,
       String url,
       boolean endless,
-      BiConsumer<@Nullable LeaderConnection, @Nullable Throwable> taken) {
+      BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> taken) {
     Long plainUntil = plainUntilNanos.get(url);
     boolean plain = plainUntil != null && plainUntil - System.nanoTime() > 0;
     take(
@@ -97,7 +97,7 @@ public final class LeaderConnections {
   }
 
   private void take(
-      Place place, BiConsumer<@Nullable LeaderConnection, @Nullable Throwable> taken) {
+      Place place, BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> taken) {
     pools
         .get(place)
         .acquire()
@@ -116,7 +116,7 @@ public final class LeaderConnections {
   private void awaitTls(
       Place place,
       Channel opened,
-      BiConsumer<@Nullable LeaderConnection, @Nullable Throwable> taken) {
+      BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> taken) {
     SslHandler tls = opened.pipeline().get(SslHandler.class);
     if (tls == null) {
       taken.accept(of(opened), null);
@@ -144,8 +144,8 @@ public final class LeaderConnections {
     return credentials.authorization();
   }
 
-  private static LeaderConnection of(Channel channel) {
-    return channel.pipeline().get(LeaderConnection.class);
+  private static LeaderConnectionHandler of(Channel channel) {
+    return channel.pipeline().get(LeaderConnectionHandler.class);
   }
 
   private ChannelPool pool(Place place) {
@@ -179,7 +179,7 @@ public final class LeaderConnections {
                 .addLast(
                     new HttpClientCodec(
                         new HttpDecoderConfig().setMaxChunkSize(MOST_PART_BYTES), false, true))
-                .addLast(new LeaderConnection(url.hostField(), pools.get(place)::release));
+                .addLast(new LeaderConnectionHandler(url.hostField(), pools.get(place)::release));
           }
         },
         new ChannelHealthChecker() {

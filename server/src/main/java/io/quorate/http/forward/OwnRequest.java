@@ -9,16 +9,16 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
-import io.quorate.http.exchange.Answer;
+import io.quorate.http.exchange.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /** A request that a node sends in its own name, not for a client. Owned by one loop. */
-final class OwnRequest implements LeaderConnection.Receiver {
+ public final class OwnRequest implements LeaderConnectionHandler.Receiver {
 
   /** How long the answer may take: a machine that is gone closes no connection. */
-  static final long LIMIT_SECONDS = 10;
+   public static final long LIMIT_SECONDS = 10;
 
   /** Enough for the status of the largest cluster. */
   private static final int MOST_ANSWER_BYTES = 2 << 20;
@@ -33,7 +33,7 @@ final class OwnRequest implements LeaderConnection.Receiver {
    * @param target path and query
    * @param then gets status and body of the answer; if there is none, 503 and why not
    */
-  OwnRequest(
+   public OwnRequest(
       HttpMethod method, String target, String body, BiConsumer<HttpResponseStatus, String> then) {
     this.method = method;
     this.target = target;
@@ -41,7 +41,7 @@ final class OwnRequest implements LeaderConnection.Receiver {
     this.then = then;
   }
 
-  void send(String url, LeaderConnections connections, EventLoop loop) {
+   public void send(String url, LeaderConnections connections, EventLoop loop) {
     connections.take(
         loop,
         url,
@@ -75,7 +75,7 @@ final class OwnRequest implements LeaderConnection.Receiver {
     return request;
   }
 
-  private void expire(LeaderConnection connection) {
+  private void expire(LeaderConnectionHandler connection) {
     if (!over) {
       connection.fail("it has not answered in time");
     }
@@ -87,7 +87,7 @@ final class OwnRequest implements LeaderConnection.Receiver {
   }
 
   @Override
-  public void answered(Answer answer) {
+  public void answered(Response answer) {
     over = true;
     String text = answer.body().toString(StandardCharsets.UTF_8);
     answer.release();

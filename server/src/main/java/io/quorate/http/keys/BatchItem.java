@@ -3,7 +3,7 @@ package io.quorate.http.keys;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.store.EntityTags;
@@ -198,7 +198,7 @@ final class BatchItem {
     if (parser.currentToken() != JsonToken.START_ARRAY) {
       return null;
     }
-    List<Token> tokens = new ArrayList<>();
+    List<Revision> tokens = new ArrayList<>();
     boolean named = false;
     boolean weak = false;
     while (parser.nextToken() == JsonToken.VALUE_STRING) {
@@ -217,7 +217,7 @@ final class BatchItem {
 
   /** A version may be written as a token, or as the entity tag that answers show. */
   private static @Nullable EntityTags tags(String text, boolean weakly) {
-    Optional<Token> token = Parameters.token(text);
+    Optional<Revision> token = Parameters.token(text);
     return token.isPresent()
         ? new EntityTags(false, List.of(token.get()))
         : Conditions.tags(text, weakly);

@@ -4,7 +4,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.quorate.core.leader.Change;
 import io.quorate.http.access.Guard;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.text.Faults;
@@ -34,7 +34,7 @@ public final class BatchWrite implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
+  public void handle(Exchange exchange) {
     Faults faults = new Faults();
     WriteTerms terms = read(exchange, faults);
     List<Change> changes =
@@ -44,18 +44,18 @@ public final class BatchWrite implements Action {
       return;
     }
     if (!changes.stream().allMatch(change -> exchange.login().covers(change.key()))) {
-      exchange.answer(Guard.outside(exchange));
+      exchange.respond(Guard.outside(exchange));
       return;
     }
     long now = exchange.takenNanos(System.nanoTime());
     WritingClient client =
         new WritingClient(
-            exchange, terms.responses(BatchWords.of(changes)), counts, now, presentRole);
+            exchange, terms.responses(BatchResponses.of(changes)), counts, now, presentRole);
     leader.write(terms.request(changes, now, client));
   }
 
   @Override
-  public @Nullable Answer refusedWithoutBody(Exchange exchange) {
+  public @Nullable Response refusedWithoutBody(Exchange exchange) {
     Faults faults = new Faults();
     read(exchange, faults);
     return faults.any() ? exchange.refusal(faults) : null;

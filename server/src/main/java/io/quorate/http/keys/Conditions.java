@@ -2,7 +2,7 @@ package io.quorate.http.keys;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.store.EntityTags;
 import io.quorate.http.exchange.Exchange;
@@ -78,7 +78,7 @@ final class Conditions {
 
   /** Null when it is no list of tags. */
   private static @Nullable EntityTags list(String text, boolean weakly) {
-    List<Token> tokens = new ArrayList<>();
+    List<Revision> tokens = new ArrayList<>();
     boolean named = false;
     boolean unmatched = false;
     int at = 0;

@@ -2,7 +2,7 @@ package io.quorate.http.keys;
 
 import io.quorate.core.store.Entry;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
@@ -24,33 +24,33 @@ public final class FollowerRead implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
+  public void handle(Exchange exchange) {
     Faults faults = new Faults();
     ReadRequest read =
         ReadRequest.of(exchange, Consistency.LOCAL, follower.defaultTimeoutNanos(), faults);
     if (faults.any()) {
       exchange.refuse(faults);
     } else if (read.consistency() == Consistency.CONFIRMED) {
-      toLeader.answer(exchange);
+      toLeader.handle(exchange);
     } else {
       MinVersion.answer(exchange, follower, read, () -> read(exchange, read));
     }
   }
 
-  private Answer read(Exchange exchange, ReadRequest read) {
+  private Response read(Exchange exchange, ReadRequest read) {
     @Nullable Entry newest = follower.store().newest(read.key());
     return follower.isCaughtUp()
-        ? KeyAnswers.of(exchange, read, newest, follower.store())
+        ? KeyResponses.of(exchange, read, newest, follower.store())
         : notCaughtUp(follower);
   }
 
-  static Answer notCaughtUp(Replica replica) {
+  static Response notCaughtUp(Replica replica) {
     return Problem.unavailable(
             replica instanceof FollowerReplica follower && follower.isRemoved()
                 ? "this node was removed from its cluster"
                 : "this follower has not caught up with its leader since it started or was last"
                     + " sent all that the leader holds")
         .counted(RequestOutcome.NOT_LEVEL)
-        .answer();
+        .toResponse();
   }
 }

@@ -2,7 +2,7 @@ package io.quorate.http.keys;
 
 import io.netty.util.AsciiString;
 import io.quorate.core.data.Receipt;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.WriteRequest;
@@ -83,7 +83,7 @@ final class IdempotencyKey {
     }
     return tags.any()
         ? "*"
-        : String.join(",", tags.tokens().stream().map(Token::toString).toList());
+        : String.join(",", tags.tokens().stream().map(Revision::toString).toList());
   }
 
   private static MessageDigest sha256() {

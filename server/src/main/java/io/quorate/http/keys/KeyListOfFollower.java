@@ -2,7 +2,7 @@ package io.quorate.http.keys;
 
 import io.quorate.core.store.KeyPage;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Faults;
 import io.quorate.http.text.Parameters.Consistency;
@@ -20,20 +20,20 @@ public final class KeyListOfFollower implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
+  public void handle(Exchange exchange) {
     Faults faults = new Faults();
     KeyListRequest read = KeyListRequest.of(exchange.query(), Consistency.LOCAL, faults);
     if (faults.any()) {
       exchange.refuse(faults);
     } else if (read.consistency() == Consistency.CONFIRMED) {
-      toLeader.answer(exchange);
+      toLeader.handle(exchange);
     } else {
-      KeyListAnswer.read(exchange, follower, read, this::shown);
+      KeyListResponse.read(exchange, follower, read, this::shown);
     }
   }
 
-  private Answer shown(KeyPage page) {
+  private Response shown(KeyPage page) {
     // Checked after the page is read: keys may be missing if a snapshot began to arrive meanwhile.
-    return follower.isCaughtUp() ? KeyListAnswer.of(page) : FollowerRead.notCaughtUp(follower);
+    return follower.isCaughtUp() ? KeyListResponse.of(page) : FollowerRead.notCaughtUp(follower);
   }
 }

@@ -3,7 +3,7 @@ package io.quorate.http.keys;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.KeyPage;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Faults;
 import io.quorate.http.text.Parameters.Consistency;
@@ -19,7 +19,7 @@ public final class KeyListOfLeader implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
+  public void handle(Exchange exchange) {
     Faults faults = new Faults();
     KeyListRequest read = KeyListRequest.of(exchange.query(), Consistency.CONFIRMED, faults);
     if (faults.any()) {
@@ -32,16 +32,16 @@ public final class KeyListOfLeader implements Action {
   }
 
   private void read(Exchange exchange, KeyListRequest read) {
-    KeyListAnswer.read(exchange, leader, read, page -> shown(read, page));
+    KeyListResponse.read(exchange, leader, read, page -> shown(read, page));
   }
 
-  private Answer shown(KeyListRequest read, KeyPage page) {
+  private Response shown(KeyListRequest read, KeyPage page) {
     // Checked after the page is read, as in LeaderRead: what holds now also held when each of the
     // keys was read.
     ServingState serving =
         read.consistency() == Consistency.LOCAL
             ? leader.servingState()
             : leader.confirmedReadState();
-    return serving.isServing() ? KeyListAnswer.of(page) : LeaderRead.refused(serving);
+    return serving.isServing() ? KeyListResponse.of(page) : LeaderRead.refused(serving);
   }
 }

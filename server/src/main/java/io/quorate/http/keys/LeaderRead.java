@@ -4,8 +4,8 @@ import io.quorate.core.data.Key;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Entry;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
-import io.quorate.http.exchange.AsyncAnswer;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
@@ -25,7 +25,7 @@ public final class LeaderRead implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
+  public void handle(Exchange exchange) {
     Faults faults = new Faults();
     ReadRequest read =
         ReadRequest.of(exchange, Consistency.CONFIRMED, leader.defaultTimeoutNanos(), faults);
@@ -47,7 +47,7 @@ public final class LeaderRead implements Action {
     long timeoutNanos =
         Parameters.timeoutNanos(exchange.query(), leader.defaultTimeoutNanos(), new Faults());
     exchange.waitsSince(System.nanoTime());
-    AsyncAnswer.then(
+    AsyncResponse.then(
         exchange,
         leader
             .node()
@@ -57,7 +57,7 @@ public final class LeaderRead implements Action {
         found -> reading.run());
   }
 
-  private Answer answer(Exchange exchange, ReadRequest read) {
+  private Response answer(Exchange exchange, ReadRequest read) {
     Key key = read.key();
     boolean local = read.consistency() == Consistency.LOCAL;
     Entry entry = local ? leader.store().newest(key) : leader.store().confirmed(key);
@@ -67,17 +67,17 @@ public final class LeaderRead implements Action {
     // confirm a write before the value is read.
     ServingState serving = local ? leader.servingState() : leader.confirmedReadState();
     return serving.isServing()
-        ? KeyAnswers.of(exchange, read, entry, leader.store())
+        ? KeyResponses.of(exchange, read, entry, leader.store())
         : refused(serving);
   }
 
   /** Refuses a read for this reason. */
-  static Answer refused(ServingState serving) {
+  static Response refused(ServingState serving) {
     return Problem.unavailable(serving.describe())
         .counted(
             serving == ServingState.Basic.LEASE_EXPIRED
                 ? RequestOutcome.NO_LEASE
                 : RequestOutcome.NOT_LEADING)
-        .answer();
+        .toResponse();
   }
 }

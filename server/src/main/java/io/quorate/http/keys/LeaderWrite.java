@@ -6,7 +6,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.text.Faults;
@@ -36,12 +36,12 @@ public final class LeaderWrite implements Action {
     this.leader = leader;
     this.counts = counts;
     this.presentRole = presentRole;
-    this.plainly = WriteAnswers.ofKey(leader.store(), false);
-    this.weakly = WriteAnswers.ofKey(leader.store(), true);
+    this.plainly = WriteResponses.ofKey(leader.store(), false);
+    this.weakly = WriteResponses.ofKey(leader.store(), true);
   }
 
   @Override
-  public void answer(Exchange exchange) {
+  public void handle(Exchange exchange) {
     Faults faults = new Faults();
     Wanted asked = read(exchange, faults);
     if (faults.any()) {
@@ -63,7 +63,7 @@ public final class LeaderWrite implements Action {
   }
 
   @Override
-  public @Nullable Answer refusedWithoutBody(Exchange exchange) {
+  public @Nullable Response refusedWithoutBody(Exchange exchange) {
     Faults faults = new Faults();
     read(exchange, faults);
     return faults.any() ? exchange.refusal(faults) : null;

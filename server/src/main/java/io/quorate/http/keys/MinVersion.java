@@ -1,10 +1,10 @@
 package io.quorate.http.keys;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.state.Reached;
-import io.quorate.http.exchange.Answer;
-import io.quorate.http.exchange.AsyncAnswer;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
@@ -19,23 +19,23 @@ final class MinVersion {
 
   /** Answers the read once this node has its {@code min_version}, or at once if it has none. */
   static void answer(
-      Exchange exchange, Replica replica, ReadRequest read, Supplier<Answer> reading) {
+      Exchange exchange, Replica replica, ReadRequest read, Supplier<Response> reading) {
     if (read.minVersion().isEmpty()) {
-      exchange.answer(reading.get());
+      exchange.respond(reading.get());
       return;
     }
-    Token token = read.minVersion().get();
+    Revision token = read.minVersion().get();
     long now = System.nanoTime();
     long leftNanos = Math.max(0, read.timeoutNanos() - (now - exchange.takenNanos(now)));
     CompletableFuture<Reached> awaited = replica.node().awaitVersion(token, leftNanos);
     exchange.whenDropped(() -> awaited.cancel(false));
-    AsyncAnswer.answer(
+    AsyncResponse.answer(
         exchange,
         awaited,
-        reached -> reached == Reached.YES ? reading.get() : missing(reached, token).answer());
+        reached -> reached == Reached.YES ? reading.get() : missing(reached, token).toResponse());
   }
 
-  private static Problem missing(Reached reached, Token token) {
+  private static Problem missing(Reached reached, Revision token) {
     if (reached == Reached.LOST) {
       return Problem.of(
           HttpResponseStatus.GONE,

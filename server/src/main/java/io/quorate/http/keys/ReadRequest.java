@@ -1,7 +1,7 @@
 package io.quorate.http.keys;
 
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Condition;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Faults;
@@ -20,7 +20,7 @@ record ReadRequest(
     Key key,
     Consistency consistency,
     Condition condition,
-    Optional<Token> minVersion,
+    Optional<Revision> minVersion,
     long timeoutNanos) {
 
   /**
@@ -37,7 +37,7 @@ record ReadRequest(
     }
     Consistency consistency = Parameters.consistency(query, whenLeftOut, faults);
     long timeoutNanos = Parameters.timeoutNanos(query, defaultTimeoutNanos, faults);
-    Optional<Token> minVersion = Parameters.minVersion(query, faults);
+    Optional<Revision> minVersion = Parameters.minVersion(query, faults);
     return new ReadRequest(key, consistency, condition, minVersion, timeoutNanos);
   }
 }

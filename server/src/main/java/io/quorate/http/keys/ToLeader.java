@@ -2,10 +2,10 @@ package io.quorate.http.keys;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.quorate.core.LeaderAddress;
+import io.quorate.core.follower.LeaderAddress;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
-import io.quorate.http.exchange.AsyncAnswer;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
@@ -31,25 +31,25 @@ public final class ToLeader implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
-    Answer known = refusedWithoutBody(exchange);
+  public void handle(Exchange exchange) {
+    Response known = refusedWithoutBody(exchange);
     if (known != null) {
-      exchange.answer(known);
+      exchange.respond(known);
       return;
     }
     // A wrong timeout is for the leader to refuse.
     long timeoutNanos =
         Parameters.timeoutNanos(exchange.query(), follower.defaultTimeoutNanos(), new Faults());
-    AsyncAnswer.answer(exchange, search.await(timeoutNanos), found -> answer(exchange, found));
+    AsyncResponse.answer(exchange, search.await(timeoutNanos), found -> answer(exchange, found));
   }
 
   @Override
-  public @Nullable Answer refusedWithoutBody(Exchange exchange) {
+  public @Nullable Response refusedWithoutBody(Exchange exchange) {
     Optional<LeaderAddress> found = search.found();
     return found.isEmpty() && search.isPromising() ? null : answer(exchange, found);
   }
 
-  private Answer answer(Exchange exchange, Optional<LeaderAddress> found) {
+  private Response answer(Exchange exchange, Optional<LeaderAddress> found) {
     if (found.isEmpty()) {
       return unknown(exchange, follower);
     }
@@ -62,7 +62,7 @@ public final class ToLeader implements Action {
   }
 
   /** Refuses a request because this node knows of no leader. */
-  public static Answer unknown(Exchange exchange, FollowerReplica follower) {
+  public static Response unknown(Exchange exchange, FollowerReplica follower) {
     return exchange.refusal(
         Problem.unavailable(
                 "this node does not lead, and does not know of a leader: "

@@ -1,10 +1,10 @@
 package io.quorate.http.keys;
 
 import io.quorate.access.Login;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
-import io.quorate.http.exchange.AsyncAnswer;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Problem;
@@ -25,9 +25,9 @@ public final class WriteReports implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
+  public void handle(Exchange exchange) {
     String text = exchange.target().path().substring(Paths.WRITES.length());
-    Optional<Token> token = Parameters.token(text);
+    Optional<Revision> token = Parameters.token(text);
     if (token.isEmpty()) {
       exchange.refuse(
           Problem.notFound(
@@ -35,22 +35,22 @@ public final class WriteReports implements Action {
       return;
     }
     Login login = exchange.login();
-    AsyncAnswer.answer(
+    AsyncResponse.answer(
         exchange,
         leader.find(token.get()),
         found -> shown(token.get(), found.filter(report -> login.covers(report.key()))));
   }
 
-  private static Answer shown(Token token, Optional<WriteReport> found) {
+  private static Response shown(Revision token, Optional<WriteReport> found) {
     return found
-        .map(report -> Answer.json(json(report)))
+        .map(report -> Response.json(json(report)))
         .orElseGet(
             () ->
                 Problem.notFound(
                         "version "
                             + token
                             + " was never assigned by this leader, or is no longer remembered")
-                    .answer());
+                    .toResponse());
   }
 
   private static byte[] json(WriteReport report) {

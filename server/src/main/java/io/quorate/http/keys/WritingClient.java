@@ -55,7 +55,7 @@ final class WritingClient implements Waiter {
     return () -> {
       exchange.body(body);
       exchange.waitsSince(takenNanos);
-      presentRole.answer(exchange);
+      presentRole.handle(exchange);
     };
   }
 
@@ -65,10 +65,10 @@ final class WritingClient implements Waiter {
   }
 
   @Override
-  public void answered(Write write, Waiter.Answer answer) {
+  public void completed(Write write, Waiter.Outcome answer) {
     counts.written(write.required(), System.nanoTime() - takenNanos);
-    var response = WriteAnswers.answered(write, answer, words);
-    exchange.answer(repeats ? response.with(WriteAnswers.REPLAYED) : response);
+    var response = WriteResponses.answered(write, answer, words);
+    exchange.respond(repeats ? response.with(WriteResponses.REPLAYED) : response);
   }
 
   @Override

@@ -9,7 +9,7 @@ import io.quorate.http.admin.ConfigActions;
 import io.quorate.http.admin.StatusText;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.JsonText;
-import io.quorate.http.watch.WatchPlaces;
+import io.quorate.http.watch.WatchLimiter;
 import io.quorate.replication.api.BodyParts;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.LeaderReplica.SampledWrite;
@@ -41,7 +41,7 @@ final class FigureEvents implements BodyParts {
   private final LeaderReplica leader;
   private final Credentials credentials;
   private final EventLoop loop;
-  private final WatchPlaces.Place place;
+  private final WatchLimiter.Place place;
   private boolean begun;
 
   /** How many sampled writes it has passed; negative before the first event, which has none. */
@@ -54,7 +54,7 @@ final class FigureEvents implements BodyParts {
   private final Runnable forget;
 
   FigureEvents(
-      LeaderReplica leader, Credentials credentials, Exchange exchange, WatchPlaces.Place place) {
+      LeaderReplica leader, Credentials credentials, Exchange exchange, WatchLimiter.Place place) {
     this.leader = leader;
     this.credentials = credentials;
     this.loop = exchange.loop();

@@ -2,12 +2,12 @@ package io.quorate.http.page;
 
 import io.quorate.access.Credentials;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.AsyncAnswer;
+import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.NoParts;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.watch.WatchAction;
-import io.quorate.http.watch.WatchPlaces;
+import io.quorate.http.watch.WatchLimiter;
 import io.quorate.replication.api.LeaderReplica;
 
 /**
@@ -17,30 +17,30 @@ public final class FiguresAction implements Action {
 
   private final LeaderReplica leader;
   private final Credentials credentials;
-  private final WatchPlaces places;
+  private final WatchLimiter places;
 
   /**
    * @param places shared with watches
    */
-  public FiguresAction(LeaderReplica leader, Credentials credentials, WatchPlaces places) {
+  public FiguresAction(LeaderReplica leader, Credentials credentials, WatchLimiter places) {
     this.leader = leader;
     this.credentials = credentials;
     this.places = places;
   }
 
   @Override
-  public void answer(Exchange exchange) {
+  public void handle(Exchange exchange) {
     if (exchange.isHead()) {
-      exchange.answer(WatchAction.events(NoParts.INSTANCE));
+      exchange.respond(WatchAction.events(NoParts.INSTANCE));
       return;
     }
-    AsyncAnswer.then(
+    AsyncResponse.then(
         exchange,
         places.take(),
         taken ->
             taken.ifPresentOrElse(
                 place ->
-                    exchange.answer(
+                    exchange.respond(
                         WatchAction.events(new FigureEvents(leader, credentials, exchange, place))),
                 () -> exchange.refuse(Problem.unavailable("too many watches are open"))));
   }

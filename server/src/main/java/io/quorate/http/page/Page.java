@@ -4,7 +4,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
-import io.quorate.http.exchange.Answer;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.text.Accepted;
@@ -34,7 +34,7 @@ public final class Page {
 
   /** Nothing may come from another host. */
   private static final AsciiString POLICY =
-      Answer.field(
+      Response.field(
           AsciiString.cached("content-security-policy"),
           "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
               + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
@@ -49,7 +49,7 @@ public final class Page {
     boolean reads = exchange.method().equals(HttpMethod.GET) || exchange.isHead();
     if (reads
         && Accepted.prefers(exchange.headers().getAll("accept"), "text/html", "application/json")) {
-      exchange.answer(file(ITSELF).with(POLICY));
+      exchange.respond(file(ITSELF).with(POLICY));
     } else {
       exchange.refuse(Problem.notFound("there is nothing at /"));
     }
@@ -60,16 +60,16 @@ public final class Page {
     String path = exchange.target().path();
     String name = path.substring(FILES.length());
     if (name.matches("[a-z-]+\\.[a-z]+") && Page.class.getResource(name) != null) {
-      exchange.answer(file(name));
+      exchange.respond(file(name));
     } else {
       exchange.refuse(Problem.notFound("there is nothing at " + path));
     }
   }
 
-  private static Answer file(String name) {
-    AsciiString type = TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), Answer.OCTETS);
+  private static Response file(String name) {
+    AsciiString type = TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), Response.OCTETS);
     byte[] bytes = READ.computeIfAbsent(name, Page::read);
-    return Answer.of(HttpResponseStatus.OK, type, Unpooled.wrappedBuffer(bytes));
+    return Response.of(HttpResponseStatus.OK, type, Unpooled.wrappedBuffer(bytes));
   }
 
   private static byte[] read(String name) {

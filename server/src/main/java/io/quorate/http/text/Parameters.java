@@ -1,7 +1,7 @@
 package io.quorate.http.text;
 
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -117,12 +117,12 @@ public final class Parameters {
   }
 
   /** {@code min_version}: the version that this node must have; empty if it is left out. */
-  public static Optional<Token> minVersion(Query query, Faults faults) {
+  public static Optional<Revision> minVersion(Query query, Faults faults) {
     return token(query, "min_version", faults);
   }
 
   /** A parameter that is a token; empty if it is left out. */
-  public static Optional<Token> token(Query query, String name, Faults faults) {
+  public static Optional<Revision> token(Query query, String name, Faults faults) {
     String text = query.parameter(name, faults);
     return text.isEmpty() ? Optional.empty() : token(name, name + "=", text, faults);
   }
@@ -133,8 +133,8 @@ public final class Parameters {
    * @param name of the field that holds it
    * @param shown printed before the value if that is wrong
    */
-  public static Optional<Token> token(String name, String shown, String text, Faults faults) {
-    Optional<Token> token = token(text);
+  public static Optional<Revision> token(String name, String shown, String text, Faults faults) {
+    Optional<Revision> token = token(text);
     return token.isPresent()
         ? token
         : faults.badRequest(
@@ -147,8 +147,8 @@ public final class Parameters {
   }
 
   /** Empty if the text is no token: a token has one spelling, without leading zeros. */
-  public static Optional<Token> token(String text) {
-    return Token.parse(text).filter(token -> token.toString().equals(text));
+  public static Optional<Revision> token(String text) {
+    return Revision.parse(text).filter(token -> token.toString().equals(text));
   }
 
   /** A key or the beginning of one; empty where the parameter is left out or is empty. */

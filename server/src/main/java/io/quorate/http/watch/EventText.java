@@ -2,8 +2,8 @@ package io.quorate.http.watch;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Token;
-import io.quorate.http.keys.KeyAnswers;
+import io.quorate.core.data.Revision;
+import io.quorate.http.keys.KeyResponses;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.LargeObject;
 import io.quorate.http.text.ValueText;
@@ -42,7 +42,7 @@ public final class EventText {
         @Override
         public @Nullable Iterator<byte[]> pieces(Mutation event, int mostBytes) {
           byte[] value = event.value();
-          return value == null || value.length <= KeyAnswers.MOST_BYTES_AT_ONCE
+          return value == null || value.length <= KeyResponses.MOST_BYTES_AT_ONCE
               ? null
               : EventText.pieces(event, value, mostBytes);
         }
@@ -51,16 +51,16 @@ public final class EventText {
   private EventText() {}
 
   /** A comment, which clients ignore, and the id after which they resume from then on. */
-  static byte[] comment(String text, Token reached) {
+  static byte[] comment(String text, Revision reached) {
     return bytes(": " + text + "\nid: " + reached + "\n\n");
   }
 
   public static byte[] of(Mutation event) {
-    return event(event.token(), event.isDelete() ? "delete" : "put", json(event));
+    return event(event.revision(), event.isDelete() ? "delete" : "put", json(event));
   }
 
   private static Iterator<byte[]> pieces(Mutation event, byte[] value, int mostBytes) {
-    byte[] begin = beginning(event.token(), "put");
+    byte[] begin = beginning(event.revision(), "put");
     byte[] key = JsonText.beginning(json -> json.writeStringField("key", event.key().toString()));
     byte[] facts = JsonText.ending(json -> writeFacts(json, event));
     return new LargeObject(joined(begin, key), new ValueText(value, mostBytes), joined(facts, END));
@@ -82,11 +82,11 @@ public final class EventText {
             }));
   }
 
-  private static byte[] event(Token id, String kind, byte[] data) {
+  private static byte[] event(Revision id, String kind, byte[] data) {
     return joined(beginning(id, kind), data, END);
   }
 
-  private static byte[] beginning(Token id, String kind) {
+  private static byte[] beginning(Revision id, String kind) {
     return bytes("id: " + id + "\nevent: " + kind + "\ndata: ");
   }
 
@@ -108,7 +108,7 @@ public final class EventText {
           json.writeStringField("key", event.key().toString());
           byte[] value = event.value();
           if (value != null) {
-            KeyAnswers.value(json, value);
+            KeyResponses.value(json, value);
           }
           writeFacts(json, event);
         });

@@ -3,10 +3,10 @@ package io.quorate.http.watch;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.quorate.access.Credentials;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Answer;
-import io.quorate.http.exchange.AsyncAnswer;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.NoParts;
@@ -26,12 +26,12 @@ public final class WatchAction implements Action {
 
   /** Makes nginx pass on each event as it comes, even if it compresses. */
   private static final AsciiString UNBUFFERED =
-      Answer.field(AsciiString.cached("x-accel-buffering"), "no");
+      Response.field(AsciiString.cached("x-accel-buffering"), "no");
 
   private final Replica replica;
   private final HttpOptions.Watching options;
   private final Credentials credentials;
-  private final WatchPlaces places;
+  private final WatchLimiter places;
   private final EventTexts texts;
 
   /**
@@ -41,7 +41,7 @@ public final class WatchAction implements Action {
       Replica replica,
       HttpOptions.Watching options,
       Credentials credentials,
-      WatchPlaces places,
+      WatchLimiter places,
       EventTexts texts) {
     this.replica = replica;
     this.options = options;
@@ -51,15 +51,15 @@ public final class WatchAction implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
+  public void handle(Exchange exchange) {
     Faults faults = new Faults();
     WatchRequest asked = WatchRequest.of(exchange, faults);
     if (faults.any()) {
       exchange.refuse(faults);
     } else if (exchange.isHead()) {
-      exchange.answer(events(NoParts.INSTANCE));
+      exchange.respond(events(NoParts.INSTANCE));
     } else {
-      AsyncAnswer.then(
+      AsyncResponse.then(
           exchange,
           places.take(),
           taken ->
@@ -72,7 +72,7 @@ public final class WatchAction implements Action {
     exchange.refuse(Problem.unavailable(options.most() + " watches are open, which is the limit"));
   }
 
-  private void begin(Exchange exchange, WatchRequest asked, WatchPlaces.Place place) {
+  private void begin(Exchange exchange, WatchRequest asked, WatchLimiter.Place place) {
     CompletionStage<WatchStart> starting =
         replica
             .node()
@@ -83,25 +83,25 @@ public final class WatchAction implements Action {
             place.leave();
           }
         });
-    AsyncAnswer.answer(exchange, starting, start -> answer(exchange, start, place));
+    AsyncResponse.answer(exchange, starting, start -> answer(exchange, start, place));
   }
 
-  private Answer answer(Exchange exchange, WatchStart start, WatchPlaces.Place place) {
+  private Response answer(Exchange exchange, WatchStart start, WatchLimiter.Place place) {
     if (start instanceof WatchStart.Begun begun) {
       Runnable forget =
           credentials.whileInForce(
               exchange.login(), () -> begun.stream().end("the token of the client is gone"));
       return events(new WatchEvents(begun.stream(), begun.after(), exchange.loop(), place, forget));
     }
-    return gone(((WatchStart.Gone) start).oldest()).answer();
+    return gone(((WatchStart.Gone) start).oldest()).toResponse();
   }
 
   /** Closes the connection afterwards: a later request on it would wait forever. */
-  public static Answer events(BodyParts parts) {
-    return Answer.ofParts(Answer.EVENTS, parts).with(UNBUFFERED).closing();
+  public static Response events(BodyParts parts) {
+    return Response.ofParts(Response.EVENTS, parts).with(UNBUFFERED).closing();
   }
 
-  private static Problem gone(Token oldest) {
+  private static Problem gone(Revision oldest) {
     return Problem.of(
             HttpResponseStatus.GONE,
             "this node no longer has every write since then; try another node, or read the keys"

@@ -2,7 +2,7 @@ package io.quorate.http.watch;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.replication.api.BodyParts;
 import io.quorate.replication.api.WatchPart;
 import io.quorate.replication.api.WatchStream;
@@ -17,7 +17,7 @@ final class WatchEvents implements BodyParts {
 
   private final WatchStream stream;
   private final Executor loop;
-  private final WatchPlaces.Place place;
+  private final WatchLimiter.Place place;
   private final Runnable onClose;
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -33,7 +33,7 @@ final class WatchEvents implements BodyParts {
    * @param onClose run when the watch is closed
    */
   WatchEvents(
-      WatchStream stream, Token after, Executor loop, WatchPlaces.Place place, Runnable onClose) {
+      WatchStream stream, Revision after, Executor loop, WatchLimiter.Place place, Runnable onClose) {
     this.stream = stream;
     this.loop = loop;
     this.place = place;

@@ -1,7 +1,7 @@
 package io.quorate.http.watch;
 
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Faults;
 import io.quorate.http.text.Parameters;
@@ -14,19 +14,19 @@ import java.util.Optional;
  * @param prefix of the keys; empty where it is left out
  * @param after the watch begins after this version; empty for new writes only
  */
-record WatchRequest(Key prefix, Optional<Token> after) {
+record WatchRequest(Key prefix, Optional<Revision> after) {
 
   private static final String LAST_EVENT_ID = "Last-Event-ID";
 
   static WatchRequest of(Exchange exchange, Faults faults) {
     Key prefix = Parameters.bound(exchange.query(), "prefix", faults);
-    Optional<Token> from = Parameters.token(exchange.query(), "from", faults);
-    Optional<Token> last = lastEventId(exchange, faults);
+    Optional<Revision> from = Parameters.token(exchange.query(), "from", faults);
+    Optional<Revision> last = lastEventId(exchange, faults);
     return new WatchRequest(prefix, last.or(() -> from.map(WatchRequest::before)));
   }
 
   /** It takes precedence over {@code from} in the URL, which is the same at each reconnection. */
-  private static Optional<Token> lastEventId(Exchange exchange, Faults faults) {
+  private static Optional<Revision> lastEventId(Exchange exchange, Faults faults) {
     List<String> sent = exchange.headers().getAll(LAST_EVENT_ID);
     if (sent.size() > 1) {
       return faults.badRequest(
@@ -40,7 +40,7 @@ record WatchRequest(Key prefix, Optional<Token> after) {
   /**
    * The token just before this one. No version is 0, so nothing is between 0 and the first version.
    */
-  private static Token before(Token first) {
-    return new Token(first.epoch(), Math.max(0, first.version() - 1));
+  private static Revision before(Revision first) {
+    return new Revision(first.epoch(), Math.max(0, first.version() - 1));
   }
 }

@@ -4,9 +4,9 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.http.exchange.AllowedOrigins;
-import io.quorate.http.exchange.Answer;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.IgnoredParameters;
@@ -29,13 +29,13 @@ public final class Framing {
   private static final AsciiString ETAG = beginning(HttpHeaderNames.ETAG);
   private static final AsciiString CONTENT_LENGTH = beginning(HttpHeaderNames.CONTENT_LENGTH);
   private static final AsciiString CHUNKED =
-      Answer.field(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
+      Response.field(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
   private static final AsciiString CLOSE =
-      Answer.field(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+      Response.field(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
 
   /** An answer may be outdated at any moment (RFC 9111, section 5.2.2.5). */
   private static final AsciiString NO_STORE =
-      Answer.field(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE);
+      Response.field(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE);
 
   private static final AsciiString CLOSE_END = CLOSE.concat(LINE_END);
 
@@ -77,11 +77,11 @@ public final class Framing {
    * client that obeys has closed it before. The field takes only whole seconds.
    */
   private static AsciiString keepAlive(long idleNanos) {
-    AsciiString stays = Answer.field(HttpHeaderNames.CONNECTION, HttpHeaderValues.KEEP_ALIVE);
+    AsciiString stays = Response.field(HttpHeaderNames.CONNECTION, HttpHeaderValues.KEEP_ALIVE);
     long seconds = TimeUnit.NANOSECONDS.toSeconds(idleNanos - idleNanos / 10);
     return idleNanos < TimeUnit.SECONDS.toNanos(1)
         ? stays
-        : stays.concat(Answer.field(KEEP_ALIVE, "timeout=" + Math.max(1, seconds)));
+        : stays.concat(Response.field(KEEP_ALIVE, "timeout=" + Math.max(1, seconds)));
   }
 
   private static AsciiString beginning(AsciiString name) {
@@ -93,7 +93,7 @@ public final class Framing {
    * keep-alive and caches: they have their own rules for connections, and there is no cache between
    * them.
    */
-  void head(AsciiText text, Exchange exchange, Answer answer, boolean last) {
+  void head(AsciiText text, Exchange exchange, Response answer, boolean last) {
     upToLength(text, answer, exchange.takesChunks());
     text.add(IgnoredParameters.field(exchange)).add(date());
     if (exchange.isOfNode()) {
@@ -104,12 +104,12 @@ public final class Framing {
   }
 
   /** The head of an answer that belongs to no request, after which the connection is closed. */
-  void closingHead(AsciiText text, Answer answer) {
+  void closingHead(AsciiText text, Response answer) {
     upToLength(text, answer, true);
     text.add(closes);
   }
 
-  private static void upToLength(AsciiText text, Answer answer, boolean takesChunks) {
+  private static void upToLength(AsciiText text, Response answer, boolean takesChunks) {
     HttpResponseStatus status = answer.status();
     if (status.equals(HttpResponseStatus.OK)) {
       text.add(OK_LINE);
@@ -120,7 +120,7 @@ public final class Framing {
     if (tellsOfBody) {
       text.add(CONTENT_TYPE).add(answer.contentType()).add(LINE_END);
     }
-    Token etag = answer.etag();
+    Revision etag = answer.etag();
     if (etag != null) {
       text.add(ETAG).add('"').add(etag.epoch()).add('.').add(etag.version()).add('"');
       text.add(LINE_END);
@@ -143,7 +143,7 @@ public final class Framing {
     Date date = newestDate;
     if (date.second() != second) {
       String text = DATE_FORMAT.format(Instant.ofEpochSecond(second));
-      date = new Date(second, Answer.field(HttpHeaderNames.DATE, text));
+      date = new Date(second, Response.field(HttpHeaderNames.DATE, text));
       newestDate = date;
     }
     return date.field();

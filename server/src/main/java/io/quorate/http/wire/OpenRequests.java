@@ -1,6 +1,6 @@
 package io.quorate.http.wire;
 
-import io.quorate.http.exchange.Answer;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,7 @@ final class OpenRequests {
   }
 
   /** Holds the answer of an open request until its turn. */
-  void know(Exchange exchange, Answer answer) {
+  void know(Exchange exchange, Response answer) {
     exchange.know(answer);
     heldBytes += answer.body().readableBytes();
   }
@@ -65,7 +65,7 @@ final class OpenRequests {
   }
 
   /** Takes the oldest out, whose answer is this one. */
-  void removeFirst(Answer answer) {
+  void removeFirst(Response answer) {
     open.remove();
     heldBytes -= answer.body().readableBytes();
   }
@@ -73,7 +73,7 @@ final class OpenRequests {
   /** Forgets all, and the answers that wait. */
   void drop() {
     for (Exchange dropped : open) {
-      Answer answer = dropped.known();
+      Response answer = dropped.known();
       if (answer == null) {
         dropped.drop();
       } else {

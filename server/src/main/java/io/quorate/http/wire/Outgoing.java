@@ -6,7 +6,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.WriteBufferWaterMark;
-import io.quorate.http.exchange.Answer;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Traffic;
 import io.quorate.http.text.AsciiText;
@@ -53,7 +53,7 @@ final class Outgoing {
   private final Runnable partsSent;
 
   /** The body that is being sent in parts; null when none is. */
-  private @Nullable PartsUnderWay parts;
+  private @Nullable ChunkedResponseWriter parts;
 
   /** How the client knows where such a body ends. */
   private enum End {
@@ -102,13 +102,13 @@ final class Outgoing {
 
   /** Whether the source of the parts is waited for, and not the client. */
   boolean awaitsPart() {
-    PartsUnderWay sending = parts;
+    ChunkedResponseWriter sending = parts;
     return sending != null && sending.isAsking();
   }
 
   /** To be called when the client takes more. */
   void goOnWithParts() {
-    PartsUnderWay sending = parts;
+    ChunkedResponseWriter sending = parts;
     if (sending != null) {
       sending.goOn();
     }
@@ -116,7 +116,7 @@ final class Outgoing {
 
   /** The client sends no more. */
   void readerMayBeGone() {
-    PartsUnderWay sending = parts;
+    ChunkedResponseWriter sending = parts;
     if (sending != null) {
       sending.readerMayBeGone();
     }
@@ -124,14 +124,14 @@ final class Outgoing {
 
   /** The node stops: ends an endless answer. */
   void finishParts() {
-    PartsUnderWay sending = parts;
+    ChunkedResponseWriter sending = parts;
     if (sending != null) {
       sending.finish();
     }
   }
 
   /** Adds an answer, without its body if the request was a HEAD. */
-  void add(ChannelHandlerContext ctx, Exchange exchange, Answer answer, boolean last) {
+  void add(ChannelHandlerContext ctx, Exchange exchange, Response answer, boolean last) {
     AsciiText head = AsciiText.begin();
     framing.head(head, exchange, answer, last);
     ByteBuf body = answer.body();
@@ -163,7 +163,7 @@ final class Outgoing {
       } else if (exchange.takesChunks()) {
         begin(ctx, made, End.LAST_CHUNK);
       } else {
-        LingeringClose.resetUnlessWhole(ctx.channel());
+        LingeringCloseHandler.resetUnlessWhole(ctx.channel());
         begin(ctx, made, End.CLOSE);
       }
     }
@@ -171,7 +171,7 @@ final class Outgoing {
 
   private void begin(ChannelHandlerContext ctx, BodyParts made, End knownBy) {
     end = knownBy;
-    PartsUnderWay sending = new PartsUnderWay(ctx, made, this, traffic);
+    ChunkedResponseWriter sending = new ChunkedResponseWriter(ctx, made, this, traffic);
     parts = sending;
     sending.goOn();
   }
@@ -249,7 +249,7 @@ final class Outgoing {
       handOver(ctx);
       ChannelFuture sent = ctx.write(Unpooled.EMPTY_BUFFER);
       if (end == End.CLOSE) {
-        sent.addListener(LingeringClose::whole);
+        sent.addListener(LingeringCloseHandler::whole);
       }
       sent.addListener(ChannelFutureListener.CLOSE);
     }
@@ -266,7 +266,7 @@ final class Outgoing {
 
   /** Drops what is not handed over. */
   void drop() {
-    PartsUnderWay sending = parts;
+    ChunkedResponseWriter sending = parts;
     if (sending != null) {
       sending.drop();
     }

@@ -7,7 +7,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AllowedOrigins;
-import io.quorate.http.exchange.Answer;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import java.util.regex.Pattern;
 
@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 final class Preflight implements Action {
 
   private static final AsciiString FIELDS =
-      Answer.field(
+      Response.field(
               HttpHeaderNames.ACCESS_CONTROL_ALLOW_METHODS, "GET, HEAD, PUT, POST, PATCH, DELETE")
-          .concat(Answer.field(HttpHeaderNames.ACCESS_CONTROL_MAX_AGE, "600"));
+          .concat(Response.field(HttpHeaderNames.ACCESS_CONTROL_MAX_AGE, "600"));
 
   private static final Pattern NAMES = Pattern.compile("[-!#$%&'*+.^_`|~0-9A-Za-z, \t]+");
 
@@ -39,14 +39,14 @@ final class Preflight implements Action {
   }
 
   @Override
-  public void answer(Exchange exchange) {
+  public void handle(Exchange exchange) {
     String names = exchange.headers().get(HttpHeaderNames.ACCESS_CONTROL_REQUEST_HEADERS);
     AsciiString fields =
         names != null && NAMES.matcher(names).matches()
-            ? FIELDS.concat(Answer.field(HttpHeaderNames.ACCESS_CONTROL_ALLOW_HEADERS, names))
+            ? FIELDS.concat(Response.field(HttpHeaderNames.ACCESS_CONTROL_ALLOW_HEADERS, names))
             : FIELDS;
-    exchange.answer(
-        new Answer(
+    exchange.respond(
+        new Response(
             HttpResponseStatus.NO_CONTENT,
             AsciiString.EMPTY_STRING,
             null,

@@ -51,7 +51,7 @@ final class StalledClient {
     quietChecks = taken > takenBytes ? 0 : quietChecks + 1;
     takenBytes = taken;
     if (unsent > 0 && quietChecks >= CHECKS) {
-      LingeringClose.cut(ctx.channel());
+      LingeringCloseHandler.cut(ctx.channel());
       return false;
     }
     return unsent > 0;

@@ -1,7 +1,7 @@
 package io.quorate.node.config;
 
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.Votes;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.state.NodeState;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Role;
@@ -21,7 +21,7 @@ public final class StoredMembers {
   public static boolean ignoresList(NodeConfig config, NodeState state) {
     Membership stored = state.isUninitialised() ? null : state.membership();
     return stored != null
-        && stored.votes().epoch() == 0
+        && stored.config().epoch() == 0
         && stored.others().size() != config.followerUrls().size();
   }
 
@@ -57,12 +57,12 @@ public final class StoredMembers {
     }
     List<String> followers = config.followerUrls().stream().map(HttpUrl::toString).toList();
     boolean listDiffers =
-        config.role() == Role.LEADER && stored.votes().epoch() == 0 && !stored.hasOthers(followers);
-    if (listDiffers || (config.nodeUrl().isPresent() && stored.find(nodeUrl) == Votes.NOBODY)) {
+        config.role() == Role.LEADER && stored.config().epoch() == 0 && !stored.hasOthers(followers);
+    if (listDiffers || (config.nodeUrl().isPresent() && stored.find(nodeUrl) == JointConfig.NOBODY)) {
       LOG.warn(
           "DATA_DIR has the nodes {}, and NODE_URL, CLUSTER_URLS or FOLLOWER_URLS names others; {}",
           String.join(",", stored.urls()),
-          stored.votes().epoch() == 0
+          stored.config().epoch() == 0
               ? "the first node's list counts once all nodes respond there with their data; add and remove nodes with the command members"
               : "the stored ones count, because nodes were added or removed; to move all nodes, make a backup and restore it at the new addresses");
     }

@@ -1,7 +1,7 @@
 package io.quorate.replication.api;
 
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.state.Feed;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -46,7 +46,7 @@ public final class EventTexts {
   /** The text of one event. Callers may keep it, but not its bytes. */
   public static final class Text {
 
-    private final Token event;
+    private final Revision event;
 
     /** Null once evicted, and for a large event. */
     private byte @Nullable [] bytes;
@@ -60,19 +60,19 @@ public final class EventTexts {
     /** Watches that are in the middle of it. */
     private int readers;
 
-    private Text(Token event, byte[] bytes) {
+    private Text(Revision event, byte[] bytes) {
       this.event = event;
       this.bytes = bytes;
       this.cost = OVERHEAD_BYTES + bytes.length;
     }
 
     private Text(Mutation large) {
-      this.event = large.token();
+      this.event = large.revision();
       this.large = large;
       this.cost = OVERHEAD_BYTES + large.sizeBytes();
     }
 
-    public Token event() {
+    public Revision event() {
       return event;
     }
 
@@ -91,8 +91,8 @@ public final class EventTexts {
 
   private final Format format;
   private final long limitBytes;
-  private final Map<Token, Text> idle = new LinkedHashMap<>();
-  private final Map<Token, Text> begun = new LinkedHashMap<>();
+  private final Map<Revision, Text> idle = new LinkedHashMap<>();
+  private final Map<Revision, Text> begun = new LinkedHashMap<>();
 
   /**
    * Cost of all texts in both maps. Invariant: at most the limit, unless there is only one text.
@@ -114,7 +114,7 @@ public final class EventTexts {
   }
 
   /** The text of a write that the feed holds. It stays cached at least until the next call. */
-  public Text of(Token event, Feed feed) {
+  public Text of(Revision event, Feed feed) {
     Text there = idle.get(event);
     if (there == null) {
       there = begun.get(event);
@@ -147,7 +147,7 @@ public final class EventTexts {
     return made;
   }
 
-  private void dropOldest(Map<Token, Text> from) {
+  private void dropOldest(Map<Revision, Text> from) {
     Text oldest = from.values().iterator().next();
     from.remove(oldest.event);
     heldBytes -= oldest.cost;

@@ -1,6 +1,6 @@
 package io.quorate.replication.api;
 
-import io.quorate.core.LeaderAddress;
+import io.quorate.core.follower.LeaderAddress;
 import java.util.Optional;
 
 /** What a follower offers to its HTTP pipeline. Any thread may call. */

@@ -1,6 +1,6 @@
 package io.quorate.replication.api;
 
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.ServingState;
 import java.util.List;
@@ -27,7 +27,7 @@ public interface LeaderReplica extends Replica {
    * @param ackNanos for each follower, from the moment when the write got its version until the
    *     follower's acknowledgement came; or {@link #NOT_YET}
    */
-  record SampledWrite(Token token, int required, List<Long> ackNanos) {
+  record SampledWrite(Revision token, int required, List<Long> ackNanos) {
 
     /** The follower did not acknowledge it within three seconds. */
     public static final long NOT_YET = -1;
@@ -83,7 +83,7 @@ public interface LeaderReplica extends Replica {
   CompletionStage<Samples> samples(long after);
 
   /** What is known about a write; empty when there was none or it is forgotten. */
-  CompletionStage<Optional<WriteReport>> find(Token token);
+  CompletionStage<Optional<WriteReport>> find(Revision token);
 
   /** The ids of the followers, in the order of the configuration. */
   List<String> followerIds();

@@ -2,7 +2,7 @@ package io.quorate.replication.api;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.state.Reached;
 import io.quorate.core.store.Store;
@@ -29,7 +29,7 @@ public interface NodeServices {
   int MISDIRECTED = 421;
 
   /** Reads the store while nothing changes it. The function must be brief. */
-  <T> CompletionStage<T> still(Function<Store, T> read);
+  <T> CompletionStage<T> readOnEventLoop(Function<Store, T> read);
 
   /** Finds the cluster's leader. */
   LeaderSearch leaderSearch();
@@ -41,7 +41,7 @@ public interface NodeServices {
    * Waits until this node has reached the version: a leader has confirmed this write or all through
    * it, a follower has applied all through it. Cancel the future when nobody waits for it any more.
    */
-  CompletableFuture<Reached> awaitVersion(Token token, long timeoutNanos);
+  CompletableFuture<Reached> awaitVersion(Revision token, long timeoutNanos);
 
   /**
    * Sends a client the confirmed writes as they come.
@@ -52,7 +52,7 @@ public interface NodeServices {
    * @param texts the encoded events, shared by all watches of a node
    */
   CompletionStage<WatchStart> watch(
-      @Nullable Token after, Key prefix, long heartbeatNanos, EventTexts texts);
+      @Nullable Revision after, Key prefix, long heartbeatNanos, EventTexts texts);
 
   /**
    * Handles a request from another node.
@@ -63,7 +63,7 @@ public interface NodeServices {
    * @param body the whole body; released by this method
    * @return the answer, whose body the caller releases
    */
-  CompletionStage<ReplicationAnswer> onReplication(
+  CompletionStage<ReplicationResponse> onReplication(
       String path, @Nullable String formats, @Nullable String cluster, ByteBuf body);
 
   /**
@@ -99,9 +99,9 @@ public interface NodeServices {
    * @param body in the format of {@link ReplicationFormat}; empty if the status says it all
    * @param cluster value of the {@link #CLUSTER} header; null for none
    */
-  record ReplicationAnswer(int status, ByteBuf body, @Nullable String cluster) {
+  record ReplicationResponse(int status, ByteBuf body, @Nullable String cluster) {
 
-    public ReplicationAnswer(int status, ByteBuf body) {
+    public ReplicationResponse(int status, ByteBuf body) {
       this(status, body, null);
     }
   }

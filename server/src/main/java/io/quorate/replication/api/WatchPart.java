@@ -1,7 +1,7 @@
 package io.quorate.replication.api;
 
 import io.netty.buffer.ByteBuf;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import org.jspecify.annotations.Nullable;
 
 /** A part of what a watch sends to its client. */
@@ -22,7 +22,7 @@ public sealed interface WatchPart {
    * @param reached all matching writes through it were sent
    * @param heldBack what holds the feed back, in words; null if nothing does
    */
-  record Alive(Token reached, @Nullable String heldBack) implements WatchPart {}
+  record Alive(Revision reached, @Nullable String heldBack) implements WatchPart {}
 
   /**
    * The last part.
@@ -30,5 +30,5 @@ public sealed interface WatchPart {
    * @param resume all matching writes through it were sent
    * @param reason why it ends, one clause
    */
-  record Cut(Token resume, String reason) implements WatchPart {}
+  record Cut(Revision resume, String reason) implements WatchPart {}
 }

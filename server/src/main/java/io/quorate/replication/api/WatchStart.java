@@ -1,6 +1,6 @@
 package io.quorate.replication.api;
 
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 
 /** The outcome of a request to watch. */
 public sealed interface WatchStart {
@@ -10,12 +10,12 @@ public sealed interface WatchStart {
    *
    * @param after writes newer than this are sent
    */
-  record Begun(WatchStream stream, Token after) implements WatchStart {}
+  record Begun(WatchStream stream, Revision after) implements WatchStart {}
 
   /**
    * The node no longer holds all the writes that the watch would need.
    *
    * @param oldest the oldest write that is held, or the next one if none is
    */
-  record Gone(Token oldest) implements WatchStart {}
+  record Gone(Revision oldest) implements WatchStart {}
 }

@@ -2,7 +2,7 @@ package io.quorate.replication.convergence;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.replication.api.Convergence;
 import io.quorate.replication.api.Convergence.Difference;
 import io.quorate.replication.api.Convergence.FollowerDigest;
@@ -232,7 +232,7 @@ public final class ConvergenceCheck {
     buckets.forEach(
         (id, held) -> {
           Held ofKey = held.get(key);
-          Token token = ofKey == null ? null : ofKey.token();
+          Revision token = ofKey == null ? null : ofKey.token();
           versions.put(id, token == null ? null : token.toString());
         });
     return versions;

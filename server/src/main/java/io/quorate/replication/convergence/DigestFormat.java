@@ -7,7 +7,7 @@ import static io.quorate.replication.format.Bytes.need;
 import io.netty.buffer.ByteBuf;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import io.quorate.replication.format.Bytes;
@@ -69,7 +69,7 @@ public final class DigestFormat {
    * What a node holds for one key: its version, and the SHA-256 that goes into the digest, in
    * hexadecimal.
    */
-  record Held(Token token, String hash) {}
+  record Held(Revision token, String hash) {}
 
   /**
    * What a node holds for the keys of one bucket.
@@ -137,7 +137,7 @@ public final class DigestFormat {
     for (int i = 0; i < count; i++) {
       Key key = new Key(Bytes.readBytes(in, need(in, 2).readUnsignedShort()));
       need(in, 2 * Long.BYTES);
-      Token token = new Token(in.readLong(), in.readLong());
+      Revision token = new Revision(in.readLong(), in.readLong());
       held.put(key, new Held(token, readHash(in)));
     }
     checkEnd(in);

@@ -7,7 +7,7 @@ import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
 import io.quorate.core.data.Leadership;
 import io.quorate.replication.api.Background;
-import io.quorate.replication.api.NodeServices.ReplicationAnswer;
+import io.quorate.replication.api.NodeServices.ReplicationResponse;
 import io.quorate.replication.api.StoreDigest;
 import io.quorate.replication.convergence.DigestFormat.BucketSums;
 import java.util.concurrent.CompletableFuture;
@@ -36,12 +36,12 @@ public final class Digests {
   }
 
   /** Answers a leader that compares digests. */
-  public CompletionStage<ReplicationAnswer> answerSums() {
+  public CompletionStage<ReplicationResponse> answerSums() {
     return sums().thenApply(sums -> ok(body -> DigestFormat.writeSums(body, sums)));
   }
 
   /** Answers a leader that looks for differences; 409 if the leadership changed meanwhile. */
-  public CompletionStage<ReplicationAnswer> answerBucket(int bucket) {
+  public CompletionStage<ReplicationResponse> answerBucket(int bucket) {
     return entered()
         .thenCompose(
             before ->
@@ -62,15 +62,15 @@ public final class Digests {
     return CompletableFuture.supplyAsync(() -> core.state().epochState().leadership(), loop);
   }
 
-  private static ReplicationAnswer takenBack(ReplicationAnswer answer) {
+  private static ReplicationResponse takenBack(ReplicationResponse answer) {
     answer.body().release();
-    return new ReplicationAnswer(409, Unpooled.EMPTY_BUFFER);
+    return new ReplicationResponse(409, Unpooled.EMPTY_BUFFER);
   }
 
-  private static ReplicationAnswer ok(Consumer<ByteBuf> writer) {
+  private static ReplicationResponse ok(Consumer<ByteBuf> writer) {
     ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
     writer.accept(body);
-    return new ReplicationAnswer(200, body);
+    return new ReplicationResponse(200, body);
   }
 
   /** The loop reads the applied version before the store is read, and the last version after it. */

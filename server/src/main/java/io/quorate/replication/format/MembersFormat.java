@@ -5,7 +5,7 @@ import static io.quorate.replication.format.Bytes.need;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.Votes;
+import io.quorate.core.data.JointConfig;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,7 +30,7 @@ final class MembersFormat {
     out.writeInt(members.writeQuorum());
     out.writeLong(members.minDelayNanos()).writeLong(members.maxDelayNanos());
     writeUrls(out, members);
-    write(out, members.votes());
+    write(out, members.config());
   }
 
   /** Which of the nodes the reader is, and where all are. */
@@ -39,14 +39,14 @@ final class MembersFormat {
     members.urls().forEach(url -> Bytes.writeText(out, url));
   }
 
-  static void write(ByteBuf out, Votes votes) {
-    out.writeLong(votes.epoch()).writeLong(votes.now()).writeLong(votes.before());
+  static void write(ByteBuf out, JointConfig votes) {
+    out.writeLong(votes.epoch()).writeLong(votes.incoming()).writeLong(votes.outgoing());
     out.writeByte(votes.learner()).writeByte(votes.replaced());
   }
 
-  static Votes readVotes(ByteBuf in) {
+  static JointConfig readVotes(ByteBuf in) {
     need(in, VOTES_BYTES);
-    return new Votes(in.readLong(), in.readLong(), in.readLong(), in.readByte(), in.readByte());
+    return new JointConfig(in.readLong(), in.readLong(), in.readLong(), in.readByte(), in.readByte());
   }
 
   /** Reads what {@link #write(ByteBuf, Membership)} has written. */
@@ -60,9 +60,9 @@ final class MembersFormat {
   }
 
   /** These nodes with the votes that were read for them. */
-  static Membership with(Membership members, Votes votes) {
+  static Membership with(Membership members, JointConfig votes) {
     for (int node : new int[] {votes.learner(), votes.replaced()}) {
-      check(node >= Votes.NOBODY && node < members.urls().size(), "which of the nodes", node);
+      check(node >= JointConfig.NOBODY && node < members.urls().size(), "which of the nodes", node);
     }
     return members.with(votes);
   }
@@ -77,6 +77,6 @@ final class MembersFormat {
       urls.add(Bytes.readText(in));
     }
     return new Membership(
-        urls, self == NO_NODE ? Votes.NOBODY : self, writeQuorum, minDelayNanos, maxDelayNanos);
+        urls, self == NO_NODE ? JointConfig.NOBODY : self, writeQuorum, minDelayNanos, maxDelayNanos);
   }
 }

@@ -5,7 +5,7 @@ import static io.quorate.replication.format.Bytes.need;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.Votes;
+import io.quorate.core.data.JointConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sentMillis 0 if the sender does not say
  * @param automaticFailover null if the sender does not say
- * @param leader {@link LeaderCard#NOT_TOLD} if the sender does not say
+ * @param leader {@link LeaderInfo#NOT_TOLD} if the sender does not say
  * @param encrypted false if the sender does not say
  * @param votes null if the cluster has the nodes with which it began
  * @param members null if the sender does not say
@@ -36,7 +36,7 @@ record PeerFields(
     @Nullable Boolean automaticFailover,
     int leader,
     boolean encrypted,
-    @Nullable Votes votes,
+    @Nullable JointConfig votes,
     @Nullable Membership members) {
 
   private static final int TIME = 1;
@@ -47,7 +47,7 @@ record PeerFields(
   private static final int MEMBERS = 6;
 
   private static final PeerFields NONE =
-      new PeerFields(0, null, LeaderCard.NOT_TOLD, false, null, null);
+      new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, null, null);
 
   /** Writes what is said, if the format has fields. */
   void write(ByteBuf out, int format) {
@@ -60,7 +60,7 @@ record PeerFields(
     if (automaticFailover != null) {
       Fields.write(out, FAILOVER, value -> value.writeByte(automaticFailover ? 1 : 0));
     }
-    if (leader != LeaderCard.NOT_TOLD) {
+    if (leader != LeaderInfo.NOT_TOLD) {
       Fields.write(out, LEADER, value -> value.writeByte(leader));
     }
     if (encrypted) {
@@ -94,9 +94,9 @@ record PeerFields(
 
     private long sentMillis;
     private @Nullable Boolean automaticFailover;
-    private int leader = LeaderCard.NOT_TOLD;
+    private int leader = LeaderInfo.NOT_TOLD;
     private boolean encrypted;
-    private @Nullable Votes votes;
+    private @Nullable JointConfig votes;
     private @Nullable Membership members;
 
     @Override

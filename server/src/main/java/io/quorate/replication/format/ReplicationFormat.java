@@ -7,7 +7,7 @@ import static io.quorate.replication.format.Bytes.need;
 import io.netty.buffer.ByteBuf;
 import io.quorate.core.data.Append;
 import io.quorate.core.data.EpochState;
-import io.quorate.core.data.GrantRequest;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
@@ -15,7 +15,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Pull;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
-import io.quorate.core.data.Votes;
+import io.quorate.core.data.JointConfig;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -61,7 +61,7 @@ public final class ReplicationFormat {
   public static final String HEARTBEAT = "hello";
   public static final String APPEND = "append";
   public static final String SNAPSHOT = "snapshot";
-  public static final String GRANT = "grant";
+  public static final String VOTE = "grant";
   public static final String PULL = "pull";
   public static final String INVITE = "invite";
 
@@ -69,7 +69,7 @@ public final class ReplicationFormat {
 
   /** Whether a candidate may send this request, so that the response names time and cluster. */
   public static boolean isOfElection(String path) {
-    return path.equals(HEARTBEAT) || path.equals(GRANT);
+    return path.equals(HEARTBEAT) || path.equals(VOTE);
   }
 
   /**
@@ -77,17 +77,17 @@ public final class ReplicationFormat {
    *
    * @param sentMillis the cluster's time when it was sent; 0 if the leader does not say
    */
-  public record HeartbeatMessage(Heartbeat heartbeat, LeaderCard card, long sentMillis) {}
+  public record HeartbeatMessage(Heartbeat heartbeat, LeaderInfo card, long sentMillis) {}
 
   public static void writeHeartbeat(ByteBuf out, int format, HeartbeatMessage message) {
     Heartbeat heartbeat = message.heartbeat();
-    LeaderCard card = message.card();
+    LeaderInfo card = message.card();
     Membership members = card.members();
     out.writeByte(format);
     Bytes.writeLeadership(out, heartbeat.leadership());
     Bytes.writeProcess(out, heartbeat.process());
     out.writeLong(heartbeat.base());
-    out.writeByte(flags(heartbeat.granted(), heartbeat.unclean()));
+    out.writeByte(flags(heartbeat.elected(), heartbeat.unclean()));
     out.writeLong(heartbeat.lastVersion()).writeLong(heartbeat.confirmedVersion());
     out.writeLong(heartbeat.tombstoneFloor()).writeLong(heartbeat.receiptFloor());
     out.writeInt(heartbeat.minWriteQuorum());
@@ -102,7 +102,7 @@ public final class ReplicationFormat {
             card.automaticFailover(),
             card.index(),
             card.encrypted(),
-            members.votes().epoch() == 0 ? null : members.votes(),
+            members.config().epoch() == 0 ? null : members.config(),
             null)
         .write(out, format);
   }
@@ -136,10 +136,10 @@ public final class ReplicationFormat {
     need(in, 20);
     Membership members = MembersFormat.readUrls(in, in.readInt(), in.readLong(), in.readLong());
     PeerFields fields = PeerFields.read(in, format);
-    Votes votes = fields.votes();
+    JointConfig votes = fields.votes();
     return new HeartbeatMessage(
         heartbeat,
-        new LeaderCard(
+        new LeaderInfo(
             id,
             url,
             votes == null ? members : MembersFormat.with(members, votes),
@@ -232,7 +232,7 @@ public final class ReplicationFormat {
     return new EpochState(leadership, base, (flags & 1) != 0, (flags & 2) != 0, ancestors);
   }
 
-  public static void writeGrant(ByteBuf out, int format, GrantRequest request) {
+  public static void writeVoteRequest(ByteBuf out, int format, VoteRequest request) {
     out.writeByte(format);
     Bytes.writeLeadership(out, request.candidate());
     Bytes.writeLeadership(out, request.released());
@@ -243,7 +243,7 @@ public final class ReplicationFormat {
     }
   }
 
-  public static GrantRequest readGrant(ByteBuf in) {
+  public static VoteRequest readVoteRequest(ByteBuf in) {
     int format = Formats.readFormat(in);
     Leadership candidate = Bytes.readLeadership(in);
     Leadership released = Bytes.readLeadership(in);
@@ -252,8 +252,8 @@ public final class ReplicationFormat {
     int minWriteQuorum = in.readInt();
     long leaseNanos = in.readLong();
     long membersEpoch = Formats.knowsThatNodesChange(format) ? need(in, 8).readLong() : 0;
-    GrantRequest request =
-        new GrantRequest(candidate, released, force, minWriteQuorum, leaseNanos, membersEpoch);
+    VoteRequest request =
+        new VoteRequest(candidate, released, force, minWriteQuorum, leaseNanos, membersEpoch);
     checkEnd(in);
     return request;
   }

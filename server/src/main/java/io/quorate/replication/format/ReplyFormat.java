@@ -67,12 +67,12 @@ public final class ReplyFormat {
     out.writeByte(format).writeByte(code(reply.verdict(), format));
     Bytes.writeProcess(out, reply.process());
     Bytes.writeLeadership(out, reply.leadership());
-    Bytes.writeLeadership(out, reply.granted());
+    Bytes.writeLeadership(out, reply.votedFor());
     out.writeLong(reply.appliedVersion()).writeLong(reply.lastVersion());
     out.writeByte(
         (reply.complete() ? 1 : 0)
             | (reply.leading() ? 2 : 0)
-            | (reply.standing() ? 4 : 0)
+            | (reply.candidate() ? 4 : 0)
             | (reply.removed() ? 8 : 0));
     out.writeLong(reply.leaseLeftNanos());
     out.writeLong(reply.install().attempt()).writeInt(reply.install().nextNumber());
@@ -85,7 +85,7 @@ public final class ReplyFormat {
     new PeerFields(
             message.sentMillis(),
             message.automaticFailover(),
-            LeaderCard.NOT_TOLD,
+            LeaderInfo.NOT_TOLD,
             false,
             null,
             reply.members())
@@ -104,7 +104,7 @@ public final class ReplyFormat {
     Reply.Verdict verdict = verdict(need(in, 1).readUnsignedByte());
     ProcessIdentity process = Bytes.readProcess(in, before.process());
     Leadership entered = Bytes.readLeadership(in, before.leadership());
-    Leadership granted = Bytes.readLeadership(in, before.granted());
+    Leadership granted = Bytes.readLeadership(in, before.votedFor());
     need(in, 41);
     long appliedVersion = in.readLong();
     long lastVersion = in.readLong();
@@ -166,7 +166,7 @@ public final class ReplyFormat {
       case LEASED -> 4;
       case OTHER_MIN_WRITE_QUORUM -> 5;
       case OTHER_LEASE -> 7;
-      case NO_ROOM -> 6;
+      case FULL -> 6;
       case OTHER_MEMBERS -> Formats.knowsThatNodesChange(format) ? 8 : 2;
     };
   }
@@ -180,7 +180,7 @@ public final class ReplyFormat {
       case 4 -> Reply.Verdict.LEASED;
       case 5 -> Reply.Verdict.OTHER_MIN_WRITE_QUORUM;
       case 7 -> Reply.Verdict.OTHER_LEASE;
-      case 6 -> Reply.Verdict.NO_ROOM;
+      case 6 -> Reply.Verdict.FULL;
       case 8 -> Reply.Verdict.OTHER_MEMBERS;
       default -> throw new CorruptedFrameException("replication format: verdict is " + code);
     };

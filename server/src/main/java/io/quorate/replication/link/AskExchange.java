@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** A request to a follower whose answer is not for the core. The answer is copied. */
-record AskExchange(CompletableFuture<byte[]> asked) implements LinkConnection.Exchange {
+record AskExchange(CompletableFuture<byte[]> asked) implements LinkConnectionHandler.Exchange {
 
   /** A digest reads every stored byte. */
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -20,7 +20,7 @@ record AskExchange(CompletableFuture<byte[]> asked) implements LinkConnection.Ex
   public void sent() {}
 
   @Override
-  public void answered(LinkAnswer response) {
+  public void answered(LinkResponse response) {
     int status = response.status();
     ByteBuf answer = response.body();
     if (status == 200) {

@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.quorate.core.Node;
-import io.quorate.core.data.GrantRequest;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
@@ -194,15 +194,15 @@ public final class FollowerLink {
         ReplicationFormat.HEARTBEAT,
         body ->
             ReplicationFormat.writeHeartbeat(
-                body, format.next(message.card().members().votes().epoch()), message),
+                body, format.next(message.card().members().config().epoch()), message),
         (reply, now) -> core.onHeartbeatReply(follower, heartbeatNumber, reply, now));
   }
 
-  void grant(long number, GrantRequest request) {
+  void grant(long number, VoteRequest request) {
     post(
-        ReplicationFormat.GRANT,
-        body -> ReplicationFormat.writeGrant(body, format.next(request.membersEpoch()), request),
-        (reply, now) -> core.onGrantReply(follower, number, reply, now));
+        ReplicationFormat.VOTE,
+        body -> ReplicationFormat.writeVoteRequest(body, format.next(request.membersEpoch()), request),
+        (reply, now) -> core.onVoteReply(follower, number, reply, now));
   }
 
   void pull(long number, Pull pull) {
@@ -299,7 +299,7 @@ public final class FollowerLink {
   private static void notMeasured() {}
 
   /** A request of one session that the follower answers with a {@link Reply}. */
-  private final class ReplyExchange implements LinkConnection.Exchange {
+  private final class ReplyExchange implements LinkConnectionHandler.Exchange {
     private final long opened;
     private final boolean checksCluster;
     private final Runnable sent;
@@ -323,7 +323,7 @@ public final class FollowerLink {
     }
 
     @Override
-    public void answered(LinkAnswer response) {
+    public void answered(LinkResponse response) {
       int status = response.status();
       ReplyFormat.SentReply message;
       try {
@@ -373,7 +373,7 @@ public final class FollowerLink {
   }
 
   /** A request for a part of what the node holds. */
-  private final class PullExchange implements LinkConnection.Exchange {
+  private final class PullExchange implements LinkConnectionHandler.Exchange {
     private final long opened;
     private final long number;
 
@@ -391,7 +391,7 @@ public final class FollowerLink {
     public void sent() {}
 
     @Override
-    public void answered(LinkAnswer response) {
+    public void answered(LinkResponse response) {
       SnapshotChunk chunk;
       try {
         chunk = response.status() == 200 ? ReplicationFormat.readSnapshot(response.body()) : null;

@@ -38,8 +38,8 @@ final class LinkPool {
   private final Credentials credentials;
   private final long timeoutNanos;
   private final RequestHeads heads;
-  private final ArrayDeque<LinkConnection> idle = new ArrayDeque<>();
-  private final Set<LinkConnection> open = new HashSet<>();
+  private final ArrayDeque<LinkConnectionHandler> idle = new ArrayDeque<>();
+  private final Set<LinkConnectionHandler> open = new HashSet<>();
 
   /** Whether nothing may get through, for tests and demonstrations. */
   private boolean cut;
@@ -71,14 +71,14 @@ final class LinkPool {
   }
 
   /** Sends a request on an idle connection, or on a new one. The body is released. */
-  void send(String path, ByteBuf body, LinkConnection.Exchange exchange) {
+  void send(String path, ByteBuf body, LinkConnectionHandler.Exchange exchange) {
     assert loop.inEventLoop();
     if (cut) {
       body.release();
       loop.execute(() -> exchange.failed(new ConnectException("the link is cut")));
       return;
     }
-    LinkConnection connection = idle.poll();
+    LinkConnectionHandler connection = idle.poll();
     if (connection != null) {
       connection.send(path, body, exchange, System.nanoTime());
     } else {
@@ -86,7 +86,7 @@ final class LinkPool {
     }
   }
 
-  private void connect(String path, ByteBuf body, LinkConnection.Exchange exchange) {
+  private void connect(String path, ByteBuf body, LinkConnectionHandler.Exchange exchange) {
     connect(encrypts(), path, body, exchange);
   }
 
@@ -96,8 +96,8 @@ final class LinkPool {
   }
 
   private void connect(
-      boolean encrypted, String path, ByteBuf body, LinkConnection.Exchange exchange) {
-    LinkConnection connection = new LinkConnection(this, heads);
+      boolean encrypted, String path, ByteBuf body, LinkConnectionHandler.Exchange exchange) {
+    LinkConnectionHandler connection = new LinkConnectionHandler(this, heads);
     open.add(connection);
     resolver
         .resolve(url.host())
@@ -125,11 +125,11 @@ final class LinkPool {
   }
 
   private void awaitTls(
-      LinkConnection connection,
+      LinkConnectionHandler connection,
       Channel channel,
       String path,
       ByteBuf body,
-      LinkConnection.Exchange exchange) {
+      LinkConnectionHandler.Exchange exchange) {
     channel
         .pipeline()
         .get(SslHandler.class)
@@ -150,11 +150,11 @@ final class LinkPool {
   }
 
   private void onConnect(
-      LinkConnection connection,
+      LinkConnectionHandler connection,
       ChannelFuture connected,
       String path,
       ByteBuf body,
-      LinkConnection.Exchange exchange) {
+      LinkConnectionHandler.Exchange exchange) {
     if (!connected.isSuccess()) {
       refuse(connection, body, exchange, connected.cause());
     } else if (!open.contains(connection)) {
@@ -166,7 +166,7 @@ final class LinkPool {
   }
 
   private void refuse(
-      LinkConnection connection, ByteBuf body, LinkConnection.Exchange exchange, Throwable cause) {
+      LinkConnectionHandler connection, ByteBuf body, LinkConnectionHandler.Exchange exchange, Throwable cause) {
     open.remove(connection);
     body.release();
     exchange.failed(cause);
@@ -180,20 +180,20 @@ final class LinkPool {
     }
   }
 
-  void release(LinkConnection connection) {
+  void release(LinkConnectionHandler connection) {
     if (open.contains(connection)) {
       idle.push(connection);
     }
   }
 
-  void forget(LinkConnection connection) {
+  void forget(LinkConnectionHandler connection) {
     open.remove(connection);
     idle.remove(connection);
   }
 
   /** Fails the exchanges that have waited too long. */
   void expire(long nowNanos) {
-    for (LinkConnection connection : List.copyOf(open)) {
+    for (LinkConnectionHandler connection : List.copyOf(open)) {
       if (connection.isOverdue(nowNanos)) {
         connection.fail(new IllegalStateException("no answer in time"));
       }
@@ -202,16 +202,16 @@ final class LinkPool {
 
   /** Closes all; the exchanges under way fail. */
   void closeAll() {
-    for (LinkConnection connection : List.copyOf(open)) {
+    for (LinkConnectionHandler connection : List.copyOf(open)) {
       connection.fail(new IllegalStateException("the link starts over"));
     }
   }
 
   private final class Handlers extends ChannelInitializer<Channel> {
-    private final LinkConnection connection;
+    private final LinkConnectionHandler connection;
     private final boolean encrypted;
 
-    Handlers(LinkConnection connection, boolean encrypted) {
+    Handlers(LinkConnectionHandler connection, boolean encrypted) {
       this.connection = connection;
       this.encrypted = encrypted;
     }
@@ -224,7 +224,7 @@ final class LinkPool {
             .addLast(
                 credentials.client(channel.alloc(), url.host(), url.effectivePort(), timeoutNanos));
       }
-      channel.pipeline().addLast(new PlainAnswers(MAX_ANSWER_BYTES)).addLast(connection);
+      channel.pipeline().addLast(new PlainResponseDecoder(MAX_ANSWER_BYTES)).addLast(connection);
     }
   }
 }

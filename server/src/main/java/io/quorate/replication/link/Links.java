@@ -6,7 +6,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.quorate.access.Credentials;
 import io.quorate.core.Node;
-import io.quorate.core.data.GrantRequest;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
@@ -21,7 +21,7 @@ import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Identity;
 import io.quorate.replication.api.Settings;
 import io.quorate.replication.format.Formats;
-import io.quorate.replication.format.LeaderCard;
+import io.quorate.replication.format.LeaderInfo;
 import io.quorate.replication.format.ReplicationFormat;
 import io.quorate.replication.format.ReplicationFormat.HeartbeatMessage;
 import java.util.ArrayList;
@@ -223,9 +223,9 @@ public final class Links implements Outbox {
             new ClusterHeaders(core(), url.toString()),
             timeoutNanos);
     // An earlier release reads no card that is for nobody, and no node keeps that of a question.
-    LeaderCard own = card(members().urls().get(members().self()));
+    LeaderInfo own = card(members().urls().get(members().self()));
     HeartbeatMessage question = new HeartbeatMessage(asking, own, 0);
-    return new Arrival(
+    return new JoinProbe(
             loop,
             pool,
             () -> {
@@ -242,9 +242,9 @@ public final class Links implements Outbox {
   }
 
   /** Tells the other node its index in the cluster. This node has an index, too, but no link. */
-  private LeaderCard card(String url) {
+  private LeaderInfo card(String url) {
     Membership members = members();
-    return new LeaderCard(
+    return new LeaderInfo(
         identity.id(),
         identity.advertiseUrl(),
         members
@@ -266,7 +266,7 @@ public final class Links implements Outbox {
   }
 
   @Override
-  public void grant(int follower, long number, GrantRequest request) {
+  public void requestVote(int follower, long number, VoteRequest request) {
     links.get(follower).grant(number, request);
   }
 

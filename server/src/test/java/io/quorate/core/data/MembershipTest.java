@@ -1,6 +1,6 @@
 package io.quorate.core.data;
 
-import static io.quorate.core.data.Votes.NOBODY;
+import static io.quorate.core.data.JointConfig.NOBODY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -33,10 +33,10 @@ final class MembershipTest {
 
   @Test
   void allNodesOfANewClusterCount() {
-    assertThat(THREE.votes()).isEqualTo(new Votes(0, 0b111, 0b111, NOBODY, NOBODY));
-    assertThat(THREE.votes().size()).isEqualTo(3);
-    assertThat(THREE.votes().isChanging()).isFalse();
-    assertThat(THREE.countsSelf()).isTrue();
+    assertThat(THREE.config()).isEqualTo(new JointConfig(0, 0b111, 0b111, NOBODY, NOBODY));
+    assertThat(THREE.config().size()).isEqualTo(3);
+    assertThat(THREE.config().isChanging()).isFalse();
+    assertThat(THREE.isVoter()).isTrue();
     assertThat(THREE.isRemoved()).isFalse();
   }
 
@@ -44,10 +44,10 @@ final class MembershipTest {
   void learnerIsLastAndDoesNotCount() {
     Membership learning = THREE.withLearner(D, NOBODY);
     assertThat(learning.urls()).containsExactly(A, B, C, D);
-    assertThat(learning.votes()).isEqualTo(new Votes(0, 0b111, 0b111, 3, NOBODY));
-    assertThat(learning.votes().isSettled()).isTrue();
-    assertThat(learning.votes().isChanging()).isTrue();
-    assertThat(learning.seenBy(D).countsSelf()).isFalse();
+    assertThat(learning.config()).isEqualTo(new JointConfig(0, 0b111, 0b111, 3, NOBODY));
+    assertThat(learning.config().isSettled()).isTrue();
+    assertThat(learning.config().isChanging()).isTrue();
+    assertThat(learning.seenBy(D).isVoter()).isFalse();
     assertThat(learning.seenBy(D).isRemoved()).isFalse();
     assertThat(learning.writeQuorum()).isEqualTo(2);
     assertThat(learning.hasNodesOf(THREE)).isFalse();
@@ -66,23 +66,23 @@ final class MembershipTest {
   void learnerCountsInTheNextStep() {
     Membership counting = withOneMore(THREE);
     assertThat(counting.urls()).containsExactly(A, B, C, D);
-    assertThat(counting.votes()).isEqualTo(new Votes(0, 0b1111, 0b0111, NOBODY, NOBODY));
-    assertThat(counting.votes().isSettled()).isFalse();
-    assertThat(counting.votes().isChanging()).isTrue();
-    assertThat(counting.settled().votes()).isEqualTo(new Votes(0, 0b1111, 0b1111, NOBODY, NOBODY));
-    assertThat(counting.settled().votes().isChanging()).isFalse();
+    assertThat(counting.config()).isEqualTo(new JointConfig(0, 0b1111, 0b0111, NOBODY, NOBODY));
+    assertThat(counting.config().isSettled()).isFalse();
+    assertThat(counting.config().isChanging()).isTrue();
+    assertThat(counting.settled().config()).isEqualTo(new JointConfig(0, 0b1111, 0b1111, NOBODY, NOBODY));
+    assertThat(counting.settled().config().isChanging()).isFalse();
   }
 
   @Test
   void replacedNodeLeavesWhenTheLearnerCounts() {
     Membership learning = THREE.withLearner(D, 1);
-    assertThat(learning.votes()).isEqualTo(new Votes(0, 0b111, 0b111, 3, 1));
+    assertThat(learning.config()).isEqualTo(new JointConfig(0, 0b111, 0b111, 3, 1));
     assertThat(learning.find(B)).isEqualTo(1);
 
     Membership replaced = learning.withLearnerCounting();
     assertThat(replaced.urls()).containsExactly(A, C, D, B);
     assertThat(replaced.self()).isEqualTo(1);
-    assertThat(replaced.votes()).isEqualTo(new Votes(0, 0b0111, 0b1011, NOBODY, NOBODY));
+    assertThat(replaced.config()).isEqualTo(new JointConfig(0, 0b0111, 0b1011, NOBODY, NOBODY));
     assertThat(replaced.settled().withoutGone())
         .isEqualTo(new Membership(List.of(A, C, D), 1, 2, 5, 9));
   }
@@ -92,9 +92,9 @@ final class MembershipTest {
     Membership without = THREE.without(0);
     assertThat(without.urls()).containsExactly(B, C, A);
     assertThat(without.self()).isEqualTo(1);
-    assertThat(without.votes()).isEqualTo(new Votes(0, 0b011, 0b111, NOBODY, NOBODY));
+    assertThat(without.config()).isEqualTo(new JointConfig(0, 0b011, 0b111, NOBODY, NOBODY));
     assertThat(without.seenBy(A).self()).as("still has a say").isEqualTo(2);
-    assertThat(without.seenBy(A).countsSelf()).isFalse();
+    assertThat(without.seenBy(A).isVoter()).isFalse();
     assertThat(without.withoutGone()).isEqualTo(without);
 
     Membership settled = without.settled();
@@ -108,7 +108,7 @@ final class MembershipTest {
   void nodeThatHasLeftIsForgottenInTheNextStep() {
     Membership gone = THREE.without(0).settled();
     assertThat(gone.withLearner(D, 0).urls()).containsExactly(B, C, D);
-    assertThat(gone.withLearner(D, 0).votes()).isEqualTo(new Votes(0, 0b11, 0b11, 2, 0));
+    assertThat(gone.withLearner(D, 0).config()).isEqualTo(new JointConfig(0, 0b11, 0b11, 2, 0));
     assertThat(gone.without(0).urls()).containsExactly(C, B);
   }
 
@@ -116,7 +116,7 @@ final class MembershipTest {
   void learnerThatIsGivenUpIsGoneAtOnce() {
     Membership learning = THREE.withLearner(D, 1);
     Membership givenUp = learning.without(3);
-    assertThat(givenUp.votes()).isEqualTo(THREE.votes());
+    assertThat(givenUp.config()).isEqualTo(THREE.config());
     assertThat(givenUp.seenBy(D).isRemoved()).isTrue();
     assertThat(givenUp.withoutGone()).isEqualTo(THREE);
   }
@@ -127,7 +127,7 @@ final class MembershipTest {
     assertThat(THREE.seenBy("https://b:1").self()).isEqualTo(1);
     assertThat(THREE.seenBy(1).others()).containsExactly(A, C);
     assertThat(THREE.seenBy(D).isRemoved()).as("a stranger").isTrue();
-    assertThat(THREE.seenBy(A).votes()).isEqualTo(THREE.votes());
+    assertThat(THREE.seenBy(A).config()).isEqualTo(THREE.config());
   }
 
   @Test
@@ -198,39 +198,39 @@ final class MembershipTest {
   void settingsOfALargerClusterAreLoweredToTheFollowersThatCount() {
     Membership other = new Membership(List.of(A), 0, 7, 11, 13);
     assertThat(THREE.withLearner(D, NOBODY).withSettingsOf(other))
-        .isEqualTo(new Membership(List.of(A, B, C, D), 2, 2, 11, 13, new Votes(0, 7, 7, 3, -1)));
+        .isEqualTo(new Membership(List.of(A, B, C, D), 2, 2, 11, 13, new JointConfig(0, 7, 7, 3, -1)));
   }
 
   @Test
   void lastOfTheMostNodesLeavesAndAnotherComes() {
     Membership full = cluster(MOST, MOST - 1);
-    assertThat(full.votes()).isEqualTo(new Votes(0, -1, -1, NOBODY, NOBODY));
-    assertThat(full.votes().size()).isEqualTo(MOST);
-    assertThat(Votes.has(full.votes().now(), MOST - 1)).isTrue();
+    assertThat(full.config()).isEqualTo(new JointConfig(0, -1, -1, NOBODY, NOBODY));
+    assertThat(full.config().size()).isEqualTo(MOST);
+    assertThat(JointConfig.has(full.config().incoming(), MOST - 1)).isTrue();
     assertThat(full.find("http://n63")).isEqualTo(MOST - 1);
 
     Membership without = full.without(MOST - 1);
-    assertThat(without.votes()).isEqualTo(new Votes(0, Long.MAX_VALUE, -1, NOBODY, NOBODY));
+    assertThat(without.config()).isEqualTo(new JointConfig(0, Long.MAX_VALUE, -1, NOBODY, NOBODY));
     assertThat(without.writeQuorum()).isEqualTo(MOST - 2);
     assertThat(without.settled().seenBy(MOST - 1).isRemoved()).isTrue();
 
     Membership learning = without.settled().withLearner(D, NOBODY);
     assertThat(learning.find(D)).isEqualTo(MOST - 1);
-    assertThat(learning.votes().learner()).isEqualTo(MOST - 1);
-    assertThat(learning.withLearnerCounting().votes())
-        .isEqualTo(new Votes(0, -1, Long.MAX_VALUE, NOBODY, NOBODY));
+    assertThat(learning.config().learner()).isEqualTo(MOST - 1);
+    assertThat(learning.withLearnerCounting().config())
+        .isEqualTo(new JointConfig(0, -1, Long.MAX_VALUE, NOBODY, NOBODY));
   }
 
   @Test
   void nobodyIsInNoSetOfNodes() {
-    assertThat(Votes.has(-1, NOBODY)).isFalse();
-    assertThat(THREE.votes().stays(NOBODY)).isFalse();
-    assertThat(THREE.seenBy(NOBODY).countsSelf()).isFalse();
+    assertThat(JointConfig.has(-1, NOBODY)).isFalse();
+    assertThat(THREE.config().stays(NOBODY)).isFalse();
+    assertThat(THREE.seenBy(NOBODY).isVoter()).isFalse();
   }
 
   @Test
   void confirmationKeepsWhoCounts() {
-    assertThat(THREE.withLearner(D, 1).at(8).votes()).isEqualTo(new Votes(8, 0b111, 0b111, 3, 1));
-    assertThat(THREE.at(8).without(1).votes().epoch()).isEqualTo(8);
+    assertThat(THREE.withLearner(D, 1).at(8).config()).isEqualTo(new JointConfig(8, 0b111, 0b111, 3, 1));
+    assertThat(THREE.at(8).without(1).config().epoch()).isEqualTo(8);
   }
 }

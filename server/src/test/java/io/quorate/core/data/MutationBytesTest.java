@@ -35,7 +35,7 @@ final class MutationBytesTest {
       Mutation read = MutationBytes.read(bytes, at);
       assertThat(read.attributes()).isEqualTo(attributes);
       assertThat(read.key()).isEqualTo(Key.of("k"));
-      assertThat(read.token()).isEqualTo(new Token(2, 9));
+      assertThat(read.revision()).isEqualTo(new Revision(2, 9));
       at += MutationBytes.sizeBytes(bytes, at);
     }
     assertThat(bytes.position()).isZero();

@@ -2,7 +2,7 @@ package io.quorate.core.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ClusterHeaderTest {
 
   private static final ClusterIdentity RESTORED =
-      new ClusterIdentity(-2, 900, new ClusterIdentity.Backup(0xab, new Token(3, 40)), 800);
+      new ClusterIdentity(-2, 900, new ClusterIdentity.Backup(0xab, new Revision(3, 40)), 800);
 
   @Test
   void textHasAllFieldsAndUnknownOnesAreIgnored() {
@@ -29,9 +29,9 @@ final class ClusterHeaderTest {
 
   @Test
   void revisionsBetweenTheBackupAndTheRestoreAreLost() {
-    assertThat(RESTORED.hasLost(new Token(3, 40))).isFalse();
-    assertThat(RESTORED.hasLost(new Token(3, 41))).isTrue();
-    assertThat(RESTORED.hasLost(new Token(799, 1))).isTrue();
-    assertThat(RESTORED.hasLost(new Token(800, 1))).isFalse();
+    assertThat(RESTORED.hasLost(new Revision(3, 40))).isFalse();
+    assertThat(RESTORED.hasLost(new Revision(3, 41))).isTrue();
+    assertThat(RESTORED.hasLost(new Revision(799, 1))).isTrue();
+    assertThat(RESTORED.hasLost(new Revision(800, 1))).isFalse();
   }
 }

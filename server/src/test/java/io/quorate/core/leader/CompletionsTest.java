@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Writes;
 import io.quorate.core.data.Key;
-import io.quorate.core.leader.Waiter.Answer;
+import io.quorate.core.leader.Waiter.Outcome;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.TestLimits;
 import java.util.stream.IntStream;
@@ -81,7 +81,7 @@ final class CompletionsTest {
   void writeWithoutQuorumIsNotCounted() {
     long version = append(0);
     writes.acknowledge(0, version);
-    assertThat(waiter.answers).containsExactly(Answer.CONFIRMED);
+    assertThat(waiter.answers).containsExactly(Outcome.CONFIRMED);
     for (int required = 1; required <= FOLLOWERS; required++) {
       assertThat(completedWith(required)).containsExactly(0, 0, 0);
     }
@@ -91,7 +91,7 @@ final class CompletionsTest {
   void quorumCompletedAfterTheDeadlineCounts() {
     long version = append(1);
     writes.pending().expire(DEADLINE);
-    assertThat(waiter.answers).containsExactly(Answer.UNCONFIRMED);
+    assertThat(waiter.answers).containsExactly(Outcome.UNCONFIRMED);
     writes.acknowledge(2, version);
     assertThat(completedWith(1)).containsExactly(0, 0, 1);
   }

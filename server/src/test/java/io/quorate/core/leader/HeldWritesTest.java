@@ -28,7 +28,7 @@ final class HeldWritesTest {
     Waiter waiter =
         new Waiter() {
           @Override
-          public void answered(Write write, Answer answer) {
+          public void completed(Write write, Outcome answer) {
             ends.add(key + " " + answer);
           }
 

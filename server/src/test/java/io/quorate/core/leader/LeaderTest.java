@@ -68,7 +68,7 @@ final class LeaderTest {
     base = state.lastVersion();
     state.enter(new EpochState(PRESENT, base, true, false, List.of()));
     Leader leader =
-        Leader.granted(
+        Leader.elected(
             state,
             new Membership(List.of("http://l", "http://f0", "http://f1", "http://f2"), 0, 1, 0, 0),
             new LeaderSettings(new ProcessIdentity(8, 8), base, true, false, 1, 0, Set.of()),
@@ -181,11 +181,11 @@ final class LeaderTest {
     private String reason = "";
 
     @Override
-    public void answered(Write write, Answer answer) {
+    public void completed(Write write, Outcome answer) {
       ends.add(
           answer
               + " "
-              + write.last().token()
+              + write.last().revision()
               + ", "
               + write.acknowledgements()
               + " of "

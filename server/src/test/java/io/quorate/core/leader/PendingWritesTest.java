@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Writes;
 import io.quorate.core.data.Key;
-import io.quorate.core.leader.Waiter.Answer;
+import io.quorate.core.leader.Waiter.Outcome;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -24,11 +24,11 @@ final class PendingWritesTest {
     pending.expire(99);
     assertThat(early.answers).isEmpty();
     pending.expire(100);
-    assertThat(early.answers).containsExactly(Answer.UNCONFIRMED);
+    assertThat(early.answers).containsExactly(Outcome.UNCONFIRMED);
     assertThat(late.answers).isEmpty();
     pending.expire(1_000);
     assertThat(early.answers).hasSize(1);
-    assertThat(late.answers).containsExactly(Answer.UNCONFIRMED);
+    assertThat(late.answers).containsExactly(Outcome.UNCONFIRMED);
   }
 
   @Test
@@ -54,7 +54,7 @@ final class PendingWritesTest {
     pending.expire(150);
     assertThat(late.answers).isEmpty();
     pending.expire(200);
-    assertThat(late.answers).containsExactly(Answer.UNCONFIRMED);
+    assertThat(late.answers).containsExactly(Outcome.UNCONFIRMED);
   }
 
   @Test
@@ -101,8 +101,8 @@ final class PendingWritesTest {
     pending.add(second);
     pending.expire(100);
     pending.abandon();
-    assertThat(early.answers).containsExactly(Answer.UNCONFIRMED);
-    assertThat(late.answers).containsExactly(Answer.UNKNOWN);
+    assertThat(early.answers).containsExactly(Outcome.UNCONFIRMED);
+    assertThat(late.answers).containsExactly(Outcome.UNKNOWN);
     first.confirm();
     assertThat(late.answers).hasSize(1);
   }

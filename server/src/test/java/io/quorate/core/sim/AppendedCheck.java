@@ -2,7 +2,7 @@ package io.quorate.core.sim;
 
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteView;
 import io.quorate.core.sim.PromiseBroken.Promise;
@@ -43,7 +43,7 @@ final class AppendedCheck {
   }
 
   private static WriteView view(Leader leader, Ledger ledger, long version) {
-    WriteView view = leader.write(new Token(ledger.leadership.epoch(), version));
+    WriteView view = leader.write(new Revision(ledger.leadership.epoch(), version));
     if (view == null) {
       throw new PromiseBroken(Promise.LIMITS, "version " + version + " is nowhere");
     }

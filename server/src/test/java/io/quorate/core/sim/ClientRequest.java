@@ -3,7 +3,7 @@ package io.quorate.core.sim;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Refusal;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.Write;
@@ -42,7 +42,7 @@ final class ClientRequest implements Waiter {
    */
   @Nullable ClientWrite appended;
 
-  @Nullable Answer answer;
+  @Nullable Outcome answer;
   @Nullable Refusal refusal;
 
   ClientRequest(
@@ -96,15 +96,15 @@ final class ClientRequest implements Waiter {
   }
 
   @Override
-  public void answered(Write write, Answer newAnswer) {
+  public void completed(Write write, Outcome newAnswer) {
     requireFirst(newAnswer);
     oracle.noticeAppended(node);
     answer = newAnswer;
-    if (newAnswer == Answer.CONFIRMED && write.acknowledgements() < write.required()) {
+    if (newAnswer == Outcome.CONFIRMED && write.acknowledgements() < write.required()) {
       throw new PromiseBroken(
           Promise.ANSWERS, this + " confirmed with " + write.acknowledgements());
     }
-    Token token = write.last().token();
+    Revision token = write.last().revision();
     ClientWrite known = appended;
     if (once != null) {
       node.asked.remove(this);

@@ -1,7 +1,7 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,7 +14,7 @@ final class ClientWrite {
   final int key;
   final byte @Nullable [] value;
   final int required;
-  final Token token;
+  final Revision token;
 
   /** When it expires according to its leader; 0 if it does not. */
   final long expiresAtMillis;
@@ -46,7 +46,7 @@ final class ClientWrite {
     this.key = key;
     this.value = mutation.value();
     this.required = required;
-    this.token = mutation.token();
+    this.token = mutation.revision();
     this.expiresAtMillis = mutation.attributes().expiresAtMillis();
     this.isExpiry = mutation.attributes().expiry();
     this.together = together;
@@ -74,14 +74,14 @@ final class ClientWrite {
 
   /** Whether this write created the entry. */
   boolean matches(Entry entry) {
-    return entry.token().equals(token)
+    return entry.revision().equals(token)
         && Arrays.equals(entry.value(), value)
         && entry.expiresAtMillis() == expiresAtMillis;
   }
 
   /** Whether the entry is this write or newer. */
   boolean isIn(Entry entry) {
-    return entry.token().compareTo(token) >= 0;
+    return entry.revision().compareTo(token) >= 0;
   }
 
   @Override

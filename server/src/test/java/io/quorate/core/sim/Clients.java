@@ -193,7 +193,7 @@ final class Clients {
     if (seen == null) {
       return Condition.NONE;
     }
-    EntityTags tags = new EntityTags(false, List.of(seen.token()));
+    EntityTags tags = new EntityTags(false, List.of(seen.revision()));
     return choice < 4 ? new Condition(tags, null) : new Condition(null, tags);
   }
 

@@ -1,6 +1,6 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.sim.PromiseBroken.Promise;
@@ -28,14 +28,14 @@ final class ConditionCheck {
       return;
     }
     oracle.tally().note(Happening.CONDITION_HELD);
-    Token newest = newest(ledger, write.key);
+    Revision newest = newest(ledger, write.key);
     if (!holds(condition, newest)) {
       throw new PromiseBroken(
           Promise.CONDITIONS, write + " appended on " + condition + ", its key was at " + newest);
     }
   }
 
-  private static @Nullable Token newest(Ledger ledger, int key) {
+  private static @Nullable Revision newest(Ledger ledger, int key) {
     ClientWrite newest = ledger.newest(key);
     if (newest != null) {
       return newest.isDelete() ? null : newest.token;
@@ -43,20 +43,20 @@ final class ConditionCheck {
     return inherited(ledger, key);
   }
 
-  private static @Nullable Token inherited(Ledger ledger, int key) {
+  private static @Nullable Revision inherited(Ledger ledger, int key) {
     Entry inherited = ledger.inherited(key);
-    return inherited == null || inherited.isTombstone() ? null : inherited.token();
+    return inherited == null || inherited.isTombstone() ? null : inherited.revision();
   }
 
   /** Evaluated independently of the core's own implementation. */
-  private static boolean holds(Condition condition, @Nullable Token token) {
+  private static boolean holds(Condition condition, @Nullable Revision token) {
     EntityTags match = condition.match();
     EntityTags noneMatch = condition.noneMatch();
     boolean matches = match == null || isNamed(match, token);
     return matches && (noneMatch == null || !isNamed(noneMatch, token));
   }
 
-  private static boolean isNamed(EntityTags tags, @Nullable Token token) {
+  private static boolean isNamed(EntityTags tags, @Nullable Revision token) {
     return token != null && (tags.any() || tags.tokens().contains(token));
   }
 

@@ -62,7 +62,7 @@ final class DiskFaults {
     for (SimNode other : world.nodes) {
       NodeWatch watch = other.watchOrNull();
       if (other != node
-          && other.isIn(members, members.votes().now() & members.votes().before())
+          && other.isIn(members, members.config().incoming() & members.config().outgoing())
           && watch != null
           && !watch.kept().isUninitialised()) {
         node.wipe();

@@ -57,7 +57,7 @@ final class ExpiryCheck {
     if (ended == null
         || ended.expiresAtMillis == 0
         || ended.expiresAtMillis > ledger.millis() + 1
-        || Math.min(ended.required, ledger.members.votes().size() - 1) != required
+        || Math.min(ended.required, ledger.members.config().size() - 1) != required
         || !delete.isDelete()) {
       throw new PromiseBroken(
           Promise.ENDS,

@@ -190,7 +190,7 @@ final class Faults {
     }
     Membership members = world.members();
     List<SimNode> in =
-        world.nodes.stream().filter(node -> node.isIn(members, members.votes().now())).toList();
+        world.nodes.stream().filter(node -> node.isIn(members, members.config().incoming())).toList();
     List<SimNode> out = world.nodes.stream().filter(node -> !in.contains(node)).toList();
     SimNode comes = out.isEmpty() ? null : out.get(random.nextInt(out.size()));
     SimNode leaves = in.get(random.nextInt(in.size()));

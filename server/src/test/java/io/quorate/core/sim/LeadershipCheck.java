@@ -30,7 +30,7 @@ final class LeadershipCheck {
       if (entry != null && entry.version() > begun.base) {
         throw new PromiseBroken(
             Promise.VERSIONS_RISE,
-            leadership + " begins at " + begun.base + " over " + entry.token());
+            leadership + " begins at " + begun.base + " over " + entry.revision());
       }
     }
     if (begun.unclean) {
@@ -75,10 +75,10 @@ final class LeadershipCheck {
     Membership members = Objects.requireNonNull(leader.node().state().membership());
     long steady =
         world.nodes.stream()
-            .filter(node -> node.isIn(members, members.votes().now()))
+            .filter(node -> node.isIn(members, members.config().incoming()))
             .filter(node -> node.hasHeardLeaderFor(STEADY_NANOS))
             .count();
-    int voters = members.votes().size();
+    int voters = members.config().size();
     return steady >= voters - world.plan.grantsNeeded(voters);
   }
 
@@ -116,8 +116,8 @@ final class LeadershipCheck {
 
   /** Enough of the nodes after the latest change, and of those before it if it is not settled. */
   private static void requireGrants(SimWorld world, Ledger begun) {
-    requireGrants(world, begun, begun.members.votes().now());
-    requireGrants(world, begun, begun.members.votes().before());
+    requireGrants(world, begun, begun.members.config().incoming());
+    requireGrants(world, begun, begun.members.config().outgoing());
   }
 
   private static void requireGrants(SimWorld world, Ledger begun, long voters) {
@@ -148,7 +148,7 @@ final class LeadershipCheck {
     int answered = 0;
     for (Reply standing : begun.leader.standings()) {
       answered++;
-      if (!standing.isEmpty() || standing.granted().epoch() >= begun.leadership.epoch()) {
+      if (!standing.isEmpty() || standing.votedFor().epoch() >= begun.leadership.epoch()) {
         throw new PromiseBroken(
             Promise.OTHER_LEADERSHIP, begun.leadership + " began over " + standing);
       }

@@ -3,7 +3,7 @@ package io.quorate.core.sim;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.Votes;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.sim.PromiseBroken.Promise;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
@@ -148,7 +148,7 @@ final class Ledger {
   Set<String> voters() {
     Set<String> voters = new HashSet<>();
     for (String url : members.urls()) {
-      if (Votes.has(members.votes().now(), members.urls().indexOf(url))) {
+      if (JointConfig.has(members.config().incoming(), members.urls().indexOf(url))) {
         voters.add(url);
       }
     }
@@ -157,7 +157,7 @@ final class Ledger {
 
   /** Whether it is of a node that counts for writes. */
   boolean counts(NodeWatch process) {
-    return leader.world().nodes.get(process.node).isIn(members, members.votes().now());
+    return leader.world().nodes.get(process.node).isIn(members, members.config().incoming());
   }
 
   /**
@@ -217,7 +217,7 @@ final class Ledger {
         || !write.matches(entry)) {
       throw new PromiseBroken(
           Promise.ONLY_WHAT_WAS_WRITTEN,
-          where + " has key" + key + " @" + entry.token() + ", the write there is " + write);
+          where + " has key" + key + " @" + entry.revision() + ", the write there is " + write);
     }
     return write;
   }

@@ -1,6 +1,6 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.FollowerView;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteView;
@@ -38,7 +38,7 @@ final class LimitWatch {
     long bytes = 0;
     long last = leader.lastVersion();
     for (long version = last - 1; version > 0; version--) {
-      WriteView write = leader.write(new Token(leader.leadership().epoch(), version));
+      WriteView write = leader.write(new Revision(leader.leadership().epoch(), version));
       if (write == null) {
         break;
       }

@@ -1,9 +1,9 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.Node;
-import io.quorate.core.data.GrantRequest;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.Votes;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.sim.PromiseBroken.Promise;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ final class MembersCheck {
 
   private static long membersEpoch(Node node) {
     Membership members = node.state().membership();
-    return members == null ? 0 : members.votes().epoch();
+    return members == null ? 0 : members.config().epoch();
   }
 
   /** Called after each step of a node. One that was removed serves nothing and does not stand. */
@@ -39,7 +39,7 @@ final class MembersCheck {
   }
 
   /** A node has granted an epoch, which it must not to a candidate that has missed a change. */
-  static void granted(Node node, GrantRequest request) {
+  static void granted(Node node, VoteRequest request) {
     if (request.membersEpoch() < membersEpoch(node)) {
       throw new PromiseBroken(Promise.CHANGE_STAYS, "granted, with outdated nodes: " + request);
     }
@@ -50,13 +50,13 @@ final class MembersCheck {
    */
   void serves(SimWorld world, Ledger serving) {
     requireOneChange(serving, world.oracle.ledgers());
-    Votes votes = serving.members.votes();
+    JointConfig votes = serving.members.config();
     long unaware =
         world.nodes.stream()
-            .filter(node -> node.isIn(serving.members, votes.before()))
+            .filter(node -> node.isIn(serving.members, votes.outgoing()))
             .filter(node -> known.getOrDefault(node.index, 0L) < votes.epoch())
             .count();
-    if (!votes.isSettled() && unaware >= world.plan.grantsNeeded(Long.bitCount(votes.before()))) {
+    if (!votes.isSettled() && unaware >= world.plan.grantsNeeded(Long.bitCount(votes.outgoing()))) {
       throw new PromiseBroken(
           Promise.CHANGE_STAYS, serving.leadership + " serves, and " + unaware + " could undo it");
     }

@@ -5,7 +5,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Reply;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.sim.PromiseBroken.Promise;
 import io.quorate.core.state.NodeState;
@@ -51,7 +51,7 @@ final class NodeWatch {
   private final Map<Leadership, Boolean> countedGrants = new HashMap<>();
 
   /** Per key: what was read here, and in which epoch. */
-  private final Token[] readLocally;
+  private final Revision[] readLocally;
 
   private final long[] readInEpoch;
 
@@ -61,7 +61,7 @@ final class NodeWatch {
     this.ordinal = ordinal;
     this.disk = disk;
     int keys = world.plan.keys();
-    this.readLocally = new Token[keys];
+    this.readLocally = new Revision[keys];
     this.readInEpoch = new long[keys];
     this.changes = new StateChanges(state, world.oracle.keys);
     this.store = new StoreWatch(world, state, toString());
@@ -76,7 +76,7 @@ final class NodeWatch {
     changes = new StateChanges(recovered, world.oracle.keys);
     store = new StoreWatch(world, recovered, toString());
     together = new TogetherWatch(world, recovered, toString());
-    granted = recovered.granted();
+    granted = recovered.votedFor();
     if (disk != null) {
       checkRecovered(disk.shadow(), recovered);
     }
@@ -86,7 +86,7 @@ final class NodeWatch {
     StateHead kept = persisted.head();
     StateHead found = recovered.head();
     if (!kept.epochState().equals(found.epochState())
-        || !kept.granted().equals(found.granted())
+        || !kept.votedFor().equals(found.votedFor())
         || kept.appliedVersion() != found.appliedVersion()
         || !kept.appliedAbove().equals(found.appliedAbove())
         || kept.complete() != found.complete()) {
@@ -109,11 +109,11 @@ final class NodeWatch {
   }
 
   private static boolean isSame(Entry had, Entry has) {
-    return had.token().equals(has.token()) && had.expiresAtMillis() == has.expiresAtMillis();
+    return had.revision().equals(has.revision()) && had.expiresAtMillis() == has.expiresAtMillis();
   }
 
-  private static @Nullable Token tokenOf(@Nullable Entry entry) {
-    return entry == null ? null : entry.token();
+  private static @Nullable Revision tokenOf(@Nullable Entry entry) {
+    return entry == null ? null : entry.revision();
   }
 
   /** What it would hold after a crash now; without a disk, what it holds in memory. */
@@ -123,7 +123,7 @@ final class NodeWatch {
 
   /** To be called after each step of the node. */
   void check() {
-    Leadership now = state.granted();
+    Leadership now = state.votedFor();
     if (!now.equals(granted)) {
       granted = now;
       boolean own = state.epochState().leadership().equals(now);
@@ -187,7 +187,7 @@ final class NodeWatch {
     StateHead persisted = disk.shadow().head();
     long epochOfState = persisted.epochState().leadership().epoch();
     boolean less =
-        persisted.granted().epoch() < reply.granted().epoch()
+        persisted.votedFor().epoch() < reply.votedFor().epoch()
             || epochOfState < reply.leadership().epoch()
             || (persisted.epochState().leadership().equals(reply.leadership())
                 && (persisted.appliedVersion() < reply.appliedVersion()
@@ -254,7 +254,7 @@ final class NodeWatch {
       if (held != null
           && mutation.version() > head.appliedVersion()
           && !contains(head.appliedAbove(), mutation.version())
-          && held.token().compareTo(mutation.token()) > 0) {
+          && held.revision().compareTo(mutation.revision()) > 0) {
         world.tally.note(Happening.SKIPPED_OLDER);
       }
     }
@@ -262,9 +262,9 @@ final class NodeWatch {
 
   /** A client reads here: within an epoch, it never sees anything older than before. */
   void readLocally(int key, @Nullable Entry entry) {
-    Token read = entry == null ? Token.NONE : entry.token();
+    Revision read = entry == null ? Revision.NONE : entry.revision();
     long epoch = state.epochState().leadership().epoch();
-    Token before = readLocally[key];
+    Revision before = readLocally[key];
     if (before != null
         && readInEpoch[key] == epoch
         && read.compareTo(before) < 0

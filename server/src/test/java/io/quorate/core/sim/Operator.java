@@ -1,10 +1,10 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.HandoverOutcome;
-import io.quorate.core.MemberOrder;
-import io.quorate.core.PromotionOutcome;
+import io.quorate.core.membership.TransitionOutcome;
+import io.quorate.core.membership.MembershipChangeRequest;
+import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.FollowerView;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.sim.PromiseBroken.Promise;
@@ -105,8 +105,8 @@ final class Operator {
   /** The nodes need an operator only if too many of them have lost what they acknowledged. */
   private void forceIfTooFew() {
     Membership members = world.members();
-    if (!couldElect(members, members.votes().now())
-        || !couldElect(members, members.votes().before())) {
+    if (!couldElect(members, members.config().incoming())
+        || !couldElect(members, members.config().outgoing())) {
       roundsWithoutLeader = 0;
       promote(furthest(), true);
     } else if (roundsCalm > ELECTION_ROUNDS) {
@@ -141,12 +141,12 @@ final class Operator {
 
   private static boolean knowsCluster(SimNode node) {
     Membership members = node.isRunning() ? node.node().state().membership() : null;
-    return members != null && members.countsSelf();
+    return members != null && members.isVoter();
   }
 
-  private static Token reach(SimNode node) {
+  private static Revision reach(SimNode node) {
     NodeState state = node.node().state();
-    return new Token(state.epochState().leadership().epoch(), state.appliedVersion());
+    return new Revision(state.epochState().leadership().epoch(), state.appliedVersion());
   }
 
   private static boolean isAlone(SimNode leader) {
@@ -189,7 +189,7 @@ final class Operator {
                     outcome -> {
                       world.trace(() -> from + ": switchover " + outcome);
                       world.tally.note(
-                          outcome.kind() == HandoverOutcome.Kind.DONE
+                          outcome.kind() == TransitionOutcome.Kind.DONE
                               ? Happening.SWITCHED_OVER
                               : Happening.SWITCHOVER_REFUSED);
                     },
@@ -198,8 +198,8 @@ final class Operator {
 
   /** Has a node come, leave, or take the place of another. */
   void changeMembers(SimNode leader, @Nullable SimNode comes, @Nullable SimNode leaves) {
-    MemberOrder order =
-        new MemberOrder(
+    MembershipChangeRequest order =
+        new MembershipChangeRequest(
             comes == null ? null : SimNode.url(comes.index),
             leaves == null ? null : SimNode.url(leaves.index));
     world.trace(() -> "operator asks " + leader + " for " + order);

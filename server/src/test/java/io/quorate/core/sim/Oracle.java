@@ -6,7 +6,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Reply;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.sim.PromiseBroken.Promise;
@@ -140,7 +140,7 @@ final class Oracle {
               + " began without "
               + confirmed
               + ", with "
-              + (inherited == null ? "nothing" : inherited.token()));
+              + (inherited == null ? "nothing" : inherited.revision()));
     }
   }
 
@@ -174,7 +174,7 @@ final class Oracle {
           ledger.entered.stream()
               .map(world.nodes::get)
               .filter(each -> each != node)
-              .filter(each -> each.isIn(ledger.members, ledger.members.votes().now()))
+              .filter(each -> each.isIn(ledger.members, ledger.members.config().incoming()))
               .count();
       if (world.plan.durable() && others < world.plan.minWriteQuorum()) {
         throw new PromiseBroken(
@@ -247,7 +247,7 @@ final class Oracle {
     reporting = CompletionWatch.NOBODY;
   }
 
-  void onAnswer(ClientRequest request, Waiter.Answer answer) {
+  void onAnswer(ClientRequest request, Waiter.Outcome answer) {
     ClientWrite write = Objects.requireNonNull(request.appended);
     switch (answer) {
       case CONFIRMED -> write.together.forEach(each -> onConfirmed(request, each));
@@ -385,7 +385,7 @@ final class Oracle {
       }
     }
     throw new PromiseBroken(
-        Promise.ONLY_WHAT_WAS_WRITTEN, where + " has key" + key + " @" + entry.token());
+        Promise.ONLY_WHAT_WAS_WRITTEN, where + " has key" + key + " @" + entry.revision());
   }
 
   /** Whether the write is a delete, or a later delete of the key was appended. */
@@ -394,7 +394,7 @@ final class Oracle {
   }
 
   /** Whether a delete of the key was appended at or after this token. */
-  boolean hasDelete(int key, Token after) {
+  boolean hasDelete(int key, Revision after) {
     for (Ledger ledger : ledgers.values()) {
       if (ledger.leadership.epoch() >= after.epoch()) {
         for (ClientWrite write : ledger.ofKey(key)) {

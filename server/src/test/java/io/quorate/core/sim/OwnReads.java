@@ -63,7 +63,7 @@ final class OwnReads {
     if (!seen) {
       throw new PromiseBroken(
           Promise.OWN_WRITES,
-          node + " waited for " + write + " and shows " + (shown == null ? null : shown.token()));
+          node + " waited for " + write + " and shows " + (shown == null ? null : shown.revision()));
     }
   }
 }

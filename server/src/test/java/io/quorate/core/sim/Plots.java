@@ -92,13 +92,13 @@ final class Plots {
               ? winner.node().state().membership()
               : null;
       if (members != null
-          && members.votes().epoch() > hiddenEpoch
-          && (members.votes().now() & ~members.votes().before()) != 0) {
-        hiddenEpoch = members.votes().epoch();
+          && members.config().epoch() > hiddenEpoch
+          && (members.config().incoming() & ~members.config().outgoing()) != 0) {
+        hiddenEpoch = members.config().epoch();
         world.tally.note(Happening.CHANGE_HIDDEN);
         world.trace(() -> winner + " reaches only the node that comes");
         world.nodes.forEach(
-            other -> cut(winner, other, other.isIn(members, members.votes().before())));
+            other -> cut(winner, other, other.isIn(members, members.config().outgoing())));
         world.timeline.after(upTo(160, random), () -> cut(winner, false));
       }
     }

@@ -54,7 +54,7 @@ final class ReadCheck {
           "key"
               + key
               + " read @"
-              + (entry == null ? "nothing" : entry.token())
+              + (entry == null ? "nothing" : entry.revision())
               + ", after "
               + floor);
     }

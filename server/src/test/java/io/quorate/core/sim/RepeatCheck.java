@@ -3,7 +3,7 @@ package io.quorate.core.sim;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Refusal;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.sim.PromiseBroken.Promise;
@@ -73,7 +73,7 @@ final class RepeatCheck {
    *
    * @return the write whose version the answer had
    */
-  ClientWrite answered(ClientRequest request, Token token, Waiter.Answer answer) {
+  ClientWrite answered(ClientRequest request, Revision token, Waiter.Outcome answer) {
     WriteRequest.Once once = request.once;
     for (Appended appended : once == null ? List.<Appended>of() : of(once.id())) {
       if (appended.last().token.equals(token)) {
@@ -82,12 +82,12 @@ final class RepeatCheck {
               Promise.ONCE, request + " answered with another's: " + appended.last());
         }
         Ledger ledger = oracle.ledgerOf(request.node);
-        if (answer == Waiter.Answer.CONFIRMED && ledger != null) {
+        if (answer == Waiter.Outcome.CONFIRMED && ledger != null) {
           note(appended, request, ledger);
           requireHeld(appended.last(), ledger);
         } else if (ledger != null
             && ledger != appended.last().ledger
-            && answer == Waiter.Answer.UNCONFIRMED) {
+            && answer == Waiter.Outcome.UNCONFIRMED) {
           world.tally.note(Happening.REPEAT_LACKED_HOLDERS);
           if (appended.last().toldConfirmed && ledger.holds(appended.last())) {
             throw new PromiseBroken(
@@ -168,11 +168,11 @@ final class RepeatCheck {
 
   /** A node must have all receipts that the leadership it has entered must keep. */
   void kept(NodeState state, Ledger entered, String where) {
-    Map<String, Token> found = receipts(state);
+    Map<String, Revision> found = receipts(state);
     for (List<Appended> all : byId.values()) {
       for (Appended appended : all) {
         ClientWrite last = appended.last();
-        Token token = found.get(appended.receipt().id());
+        Revision token = found.get(appended.receipt().id());
         boolean due =
             isKept(appended)
                 && (last.ledger == entered
@@ -192,11 +192,11 @@ final class RepeatCheck {
       return;
     }
     long sinceEpoch = begun.losesPartsBelow();
-    Map<String, Token> found = receipts(begun.leader.node().state());
+    Map<String, Revision> found = receipts(begun.leader.node().state());
     for (List<Appended> all : byId.values()) {
       for (Appended appended : all) {
         ClientWrite last = appended.last();
-        Token token = found.get(appended.receipt().id());
+        Revision token = found.get(appended.receipt().id());
         if (isKept(appended)
             && last.token.epoch() >= sinceEpoch
             && last.together.stream().anyMatch(write -> isTakenOver(write, begun))
@@ -210,15 +210,15 @@ final class RepeatCheck {
 
   private static boolean isTakenOver(ClientWrite write, Ledger begun) {
     Entry inherited = begun.inherited(write.key);
-    return inherited != null && inherited.token().equals(write.token);
+    return inherited != null && inherited.revision().equals(write.token);
   }
 
-  private static Map<String, Token> receipts(NodeState state) {
-    Map<String, Token> found = new HashMap<>();
+  private static Map<String, Revision> receipts(NodeState state) {
+    Map<String, Revision> found = new HashMap<>();
     for (Mutation kept : state.store().receiptsNow()) {
       Receipt receipt = kept.attributes().receipt();
       if (receipt != null) {
-        found.put(receipt.id(), kept.token());
+        found.put(receipt.id(), kept.revision());
       }
     }
     return found;

@@ -78,7 +78,7 @@ final class SimDisk implements Disk {
   }
 
   @Override
-  public long roomBytes() {
+  public long freeBytes() {
     return roomBytes;
   }
 
@@ -258,8 +258,8 @@ final class SimDisk implements Disk {
   }
 
   @Override
-  public void granted(Leadership leadership) {
-    append(replay -> replay.granted(leadership));
+  public void voted(Leadership leadership) {
+    append(replay -> replay.voted(leadership));
   }
 
   @Override

@@ -1,9 +1,9 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.LeaderAddress;
+import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.Node;
 import io.quorate.core.data.Append;
-import io.quorate.core.data.GrantRequest;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
@@ -140,15 +140,15 @@ final class SimLink {
         });
   }
 
-  void grant(long number, GrantRequest message) {
+  void grant(long number, VoteRequest message) {
     Request request = asks(number);
     this.<Reply>transmit(
         request,
         (node, answer) -> {
-          Leadership before = node.state().granted();
-          node.onGrant(message, answer, target.nowNanos());
+          Leadership before = node.state().votedFor();
+          node.onVoteRequest(message, answer, target.nowNanos());
           if (!before.equals(message.candidate())
-              && node.state().granted().equals(message.candidate())) {
+              && node.state().votedFor().equals(message.candidate())) {
             target.grantsToOthers++;
             MembersCheck.granted(node, message);
           }
@@ -159,7 +159,7 @@ final class SimLink {
         },
         reply -> {
           request.over = true;
-          home.node().onGrantReply(peer, number, reply, home.nowNanos());
+          home.node().onVoteReply(peer, number, reply, home.nowNanos());
         });
   }
 

@@ -1,7 +1,7 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.Node;
-import io.quorate.core.data.GrantRequest;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
@@ -12,7 +12,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Pull;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
-import io.quorate.core.data.Votes;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
@@ -211,7 +211,7 @@ final class SimNode implements Outbox {
 
   /** Whether it counts in this cluster. */
   boolean isIn(Membership members, long voters) {
-    return Votes.has(voters, members.urls().indexOf(url(index)));
+    return JointConfig.has(voters, members.urls().indexOf(url(index)));
   }
 
   static String url(int index) {
@@ -376,7 +376,7 @@ final class SimNode implements Outbox {
   }
 
   @Override
-  public void grant(int follower, long number, GrantRequest request) {
+  public void requestVote(int follower, long number, VoteRequest request) {
     if (node().view().electionTimedOut()) {
       world.tally.note(Happening.STOOD_BY_ITSELF);
       LeadershipCheck.standsByItself(world, this);

@@ -66,7 +66,7 @@ final class SimWorld {
     for (SimNode node : nodes) {
       NodeWatch watch = node.watchOrNull();
       Membership kept = watch == null ? null : watch.kept().membership();
-      if (kept != null && kept.votes().epoch() > latest.votes().epoch()) {
+      if (kept != null && kept.config().epoch() > latest.config().epoch()) {
         latest = kept;
       }
     }

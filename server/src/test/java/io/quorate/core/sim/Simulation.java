@@ -1,8 +1,8 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.Token;
-import io.quorate.core.data.Votes;
+import io.quorate.core.data.Revision;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.leader.FollowerState;
 import io.quorate.core.leader.FollowerView;
 import io.quorate.core.leader.Leader;
@@ -107,7 +107,7 @@ final class Simulation {
     }
     Leader leader = node.leader();
     Membership members = Objects.requireNonNull(node.node().state().membership());
-    if (members.votes().isChanging()) {
+    if (members.config().isChanging()) {
       return "the nodes are still changing: " + members;
     }
     List<FollowerView> views = leader.followers().views(node.nowNanos());
@@ -121,7 +121,7 @@ final class Simulation {
     }
     for (SimNode other : world.nodes) {
       int place = members.find(SimNode.url(other.index));
-      if (other == node || place == Votes.NOBODY) {
+      if (other == node || place == JointConfig.NOBODY) {
         continue;
       }
       FollowerView view = views.get(members.followerOf(place));
@@ -152,7 +152,7 @@ final class Simulation {
   }
 
   private List<SimNode> in(Membership members) {
-    return world.nodes.stream().filter(node -> node.isIn(members, members.votes().now())).toList();
+    return world.nodes.stream().filter(node -> node.isIn(members, members.config().incoming())).toList();
   }
 
   /** Caught-up stores hold exactly what the newest write of each key left, and no tombstones. */
@@ -165,13 +165,13 @@ final class Simulation {
       for (int key = 0; key < world.plan.keys(); key++) {
         ClientWrite own = ledger.newest(key);
         Entry taken = own == null ? ledger.inherited(key) : null;
-        Token due =
+        Revision due =
             own != null && !own.isDelete()
                 ? own.token
-                : taken != null && !taken.isTombstone() ? taken.token() : null;
+                : taken != null && !taken.isTombstone() ? taken.revision() : null;
         Entry held = node.node().store().newest(world.oracle.keys.get(key));
-        if (due == null ? held != null : held == null || !held.token().equals(due)) {
-          return node + " has " + (held == null ? null : held.token()) + ", due " + due;
+        if (due == null ? held != null : held == null || !held.revision().equals(due)) {
+          return node + " has " + (held == null ? null : held.revision()) + ", due " + due;
         }
         live += due == null ? 0 : 1;
       }

@@ -33,7 +33,7 @@ final class StateChanges {
     Summary current =
         new Summary(
             state.epochState().leadership(),
-            state.granted(),
+            state.votedFor(),
             state.appliedVersion(),
             state.isComplete(),
             state.store().isPartial());

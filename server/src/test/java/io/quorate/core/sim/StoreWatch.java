@@ -2,7 +2,7 @@ package io.quorate.core.sim;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.sim.PromiseBroken.Promise;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
@@ -33,7 +33,7 @@ final class StoreWatch {
   /**
    * Per key: the newest entry held in this epoch, or the delete that explains why there is none.
    */
-  private final Token[] newest;
+  private final Revision[] newest;
 
   private final boolean[] tombstone;
 
@@ -46,14 +46,14 @@ final class StoreWatch {
     this.name = name;
     this.keys = world.oracle.keys;
     this.keysInOrder = keys.stream().sorted().toList();
-    this.newest = new Token[keys.size()];
+    this.newest = new Revision[keys.size()];
     this.tombstone = new boolean[keys.size()];
     this.passed = new int[keys.size()];
     reset();
   }
 
   private void reset() {
-    Arrays.fill(newest, Token.NONE);
+    Arrays.fill(newest, Revision.NONE);
     Arrays.fill(tombstone, false);
     Arrays.fill(passed, 0);
     applied = 0;
@@ -77,7 +77,7 @@ final class StoreWatch {
           name + " applied through " + applied + ", then through " + nowApplied);
     }
     applied = nowApplied;
-    boolean exact = state.granted().equals(present.leadership);
+    boolean exact = state.votedFor().equals(present.leadership);
     for (int key = 0; key < keys.size(); key++) {
       check(key, present, exact);
     }
@@ -111,11 +111,11 @@ final class StoreWatch {
     if (now.equals(entered)) {
       return;
     }
-    boolean held = Arrays.stream(newest).anyMatch(each -> !each.equals(Token.NONE));
+    boolean held = Arrays.stream(newest).anyMatch(each -> !each.equals(Revision.NONE));
     entered = now;
     reset();
     ledger = world.oracle.ledger(now);
-    boolean asCandidate = !state.granted().equals(now);
+    boolean asCandidate = !state.votedFor().equals(now);
     boolean flagged = asCandidate || world.plan.durable() || (ledger != null && ledger.unclean);
     if (held && !flagged) {
       throw new PromiseBroken(
@@ -134,7 +134,7 @@ final class StoreWatch {
     }
     ClientWrite own = passed[key] == 0 ? null : writes.get(passed[key] - 1);
     Entry inherited = own == null ? present.inherited(key) : null;
-    Token due = own != null ? own.token : inherited != null ? inherited.token() : Token.NONE;
+    Revision due = own != null ? own.token : inherited != null ? inherited.revision() : Revision.NONE;
     boolean dueThere =
         own != null ? !own.isDelete() : inherited != null && !inherited.isTombstone();
     Entry held = state.store().newest(keys.get(key));
@@ -146,7 +146,7 @@ final class StoreWatch {
   }
 
   /** A missing key was never written, or was deleted at or below the applied version. */
-  private void checkAbsent(int key, Token due, boolean dueThere, Ledger present) {
+  private void checkAbsent(int key, Revision due, boolean dueThere, Ledger present) {
     if (dueThere) {
       throw new PromiseBroken(
           Promise.APPLIED_IS_A_PREFIX,
@@ -164,8 +164,8 @@ final class StoreWatch {
     tombstone[key] = false;
   }
 
-  private void checkHeld(int key, Token due, Entry held, Ledger present, boolean exact) {
-    Token token = held.token();
+  private void checkHeld(int key, Revision due, Entry held, Ledger present, boolean exact) {
+    Revision token = held.revision();
     if (token.compareTo(newest[key]) < 0) {
       throw new PromiseBroken(
           Promise.NEWER_STAYS, name + " had key" + key + " @" + newest[key] + ", now @" + token);

@@ -102,7 +102,7 @@ final class TogetherCheck {
                 + " and not "
                 + other
                 + ", but "
-                + (entry == null ? null : entry.token()));
+                + (entry == null ? null : entry.revision()));
       }
     }
   }

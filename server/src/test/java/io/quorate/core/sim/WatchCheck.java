@@ -2,7 +2,7 @@ package io.quorate.core.sim;
 
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.sim.PromiseBroken.Promise;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
@@ -41,9 +41,9 @@ final class WatchCheck {
   }
 
   /** A node that has entered this leadership sends a write to a watch. */
-  void received(String where, Leadership entered, Mutation event, Token after) {
+  void received(String where, Leadership entered, Mutation event, Revision after) {
     List<ClientWrite> alike = writes(event);
-    if (alike.isEmpty() || event.token().compareTo(after) <= 0) {
+    if (alike.isEmpty() || event.revision().compareTo(after) <= 0) {
       throw new PromiseBroken(Promise.WATCHED, where + ": " + event);
     }
     if (alike.stream().noneMatch(this::isConfirmed)) {
@@ -109,7 +109,7 @@ final class WatchCheck {
    *
    * @param only the index of the wanted key; all keys if negative
    */
-  @Nullable ClientWrite missedBetween(Token after, Token next, int only) {
+  @Nullable ClientWrite missedBetween(Revision after, Revision next, int only) {
     if (world.oracle.hasTwins()) {
       return null;
     }

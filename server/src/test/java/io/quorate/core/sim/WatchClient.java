@@ -2,7 +2,7 @@ package io.quorate.core.sim;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.sim.PromiseBroken.Promise;
 import io.quorate.core.state.Feed;
 import io.quorate.core.state.FeedPart;
@@ -29,7 +29,7 @@ final class WatchClient {
   private int boot;
 
   /** It has seen all writes that it wants through this token. */
-  private Token after = Token.NONE;
+  private Revision after = Revision.NONE;
 
   /** Not null while it waits for the node to have more. */
   private FeedWaits.@Nullable Waiting waiting;
@@ -93,7 +93,7 @@ final class WatchClient {
     }
   }
 
-  private void woken(SimNode at, Token reached) {
+  private void woken(SimNode at, Revision reached) {
     if (node == at && isConnected()) {
       waiting = null;
       pass(reached);
@@ -101,15 +101,15 @@ final class WatchClient {
   }
 
   private void take(FeedPart part) {
-    for (Token token : part.events()) {
+    for (Revision token : part.events()) {
       Mutation event = Objects.requireNonNull(node.node().feed().read(token));
       check.received(
           node + ", to " + this, node.node().state().epochState().leadership(), event, after);
       if (!event.key().toString().startsWith(prefix.toString())) {
         throw new PromiseBroken(Promise.WATCHED, this + " got " + event);
       }
-      skip(event.token());
-      after = event.token();
+      skip(event.revision());
+      after = event.revision();
       world.tally.note(
           node.node().leader() != null
               ? Happening.WATCHED_AT_LEADER
@@ -118,15 +118,15 @@ final class WatchClient {
     pass(part.reached());
   }
 
-  private void pass(Token reached) {
+  private void pass(Revision reached) {
     if (reached.compareTo(after) > 0) {
-      skip(new Token(reached.epoch(), reached.version() + 1));
+      skip(new Revision(reached.epoch(), reached.version() + 1));
       after = reached;
     }
   }
 
   /** It wants none of the writes between its position and this token. */
-  private void skip(Token next) {
+  private void skip(Revision next) {
     ClientWrite missed = check.missedBetween(after, next, only);
     if (missed != null) {
       throw new PromiseBroken(

@@ -65,7 +65,7 @@ final class BacklogTest {
   private static void assertSame(Mutation held, Mutation appended) {
     assertThat(held.key()).isEqualTo(appended.key());
     assertThat(held.value()).isEqualTo(appended.value());
-    assertThat(held.token()).isEqualTo(appended.token());
+    assertThat(held.revision()).isEqualTo(appended.revision());
   }
 
   @Test

@@ -9,7 +9,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.Waiter;
@@ -122,7 +122,7 @@ final class ClusterClockTest {
     machine.wrongMillis = YEAR_MILLIS;
     node.tick(MILLI);
     assertThat(node.store().wallMillis(entry.expiresAtMillis())).isEqualTo(end + YEAR_MILLIS);
-    Mutation event = Objects.requireNonNull(node.feed().read(new Token(1, 1)));
+    Mutation event = Objects.requireNonNull(node.feed().read(new Revision(1, 1)));
     assertThat(event.attributes().expiresAtMillis()).isEqualTo(end + YEAR_MILLIS);
     assertThat(node.store().copy(1 << 20).next().attributes().expiresAtMillis())
         .isEqualTo(end + YEAR_MILLIS);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Writes;
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.store.Store;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,20 +25,20 @@ final class FeedTest {
     }
   }
 
-  private static Token token(long version) {
-    return new Token(1, version);
+  private static Revision token(long version) {
+    return new Revision(1, version);
   }
 
-  private static List<Token> tokens(FeedPart part) {
+  private static List<Revision> tokens(FeedPart part) {
     return part.events();
   }
 
   @Test
   void feedHidesWritesNotYetShown() {
     append("a", "b", "c");
-    assertThat(feed.next(Token.NONE, ALL, 1000).kind()).isEqualTo(FeedPart.Kind.CAUGHT_UP);
+    assertThat(feed.next(Revision.NONE, ALL, 1000).kind()).isEqualTo(FeedPart.Kind.CAUGHT_UP);
     feed.show(2);
-    FeedPart part = feed.next(Token.NONE, ALL, 1000);
+    FeedPart part = feed.next(Revision.NONE, ALL, 1000);
     assertThat(tokens(part)).containsExactly(token(1), token(2));
     assertThat(part.reached()).isEqualTo(token(2));
     assertThat(feed.next(part.reached(), ALL, 1000).kind()).isEqualTo(FeedPart.Kind.CAUGHT_UP);
@@ -48,14 +48,14 @@ final class FeedTest {
   void feedPartIsBoundedInBytesAndInWritesScanned() {
     append("a", "b", "c");
     feed.show(3);
-    assertThat(tokens(feed.next(Token.NONE, ALL, 1))).containsExactly(token(1));
+    assertThat(tokens(feed.next(Revision.NONE, ALL, 1))).containsExactly(token(1));
     History wide = new History(10_000_000);
     Feed large = new Feed(wide, new Store());
     for (long version = 1; version <= 10_000; version++) {
       wide.append(Writes.mutation("a", "v", 1, version), 1);
     }
     large.show(10_000);
-    FeedPart part = large.next(Token.NONE, Key.of("b"), 1000);
+    FeedPart part = large.next(Revision.NONE, Key.of("b"), 1000);
     assertThat(part.kind()).isEqualTo(FeedPart.Kind.MORE);
     assertThat(part.events()).isEmpty();
     assertThat(part.reached()).isEqualTo(token(4096));
@@ -65,7 +65,7 @@ final class FeedTest {
   void waiterIsWokenOnceJustBeforeTheFirstMatchingKey() {
     append("a");
     feed.show(1);
-    List<Token> woken = new ArrayList<>();
+    List<Revision> woken = new ArrayList<>();
     feed.await(token(1), Key.of("b/"), woken::add);
     append("a", "b", "b/c", "b/d");
     feed.show(3);
@@ -81,7 +81,7 @@ final class FeedTest {
 
   @Test
   void waiterForAFutureTokenIsWokenOnlyAfterIt() {
-    List<Token> woken = new ArrayList<>();
+    List<Revision> woken = new ArrayList<>();
     feed.await(token(2), ALL, woken::add);
     append("a", "b");
     feed.show(2);
@@ -93,8 +93,8 @@ final class FeedTest {
 
   @Test
   void cancelledWaiterIsNotWoken() {
-    List<Token> woken = new ArrayList<>();
-    feed.await(Token.NONE, ALL, woken::add).cancel();
+    List<Revision> woken = new ArrayList<>();
+    feed.await(Revision.NONE, ALL, woken::add).cancel();
     append("a");
     feed.show(1);
     assertThat(woken).isEmpty();
@@ -102,14 +102,14 @@ final class FeedTest {
 
   @Test
   void waiterForARarePrefixKeepsUpWithTheFeed() {
-    FeedWaits.Waiting rare = feed.await(Token.NONE, Key.of("rare"), reached -> {});
+    FeedWaits.Waiting rare = feed.await(Revision.NONE, Key.of("rare"), reached -> {});
     for (int i = 0; i < 1000; i++) {
       append("a");
       feed.show(appended);
     }
-    assertThat(feed.reachesBackTo(Token.NONE)).isFalse();
+    assertThat(feed.reachesBackTo(Revision.NONE)).isFalse();
     assertThat(feed.reached(rare)).isEqualTo(token(1000));
-    List<Token> woken = new ArrayList<>();
+    List<Revision> woken = new ArrayList<>();
     feed.await(feed.reached(rare), Key.of("rare"), woken::add);
     append("rare");
     feed.show(appended);
@@ -118,13 +118,13 @@ final class FeedTest {
 
   @Test
   void waiterLosesItsPlaceWhenHeldBackWritesOverflowTheHistory() {
-    List<Token> woken = new ArrayList<>();
-    feed.await(Token.NONE, ALL, woken::add);
+    List<Revision> woken = new ArrayList<>();
+    feed.await(Revision.NONE, ALL, woken::add);
     for (int i = 0; i < 1000; i++) {
       append("a");
     }
     feed.show(appended);
-    assertThat(woken).containsExactly(Token.NONE);
+    assertThat(woken).containsExactly(Revision.NONE);
     assertThat(feed.next(woken.get(0), ALL, 1000).kind()).isEqualTo(FeedPart.Kind.LOST);
   }
 
@@ -132,25 +132,25 @@ final class FeedTest {
   void restartedHistoryWakesWaitersAtTheirOldPosition() {
     append("a");
     feed.show(1);
-    List<Token> woken = new ArrayList<>();
-    feed.await(Token.NONE, Key.of("b"), woken::add);
+    List<Revision> woken = new ArrayList<>();
+    feed.await(Revision.NONE, Key.of("b"), woken::add);
     history.restart(2, 9);
     feed.show(9);
     assertThat(woken).containsExactly(token(1));
     assertThat(feed.next(token(1), ALL, 1000).kind()).isEqualTo(FeedPart.Kind.LOST);
-    assertThat(feed.now()).isEqualTo(new Token(2, 9));
-    assertThat(feed.oldest()).isEqualTo(new Token(2, 10));
+    assertThat(feed.now()).isEqualTo(new Revision(2, 9));
+    assertThat(feed.oldest()).isEqualTo(new Revision(2, 10));
   }
 
   @Test
   void onlyAReaderThatLosesGroundIsLate() {
-    while (feed.reachesBackTo(Token.NONE)) {
+    while (feed.reachesBackTo(Revision.NONE)) {
       append("a");
     }
     feed.show(appended);
-    Token last = token(appended - 1);
+    Revision last = token(appended - 1);
     long best = feed.margin(last);
-    Token oldest = token(feed.oldest().version() - 1);
+    Revision oldest = token(feed.oldest().version() - 1);
     assertThat(feed.isLate(last, best)).isFalse();
     assertThat(feed.isLate(oldest, feed.margin(oldest))).isFalse();
     while (!feed.isLate(last, best)) {

@@ -6,7 +6,7 @@ import io.quorate.core.Writes;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -36,7 +36,7 @@ final class HistoryTest {
     return write;
   }
 
-  private List<Token> tokensAfter(Token after) {
+  private List<Revision> tokensAfter(Revision after) {
     Backlog writes = history.backlog();
     return LongStream.rangeClosed(
             history.placeOf(after) + 1, Math.max(history.placeOf(after), writes.last()))
@@ -52,9 +52,9 @@ final class HistoryTest {
     applied(1, 3, 1);
     assertThat(history.backlog().last()).isEqualTo(1);
     applied(1, 2, 3);
-    assertThat(tokensAfter(Token.NONE))
-        .containsExactly(new Token(1, 1), new Token(1, 2), new Token(1, 3));
-    assertThat(history.reachesBackTo(Token.NONE)).isTrue();
+    assertThat(tokensAfter(Revision.NONE))
+        .containsExactly(new Revision(1, 1), new Revision(1, 2), new Revision(1, 3));
+    assertThat(history.reachesBackTo(Revision.NONE)).isTrue();
   }
 
   /** A snapshot showed every write, more than the history keeps, and was then abandoned. */
@@ -65,9 +65,9 @@ final class HistoryTest {
     assertThat(history.backlog().first()).isGreaterThan(12);
     history.cutAfter(10);
     assertThat(history.holdsAllAfter(10)).isTrue();
-    assertThat(history.beginning()).isEqualTo(new Token(1, 10));
+    assertThat(history.beginning()).isEqualTo(new Revision(1, 10));
     applied(1, 11, 11);
-    assertThat(tokensAfter(new Token(1, 10))).containsExactly(new Token(1, 11));
+    assertThat(tokensAfter(new Revision(1, 10))).containsExactly(new Revision(1, 11));
   }
 
   @Test
@@ -77,10 +77,10 @@ final class HistoryTest {
     applied(1, 3, 1);
     history.advance(2, 4);
     history.append(put(2, 5), 1);
-    assertThat(tokensAfter(Token.NONE))
-        .containsExactly(new Token(1, 1), new Token(1, 3), new Token(2, 5));
+    assertThat(tokensAfter(Revision.NONE))
+        .containsExactly(new Revision(1, 1), new Revision(1, 3), new Revision(2, 5));
     assertThat(history.restarts()).isZero();
-    assertThat(tokensAfter(new Token(1, 3))).containsExactly(new Token(2, 5));
+    assertThat(tokensAfter(new Revision(1, 3))).containsExactly(new Revision(2, 5));
   }
 
   @Test
@@ -89,10 +89,10 @@ final class HistoryTest {
     applied(1, 1, 1);
     history.advance(3, 2);
     history.append(put(3, 3), 1);
-    assertThat(tokensAfter(new Token(1, 900))).containsExactly(new Token(3, 3));
-    assertThat(tokensAfter(new Token(2, 1))).containsExactly(new Token(3, 3));
-    assertThat(tokensAfter(new Token(3, 1))).containsExactly(new Token(3, 3));
-    assertThat(tokensAfter(new Token(4, 0))).isEmpty();
+    assertThat(tokensAfter(new Revision(1, 900))).containsExactly(new Revision(3, 3));
+    assertThat(tokensAfter(new Revision(2, 1))).containsExactly(new Revision(3, 3));
+    assertThat(tokensAfter(new Revision(3, 1))).containsExactly(new Revision(3, 3));
+    assertThat(tokensAfter(new Revision(4, 0))).isEmpty();
   }
 
   @Test
@@ -102,9 +102,9 @@ final class HistoryTest {
     history.lose(7);
     history.advance(1, 7);
     applied(1, 8, 8);
-    assertThat(history.reachesBackTo(new Token(1, 6))).isFalse();
-    assertThat(history.reachesBackTo(new Token(1, 7))).isTrue();
-    assertThat(tokensAfter(new Token(1, 7))).containsExactly(new Token(1, 8));
+    assertThat(history.reachesBackTo(new Revision(1, 6))).isFalse();
+    assertThat(history.reachesBackTo(new Revision(1, 7))).isTrue();
+    assertThat(tokensAfter(new Revision(1, 7))).containsExactly(new Revision(1, 8));
   }
 
   @Test
@@ -114,10 +114,10 @@ final class HistoryTest {
       applied(1, version, 0);
     }
     applied(1, 1, 400);
-    assertThat(history.reachesBackTo(Token.NONE)).isFalse();
-    List<Token> held = tokensAfter(history.beginning());
+    assertThat(history.reachesBackTo(Revision.NONE)).isFalse();
+    List<Revision> held = tokensAfter(history.beginning());
     assertThat(held).hasSizeBetween(100, 200);
-    assertThat(held.get(held.size() - 1)).isEqualTo(new Token(1, 400));
+    assertThat(held.get(held.size() - 1)).isEqualTo(new Revision(1, 400));
     assertThat(held.get(0).version()).isEqualTo(401 - held.size());
   }
 
@@ -129,7 +129,7 @@ final class HistoryTest {
     history.append(put(2, 4), 0);
     history.cutAfter(1);
     applied(1, 2, 2);
-    assertThat(tokensAfter(Token.NONE)).containsExactly(new Token(1, 1), new Token(1, 2));
+    assertThat(tokensAfter(Revision.NONE)).containsExactly(new Revision(1, 1), new Revision(1, 2));
     assertThat(history.backlog().get(4)).isNull();
   }
 
@@ -139,8 +139,8 @@ final class HistoryTest {
     applied(1, 1, 1);
     history.advance(2, 50_000_000_000L);
     history.append(put(2, 50_000_000_001L), 1);
-    assertThat(history.reachesBackTo(new Token(1, 1))).isFalse();
-    assertThat(tokensAfter(history.beginning())).containsExactly(new Token(2, 50_000_000_001L));
+    assertThat(history.reachesBackTo(new Revision(1, 1))).isFalse();
+    assertThat(tokensAfter(history.beginning())).containsExactly(new Revision(2, 50_000_000_001L));
   }
 
   @Test
@@ -150,7 +150,7 @@ final class HistoryTest {
     history.applied(together(2, 100), 1, 101);
     assertThat(history.backlog().first()).isEqualTo(2);
     assertThat(history.backlog().sizeBytes()).isGreaterThan(LIMIT_BYTES);
-    assertThat(tokensAfter(new Token(1, 1))).hasSize(100);
+    assertThat(tokensAfter(new Revision(1, 1))).hasSize(100);
     applied(1, 102, 102);
     assertThat(history.backlog().sizeBytes()).isLessThanOrEqualTo(LIMIT_BYTES);
     assertThat(history.backlog().last()).isEqualTo(102);
@@ -160,7 +160,7 @@ final class HistoryTest {
   void earlyWritesCountTowardsTheLimit() {
     history.advance(1, 0);
     long version = 0;
-    while (history.reachesBackTo(Token.NONE)) {
+    while (history.reachesBackTo(Revision.NONE)) {
       version++;
       applied(1, version, version);
     }
@@ -182,7 +182,7 @@ final class HistoryTest {
     history.applied(together(2, 40), 1, 0);
     history.applied(together(42, 40), 1, 0);
     applied(1, 1, 81);
-    assertThat(history.beginning()).isEqualTo(new Token(1, 41));
+    assertThat(history.beginning()).isEqualTo(new Revision(1, 41));
     assertThat(tokensAfter(history.beginning())).hasSize(40);
   }
 }

@@ -2,9 +2,9 @@ package io.quorate.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.Follower;
+import io.quorate.core.follower.Follower;
 import io.quorate.core.data.EpochState;
-import io.quorate.core.data.GrantRequest;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
@@ -43,8 +43,8 @@ final class LeaseTest {
   private static Reply.Verdict asked(
       Follower asked, Leadership candidate, Leadership released, boolean force, long nowNanos) {
     return asked
-        .onGrant(
-            new GrantRequest(candidate, released, force, MIN_WRITE_QUORUM, LEASE_NANOS, 0),
+        .onVoteRequest(
+            new VoteRequest(candidate, released, force, MIN_WRITE_QUORUM, LEASE_NANOS, 0),
             nowNanos)
         .verdict();
   }

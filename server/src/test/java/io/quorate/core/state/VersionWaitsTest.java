@@ -2,7 +2,7 @@ package io.quorate.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ final class VersionWaitsTest {
   private final List<String> calls = new ArrayList<>();
 
   private VersionWaits.Waiting waits(long epoch, long version, long deadlineNanos) {
-    Token token = new Token(epoch, version);
+    Revision token = new Revision(epoch, version);
     return waits.add(token, deadlineNanos, reached -> calls.add(token + " " + reached));
   }
 
@@ -23,11 +23,11 @@ final class VersionWaitsTest {
     waits(1, 9, 100);
     waits(1, 3, 100);
     waits(2, 1, 100);
-    waits.reached(new Token(1, 9));
+    waits.reached(new Revision(1, 9));
     assertThat(calls).containsExactly("1.3 YES", "1.9 YES");
-    waits.reached(new Token(1, 10));
+    waits.reached(new Revision(1, 10));
     assertThat(calls).hasSize(2);
-    waits.reached(new Token(3, 0));
+    waits.reached(new Revision(3, 0));
     assertThat(calls).last().isEqualTo("2.1 YES");
     assertThat(waits.isEmpty()).isTrue();
   }
@@ -37,7 +37,7 @@ final class VersionWaitsTest {
     waits(1, 3, 100);
     waits(1, 4, 100);
     waits(1, 4, 100);
-    waits.there(new Token(1, 4));
+    waits.there(new Revision(1, 4));
     assertThat(calls).containsExactly("1.4 YES", "1.4 YES");
   }
 
@@ -48,7 +48,7 @@ final class VersionWaitsTest {
     waits(1, 5, 30);
     waits.expire(20);
     assertThat(calls).containsExactly("1.4 NOT_IN_TIME", "1.3 NOT_IN_TIME");
-    waits.reached(new Token(9, 9));
+    waits.reached(new Revision(9, 9));
     assertThat(calls).hasSize(3);
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.store.KeyPage.Shown;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,13 +50,13 @@ final class KeyPageTest {
   @Test
   void pagesOfAnySizeShowTheKeysOfAPrefixInByteOrder() {
     SplittableRandom random = new SplittableRandom(2);
-    TreeMap<Key, Token> model = new TreeMap<>();
+    TreeMap<Key, Revision> model = new TreeMap<>();
     for (int step = 0; step < 2000; step++) {
       Mutation next = mutation(key(random), random.nextInt(3) > 0 ? "v" : null, 1, ++version);
       store.apply(next);
       model.remove(next.key());
       if (!next.isDelete()) {
-        model.put(next.key(), next.token());
+        model.put(next.key(), next.revision());
       }
     }
     for (int round = 0; round < 300; round++) {
@@ -71,7 +71,7 @@ final class KeyPageTest {
       assertThat(walked.stream().map(KeyPage.Item::key))
           .as("prefix %s, after %s, limit %s", prefix, after, limit)
           .containsExactlyElementsOf(expected);
-      assertThat(walked).allMatch(item -> item.entry().token().equals(model.get(item.key())));
+      assertThat(walked).allMatch(item -> item.entry().revision().equals(model.get(item.key())));
     }
   }
 
@@ -231,7 +231,7 @@ final class KeyPageTest {
 
   private List<String> shown(Shown shown) {
     return KeyPage.of(store, NONE, NONE, 100, shown).items().stream()
-        .map(item -> item.key() + " " + item.entry().token())
+        .map(item -> item.key() + " " + item.entry().revision())
         .toList();
   }
 

@@ -7,7 +7,7 @@ import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ final class ReceiptsTest {
   void receiptIsKeptWithoutTheValueOfItsWrite() {
     receipts.add(appended("id", 1, 7, 100));
     Mutation kept = Objects.requireNonNull(receipts.find("id"));
-    assertThat(kept.token()).isEqualTo(new Token(1, 7));
+    assertThat(kept.revision()).isEqualTo(new Revision(1, 7));
     assertThat(kept.value()).isNull();
     assertThat(kept.isDelete()).isFalse();
     assertThat(receipts.find("other")).isNull();
@@ -32,9 +32,9 @@ final class ReceiptsTest {
   void newerOfTwoReceiptsWithTheSameIdIsKept() {
     receipts.add(appended("id", 2, 3, 100));
     receipts.add(appended("id", 1, 9, 500));
-    assertThat(receipts.all()).extracting(Mutation::token).containsExactly(new Token(2, 3));
+    assertThat(receipts.all()).extracting(Mutation::revision).containsExactly(new Revision(2, 3));
     receipts.add(appended("id", 2, 4, 50));
-    assertThat(receipts.all()).extracting(Mutation::token).containsExactly(new Token(2, 4));
+    assertThat(receipts.all()).extracting(Mutation::revision).containsExactly(new Revision(2, 4));
     receipts.forgetThrough(4);
     assertThat(receipts.size()).isZero();
     assertThat(receipts.oldest()).isNull();

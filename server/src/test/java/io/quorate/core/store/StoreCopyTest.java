@@ -205,6 +205,6 @@ final class StoreCopyTest {
 
   private static String described(Mutation mutation) {
     byte[] value = mutation.value();
-    return mutation.token() + (value == null ? " deleted" : " " + new String(value, UTF_8));
+    return mutation.revision() + (value == null ? " deleted" : " " + new String(value, UTF_8));
   }
 }

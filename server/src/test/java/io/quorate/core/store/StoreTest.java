@@ -98,7 +98,7 @@ final class StoreTest {
                 random.nextLong(1, 3),
                 random.nextLong(1, 300));
         counted.apply(next);
-        model.merge(next.key(), next, (a, b) -> a.token().compareTo(b.token()) >= 0 ? a : b);
+        model.merge(next.key(), next, (a, b) -> a.revision().compareTo(b.revision()) >= 0 ? a : b);
         long deletes = model.values().stream().filter(Mutation::isDelete).count();
         assertThat(counted.tombstones()).as("seed %s", seed).isEqualTo(deletes);
         assertThat(counted.keys()).as("seed %s", seed).isEqualTo(model.size() - deletes);

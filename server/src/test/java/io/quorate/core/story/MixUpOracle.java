@@ -238,8 +238,8 @@ final class MixUpOracle {
     }
 
     @Override
-    public void answered(Write write, Answer response) {
-      if (response == Answer.CONFIRMED) {
+    public void completed(Write write, Outcome response) {
+      if (response == Outcome.CONFIRMED) {
         confirmed.add(key);
       }
     }

@@ -2,11 +2,11 @@ package io.quorate.core.story;
 
 import io.quorate.core.ClusterGuard;
 import io.quorate.core.Cores;
-import io.quorate.core.LeaderAddress;
+import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.Node;
 import io.quorate.core.Nowhere;
 import io.quorate.core.data.Append;
-import io.quorate.core.data.GrantRequest;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
@@ -179,13 +179,13 @@ final class StoryLinks extends Nowhere {
   }
 
   @Override
-  public void grant(int peer, long number, GrantRequest request) {
+  public void requestVote(int peer, long number, VoteRequest request) {
     this.<Reply>send(
         peer,
         "asks for epoch " + request.candidate().epoch(),
-        (to, answer) -> to.onGrant(request, answer, story.nowNanos()),
+        (to, answer) -> to.onVoteRequest(request, answer, story.nowNanos()),
         reply -> Wording.of(reply, "grants epoch " + request.candidate().epoch()),
-        reply -> home.node().onGrantReply(peer, number, reply, story.nowNanos()));
+        reply -> home.node().onVoteReply(peer, number, reply, story.nowNanos()));
   }
 
   @Override

@@ -1,10 +1,10 @@
 package io.quorate.core.story;
 
 import io.quorate.core.Cores;
-import io.quorate.core.HandoverOutcome;
-import io.quorate.core.MemberOrder;
+import io.quorate.core.membership.TransitionOutcome;
+import io.quorate.core.membership.MembershipChangeRequest;
 import io.quorate.core.Node;
-import io.quorate.core.PromotionOutcome;
+import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
@@ -139,14 +139,14 @@ final class StoryNode implements Waiter {
   }
 
   @Override
-  public void answered(Write write, Answer answer) {
+  public void completed(Write write, Outcome answer) {
     String how =
         switch (answer) {
           case CONFIRMED -> "confirmed ";
           case UNCONFIRMED -> "has not confirmed in time ";
           case UNKNOWN -> "will never know about ";
         };
-    tell(how + write.last().token() + ", w=" + write.required());
+    tell(how + write.last().revision() + ", w=" + write.required());
   }
 
   @Override
@@ -178,20 +178,20 @@ final class StoryNode implements Waiter {
   void remove(String other) {
     long now = story.nowNanos();
     long deadlineNanos = now + 10 * limits.linkTimeoutNanos();
-    MemberOrder removal = new MemberOrder(null, Story.SCHEME + other);
+    MembershipChangeRequest removal = new MembershipChangeRequest(null, Story.SCHEME + other);
     run(() -> node().changeMembers(removal, deadlineNanos, this::membershipChanged, now));
   }
 
-  private void membershipChanged(HandoverOutcome outcome) {
+  private void membershipChanged(TransitionOutcome outcome) {
     tell(
-        outcome.kind() == HandoverOutcome.Kind.DONE
+        outcome.kind() == TransitionOutcome.Kind.DONE
             ? "membership changed in epoch " + outcome.epoch()
             : "membership not changed, " + outcome.reason());
   }
 
-  private void handedOver(HandoverOutcome outcome) {
+  private void handedOver(TransitionOutcome outcome) {
     tell(
-        outcome.kind() == HandoverOutcome.Kind.DONE
+        outcome.kind() == TransitionOutcome.Kind.DONE
             ? "handed over to epoch " + outcome.epoch()
             : "not handed over, " + outcome.reason());
   }

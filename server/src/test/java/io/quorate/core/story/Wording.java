@@ -5,7 +5,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
@@ -31,7 +31,7 @@ final class Wording {
         value == null
             ? "delete " + mutation.key()
             : mutation.key() + "=" + new String(value, StandardCharsets.UTF_8);
-    return mutation.token() + " " + change;
+    return mutation.revision() + " " + change;
   }
 
   static String of(Heartbeat heartbeat) {
@@ -54,7 +54,7 @@ final class Wording {
 
   /** How the node stands that sends the reply. */
   static String standing(Reply reply) {
-    Token applied = new Token(reply.leadership().epoch(), reply.appliedVersion());
+    Revision applied = new Revision(reply.leadership().epoch(), reply.appliedVersion());
     return of(reply, reply.isUninitialised() ? "has nothing" : "has all through " + applied);
   }
 
@@ -63,7 +63,7 @@ final class Wording {
     List<String> tokens = new ArrayList<>();
     for (int range = 0; range < versions.size(); range++) {
       for (long version = versions.first(range); version <= versions.last(range); version++) {
-        tokens.add(new Token(reply.leadership().epoch(), version).toString());
+        tokens.add(new Revision(reply.leadership().epoch(), version).toString());
       }
     }
     return of(reply, "acknowledged " + String.join(", ", tokens));
@@ -72,7 +72,7 @@ final class Wording {
   static String of(Reply reply, String accepted) {
     return switch (reply.verdict()) {
       case ACCEPTED -> accepted;
-      case OTHER_LEADERSHIP -> "refused, has granted epoch " + reply.granted().epoch();
+      case OTHER_LEADERSHIP -> "refused, has granted epoch " + reply.votedFor().epoch();
       case LEASED -> "refused, a leader still counts on it";
       default -> "refused, " + reply.verdict().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     };
@@ -83,10 +83,10 @@ final class Wording {
     List<String> skipped = new ArrayList<>();
     for (Mutation mutation : write) {
       Entry held = state.store().newest(mutation.key());
-      if (state.has(mutation.token())
+      if (state.has(mutation.revision())
           && held != null
-          && held.token().compareTo(mutation.token()) > 0) {
-        skipped.add("skipped " + mutation.token() + ", has " + held.token());
+          && held.revision().compareTo(mutation.revision()) > 0) {
+        skipped.add("skipped " + mutation.revision() + ", has " + held.revision());
       }
     }
     return skipped;

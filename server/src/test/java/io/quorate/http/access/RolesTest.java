@@ -8,7 +8,7 @@ import io.quorate.access.Credentials.Tls;
 import io.quorate.access.Role;
 import io.quorate.access.Secrets;
 import io.quorate.http.HttpServer;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.TestOptions;
@@ -67,7 +67,7 @@ final class RolesTest {
     lines.add(name + " " + Secrets.hashed(token) + " " + rest);
   }
 
-  private Response ask(Wire wire, String caller, String method, String target, String body) {
+  private ReceivedResponse ask(Wire wire, String caller, String method, String target, String body) {
     String token = tokens.get(caller);
     return token == null
         ? wire.askWith(method, target, body)
@@ -109,7 +109,7 @@ final class RolesTest {
           int refusal = refusal(route.getValue(), caller);
           Wire wire = new Wire(routes, TestOptions.withTestDoor(), credentials);
           wire.send(Wire.request(method, target, "", authorization(caller)));
-          List<Response> answers = Response.parse(beginning(wire), method.equals("HEAD"));
+          List<ReceivedResponse> answers = ReceivedResponse.parse(beginning(wire), method.equals("HEAD"));
           int status = answers.isEmpty() ? 0 : answers.get(0).status();
           String what = caller + ": " + method + " " + target;
           if (refusal == 0) {
@@ -227,7 +227,7 @@ final class RolesTest {
     assertThat(ask(wire, "read", "GET", "/v1/kv/some/d", "").status()).isEqualTo(404);
   }
 
-  private static void assertBound(Response refused) {
+  private static void assertBound(ReceivedResponse refused) {
     assertThat(refused.status()).isEqualTo(403);
     assertThat(refused.text()).contains("may only use keys that begin with some/");
   }
@@ -256,7 +256,7 @@ final class RolesTest {
             + Wire.request("DELETE", "/v1/kv/k?w=0", "", write, more)
             + Wire.request("GET", "/v1/kv/k", "", read, more));
     assertThat(wire.responses())
-        .extracting(Response::status)
+        .extracting(ReceivedResponse::status)
         .containsExactly(200, 403, 401, 200, 404);
   }
 

@@ -2,7 +2,7 @@ package io.quorate.http.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -34,14 +34,14 @@ final class MembersTest {
                 new Members.Member("n2:80", "http://n2:80", Members.Part.LEARNER)));
   }
 
-  private Response change(String query, Transition end) {
+  private ReceivedResponse change(String query, Transition end) {
     leader.change = CompletableFuture.completedFuture(end);
     return wire.ask("POST", PATH + query);
   }
 
   @Test
   void allNodesAreListed() {
-    Response listed = wire.ask("GET", PATH);
+    ReceivedResponse listed = wire.ask("GET", PATH);
     assertThat(listed.status()).isEqualTo(200);
     assertThat(listed.header("Content-Type")).isEqualTo("application/json");
     assertThat(listed.text())
@@ -54,7 +54,7 @@ final class MembersTest {
 
   @Test
   void headOmitsTheList() {
-    Response head = wire.ask("HEAD", PATH);
+    ReceivedResponse head = wire.ask("HEAD", PATH);
     assertThat(head.status()).isEqualTo(200);
     assertThat(head.header("Content-Length")).isEqualTo("" + wire.ask("GET", PATH).text().length());
     assertThat(head.text()).isEmpty();
@@ -67,7 +67,7 @@ final class MembersTest {
     wire.send(Wire.request("POST", PATH + "?add=http://n3:81&remove=n1&timeout=5s", ""));
     assertThat(wire.received()).isEmpty();
     change.complete(new Transition.Reformed(9, 12_500_000));
-    Response made = wire.response();
+    ReceivedResponse made = wire.response();
     assertThat(made.status()).isEqualTo(200);
     assertThat(made.text()).isEqualTo("{\"epoch\":9,\"paused_ms\":12.5}");
     assertThat(leader.changes).containsExactly("http://n3:81 for n1 5000000000");
@@ -89,14 +89,14 @@ final class MembersTest {
 
   @Test
   void refusedChangeLeavesTheNodesAsTheyAre() {
-    Response refused = change("?remove=n1", new Transition.Refused("n1 is needed"));
+    ReceivedResponse refused = change("?remove=n1", new Transition.Refused("n1 is needed"));
     refused.assertNotApplied(409);
     assertThat(refused.text()).contains("\"detail\":\"n1 is needed\"").doesNotContain("needed\":");
   }
 
   @Test
   void unfinishedChangeIsAnsweredUnknown() {
-    Response late = change("?add=http://n3", new Transition.TimedOut("n3 has not caught up yet"));
+    ReceivedResponse late = change("?add=http://n3", new Transition.TimedOut("n3 has not caught up yet"));
     assertThat(late.status()).isEqualTo(503);
     assertThat(late.header("Retry-After")).isEqualTo("1");
     assertThat(late.text())
@@ -106,7 +106,7 @@ final class MembersTest {
 
   @Test
   void unknownNodeIsNamed() {
-    Response refused = change("?remove=n%0a7", new Transition.UnknownTarget("choose n1 or n2"));
+    ReceivedResponse refused = change("?remove=n%0a7", new Transition.UnknownTarget("choose n1 or n2"));
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("\"detail\":\"remove=n?7: choose n1 or n2\"");
   }
@@ -138,7 +138,7 @@ final class MembersTest {
     "?remove=n1&timeout=1s&timeout=1s, timeout occurs more than once",
   })
   void badParameterIsRefusedOnOneLine(String query, String detail) {
-    Response refused = wire.ask("POST", PATH + query);
+    ReceivedResponse refused = wire.ask("POST", PATH + query);
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("\"detail\":\"" + detail).doesNotContain("\\n", "\\r");
     assertThat(leader.changes).isEmpty();
@@ -147,7 +147,7 @@ final class MembersTest {
   @ParameterizedTest
   @CsvSource({"PUT", "DELETE", "PATCH"})
   void nodesChangeOnlyByPost(String method) {
-    Response refused = wire.ask(method, PATH + "?remove=n1");
+    ReceivedResponse refused = wire.ask(method, PATH + "?remove=n1");
     assertThat(refused.status()).isEqualTo(405);
     assertThat(refused.header("Allow")).isEqualTo("GET, HEAD, POST");
     assertThat(leader.changes).isEmpty();
@@ -159,7 +159,7 @@ final class MembersTest {
     follower.node.leaderSearch.isAt("http://n0:8080");
     Wire toFollower = new Wire(follower);
     for (String method : List.of("GET", "HEAD", "POST")) {
-      Response sent = toFollower.ask(method, PATH + "?add=http://n3");
+      ReceivedResponse sent = toFollower.ask(method, PATH + "?add=http://n3");
       assertThat(sent.status()).isEqualTo(307);
       assertThat(sent.header("Location")).isEqualTo("http://n0:8080/v1/members?add=http://n3");
     }

@@ -3,8 +3,8 @@ package io.quorate.http.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Key;
-import io.quorate.core.data.Token;
-import io.quorate.http.Response;
+import io.quorate.core.data.Revision;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
@@ -25,7 +25,7 @@ final class NodeResourcesTest {
 
   @Test
   void statusHasTheFieldsOfTheContract() {
-    Response status = wire.ask("GET", "/v1/status");
+    ReceivedResponse status = wire.ask("GET", "/v1/status");
     assertThat(status.header("Content-Type")).isEqualTo("application/json");
     assertThat(status.text())
         .isEqualTo(
@@ -101,7 +101,7 @@ final class NodeResourcesTest {
 
   @Test
   void patchChangesOnlyTheSettingsItNames() {
-    Response patched =
+    ReceivedResponse patched =
         wire.askWith("PATCH", "/v1/config", "{\"min_delay_ms\":0.1,\"max_delay_ms\":1.0}");
     assertThat(patched.status()).isEqualTo(200);
     assertThat(patched.text())
@@ -183,7 +183,7 @@ final class NodeResourcesTest {
         "x | not a JSON object",
       })
   void invalidPatchIsRefusedWhole(String patch, String detail) {
-    Response refused = wire.askWith("PATCH", "/v1/config", patch);
+    ReceivedResponse refused = wire.askWith("PATCH", "/v1/config", patch);
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains(detail);
     assertThat(leader.settings().writeQuorum()).isEqualTo(3);
@@ -209,7 +209,7 @@ final class NodeResourcesTest {
   void unreadyNodeIsAliveAndGivesAReason() {
     leader.unready = Optional.of("2 of 3 followers have answered");
     assertThat(wire.ask("GET", "/livez").status()).isEqualTo(200);
-    Response unready = wire.ask("GET", "/readyz");
+    ReceivedResponse unready = wire.ask("GET", "/readyz");
     assertThat(unready.status()).isEqualTo(503);
     assertThat(unready.text()).contains("2 of 3 followers have answered");
     leader.unready = Optional.empty();
@@ -225,7 +225,7 @@ final class NodeResourcesTest {
   @ParameterizedTest
   @ValueSource(strings = {"/", "/v1", "/v1/status/", "/v1/statuss", "/V1/status"})
   void unknownPathIsNotFound(String path) {
-    Response missing = wire.ask("GET", path);
+    ReceivedResponse missing = wire.ask("GET", path);
     assertThat(missing.status()).isEqualTo(404);
     assertThat(missing.header("Content-Type")).isEqualTo("application/problem+json");
     wire.put(path, "v").assertNotApplied(404);
@@ -244,7 +244,7 @@ final class NodeResourcesTest {
         "POST | /v1/snapshot | GET, HEAD",
       })
   void wrongMethodIsRefusedNamingTheAllowedOnes(String method, String path, String allowed) {
-    Response refused = wire.ask(method, path);
+    ReceivedResponse refused = wire.ask(method, path);
     assertThat(refused.status()).isEqualTo(405);
     assertThat(refused.header("Allow")).isEqualTo(allowed);
     assertThat(refused.header("Content-Type")).isEqualTo("application/problem+json");
@@ -261,7 +261,7 @@ final class NodeResourcesTest {
 
   @Test
   void asteriskTargetIsNotFound() {
-    Response missing = wire.ask("OPTIONS", "*");
+    ReceivedResponse missing = wire.ask("OPTIONS", "*");
     missing.assertNotApplied(404);
     assertThat(wire.isOpen()).isTrue();
   }
@@ -276,7 +276,7 @@ final class NodeResourcesTest {
   void leaderAcceptsRequestsOfOtherNodes() {
     String body = "x".repeat(100_000);
     Wire narrow = new Wire(leader, TestOptions.withMaxValueBytes(10));
-    Response answer = narrow.askWith("POST", "/v1/replication/grant", body);
+    ReceivedResponse answer = narrow.askWith("POST", "/v1/replication/grant", body);
     assertThat(answer.status()).isEqualTo(200);
     assertThat(answer.text()).isEqualTo("grant 100000");
   }
@@ -290,7 +290,7 @@ final class NodeResourcesTest {
     assertThat(open.ask("GET", "/v1/kv/a%20b?consistency=local").text()).isEqualTo("w");
     assertThat(open.ask("POST", "/v1/test/alter?key=a%20b&what=version").status()).isEqualTo(200);
     assertThat(leader.store().newest(Key.of("a b")))
-        .satisfies(entry -> assertThat(entry.token()).isEqualTo(new Token(1, 2)));
+        .satisfies(entry -> assertThat(entry.revision()).isEqualTo(new Revision(1, 2)));
     assertThat(open.ask("POST", "/v1/test/alter?key=none&what=byte").status()).isEqualTo(404);
     assertThat(open.ask("POST", "/v1/test/alter?key=none&what=all").status()).isEqualTo(400);
     assertThat(open.ask("POST", "/v1/test/alter?what=byte").status()).isEqualTo(400);

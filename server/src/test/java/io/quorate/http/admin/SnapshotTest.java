@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
-import io.quorate.http.HttpPipeline;
-import io.quorate.http.Response;
+import io.quorate.http.HttpChannelInitializer;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.TestSnapshot;
@@ -43,7 +43,7 @@ final class SnapshotTest {
   @Test
   void bodyConsistsOfAllParts() {
     snapshot.part("ab").part("").part("c".repeat(100_000)).part("d");
-    Response whole = wire.ask("GET", "/v1/snapshot");
+    ReceivedResponse whole = wire.ask("GET", "/v1/snapshot");
     assertThat(whole.status()).isEqualTo(200);
     assertThat(whole.header("Content-Type")).isEqualTo("application/octet-stream");
     assertThat(whole.header("Transfer-Encoding")).isEqualTo("chunked");
@@ -63,8 +63,8 @@ final class SnapshotTest {
     wire.send(Wire.request("GET", "/v1/status", ""));
     assertThat(wire.received()).isEmpty();
     later.complete(TestSnapshot.bytes("b"));
-    List<Response> responses =
-        Response.parse(
+    List<ReceivedResponse> responses =
+        ReceivedResponse.parse(
             (begun + new String(wire.received(), ISO_8859_1)).getBytes(ISO_8859_1), false);
     assertThat(responses).hasSize(4);
     assertThat(responses.get(1).text()).isEqualTo("ab");
@@ -76,7 +76,7 @@ final class SnapshotTest {
 
   @Test
   void headHasTheSameFieldsAndCreatesNoSnapshot() {
-    Response head = wire.ask("HEAD", "/v1/snapshot");
+    ReceivedResponse head = wire.ask("HEAD", "/v1/snapshot");
     assertThat(head.status()).isEqualTo(200);
     assertThat(head.header("Content-Type")).isEqualTo("application/octet-stream");
     assertThat(head.header("Transfer-Encoding")).isEqualTo("chunked");
@@ -92,7 +92,7 @@ final class SnapshotTest {
     later.completeExceptionally(new IllegalStateException("planted"));
     byte[] received = wire.received();
     assertThat(new String(received, ISO_8859_1)).endsWith("\r\n1\r\na\r\n");
-    assertThatThrownBy(() -> Response.parse(received, false)).hasMessageContaining("breaks off");
+    assertThatThrownBy(() -> ReceivedResponse.parse(received, false)).hasMessageContaining("breaks off");
     assertThat(wire.isOpen()).isFalse();
     assertThat(snapshot.closed).hasValue(1);
   }
@@ -104,7 +104,7 @@ final class SnapshotTest {
     wire.send(Wire.request("GET", "/v1/snapshot", "", "Connection: close"));
     assertThat(wire.isOpen()).isTrue();
     later.complete(TestSnapshot.bytes("b"));
-    Response whole = wire.response();
+    ReceivedResponse whole = wire.response();
     assertThat(whole.header("Connection")).isEqualTo("close");
     assertThat(whole.text()).isEqualTo("ab");
     assertThat(wire.isOpen()).isFalse();
@@ -114,7 +114,7 @@ final class SnapshotTest {
   void stoppingNodeSendsTheSnapshotToItsEnd() {
     CompletableFuture<ByteBuf> later = snapshot.later();
     wire.send(GET);
-    HttpPipeline.stop(wire.channel);
+    HttpChannelInitializer.stop(wire.channel);
     assertThat(wire.isOpen()).isTrue();
     later.complete(TestSnapshot.bytes("b"));
     assertThat(wire.response().text()).isEqualTo("b");
@@ -163,7 +163,7 @@ final class SnapshotTest {
     Wire one = wire.another().send(GET);
     use(new TestSnapshot()).later();
     wire.another().send(GET);
-    Response refused = wire.ask("GET", "/v1/snapshot");
+    ReceivedResponse refused = wire.ask("GET", "/v1/snapshot");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(refused.text()).contains("2 snapshots are being sent");
@@ -228,7 +228,7 @@ final class SnapshotTest {
   @Test
   void followerThatHasNotCaughtUpRefusesAndNamesTheLeader() {
     follower.caughtUp = false;
-    Response refused = wire.ask("GET", "/v1/snapshot");
+    ReceivedResponse refused = wire.ask("GET", "/v1/snapshot");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(refused.text()).contains("ask the leader, which is at http://leader:8080");
@@ -240,7 +240,7 @@ final class SnapshotTest {
     TestLeader stopped = new TestLeader(1);
     stopped.stopLeading();
     for (String method : List.of("GET", "HEAD")) {
-      Response refused = new Wire(stopped).ask(method, "/v1/snapshot");
+      ReceivedResponse refused = new Wire(stopped).ask(method, "/v1/snapshot");
       assertThat(refused.status()).isEqualTo(503);
       assertThat(refused.header("Retry-After")).isEqualTo("1");
     }
@@ -262,7 +262,7 @@ final class SnapshotTest {
   void followerWithoutAStateAtOneVersionRefusesAndNamesTheLeader() {
     for (int i = 0; i < 3; i++) {
       use(new TestSnapshot()).beginning = CompletableFuture.completedFuture(false);
-      Response refused = wire.ask("GET", "/v1/snapshot");
+      ReceivedResponse refused = wire.ask("GET", "/v1/snapshot");
       assertThat(refused.status()).isEqualTo(503);
       assertThat(refused.header("Retry-After")).isEqualTo("1");
       assertThat(refused.text())
@@ -311,7 +311,7 @@ final class SnapshotTest {
 
   @Test
   void leaderSendsItsOwnSnapshot() {
-    Response whole = new Wire(new TestLeader(1)).ask("GET", "/v1/snapshot");
+    ReceivedResponse whole = new Wire(new TestLeader(1)).ask("GET", "/v1/snapshot");
     assertThat(whole.status()).isEqualTo(200);
     assertThat(whole.body()).isEmpty();
   }

@@ -2,7 +2,7 @@ package io.quorate.http.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -46,7 +46,7 @@ final class TransitionParametersTest {
       })
   void badParameterIsRefusedByNameOnOneLine(String query) {
     String name = query.replaceAll("=.*", "");
-    Response refused = toFollower.ask("POST", "/v1/promote?" + query);
+    ReceivedResponse refused = toFollower.ask("POST", "/v1/promote?" + query);
     assertNamed(refused, name);
     assertThat(follower.node.promotions).isEmpty();
     if (name.equals("timeout")) {
@@ -55,7 +55,7 @@ final class TransitionParametersTest {
     }
   }
 
-  private static void assertNamed(Response refused, String name) {
+  private static void assertNamed(ReceivedResponse refused, String name) {
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("\"detail\":\"" + name).doesNotContain("\\n", "\\r");
   }
@@ -77,7 +77,7 @@ final class TransitionParametersTest {
     "?to=a&timeout=1,timeout=1: ",
   })
   void badParameterOfASwitchoverIsRefused(String query, String detail) {
-    Response refused = toLeader.ask("POST", "/v1/switchover" + query);
+    ReceivedResponse refused = toLeader.ask("POST", "/v1/switchover" + query);
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("\"detail\":\"" + detail);
     assertThat(leader.switchovers).isEmpty();
@@ -88,7 +88,7 @@ final class TransitionParametersTest {
   void leadershipChangesOnlyByPost(String method) {
     for (Wire wire : new Wire[] {toLeader, toFollower}) {
       for (String path : new String[] {"/v1/promote?force=true", "/v1/switchover?to=f1"}) {
-        Response refused = wire.ask(method, path);
+        ReceivedResponse refused = wire.ask(method, path);
         assertThat(refused.status()).isEqualTo(405);
         assertThat(refused.header("Allow")).isEqualTo("POST");
         assertThat(refused.header("Content-Type")).isEqualTo("application/problem+json");
@@ -101,7 +101,7 @@ final class TransitionParametersTest {
   @Test
   void followerRedirectsASwitchoverButHandlesAPromotionItself() {
     follower.node.leaderSearch.isAt("http://n0:8080");
-    Response sent = toFollower.ask("POST", "/v1/switchover?to=f1&timeout=1s");
+    ReceivedResponse sent = toFollower.ask("POST", "/v1/switchover?to=f1&timeout=1s");
     assertThat(sent.status()).isEqualTo(307);
     assertThat(sent.header("Location")).isEqualTo("http://n0:8080/v1/switchover?to=f1&timeout=1s");
     follower.node.leaderSearch.found = Optional.empty();

@@ -3,7 +3,7 @@ package io.quorate.http.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Refusal;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -21,12 +21,12 @@ final class TransitionTest {
   private final Wire toFollower = new Wire(follower);
   private final Wire toLeader = new Wire(leader);
 
-  private Response promote(Transition end) {
+  private ReceivedResponse promote(Transition end) {
     follower.node.promotion = CompletableFuture.completedFuture(end);
     return toFollower.ask("POST", "/v1/promote");
   }
 
-  private Response switchOver(Transition end) {
+  private ReceivedResponse switchOver(Transition end) {
     leader.switchover = CompletableFuture.completedFuture(end);
     return toLeader.ask("POST", "/v1/switchover?to=f1");
   }
@@ -38,7 +38,7 @@ final class TransitionTest {
     toFollower.send(Wire.request("POST", "/v1/promote?force=true&timeout=2s", ""));
     assertThat(toFollower.received()).isEmpty();
     promotion.complete(new Transition.Done("f0", 4, 1000, true));
-    Response done = toFollower.response();
+    ReceivedResponse done = toFollower.response();
     assertThat(done.status()).isEqualTo(200);
     assertThat(done.text())
         .isEqualTo("{\"id\":\"f0\",\"epoch\":4,\"base_version\":1000,\"unclean\":true}");
@@ -55,7 +55,7 @@ final class TransitionTest {
 
   @Test
   void promotionWithTooFewGrantsReportsTheirNumber() {
-    Response refused = promote(new Transition.Refused("2 of 4 nodes can be reached", 2, 4));
+    ReceivedResponse refused = promote(new Transition.Refused("2 of 4 nodes can be reached", 2, 4));
     refused.assertNotApplied(409);
     assertThat(refused.text())
         .contains("\"detail\":\"2 of 4 nodes can be reached\"")
@@ -64,14 +64,14 @@ final class TransitionTest {
 
   @Test
   void refusalForAnotherReasonOmitsTheNumberOfGrants() {
-    Response refused = toLeader.ask("POST", "/v1/promote");
+    ReceivedResponse refused = toLeader.ask("POST", "/v1/promote");
     refused.assertNotApplied(409);
     assertThat(refused.text()).contains("this node leads already").doesNotContain("needed");
   }
 
   @Test
   void timedOutPromotionIsAnsweredUnknown() {
-    Response late = promote(new Transition.TimedOut("granted, and 0 of 1 followers have entered"));
+    ReceivedResponse late = promote(new Transition.TimedOut("granted, and 0 of 1 followers have entered"));
     assertThat(late.status()).isEqualTo(503);
     assertThat(late.header("Retry-After")).isEqualTo("1");
     assertThat(late.text())
@@ -81,7 +81,7 @@ final class TransitionTest {
 
   @Test
   void answerToASwitchoverTellsItsPause() {
-    Response moved = switchOver(new Transition.Moved("n0", "f1", 5, 12_500_000));
+    ReceivedResponse moved = switchOver(new Transition.Moved("n0", "f1", 5, 12_500_000));
     assertThat(moved.status()).isEqualTo(200);
     assertThat(moved.text())
         .isEqualTo("{\"from\":\"n0\",\"to\":\"f1\",\"epoch\":5,\"paused_ms\":12.5}");
@@ -91,21 +91,21 @@ final class TransitionTest {
 
   @Test
   void refusedSwitchoverLeavesTheLeaderLeading() {
-    Response refused = switchOver(new Transition.Refused("f1 is out of reach; this node leads on"));
+    ReceivedResponse refused = switchOver(new Transition.Refused("f1 is out of reach; this node leads on"));
     refused.assertNotApplied(409);
     assertThat(refused.text()).contains("this node leads on");
   }
 
   @Test
   void undecidedSwitchoverIsAnsweredUnknown() {
-    Response unknown = switchOver(new Transition.TimedOut("f1 may take over yet"));
+    ReceivedResponse unknown = switchOver(new Transition.TimedOut("f1 may take over yet"));
     assertThat(unknown.status()).isEqualTo(503);
     assertThat(unknown.text()).contains("\"outcome\":\"unknown\"").contains("f1 may take over yet");
   }
 
   @Test
   void unknownTargetOfASwitchoverIsNamed() {
-    Response refused = switchOver(new Transition.UnknownTarget("no follower has this id or URL"));
+    ReceivedResponse refused = switchOver(new Transition.UnknownTarget("no follower has this id or URL"));
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("\"detail\":\"to=f1: no follower has this id or URL\"");
   }
@@ -113,7 +113,7 @@ final class TransitionTest {
   @Test
   void writeHeldDuringASwitchoverIsRedirectedToTheNewLeader() {
     leader.refusal = new Refusal(Refusal.Kind.MOVED, "f1 leads now", "http://f1:8080", null, 0);
-    Response moved = toLeader.put("/v1/kv/a%20b?w=2", "v");
+    ReceivedResponse moved = toLeader.put("/v1/kv/a%20b?w=2", "v");
     moved.assertNotApplied(307);
     assertThat(moved.header("Location")).isEqualTo("http://f1:8080/v1/kv/a%20b?w=2");
     assertThat(toLeader.put("/v1/kv/k?w=2", "v").header("Location"))
@@ -125,7 +125,7 @@ final class TransitionTest {
   @Test
   void formerLeaderRefusesToChangeSettings() {
     leader.ended = true;
-    Response refused = toLeader.askWith("PATCH", "/v1/config", "{\"write_quorum\":1}");
+    ReceivedResponse refused = toLeader.askWith("PATCH", "/v1/config", "{\"write_quorum\":1}");
     refused.assertNotApplied(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(refused.text()).contains("\"detail\":\"this node no longer leads\"");
@@ -141,7 +141,7 @@ final class TransitionTest {
   void onlyConfirmedReadsNeedALease() {
     toLeader.put("/v1/kv/k", "v");
     leader.leaseExpired = true;
-    Response refused = toLeader.ask("GET", "/v1/kv/k");
+    ReceivedResponse refused = toLeader.ask("GET", "/v1/kv/k");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(refused.text()).contains("the lease is over");
@@ -165,7 +165,7 @@ final class TransitionTest {
     toLeader.put("/v1/kv/k", "v");
     leader.beforeServingStateIsRead = leader::stopLeading;
     for (String key : new String[] {"k", "none"}) {
-      Response refused = toLeader.ask("GET", "/v1/kv/" + key + "?consistency=" + consistency);
+      ReceivedResponse refused = toLeader.ask("GET", "/v1/kv/" + key + "?consistency=" + consistency);
       assertThat(refused.status()).isEqualTo(503);
       assertThat(refused.text()).contains("this node is stopping");
     }
@@ -187,11 +187,11 @@ final class TransitionTest {
   @ValueSource(strings = {"1", "2"})
   void quorumBelowTheLeastIsRefusedNamingTheAcceptedOnes(String quorum) {
     leader.minWriteQuorum = 3;
-    Response refused = toLeader.put("/v1/kv/k?w=" + quorum, "v");
+    ReceivedResponse refused = toLeader.put("/v1/kv/k?w=" + quorum, "v");
     refused.assertNotApplied(400);
     assertThat(refused.text())
         .contains("\"detail\":\"w=" + quorum + ": w takes 0, 3 to 5, majority or all\"");
-    Response patch = toLeader.askWith("PATCH", "/v1/config", "{\"write_quorum\":" + quorum + "}");
+    ReceivedResponse patch = toLeader.askWith("PATCH", "/v1/config", "{\"write_quorum\":" + quorum + "}");
     patch.assertNotApplied(400);
     assertThat(patch.text()).contains("write_quorum takes 0, 3 to 5, \\\"majority\\\"");
     for (String taken : new String[] {"0", "3", "5", "majority", "all"}) {
@@ -204,7 +204,7 @@ final class TransitionTest {
     leader.minWriteQuorum = 4;
     assertThat(toLeader.put("/v1/kv/k?w=majority", "v").text())
         .contains("\"detail\":\"w=majority: w takes 0, 4 to 5, majority or all\"");
-    Response byDefault = toLeader.put("/v1/kv/k", "v");
+    ReceivedResponse byDefault = toLeader.put("/v1/kv/k", "v");
     byDefault.assertNotApplied(400);
     assertThat(byDefault.text())
         .contains("\"detail\":\"w is not set, which means 3: w takes 0, 4 to 5, ");

@@ -2,7 +2,7 @@ package io.quorate.http.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -30,19 +30,19 @@ final class AllowedOriginsTest {
     return HttpOptions.DEFAULT.with(AllowedOrigins.parse(origins).orElseThrow());
   }
 
-  private static String allowed(Response answer) {
+  private static String allowed(ReceivedResponse answer) {
     return answer.header("Access-Control-Allow-Origin");
   }
 
   @Test
   void allowedPageMayAskAndReadWhatItNeeds() {
     Wire wire = with("https://other.example, http://page:3000");
-    Response preflight = wire.ask("OPTIONS", "/v1/kv/k", PREFLIGHT);
+    ReceivedResponse preflight = wire.ask("OPTIONS", "/v1/kv/k", PREFLIGHT);
     assertThat(preflight.status()).isEqualTo(204);
     assertThat(allowed(preflight)).isEqualTo("http://page:3000");
     assertThat(preflight.header("Access-Control-Allow-Methods")).contains("PUT", "DELETE", "PATCH");
     assertThat(preflight.header("Access-Control-Allow-Headers")).isEqualTo("if-match,x-trace");
-    Response written = wire.put("/v1/kv/k", "v", PAGE);
+    ReceivedResponse written = wire.put("/v1/kv/k", "v", PAGE);
     assertThat(allowed(written)).isEqualTo("http://page:3000");
     assertThat(written.header("Access-Control-Allow-Credentials")).isEqualTo("true");
     assertThat(written.header("Access-Control-Expose-Headers"))
@@ -54,7 +54,7 @@ final class AllowedOriginsTest {
   void allowedPageMayReadRedirectsErrorsAndStreams() {
     Wire follower = new Wire(new TestFollower(), options("http://page:3000"));
     Wire wire = with("http://page:3000");
-    for (Response answer :
+    for (ReceivedResponse answer :
         List.of(
             follower.put("/v1/kv/k", "v", PAGE),
             wire.ask("GET", "/v1/kv/none", PAGE),
@@ -70,7 +70,7 @@ final class AllowedOriginsTest {
   @ValueSource(strings = {"http://page", "https://page:3000", "http://page:3000.evil", "null"})
   void otherPageGetsNoPermission(String origin) {
     Wire wire = with("http://page:3000");
-    Response answer = wire.ask("GET", "/livez", "Origin: " + origin);
+    ReceivedResponse answer = wire.ask("GET", "/livez", "Origin: " + origin);
     assertThat(allowed(answer)).isEmpty();
     assertThat(answer.header("Vary")).isEqualTo("origin");
     String method = "Access-Control-Request-Method: PUT";
@@ -81,7 +81,7 @@ final class AllowedOriginsTest {
   @Test
   void wildcardAllowsEveryPageWithoutCredentials() {
     Wire wire = with("*");
-    for (Response answer :
+    for (ReceivedResponse answer :
         List.of(wire.ask("OPTIONS", "/v1/kv/k", PREFLIGHT), wire.ask("GET", "/livez", PAGE))) {
       assertThat(allowed(answer)).isEqualTo("*");
       assertThat(answer.header("Access-Control-Allow-Credentials")).isEmpty();

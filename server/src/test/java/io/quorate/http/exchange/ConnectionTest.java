@@ -3,7 +3,7 @@ package io.quorate.http.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Key;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
 import java.util.List;
@@ -42,7 +42,7 @@ final class ConnectionTest {
             + Wire.request("PUT", "/v1/kv/c", "v"));
     assertThat(wire.received()).isEmpty();
     leader.deliver(0, 1);
-    assertThat(wire.responses()).extracting(Response::status).containsExactly(200, 400);
+    assertThat(wire.responses()).extracting(ReceivedResponse::status).containsExactly(200, 400);
     assertThat(wire.isOpen()).isFalse();
     assertThat(leader.store().newest(Key.of("c"))).isNull();
   }
@@ -98,7 +98,7 @@ final class ConnectionTest {
     assertThat(wire.ask("GET", "/livez").header("Connection")).isEqualTo("keep-alive");
     wire.send(
         Wire.request("GET", "/livez", "", "Connection: close") + Wire.request("GET", "/livez", ""));
-    List<Response> responses = wire.responses();
+    List<ReceivedResponse> responses = wire.responses();
     assertThat(responses).hasSize(1);
     assertThat(responses.get(0).header("Connection")).isEqualTo("close");
     assertThat(wire.isOpen()).isFalse();
@@ -140,7 +140,7 @@ final class ConnectionTest {
     wire.send(expecting("PUT /v1/kv/b", 1));
     assertThat(wire.received()).isEmpty();
     leader.deliver(0, 1);
-    assertThat(wire.responses()).extracting(Response::status).containsExactly(200, 100);
+    assertThat(wire.responses()).extracting(ReceivedResponse::status).containsExactly(200, 100);
   }
 
   @Test
@@ -155,7 +155,7 @@ final class ConnectionTest {
         List.of("/v1/kv/k?w=9", "/v1/kv/", "/v1/kv/k?timeout=1", "/nowhere", "/livez")) {
       Wire expecting = new Wire(leader);
       expecting.send(expecting("PUT " + target, 9));
-      Response refused = expecting.response();
+      ReceivedResponse refused = expecting.response();
       assertThat(refused.status()).isGreaterThanOrEqualTo(400);
       assertThat(expecting.isOpen()).isFalse();
     }

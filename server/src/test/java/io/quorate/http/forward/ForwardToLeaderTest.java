@@ -7,10 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.quorate.access.Credentials;
-import io.quorate.core.LeaderAddress;
+import io.quorate.core.follower.LeaderAddress;
 import io.quorate.http.HttpServer;
 import io.quorate.http.Loopback;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.TestOptions;
@@ -79,19 +79,19 @@ final class ForwardToLeaderTest {
         Optional.of(new LeaderAddress("http://advertised.example", url));
   }
 
-  private static Response ask(int port, String method, String target, String body, String... fields)
+  private static ReceivedResponse ask(int port, String method, String target, String body, String... fields)
       throws IOException {
     String[] all = List.of(fields).toArray(new String[fields.length + 1]);
     all[fields.length] = "Connection: close";
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(socket, Wire.request(method, target, body, all));
       byte[] bytes = socket.getInputStream().readAllBytes();
-      return Response.parse(bytes, method.equals("HEAD")).get(0);
+      return ReceivedResponse.parse(bytes, method.equals("HEAD")).get(0);
     }
   }
 
   /** What must be the same on both nodes: all but dates and numbers. */
-  private static Map<String, String> facts(Response answer) {
+  private static Map<String, String> facts(ReceivedResponse answer) {
     Map<String, String> facts = new TreeMap<>(answer.headers());
     facts.remove("date");
     facts.put("status", Integer.toString(answer.status()));
@@ -127,8 +127,8 @@ final class ForwardToLeaderTest {
             new String[] {"DELETE", "/v1/kv/b", ""});
     for (String[] one : requests) {
       String[] fields = List.of(one).subList(3, one.length).toArray(String[]::new);
-      Response ofLeader = ask(leaderPort, one[0], one[1], one[2], fields);
-      Response carried = ask(port, one[0], one[1], one[2], fields);
+      ReceivedResponse ofLeader = ask(leaderPort, one[0], one[1], one[2], fields);
+      ReceivedResponse carried = ask(port, one[0], one[1], one[2], fields);
       assertThat(facts(carried)).as("%s %s", one[0], one[1]).isEqualTo(facts(ofLeader));
     }
   }
@@ -138,9 +138,9 @@ final class ForwardToLeaderTest {
   void valueOfAnyLengthPasses(int length) throws IOException {
     String value = "0123456789".repeat(1 + length / 10).substring(0, length);
     assertThat(ask(port, "PUT", "/v1/kv/k", value).status()).isEqualTo(200);
-    Response read = ask(port, "GET", "/v1/kv/k" + CONFIRMED, "");
+    ReceivedResponse read = ask(port, "GET", "/v1/kv/k" + CONFIRMED, "");
     assertThat(read.text()).isEqualTo(value);
-    for (Response answer : List.of(read, ask(port, "HEAD", "/v1/kv/k" + CONFIRMED, ""))) {
+    for (ReceivedResponse answer : List.of(read, ask(port, "HEAD", "/v1/kv/k" + CONFIRMED, ""))) {
       assertThat(answer.header("Content-Length")).isEqualTo(Integer.toString(length));
     }
   }
@@ -156,7 +156,7 @@ final class ForwardToLeaderTest {
         requests.append(Wire.request("GET", "/v1/kv/k" + i + CONFIRMED, ""));
       }
       Loopback.send(socket, requests + Wire.request("GET", "/livez", "", "Connection: close"));
-      List<Response> answers = Loopback.untilClosed(socket);
+      List<ReceivedResponse> answers = Loopback.untilClosed(socket);
       assertThat(answers).hasSize(101);
       for (int i = 0; i < 50; i++) {
         assertThat(answers.get(50 + i).text()).isEqualTo("v" + i);
@@ -209,7 +209,7 @@ final class ForwardToLeaderTest {
 
   @Test
   void requestIsNotCarriedTwice() throws IOException {
-    Response redirected = ask(port, "PUT", "/v1/kv/k", "v", "Via: 1.1 proxy, 1.1 quorate");
+    ReceivedResponse redirected = ask(port, "PUT", "/v1/kv/k", "v", "Via: 1.1 proxy, 1.1 quorate");
     assertThat(redirected.status()).isEqualTo(307);
     assertThat(redirected.header("Location")).isEqualTo("http://advertised.example/v1/kv/k");
   }
@@ -224,7 +224,7 @@ final class ForwardToLeaderTest {
   void writeIsUnknownIfTheLeaderBreaksOff() throws IOException {
     try (ScriptedLeader leader = new ScriptedLeader(head -> CLOSE)) {
       leadsAt(leader.url());
-      Response unknown = ask(port, "PUT", "/v1/kv/k", "v");
+      ReceivedResponse unknown = ask(port, "PUT", "/v1/kv/k", "v");
       assertThat(unknown.status()).isEqualTo(503);
       assertThat(unknown.text()).contains("\"outcome\":\"unknown\"");
       assertThat(leader.heads).hasSize(1);
@@ -256,7 +256,7 @@ final class ForwardToLeaderTest {
     try (ScriptedLeader leader =
         new ScriptedLeader(head -> asked.incrementAndGet() == 1 ? CLOSE : refused)) {
       leadsAt(leader.url());
-      Response answer = ask(port, "PUT", "/v1/kv/k?timeout=300ms", "v", "Idempotency-Key: once");
+      ReceivedResponse answer = ask(port, "PUT", "/v1/kv/k?timeout=300ms", "v", "Idempotency-Key: once");
       assertThat(answer.status()).isEqualTo(503);
       assertThat(answer.text()).contains("\"outcome\":\"unknown\"");
       assertThat(asked).hasValueGreaterThan(1);
@@ -270,7 +270,7 @@ final class ForwardToLeaderTest {
     try (ScriptedLeader leader =
         new ScriptedLeader(head -> copies.incrementAndGet() == 1 ? CLOSE : failed)) {
       leadsAt(leader.url());
-      Response response = ask(port, "PUT", "/v1/kv/k", "v", "Idempotency-Key: once");
+      ReceivedResponse response = ask(port, "PUT", "/v1/kv/k", "v", "Idempotency-Key: once");
       assertThat(response.status()).isEqualTo(503);
       assertThat(response.text()).contains("\"outcome\":\"unknown\"", "412");
     }
@@ -330,7 +330,7 @@ final class ForwardToLeaderTest {
     ScriptedLeader gone = new ScriptedLeader(head -> DONE);
     gone.close();
     leadsAt(gone.url());
-    Response refused = ask(port, "PUT", "/v1/kv/k?timeout=200ms", "v");
+    ReceivedResponse refused = ask(port, "PUT", "/v1/kv/k?timeout=200ms", "v");
     refused.assertNotApplied(503);
     assertThat(refused.text()).contains(gone.url(), "cannot be reached");
   }

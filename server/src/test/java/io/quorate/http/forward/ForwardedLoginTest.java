@@ -7,10 +7,10 @@ import io.quorate.access.Credentials;
 import io.quorate.access.Credentials.Tls;
 import io.quorate.access.Secrets;
 import io.quorate.access.TestAuthority;
-import io.quorate.core.LeaderAddress;
+import io.quorate.core.follower.LeaderAddress;
 import io.quorate.http.HttpServer;
 import io.quorate.http.Loopback;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -72,12 +72,12 @@ final class ForwardedLoginTest {
     loopback.close();
   }
 
-  private Response ask(String method, String target, String body, String... fields)
+  private ReceivedResponse ask(String method, String target, String body, String... fields)
       throws IOException {
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(socket, Wire.request(method, target, body, fields));
       socket.shutdownOutput();
-      return Response.parse(socket.getInputStream().readAllBytes(), false).get(0);
+      return ReceivedResponse.parse(socket.getInputStream().readAllBytes(), false).get(0);
     }
   }
 

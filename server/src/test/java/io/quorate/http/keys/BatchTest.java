@@ -6,7 +6,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.TestLimits;
 import io.quorate.http.HttpServer;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -33,16 +33,16 @@ final class BatchTest {
   private final TestLeader leader = new TestLeader(5);
   private final Wire wire = new Wire(leader);
 
-  private Response batch(String body) {
+  private ReceivedResponse batch(String body) {
     return wire.askWith("POST", BATCH, body);
   }
 
   /** Single quotes stand for double ones. */
-  private Response quoted(String body) {
+  private ReceivedResponse quoted(String body) {
     return batch(body.replace('\'', '"'));
   }
 
-  private void assertRefused(Response refused, String detail) {
+  private void assertRefused(ReceivedResponse refused, String detail) {
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("\"detail\":\"" + detail);
     assertThat(leader.lastVersion()).isZero();
@@ -51,7 +51,7 @@ final class BatchTest {
   @Test
   void itemsGetConsecutiveVersionsAndTheLastIsTheEtag() {
     wire.put("/v1/kv/c", "v");
-    Response written =
+    ReceivedResponse written =
         quoted(
             "[{'op':'put','key':'a','value':'one'},{'value_base64':'/wA=','key':'b/b','op':'put'},"
                 + "{'op':'delete','key':'c'}]");
@@ -91,7 +91,7 @@ final class BatchTest {
   @ValueSource(
       strings = {"_w==", "/w=", "/w===", "/w== ", " /w==", "/w\\n==", "/", "/w==/w==", "="})
   void malformedBase64IsRefused(String text) {
-    Response refused = quoted("[{'op':'put','key':'a','value_base64':'" + text + "'}]");
+    ReceivedResponse refused = quoted("[{'op':'put','key':'a','value_base64':'" + text + "'}]");
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("item 1: value_base64 is not Base64");
   }
@@ -151,7 +151,7 @@ final class BatchTest {
   void batchTakesAThousandItemsAndNoMore() {
     assertThat(quoted(deletes(1000)).status()).isEqualTo(200);
     assertThat(leader.lastVersion()).isEqualTo(1000);
-    Response refused = quoted(deletes(1001));
+    ReceivedResponse refused = quoted(deletes(1001));
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("more than 1000 items");
     assertThat(leader.lastVersion()).isEqualTo(1000);
@@ -162,7 +162,7 @@ final class BatchTest {
   void bodyInAnotherEncodingIsRefused() {
     for (String path : List.of("POST " + BATCH, "PATCH /v1/config")) {
       String method = path.substring(0, path.indexOf(' '));
-      Response refused =
+      ReceivedResponse refused =
           wire.askWith(method, path.substring(method.length() + 1), "\u0000[\u0000\u0000");
       assertThat(refused.status()).as(path).isEqualTo(400);
       assertThat(refused.text()).contains("it is not UTF-8");
@@ -190,7 +190,7 @@ final class BatchTest {
     Wire tight = new Wire(leader, small);
     String body = deletes(1000).replace('\'', '"');
     assertThat(body.length()).isLessThan(30_000);
-    Response refused = tight.askWith("POST", BATCH, body);
+    ReceivedResponse refused = tight.askWith("POST", BATCH, body);
     refused.assertNotApplied(413);
     assertThat(refused.text()).contains("the batch has 38890 bytes", "up to 34096");
     assertThat(leader.lastVersion()).isZero();
@@ -237,7 +237,7 @@ final class BatchTest {
       })
   void unmetConditionRefusesTheBatchAndNamesItemAndEtag(String condition) {
     wire.put("/v1/kv/a", "v");
-    Response unmet =
+    ReceivedResponse unmet =
         quoted(
             "[{'op':'put','key':'b','value':'w'},{'op':'put','key':'a','value':'w',"
                 + condition
@@ -251,7 +251,7 @@ final class BatchTest {
 
   @Test
   void unmetConditionOnAMissingKeyHasNoEtag() {
-    Response unmet = quoted("[{'op':'delete','key':'a','if_match':'*'}]");
+    ReceivedResponse unmet = quoted("[{'op':'delete','key':'a','if_match':'*'}]");
     unmet.assertNotApplied(412);
     assertThat(unmet.header("ETag")).isEmpty();
     assertThat(unmet.text()).contains("\"item\":1");
@@ -265,7 +265,7 @@ final class BatchTest {
     wire.send(Wire.request("POST", BATCH, body));
     assertThat(wire.received()).isEmpty();
     leader.deliver(0, 1);
-    Response unmet = wire.response();
+    ReceivedResponse unmet = wire.response();
     unmet.assertNotApplied(412);
     assertThat(unmet.text()).contains("\"item\":2");
   }
@@ -277,7 +277,7 @@ final class BatchTest {
     String body = TWO.replace("\"2\"", "\"2\",\"if_none_match\":\"*\"");
     wire.send(Wire.request("POST", BATCH + "?timeout=250ms", body));
     leader.passTime(251_000_000);
-    Response uncertain = wire.response();
+    ReceivedResponse uncertain = wire.response();
     uncertain.assertNotApplied(503);
     assertThat(uncertain.text()).contains("\"item\":2");
   }
@@ -288,7 +288,7 @@ final class BatchTest {
     wire.send(Wire.request("POST", BATCH + "?w=2&timeout=250ms", TWO));
     leader.deliver(0, 1);
     leader.passTime(251_000_000);
-    Response late = wire.response();
+    ReceivedResponse late = wire.response();
     assertThat(late.status()).isEqualTo(504);
     assertThat(late.header("Location")).isEqualTo("/v1/writes/1.2");
     assertThat(late.text())
@@ -336,7 +336,7 @@ final class BatchTest {
 
   @Test
   void followerRedirectsABatchToItsLeader() {
-    Response moved = new Wire(new TestFollower()).askWith("POST", BATCH + "?w=1", TWO);
+    ReceivedResponse moved = new Wire(new TestFollower()).askWith("POST", BATCH + "?w=1", TWO);
     moved.assertNotApplied(307);
     assertThat(moved.header("Location")).endsWith(BATCH + "?w=1");
   }

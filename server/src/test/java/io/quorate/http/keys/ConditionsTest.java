@@ -2,7 +2,7 @@ package io.quorate.http.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -20,7 +20,7 @@ final class ConditionsTest {
   private final TestLeader leader = new TestLeader(5);
   private final Wire wire = new Wire(leader);
 
-  private static void assertUnmet(Response answer, String etag) {
+  private static void assertUnmet(ReceivedResponse answer, String etag) {
     answer.assertNotApplied(412);
     assertThat(answer.header("ETag")).isEqualTo(etag);
   }
@@ -138,7 +138,7 @@ final class ConditionsTest {
     leader.passTime(249_000_000);
     assertThat(wire.received()).isEmpty();
     leader.passTime(2_000_000);
-    Response uncertain = wire.response();
+    ReceivedResponse uncertain = wire.response();
     uncertain.assertNotApplied(503);
     assertThat(uncertain.header("Retry-After")).isEqualTo("1");
   }
@@ -187,14 +187,14 @@ final class ConditionsTest {
   void readOfAnUnchangedVersionIs304WithoutABody() {
     wire.put(KEY, "v");
     for (String field : new String[] {"\"1.1\"", "W/\"1.1\"", "*", "\"1.9\", \"1.1\""}) {
-      Response same = wire.ask("GET", KEY, "If-None-Match: " + field);
+      ReceivedResponse same = wire.ask("GET", KEY, "If-None-Match: " + field);
       assertThat(same.status()).as(field).isEqualTo(304);
       assertThat(same.header("ETag")).isEqualTo("\"1.1\"");
       assertThat(same.header("Vary")).isEqualTo("accept");
       assertThat(same.headers()).doesNotContainKeys("content-length", "content-type");
       assertThat(wire.ask("HEAD", KEY, "If-None-Match: " + field).status()).isEqualTo(304);
     }
-    Response other = wire.ask("GET", KEY, "If-None-Match: \"1.2\"");
+    ReceivedResponse other = wire.ask("GET", KEY, "If-None-Match: \"1.2\"");
     assertThat(other.status()).isEqualTo(200);
     assertThat(other.text()).isEqualTo("v");
     assertThat(wire.ask("GET", "/v1/kv/other", "If-None-Match: *").status()).isEqualTo(404);
@@ -203,7 +203,7 @@ final class ConditionsTest {
   @Test
   void readWithAnUnmetIfMatchIs412() {
     wire.put(KEY, "v");
-    Response other = wire.ask("GET", KEY, "If-Match: \"1.2\"");
+    ReceivedResponse other = wire.ask("GET", KEY, "If-Match: \"1.2\"");
     assertThat(other.status()).isEqualTo(412);
     assertThat(other.header("ETag")).isEqualTo("\"1.1\"");
     assertThat(wire.ask("GET", "/v1/kv/other", "If-Match: *").status()).isEqualTo(412);
@@ -224,7 +224,7 @@ final class ConditionsTest {
     String batch =
         "[{\"op\":\"delete\",\"key\":\"a\"},"
             + "{\"op\":\"delete\",\"key\":\"k\",\"if_match\":[\"W/\\\"1.1\\\"\"]}]";
-    for (Response unmet :
+    for (ReceivedResponse unmet :
         List.of(
             wire.put("/v1/kv/k", "w", weak),
             wire.ask("DELETE", "/v1/kv/k", weak),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.TestLimits;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
 import java.util.List;
@@ -26,7 +26,7 @@ final class FailedWritesTest {
     leader.passTime(249_000_000);
     assertThat(wire.received()).isEmpty();
     leader.passTime(2_000_000);
-    Response late = wire.response();
+    ReceivedResponse late = wire.response();
     assertThat(late.status()).isEqualTo(504);
     assertThat(late.header("Location")).isEqualTo("/v1/writes/1.1");
     assertThat(late.text())
@@ -55,7 +55,7 @@ final class FailedWritesTest {
     for (int i = 0; i < 4; i++) {
       leader.lose(i);
     }
-    Response refused = wire.put("/v1/kv/k?w=2", "v");
+    ReceivedResponse refused = wire.put("/v1/kv/k?w=2", "v");
     refused.assertNotApplied(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(leader.lastVersion()).isZero();
@@ -67,7 +67,7 @@ final class FailedWritesTest {
     TestLeader crowded = new TestLeader(1, few).holding();
     Wire crowd = new Wire(crowded);
     crowd.send(Wire.request("PUT", "/v1/kv/k", "v"));
-    Response refused = new Wire(crowded).put("/v1/kv/k", "v");
+    ReceivedResponse refused = new Wire(crowded).put("/v1/kv/k", "v");
     refused.assertNotApplied(429);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
   }
@@ -87,7 +87,7 @@ final class FailedWritesTest {
     leader.holding();
     wire.send(Wire.request("PUT", "/v1/kv/k", "v"));
     leader.stopLeading();
-    Response unknown = wire.response();
+    ReceivedResponse unknown = wire.response();
     assertThat(unknown.status()).isEqualTo(503);
     assertThat(unknown.text()).contains("\"outcome\":\"unknown\",\"acked\":0,\"required\":3");
     assertThat(unknown.header("Retry-After")).isEqualTo("1");
@@ -98,7 +98,7 @@ final class FailedWritesTest {
     leader.stopLeading();
     wire.put("/v1/kv/k", "v").assertNotApplied(503);
     assertThat(wire.ask("GET", "/v1/kv/k").status()).isEqualTo(503);
-    Response local = wire.ask("GET", "/v1/kv/k?consistency=local");
+    ReceivedResponse local = wire.ask("GET", "/v1/kv/k?consistency=local");
     assertThat(local.status()).isEqualTo(503);
     assertThat(local.header("Retry-After")).isEqualTo("1");
   }

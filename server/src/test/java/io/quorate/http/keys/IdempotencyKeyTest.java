@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.TestLimits;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ final class IdempotencyKeyTest {
   private final TestLeader leader = new TestLeader(5);
   private final Wire wire = new Wire(leader);
 
-  private static void assertReplayed(Response again, Response first) {
+  private static void assertReplayed(ReceivedResponse again, ReceivedResponse first) {
     assertThat(again.status()).isEqualTo(200);
     assertThat(again.header("ETag")).isEqualTo(first.header("ETag"));
     assertThat(again.header("Idempotency-Replayed")).isEqualTo("true");
@@ -31,9 +31,9 @@ final class IdempotencyKeyTest {
 
   @Test
   void repeatGetsTheFirstAnswerMarkedAsReplayed() {
-    Response first = wire.put(KEY + "?ttl=30s&w=2", "v", ID);
+    ReceivedResponse first = wire.put(KEY + "?ttl=30s&w=2", "v", ID);
     wire.put(KEY, "newer");
-    Response again = wire.put(KEY + "?ttl=30s", "v", ID);
+    ReceivedResponse again = wire.put(KEY + "?ttl=30s", "v", ID);
     assertReplayed(again, first);
     assertThat(again.text())
         .isEqualTo(
@@ -45,11 +45,11 @@ final class IdempotencyKeyTest {
 
   @Test
   void repeatedDeleteAndBatchAreReplayedLikeAPut() {
-    Response delete = wire.ask("DELETE", KEY, ID);
+    ReceivedResponse delete = wire.ask("DELETE", KEY, ID);
     assertReplayed(wire.ask("DELETE", KEY, ID), delete);
     String body = "[{\"op\":\"delete\",\"key\":\"a\"},{\"op\":\"delete\",\"key\":\"b\"}]";
-    Response batch = wire.askWith("POST", "/v1/batch", body, "Idempotency-Key: b");
-    Response again = wire.askWith("POST", "/v1/batch", body + " ", "Idempotency-Key: b");
+    ReceivedResponse batch = wire.askWith("POST", "/v1/batch", body, "Idempotency-Key: b");
+    ReceivedResponse again = wire.askWith("POST", "/v1/batch", body + " ", "Idempotency-Key: b");
     assertReplayed(again, batch);
     assertThat(again.text())
         .endsWith("\"writes\":[{\"key\":\"a\",\"version\":2},{\"key\":\"b\",\"version\":3}]}");
@@ -60,7 +60,7 @@ final class IdempotencyKeyTest {
   void batchOfOneItemCountsAsARepeatOfThatWrite() {
     wire.put(KEY + "?ttl=1s", "v", ID);
     String item = "[{\"op\":\"put\",\"key\":\"k\",\"value\":\"v\",\"ttl\":\"1s\"}]";
-    Response batch = wire.askWith("POST", "/v1/batch", item, ID);
+    ReceivedResponse batch = wire.askWith("POST", "/v1/batch", item, ID);
     assertThat(batch.status()).isEqualTo(200);
     assertThat(batch.header("Idempotency-Replayed")).isEqualTo("true");
     assertThat(batch.text()).endsWith("\"writes\":[{\"key\":\"k\",\"version\":1}]}");
@@ -75,7 +75,7 @@ final class IdempotencyKeyTest {
     wire.send(Wire.request("PUT", KEY + "?w=5", "v", ID));
     assertThat(wire.received()).isEmpty();
     leader.deliver(0, 1);
-    Response answered = first.response();
+    ReceivedResponse answered = first.response();
     assertReplayed(wire.response(), answered);
   }
 
@@ -85,7 +85,7 @@ final class IdempotencyKeyTest {
     crowded.holding();
     Wire first = new Wire(crowded);
     first.send(Wire.request("PUT", KEY + "?w=1", "v", ID));
-    Response refused = first.another().put(KEY + "?w=1", "v", ID);
+    ReceivedResponse refused = first.another().put(KEY + "?w=1", "v", ID);
     refused.assertNotApplied(429);
     crowded.deliver(0, 1);
     assertThat(first.response().status()).isEqualTo(200);
@@ -105,7 +105,7 @@ final class IdempotencyKeyTest {
   private void assertUnconfirmed(String replayed) {
     wire.send(Wire.request("PUT", KEY + "?w=1&timeout=100ms", "v", ID));
     leader.passTime(101 * MILLI);
-    Response late = wire.response();
+    ReceivedResponse late = wire.response();
     assertThat(late.status()).isEqualTo(504);
     assertThat(late.header("Location")).isEqualTo("/v1/writes/1.1");
     assertThat(late.header("Idempotency-Replayed")).isEqualTo(replayed);
@@ -114,14 +114,14 @@ final class IdempotencyKeyTest {
   @Test
   void repeatWithAnotherPayloadIsRefusedNamingTheFirstWrite() {
     wire.put(KEY, "v", ID);
-    Response[] others = {
+    ReceivedResponse[] others = {
       wire.put(KEY, "other", ID),
       wire.put("/v1/kv/other", "v", ID),
       wire.put(KEY + "?ttl=1s", "v", ID),
       wire.put(KEY, "v", ID, "If-Match: *"),
       wire.ask("DELETE", KEY, ID)
     };
-    for (Response other : others) {
+    for (ReceivedResponse other : others) {
       other.assertNotApplied(422);
       assertThat(other.text()).contains("\"version\":1,\"epoch\":1");
     }
@@ -136,7 +136,7 @@ final class IdempotencyKeyTest {
 
   @Test
   void repeatDoesNotCheckItsConditionAgain() {
-    Response first = wire.put(KEY, "v", ID, "If-None-Match: *");
+    ReceivedResponse first = wire.put(KEY, "v", ID, "If-None-Match: *");
     assertReplayed(wire.put(KEY, "v", ID, "If-None-Match: *"), first);
   }
 
@@ -154,7 +154,7 @@ final class IdempotencyKeyTest {
     LeaderLimits one = new TestLimits().receipts(1, 1000).make();
     Wire few = new Wire(new TestLeader(1, one));
     assertThat(few.put(KEY, "v", ID).status()).isEqualTo(200);
-    Response refused = few.put(KEY, "v", "Idempotency-Key: other");
+    ReceivedResponse refused = few.put(KEY, "v", "Idempotency-Key: other");
     refused.assertNotApplied(429);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(few.put(KEY, "v", ID).status()).isEqualTo(200);

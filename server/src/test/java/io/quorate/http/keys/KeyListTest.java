@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.core.data.Key;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -37,7 +37,7 @@ final class KeyListTest {
     wire.put("/v1/kv/c", "v");
     wire.ask("DELETE", "/v1/kv/c");
     wire.put("/v1/kv/a", "again");
-    Response all = wire.ask("GET", "/v1/kv");
+    ReceivedResponse all = wire.ask("GET", "/v1/kv");
     assertThat(all.status()).isEqualTo(200);
     assertThat(all.header("Content-Type")).isEqualTo("application/json");
     assertThat(all.text())
@@ -52,8 +52,8 @@ final class KeyListTest {
   @Test
   void headIsAnsweredLikeGetWithoutTheBody() {
     wire.put("/v1/kv/a", "v");
-    Response get = wire.ask("GET", "/v1/kv?prefix=a");
-    Response head = wire.ask("HEAD", "/v1/kv?prefix=a");
+    ReceivedResponse get = wire.ask("GET", "/v1/kv?prefix=a");
+    ReceivedResponse head = wire.ask("HEAD", "/v1/kv?prefix=a");
     assertThat(head.status()).isEqualTo(200);
     assertThat(head.header("Content-Length")).isEqualTo("" + get.body().length);
     assertThat(head.header("Content-Type")).isEqualTo("application/json");
@@ -61,7 +61,7 @@ final class KeyListTest {
 
   @Test
   void methodsOtherThanGetAndHeadAreRefused() {
-    Response put = wire.put("/v1/kv", "v");
+    ReceivedResponse put = wire.put("/v1/kv", "v");
     assertThat(put.status()).isEqualTo(405);
     assertThat(put.header("Allow")).isEqualTo("GET, HEAD");
   }
@@ -121,7 +121,7 @@ final class KeyListTest {
       })
   void invalidParameterIsRefusedByName(String query) {
     for (Wire either : List.of(wire, followerWire)) {
-      Response refused = either.ask("GET", "/v1/kv?" + query);
+      ReceivedResponse refused = either.ask("GET", "/v1/kv?" + query);
       assertThat(refused.status()).isEqualTo(400);
       assertThat(refused.text()).contains(query.substring(0, query.indexOf('=')));
     }
@@ -132,7 +132,7 @@ final class KeyListTest {
   void boundOfUpTo512BytesIsAccepted(String name) {
     assertThat(wire.ask("GET", "/v1/kv?" + name + "=" + "%C3%A9".repeat(256)).status())
         .isEqualTo(200);
-    Response refused = wire.ask("GET", "/v1/kv?" + name + "=" + "a".repeat(513));
+    ReceivedResponse refused = wire.ask("GET", "/v1/kv?" + name + "=" + "a".repeat(513));
     assertThat(refused.status()).isEqualTo(400);
     assertThat(refused.text()).contains(name + "=aaa", "has 513 bytes", "takes up to 512 bytes");
   }
@@ -161,7 +161,7 @@ final class KeyListTest {
   void leaderRefusesAPageWhenItsLeaseEndsMeanwhile() {
     wire.put("/v1/kv/k", "v");
     leader.beforeLeaseIsRead = () -> leader.leaseExpired = true;
-    Response refused = wire.ask("GET", "/v1/kv");
+    ReceivedResponse refused = wire.ask("GET", "/v1/kv");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(refused.text()).contains("the lease is over");
@@ -180,7 +180,7 @@ final class KeyListTest {
     assertThat(followerWire.ask("GET", "/v1/kv").text())
         .isEqualTo("{\"keys\":[{\"key\":\"k\",\"version\":1,\"epoch\":1}],\"next\":null}");
     follower.caughtUp = false;
-    Response refused = followerWire.ask("GET", "/v1/kv");
+    ReceivedResponse refused = followerWire.ask("GET", "/v1/kv");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(refused.text()).contains("has not caught up");
@@ -198,7 +198,7 @@ final class KeyListTest {
   @Test
   void pageOfAStoreThatStaysPartialIsRefused() {
     follower.arrives(0, false, "a");
-    Response refused = followerWire.ask("GET", "/v1/kv");
+    ReceivedResponse refused = followerWire.ask("GET", "/v1/kv");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.text()).contains("has not caught up");
     assertThat(follower.node.stills).isOne();
@@ -206,7 +206,7 @@ final class KeyListTest {
 
   @Test
   void followerRedirectsConfirmedListsToTheLeader() {
-    Response sent = followerWire.ask("GET", "/v1/kv?prefix=%C3%A9&consistency=confirmed");
+    ReceivedResponse sent = followerWire.ask("GET", "/v1/kv?prefix=%C3%A9&consistency=confirmed");
     assertThat(sent.status()).isEqualTo(307);
     assertThat(sent.header("Location"))
         .isEqualTo("http://leader:8080/v1/kv?prefix=%C3%A9&consistency=confirmed");
@@ -228,7 +228,7 @@ final class KeyListTest {
   }
 
   private static Page page(Wire wire, String query) {
-    Response answer = wire.ask("GET", "/v1/kv?" + query);
+    ReceivedResponse answer = wire.ask("GET", "/v1/kv?" + query);
     assertThat(answer.status()).as(answer.text()).isEqualTo(200);
     List<String> keys = new ArrayList<>();
     String next = null;

@@ -3,7 +3,7 @@ package io.quorate.http.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Key;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +21,7 @@ final class KeysTest {
 
   @Test
   void answerToPutHasVersionEpochAndAcknowledgements() {
-    Response put = wire.put("/v1/kv/k", "v");
+    ReceivedResponse put = wire.put("/v1/kv/k", "v");
     assertThat(put.status()).isEqualTo(200);
     assertThat(put.text())
         .isEqualTo("{\"key\":\"k\",\"version\":1,\"epoch\":1,\"acks\":3,\"required\":3}");
@@ -33,7 +33,7 @@ final class KeysTest {
   @Test
   void answerToGetHasTheBytesAndTheirEtag() {
     wire.put("/v1/kv/k", "v\u00ff\u0000");
-    Response get = wire.ask("GET", "/v1/kv/k");
+    ReceivedResponse get = wire.ask("GET", "/v1/kv/k");
     assertThat(get.status()).isEqualTo(200);
     assertThat(get.body()).containsExactly('v', 0xff, 0);
     assertThat(get.header("ETag")).isEqualTo("\"1.1\"");
@@ -44,11 +44,11 @@ final class KeysTest {
   @Test
   void headIsAnsweredLikeGetWithoutTheBody() {
     wire.put("/v1/kv/k", "value");
-    Response head = wire.ask("HEAD", "/v1/kv/k");
+    ReceivedResponse head = wire.ask("HEAD", "/v1/kv/k");
     assertThat(head.status()).isEqualTo(200);
     assertThat(head.header("Content-Length")).isEqualTo("5");
     assertThat(head.header("ETag")).isEqualTo("\"1.1\"");
-    Response missing = wire.ask("HEAD", "/v1/kv/other");
+    ReceivedResponse missing = wire.ask("HEAD", "/v1/kv/other");
     assertThat(missing.status()).isEqualTo(404);
     assertThat(missing.header("Content-Length")).isNotEqualTo("0");
   }
@@ -57,7 +57,7 @@ final class KeysTest {
   void emptyValueIsStored() {
     wire.send("PUT /v1/kv/k HTTP/1.1\r\nHost: a\r\nContent-Length: 0\r\n\r\n");
     assertThat(wire.response().status()).isEqualTo(200);
-    Response get = wire.ask("GET", "/v1/kv/k");
+    ReceivedResponse get = wire.ask("GET", "/v1/kv/k");
     assertThat(get.status()).isEqualTo(200);
     assertThat(get.body()).isEmpty();
   }
@@ -68,7 +68,7 @@ final class KeysTest {
     wire.put("/v1/kv/k", "v");
     assertThat(wire.ask("DELETE", "/v1/kv/k?w=all").text())
         .isEqualTo("{\"key\":\"k\",\"version\":3,\"epoch\":1,\"acks\":5,\"required\":5}");
-    Response get = wire.ask("GET", "/v1/kv/k");
+    ReceivedResponse get = wire.ask("GET", "/v1/kv/k");
     assertThat(get.status()).isEqualTo(404);
     assertThat(get.header("Content-Type")).isEqualTo("application/problem+json");
   }
@@ -99,7 +99,7 @@ final class KeysTest {
       })
   void jsonIsSentOnlyWhenNamedAndNotOutweighed(String accept, boolean json) {
     wire.put("/v1/kv/k", "v");
-    Response get = wire.ask("GET", "/v1/kv/k", "Accept: " + accept);
+    ReceivedResponse get = wire.ask("GET", "/v1/kv/k", "Accept: " + accept);
     assertThat(get.header("Content-Type"))
         .isEqualTo(json ? "application/json" : "application/octet-stream");
   }
@@ -166,7 +166,7 @@ final class KeysTest {
         "w=99999999999999"
       })
   void impossibleQuorumIsRefused(String query) {
-    Response refused = wire.put("/v1/kv/k?" + query, "v");
+    ReceivedResponse refused = wire.put("/v1/kv/k?" + query, "v");
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("\"detail\":\"w");
     assertThat(leader.lastVersion()).isZero();
@@ -229,7 +229,7 @@ final class KeysTest {
     String octets = "Accept: application/octet-stream;q=0.5";
     String json = "Accept: application/json";
     for (List<String> lines : List.of(List.of(octets, json), List.of(json, octets))) {
-      Response get = wire.ask("GET", "/v1/kv/k", lines.toArray(String[]::new));
+      ReceivedResponse get = wire.ask("GET", "/v1/kv/k", lines.toArray(String[]::new));
       assertThat(get.header("Content-Type")).isEqualTo("application/json");
     }
   }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
 import io.quorate.http.text.JsonText;
@@ -85,7 +85,7 @@ final class LargeValueTest {
   void largeValueHasTheSameJsonFormAsASmallOne() {
     Wire wire = new Wire(new TestLeader(1));
     wire.put("/v1/kv/k", "\u0001".repeat(LARGE_BYTES));
-    Response large = wire.ask("GET", "/v1/kv/k", "Accept: application/json");
+    ReceivedResponse large = wire.ask("GET", "/v1/kv/k", "Accept: application/json");
     String expected =
         "{\"key\":\"k\",\"value\":\""
             + "\\u0001".repeat(LARGE_BYTES)
@@ -101,7 +101,7 @@ final class LargeValueTest {
     wire.put("/v1/kv/k", value);
     wire.send(Wire.request("GET", "/v1/kv/k", ""));
     wire.send(Wire.request("GET", "/v1/kv/none", ""));
-    List<Response> both = wire.responses();
+    List<ReceivedResponse> both = wire.responses();
     assertThat(both.get(0).header("Content-Length")).isEqualTo(Integer.toString(LARGE_BYTES));
     assertThat(both.get(0).text().equals(value)).isTrue();
     assertThat(both.get(1).status()).isEqualTo(404);

@@ -3,7 +3,7 @@ package io.quorate.http.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.state.Reached;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -45,7 +45,7 @@ final class MinVersionTest {
     leader.passTime(249_000_000);
     assertThat(wire.received()).isEmpty();
     leader.passTime(2_000_000);
-    Response late = wire.response();
+    ReceivedResponse late = wire.response();
     assertThat(late.status()).isEqualTo(504);
     assertThat(late.text()).contains("min_version=1.1").doesNotContain("outcome");
   }
@@ -71,14 +71,14 @@ final class MinVersionTest {
   @Test
   void followerRefusesWhenTooManyReadsWait() {
     follower.node.reached = CompletableFuture.completedFuture(Reached.TOO_MANY_WAIT);
-    Response refused = toFollower.ask("GET", "/v1/kv/k?min_version=1.1");
+    ReceivedResponse refused = toFollower.ask("GET", "/v1/kv/k?min_version=1.1");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
   }
 
   @Test
   void confirmedReadIsRedirectedWithItsVersion() {
-    Response sent = toFollower.ask("GET", "/v1/kv/k?consistency=confirmed&min_version=1.1");
+    ReceivedResponse sent = toFollower.ask("GET", "/v1/kv/k?consistency=confirmed&min_version=1.1");
     assertThat(sent.status()).isEqualTo(307);
     assertThat(sent.header("Location")).endsWith("?consistency=confirmed&min_version=1.1");
     assertThat(follower.node.awaited).isEmpty();
@@ -100,7 +100,7 @@ final class MinVersionTest {
       })
   void malformedTokenIsRefused(String text) {
     for (Wire each : new Wire[] {wire, toFollower}) {
-      Response refused = each.ask("GET", "/v1/kv/k?min_version=" + text);
+      ReceivedResponse refused = each.ask("GET", "/v1/kv/k?min_version=" + text);
       assertThat(refused.status()).isEqualTo(400);
       assertThat(refused.text()).contains("min_version=" + text + ": min_version takes a token");
     }

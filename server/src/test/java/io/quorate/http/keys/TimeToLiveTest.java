@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.TestLimits;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,7 @@ final class TimeToLiveTest {
         .isEqualTo(
             "{\"key\":\"k\",\"version\":1,\"epoch\":1,\"acks\":3,\"required\":3,"
                 + "\"expires_at_ms\":30000}");
-    Response json = wire.ask("GET", KEY, JSON);
+    ReceivedResponse json = wire.ask("GET", KEY, JSON);
     assertThat(json.text())
         .isEqualTo(
             "{\"key\":\"k\",\"value\":\"v\",\"version\":1,\"epoch\":1,\"expires_at_ms\":30000}");
@@ -115,7 +115,7 @@ final class TimeToLiveTest {
 
   @Test
   void deleteAcceptsNoTimeToLive() {
-    Response refused = wire.ask("DELETE", KEY + "?ttl=1s");
+    ReceivedResponse refused = wire.ask("DELETE", KEY + "?ttl=1s");
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("a delete takes no ttl");
   }

@@ -2,7 +2,7 @@ package io.quorate.http.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
 import java.util.HashSet;
@@ -25,12 +25,12 @@ final class PageTest {
 
   @Test
   void onlyBrowsersGetThePage() {
-    Response page = wire.ask("GET", "/", BROWSER);
+    ReceivedResponse page = wire.ask("GET", "/", BROWSER);
     assertThat(page.status()).isEqualTo(200);
     assertThat(page.header("Content-Type")).isEqualTo("text/html; charset=utf-8");
     assertThat(page.header("Content-Security-Policy")).contains("default-src 'none'");
     for (String accept : List.of("Accept: application/json", "Accept: */*", "X-None: 1")) {
-      Response none = wire.ask("GET", "/", accept);
+      ReceivedResponse none = wire.ask("GET", "/", accept);
       assertThat(none.status()).isEqualTo(404);
       assertThat(none.text()).contains("\"detail\":\"there is nothing at /\"");
     }
@@ -48,7 +48,7 @@ final class PageTest {
     Matcher named = NAMED.matcher(text);
     while (named.find()) {
       if (files.add(named.group(1))) {
-        Response file = wire.ask("GET", "/page/" + named.group(1));
+        ReceivedResponse file = wire.ask("GET", "/page/" + named.group(1));
         assertThat(file.status()).as(named.group(1)).isEqualTo(200);
         read(file.text(), files);
       }

@@ -124,7 +124,7 @@ final class FastPathTest {
       for (Map.Entry<Key, Entry> entry : replica.store().entries()) {
         byte[] value = entry.getValue().value();
         String text = value == null ? "-" : new String(value, StandardCharsets.ISO_8859_1);
-        held.put(entry.getKey().toString(), entry.getValue().token() + " " + text);
+        held.put(entry.getKey().toString(), entry.getValue().revision() + " " + text);
       }
       return held;
     }

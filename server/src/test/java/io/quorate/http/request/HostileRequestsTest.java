@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.http.HttpServer;
 import io.quorate.http.Loopback;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -96,7 +96,7 @@ final class HostileRequestsTest {
           Loopback.send(socket, Node.LEADER.request("smuggled"));
           assertThat(Loopback.untilClosed(socket))
               .as(hostile)
-              .extracting(Response::status)
+              .extracting(ReceivedResponse::status)
               .containsExactly(200, 400);
         }
       }
@@ -120,7 +120,7 @@ final class HostileRequestsTest {
   private static void assertRefused(Side side, int earlier, List<String> parts) {
     Wire wire = side.wire().another();
     int changes = side.changes().made();
-    List<Response> responses = new ArrayList<>();
+    List<ReceivedResponse> responses = new ArrayList<>();
     for (String part : parts) {
       if (wire.isOpen()) {
         wire.send(part);
@@ -128,7 +128,7 @@ final class HostileRequestsTest {
       responses.addAll(wire.responses());
     }
     assertThat(responses).as("%s", parts).hasSize(earlier + 1);
-    Response refusal = responses.get(earlier);
+    ReceivedResponse refusal = responses.get(earlier);
     refusal.assertNotApplied(400);
     assertThat(refusal.header("Connection")).isEqualTo("close");
     assertThat(wire.isOpen()).as("%s", parts).isFalse();

@@ -6,7 +6,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.core.data.Key;
 import io.quorate.http.HttpServer;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.TestOptions;
@@ -55,7 +55,7 @@ final class ReceivedBodiesTest {
     }
     assertThat(reserved()).isEqualTo(4 * BODY);
     Wire declared = wire.another().send(unfinished("declared"));
-    Response refused = declared.response();
+    ReceivedResponse refused = declared.response();
     refused.assertNotApplied(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(declared.isOpen()).isFalse();

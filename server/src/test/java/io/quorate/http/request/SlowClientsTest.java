@@ -2,12 +2,12 @@ package io.quorate.http.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.http.wire.IdleCloseTest;
+import io.quorate.http.wire.IdleCloseHandlerTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -28,13 +28,13 @@ final class SlowClientsTest {
         return i;
       }
       wire.send(bytes.substring(i, i + 1));
-      IdleCloseTest.passSeconds(wire, 1);
+      IdleCloseHandlerTest.passSeconds(wire, 1);
     }
     return bytes.length();
   }
 
   private static void assertTimedOut(Wire wire) {
-    Response response = wire.response();
+    ReceivedResponse response = wire.response();
     response.assertNotApplied(408);
     assertThat(response.header("Connection")).isEqualTo("close");
     assertThat(wire.isOpen()).isFalse();
@@ -53,7 +53,7 @@ final class SlowClientsTest {
     trickle(other, "GET /live");
     other.send("z HTTP/1.1\r\nHost: a\r\n\r\n");
     assertThat(other.response().status()).isEqualTo(200);
-    IdleCloseTest.passSeconds(other, 50);
+    IdleCloseHandlerTest.passSeconds(other, 50);
     assertThat(other.isOpen()).isTrue();
   }
 
@@ -63,11 +63,11 @@ final class SlowClientsTest {
     String request = Wire.request("GET", "/livez", "");
     wire.send(request.substring(0, 10));
     for (int i = 0; i < 10; i++) {
-      IdleCloseTest.passSeconds(wire, 8);
+      IdleCloseHandlerTest.passSeconds(wire, 8);
       wire.send(request.substring(10) + request.substring(0, 10));
       assertThat(wire.response().status()).isEqualTo(200);
     }
-    IdleCloseTest.passSeconds(wire, 10);
+    IdleCloseHandlerTest.passSeconds(wire, 10);
     assertTimedOut(wire);
   }
 
@@ -122,11 +122,11 @@ final class SlowClientsTest {
   void timeoutRefusalWaitsForEarlierAnswers() {
     leader.holding();
     wire.send(Wire.request("PUT", "/v1/kv/a", "v") + HEAD);
-    IdleCloseTest.passSeconds(wire, 11);
+    IdleCloseHandlerTest.passSeconds(wire, 11);
     wire.send("Content-Length: 1\r\n\r\nv");
     assertThat(wire.received()).isEmpty();
     leader.deliver(0, 1);
-    assertThat(wire.responses()).extracting(Response::status).containsExactly(200, 408);
+    assertThat(wire.responses()).extracting(ReceivedResponse::status).containsExactly(200, 408);
     assertThat(wire.isOpen()).isFalse();
     assertThat(leader.lastVersion()).isEqualTo(1);
   }
@@ -136,10 +136,10 @@ final class SlowClientsTest {
     HttpOptions one = new HttpOptions(1 << 20, 1 << 20, 8192, 8192, 10, 1, false);
     Wire narrow = new Wire(leader.holding(), one);
     narrow.send(Wire.request("PUT", "/v1/kv/a", "v") + HEAD);
-    IdleCloseTest.passSeconds(narrow, 100);
+    IdleCloseHandlerTest.passSeconds(narrow, 100);
     leader.deliver(0, 1);
     assertThat(narrow.response().status()).isEqualTo(200);
-    IdleCloseTest.passSeconds(narrow, 9);
+    IdleCloseHandlerTest.passSeconds(narrow, 9);
     narrow.send("Content-Length: 1\r\n\r\nv");
     leader.deliver(0, 2);
     assertThat(narrow.response().status()).isEqualTo(200);
@@ -150,12 +150,12 @@ final class SlowClientsTest {
     leader.holding();
     wire.send(Wire.request("PUT", "/v1/kv/a", "v"));
     wire.send(HEAD + "Expect: 100-continue\r\nContent-Length: 2\r\n\r\n");
-    IdleCloseTest.passSeconds(wire, 300);
+    IdleCloseHandlerTest.passSeconds(wire, 300);
     leader.deliver(0, 1);
-    assertThat(wire.responses()).extracting(Response::status).containsExactly(200, 100);
-    IdleCloseTest.passSeconds(wire, 50);
+    assertThat(wire.responses()).extracting(ReceivedResponse::status).containsExactly(200, 100);
+    IdleCloseHandlerTest.passSeconds(wire, 50);
     wire.send("v");
-    IdleCloseTest.passSeconds(wire, 59);
+    IdleCloseHandlerTest.passSeconds(wire, 59);
     wire.send("v");
     leader.deliver(0, 2);
     assertThat(wire.response().status()).isEqualTo(200);

@@ -3,7 +3,7 @@ package io.quorate.http.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Key;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -47,14 +47,14 @@ final class QueryTest {
   @ParameterizedTest
   @ValueSource(strings = {"W=2", "%57=2", "TimeOut=1s&W=2"})
   void parameterNameIgnoresCase(String query) {
-    Response written = wire.put("/v1/kv/k?" + query, "v");
+    ReceivedResponse written = wire.put("/v1/kv/k?" + query, "v");
     assertThat(written.text()).contains("\"required\":2");
     assertThat(written.header("Ignored-Parameters")).isEmpty();
   }
 
   @Test
   void sameNameInTwoCasesIsADuplicate() {
-    Response refused = wire.put("/v1/kv/k?w=1&W=2", "v");
+    ReceivedResponse refused = wire.put("/v1/kv/k?w=1&W=2", "v");
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("w occurs more than once");
   }
@@ -67,7 +67,7 @@ final class QueryTest {
     "'a,b=1', a%2Cb"
   })
   void answerToAWriteNamesIgnoredParameters(String query, String ignored) {
-    for (Response answer :
+    for (ReceivedResponse answer :
         List.of(
             wire.put("/v1/kv/k?" + query, "v"),
             wire.put("/v1/kv/k?" + query, "v", "If-None-Match: *"),
@@ -78,14 +78,14 @@ final class QueryTest {
 
   @Test
   void timeToLiveInTheQueryOfABatchIsReportedAsIgnored() {
-    Response written = wire.askWith("POST", "/v1/batch?w=1&ttl=30s", BATCH);
+    ReceivedResponse written = wire.askWith("POST", "/v1/batch?w=1&ttl=30s", BATCH);
     assertThat(written.status()).isEqualTo(200);
     assertThat(written.header("Ignored-Parameters")).isEqualTo("ttl");
   }
 
   @Test
   void longListOfIgnoredParametersIsShortened() {
-    Response written = wire.put("/v1/kv/k?" + "abcdefgh=1&".repeat(500), "v");
+    ReceivedResponse written = wire.put("/v1/kv/k?" + "abcdefgh=1&".repeat(500), "v");
     assertThat(written.header("Ignored-Parameters")).hasSizeLessThan(250).endsWith(", ...");
   }
 

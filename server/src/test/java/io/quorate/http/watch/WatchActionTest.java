@@ -8,9 +8,9 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Token;
-import io.quorate.http.HttpPipeline;
-import io.quorate.http.Response;
+import io.quorate.core.data.Revision;
+import io.quorate.http.HttpChannelInitializer;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -57,17 +57,17 @@ final class WatchActionTest {
 
             """);
     leader.node.watch.tell(
-        new WatchPart.Alive(new Token(3, 17), "held back by 3.18, 1 of 2 followers"));
+        new WatchPart.Alive(new Revision(3, 17), "held back by 3.18, 1 of 2 followers"));
     assertThat(received()).contains(": held back by 3.18, 1 of 2 followers\nid: 3.17\n\n");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"1", "01.1", "1.01", "0.00"})
   void malformedTokenIsRefused(String text) {
-    Response from = wire.ask("GET", "/v1/watch?from=" + text);
+    ReceivedResponse from = wire.ask("GET", "/v1/watch?from=" + text);
     assertThat(from.status()).isEqualTo(400);
     assertThat(from.text()).contains("from=" + text + ": from takes a token");
-    Response last = wire.ask("GET", WATCH, "Last-Event-ID: " + text);
+    ReceivedResponse last = wire.ask("GET", WATCH, "Last-Event-ID: " + text);
     assertThat(last.status()).isEqualTo(400);
     assertThat(last.text()).contains("Last-Event-ID: " + text + ": Last-Event-ID takes a token");
     assertThat(leader.node.watches).isEmpty();
@@ -76,7 +76,7 @@ final class WatchActionTest {
   @Test
   void cutEndsTheWatchAndItsConnection() {
     wire.send(Wire.request("GET", WATCH, "") + Wire.request("GET", "/livez", ""));
-    leader.node.watch.tell(new WatchPart.Cut(new Token(3, 16), "too slow"));
+    leader.node.watch.tell(new WatchPart.Cut(new Revision(3, 16), "too slow"));
     assertThat(received())
         .contains("id: 3.16\nevent: cut\ndata: {\"resume\":\"3.16\",\"reason\":\"too slow\"}\n\n")
         .endsWith("\r\n0\r\n\r\n")
@@ -99,7 +99,7 @@ final class WatchActionTest {
   @Test
   void stoppingNodeEndsTheWatch() {
     wire.send(Wire.request("GET", WATCH, ""));
-    HttpPipeline.stop(wire.channel);
+    HttpChannelInitializer.stop(wire.channel);
     assertThat(received())
         .contains("{\"resume\":\"3.17\",\"reason\":\"this node is stopping\"}")
         .endsWith("\r\n0\r\n\r\n");
@@ -136,7 +136,7 @@ final class WatchActionTest {
 
   @Test
   void watchFromALostTokenIsToldTheOldestAvailableOne() {
-    Response gone = new Wire(new TestFollower(), options).ask("GET", WATCH);
+    ReceivedResponse gone = new Wire(new TestFollower(), options).ask("GET", WATCH);
     assertThat(gone.status()).isEqualTo(410);
     assertThat(gone.text()).contains("\"oldest\":\"2.7\"", "from=2.7");
   }
@@ -149,14 +149,14 @@ final class WatchActionTest {
         .endsWith("\r\n\r\n: watching after 3.16\nid: 3.16\n\n");
     leader.node.watch.tell(expired());
     assertThat(received()).startsWith("id: 3.17\n").endsWith("}\n\n");
-    HttpPipeline.stop(wire.channel);
+    HttpChannelInitializer.stop(wire.channel);
     assertThat(received()).startsWith("id: 3.17\nevent: cut\n").endsWith("}\n\n");
     assertThat(wire.isOpen()).isFalse();
   }
 
   @Test
   void headerFieldsDisableProxyBufferingAndDeclareUtf8() {
-    Response head = wire.ask("HEAD", WATCH);
+    ReceivedResponse head = wire.ask("HEAD", WATCH);
     assertThat(head.header("Content-Type")).isEqualTo("text/event-stream; charset=utf-8");
     assertThat(head.header("X-Accel-Buffering")).isEqualTo("no");
     assertThat(head.header("Cache-Control")).isEqualTo("no-store");

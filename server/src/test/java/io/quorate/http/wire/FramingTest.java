@@ -15,7 +15,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
@@ -98,7 +98,7 @@ final class FramingTest {
       })
   void malformedRequestIsRefusedAndNeverStored(String request) {
     wire.send(request + Wire.request("PUT", "/v1/kv/smuggled", "v"));
-    Response refused = wire.response();
+    ReceivedResponse refused = wire.response();
     refused.assertNotApplied(400);
     assertThat(refused.header("Connection")).isEqualTo("close");
     assertThat(wire.isOpen()).isFalse();
@@ -215,7 +215,7 @@ final class FramingTest {
   @Test
   void internalErrorIsAnsweredWithoutItsTraceAndCloses() {
     leader.failure = new IllegalStateException("planted");
-    Response failed = wire.put("/v1/kv/k", "v");
+    ReceivedResponse failed = wire.put("/v1/kv/k", "v");
     assertThat(failed.status()).isEqualTo(500);
     assertThat(failed.text()).contains("\"outcome\":\"unknown\"").doesNotContain("planted");
     assertThat(wire.isOpen()).isFalse();

@@ -2,7 +2,7 @@ package io.quorate.http.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.http.Response;
+import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.HttpOptions;
@@ -77,11 +77,11 @@ final class NodeLoadTest {
     first.send(Wire.request("PUT", "/v1/kv/a", "v") + Wire.request("GET", "/v1/kv/k", ""));
     assertRefused(wire.put("/v1/kv/b", "v"), 503);
     leader.deliver(0, 2);
-    assertThat(first.responses()).extracting(Response::status).containsExactly(200, 200);
+    assertThat(first.responses()).extracting(ReceivedResponse::status).containsExactly(200, 200);
     assertThat(wire.ask("GET", "/v1/kv/k").status()).isEqualTo(200);
   }
 
-  private static void assertRefused(Response refusal, int status) {
+  private static void assertRefused(ReceivedResponse refusal, int status) {
     refusal.assertNotApplied(status);
     assertThat(refusal.header("Retry-After")).isEqualTo("1");
   }

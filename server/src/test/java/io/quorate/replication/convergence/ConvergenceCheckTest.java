@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.replication.api.Convergence;
 import io.quorate.replication.convergence.DigestFormat.BucketSums;
 import io.quorate.replication.convergence.DigestFormat.Held;
@@ -36,7 +36,7 @@ class ConvergenceCheckTest {
 
   @Test
   void differingValueIsReportedWithItsKey() {
-    nodes.followers.get(1).hold("k", new Token(1, 4), "other");
+    nodes.followers.get(1).hold("k", new Revision(1, 4), "other");
     Convergence result = check();
     assertThat(result.converged()).isFalse();
     assertThat(result.differences()).extracting(Convergence.Difference::key).containsExactly("k");
@@ -59,7 +59,7 @@ class ConvergenceCheckTest {
   @Test
   void atMostTwentyDifferencesAreNamed() {
     for (int i = 0; i < 100; i++) {
-      nodes.followers.get(0).hold("extra-" + i, new Token(1, i + 1), "x");
+      nodes.followers.get(0).hold("extra-" + i, new Revision(1, i + 1), "x");
     }
     assertThat(check().differences()).hasSize(20);
   }
@@ -75,7 +75,7 @@ class ConvergenceCheckTest {
   @Test
   void laggingFollowerMakesTheCheckInconclusive() {
     nodes.followers.get(1).applied = VERSION - 1;
-    nodes.followers.get(1).hold("k", new Token(1, 3), "older");
+    nodes.followers.get(1).hold("k", new Revision(1, 3), "older");
     Convergence result = check();
     assertThat(result.converged()).isNull();
     assertThat(result.reason()).contains("f1").contains("8 of 9");
@@ -94,7 +94,7 @@ class ConvergenceCheckTest {
   void followerOfAnotherLeadershipIsNotCompared(boolean holdsTheSame) {
     nodes.followers.get(1).leadership = new Leadership(2, 8);
     if (!holdsTheSame) {
-      nodes.followers.get(1).hold("k", new Token(2, VERSION), "other");
+      nodes.followers.get(1).hold("k", new Revision(2, VERSION), "other");
     }
     Convergence result = check();
     assertThat(result.converged()).isNull();
@@ -116,7 +116,7 @@ class ConvergenceCheckTest {
   @CsvSource({"0, true", "1, true", "2, true", "0, false", "1, false", "2, false"})
   void endOfTheLeadershipMakesTheCheckInconclusive(int standings, boolean holdTheSame) {
     if (!holdTheSame) {
-      nodes.followers.get(1).hold("k", new Token(1, 4), "other");
+      nodes.followers.get(1).hold("k", new Revision(1, 4), "other");
     }
     nodes.standingsUntilTheEnd = standings;
     Convergence result = check();
@@ -143,11 +143,11 @@ class ConvergenceCheckTest {
     boolean reachable = true;
 
     FakeNode() {
-      hold("k", new Token(1, 4), "value");
-      hold("l", new Token(1, 5), "value");
+      hold("k", new Revision(1, 4), "value");
+      hold("l", new Revision(1, 5), "value");
     }
 
-    void hold(String key, Token token, String hash) {
+    void hold(String key, Revision token, String hash) {
       held.put(Key.of(key), new Held(token, hash));
     }
 

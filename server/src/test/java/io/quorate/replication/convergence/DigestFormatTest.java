@@ -9,7 +9,7 @@ import io.netty.handler.codec.CorruptedFrameException;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Token;
+import io.quorate.core.data.Revision;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Store;
 import io.quorate.replication.convergence.DigestFormat.Bucket;
@@ -55,7 +55,7 @@ final class DigestFormatTest {
     assertThat(read.held()).containsOnlyKeys(Key.of("k"));
     assertThat(read.held().values())
         .extracting(DigestFormat.Held::token)
-        .containsExactly(new Token(3, 7));
+        .containsExactly(new Revision(3, 7));
   }
 
   @Test

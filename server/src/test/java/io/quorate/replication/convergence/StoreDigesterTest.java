@@ -10,7 +10,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.store.Store;
-import io.quorate.core.store.TestDoor;
+import io.quorate.core.store.FaultInjector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -36,7 +36,7 @@ class StoreDigesterTest {
       StoreDigester before = StoreDigester.of(store);
       Key key = Key.of("key-77");
       boolean altered =
-          kind == 0 ? TestDoor.flipByte(store, key) : TestDoor.raiseVersion(store, key);
+          kind == 0 ? FaultInjector.flipByte(store, key) : FaultInjector.raiseVersion(store, key);
       StoreDigester after = StoreDigester.of(store);
       assertThat(altered).isTrue();
       assertThat(after.hex()).isNotEqualTo(before.hex());

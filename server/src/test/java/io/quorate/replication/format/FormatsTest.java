@@ -53,7 +53,7 @@ final class FormatsTest {
             }));
     SnapshotChunk chunk = new SnapshotChunk(HEAD, PROCESS, 6, true, MUTATIONS);
     messages.put("snapshot", hex(out -> ReplicationFormat.writeSnapshot(out, format, chunk)));
-    messages.put("grant", hex(out -> ReplicationFormat.writeGrant(out, format, GRANT)));
+    messages.put("grant", hex(out -> ReplicationFormat.writeVoteRequest(out, format, GRANT)));
     messages.put("pull", hex(out -> ReplicationFormat.writePull(out, format, PULL)));
     messages.put("invite", hex(out -> ReplicationFormat.writeInvite(out, format, LEADERSHIP)));
     messages.put("report", hex(out -> ReplyFormat.write(out, format, REPLY)));

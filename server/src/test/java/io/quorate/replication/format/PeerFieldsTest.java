@@ -7,7 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.Votes;
+import io.quorate.core.data.JointConfig;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,13 +17,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class PeerFieldsTest {
 
   private static final PeerFields SILENT =
-      new PeerFields(0, null, LeaderCard.NOT_TOLD, false, null, null);
+      new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, null, null);
 
-  private static final Votes VOTES = new Votes(9, -1, Long.MIN_VALUE, 63, 0);
+  private static final JointConfig VOTES = new JointConfig(9, -1, Long.MIN_VALUE, 63, 0);
 
   private static final Membership MEMBERS =
       new Membership(List.of("http://a", "http://b:1"), 1, 3, 100, 1000)
-          .with(new Votes(7, 0b01, 0b11, 1, Votes.NOBODY));
+          .with(new JointConfig(7, 0b01, 0b11, 1, JointConfig.NOBODY));
 
   private static ByteBuf written(PeerFields fields, int format) {
     ByteBuf out = Unpooled.buffer();
@@ -37,10 +37,10 @@ final class PeerFieldsTest {
         List.of(
             new PeerFields(1_800_000_000_000L, true, 0, false, null, null),
             new PeerFields(-1, false, 63, true, null, null),
-            new PeerFields(7, null, LeaderCard.NOT_TOLD, false, null, null),
-            new PeerFields(0, null, LeaderCard.NOT_TOLD, false, VOTES, null),
-            new PeerFields(0, null, LeaderCard.NOT_TOLD, false, null, MEMBERS),
-            new PeerFields(0, null, LeaderCard.NOT_TOLD, false, null, MEMBERS.seenBy("http://c")),
+            new PeerFields(7, null, LeaderInfo.NOT_TOLD, false, null, null),
+            new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, VOTES, null),
+            new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, null, MEMBERS),
+            new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, null, MEMBERS.seenBy("http://c")),
             new PeerFields(7, true, 2, true, VOTES, MEMBERS),
             SILENT)) {
       assertThat(PeerFields.read(written(fields, 7), 7)).isEqualTo(fields);
@@ -82,8 +82,8 @@ final class PeerFieldsTest {
   void incompleteVotesAndMembersAreRefused() {
     for (PeerFields fields :
         List.of(
-            new PeerFields(0, null, LeaderCard.NOT_TOLD, false, VOTES, null),
-            new PeerFields(0, null, LeaderCard.NOT_TOLD, false, null, MEMBERS))) {
+            new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, VOTES, null),
+            new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, null, MEMBERS))) {
       ByteBuf field = written(fields, 8);
       int tag = field.readUnsignedByte();
       ByteBuf whole = field.readSlice(field.readUnsignedShort());
@@ -105,7 +105,7 @@ final class PeerFieldsTest {
   @ParameterizedTest
   @CsvSource({"2, -1", "-2, -1", "-1, 2", "-1, -128"})
   void nodeOutsideTheMembersIsRefused(int learner, int replaced) {
-    Membership wrong = MEMBERS.with(new Votes(7, 0b11, 0b11, learner, replaced));
+    Membership wrong = MEMBERS.with(new JointConfig(7, 0b11, 0b11, learner, replaced));
     ByteBuf out = written(new PeerFields(0, null, 0, false, null, wrong), 8);
     assertThatThrownBy(() -> PeerFields.read(out, 8)).isInstanceOf(CorruptedFrameException.class);
   }

@@ -9,7 +9,7 @@ import io.netty.handler.codec.CorruptedFrameException;
 import io.quorate.core.data.Append;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.EpochState;
-import io.quorate.core.data.GrantRequest;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
@@ -20,7 +20,7 @@ import io.quorate.core.data.Pull;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
-import io.quorate.core.data.Votes;
+import io.quorate.core.data.JointConfig;
 import io.quorate.replication.AlteredBodies;
 import io.quorate.replication.format.ReplicationFormat.HeartbeatMessage;
 import java.util.Collections;
@@ -70,15 +70,15 @@ public class ReplicationFormatTest {
               1_800_000_000_000L,
               2,
               2_000_000_000L),
-          new LeaderCard(
+          new LeaderInfo(
               "leader:8080",
               "http://leader:8080",
               new Membership(List.of("http://leader:1", "http://f:1"), 1, 3, 100, 1000),
               null,
-              LeaderCard.NOT_TOLD,
+              LeaderInfo.NOT_TOLD,
               false),
           0);
-  static final GrantRequest GRANT = new GrantRequest(LEADERSHIP, EARLIER, true, 2, 900, 3);
+  static final VoteRequest GRANT = new VoteRequest(LEADERSHIP, EARLIER, true, 2, 900, 3);
   static final Pull PULL = new Pull(LEADERSHIP, PROCESS, 5, 6, 38);
   private static final EpochState REIGN =
       new EpochState(
@@ -100,7 +100,7 @@ public class ReplicationFormatTest {
   void flagsAndFieldsOfAHeartbeatAreNotMixedUp() {
     Heartbeat unclean =
         new Heartbeat(LEADERSHIP, ProcessIdentity.NONE, 39, false, true, 42, 40, 12, 0, 2, 7);
-    LeaderCard card = new LeaderCard("l", "http://l", HEARTBEAT.card().members(), true, 0, true);
+    LeaderInfo card = new LeaderInfo("l", "http://l", HEARTBEAT.card().members(), true, 0, true);
     HeartbeatMessage message = new HeartbeatMessage(unclean, card, 1_800_000_000_000L);
     assertThat(ReplicationFormat.readHeartbeat(heartbeat(message))).isEqualTo(message);
   }
@@ -108,9 +108,9 @@ public class ReplicationFormatTest {
   @Test
   void leaderThatEncryptsKeepsItsPort() {
     Membership members = new Membership(List.of("http://a", "http://b:81"), 1, 3, 100, 1000);
-    assertThat(new LeaderCard("l", "u", members, true, 0, true).address().forNodes())
+    assertThat(new LeaderInfo("l", "u", members, true, 0, true).address().forNodes())
         .isEqualTo("https://a:80");
-    assertThat(new LeaderCard("l", "u", members, true, 1, true).address().forNodes())
+    assertThat(new LeaderInfo("l", "u", members, true, 1, true).address().forNodes())
         .isEqualTo("https://b:81");
   }
 
@@ -122,14 +122,14 @@ public class ReplicationFormatTest {
         heartbeat(
             new HeartbeatMessage(
                 HEARTBEAT.heartbeat(),
-                new LeaderCard("l", "http://l", beyond, false, 0, false),
+                new LeaderInfo("l", "http://l", beyond, false, 0, false),
                 0));
     assertThatThrownBy(() -> ReplicationFormat.readHeartbeat(body))
         .isInstanceOf(CorruptedFrameException.class);
   }
 
   private static HeartbeatMessage heartbeatTo(Membership members) {
-    LeaderCard card = new LeaderCard("l", "http://l", members, true, 0, true);
+    LeaderInfo card = new LeaderInfo("l", "http://l", members, true, 0, true);
     return new HeartbeatMessage(HEARTBEAT.heartbeat(), card, 7);
   }
 
@@ -160,7 +160,7 @@ public class ReplicationFormatTest {
   @Test
   void heartbeatWithALearnerOutsideTheMembershipIsRefused() {
     Membership members = HEARTBEAT.card().members();
-    ByteBuf body = heartbeat(heartbeatTo(members.with(new Votes(9, 3, 3, 2, Votes.NOBODY))));
+    ByteBuf body = heartbeat(heartbeatTo(members.with(new JointConfig(9, 3, 3, 2, JointConfig.NOBODY))));
     assertThatThrownBy(() -> ReplicationFormat.readHeartbeat(body))
         .isInstanceOf(CorruptedFrameException.class);
   }
@@ -227,17 +227,17 @@ public class ReplicationFormatTest {
 
   @Test
   void grantIsReadAsItWasWritten() {
-    assertThat(ReplicationFormat.readGrant(grant())).isEqualTo(GRANT);
+    assertThat(ReplicationFormat.readVoteRequest(grant())).isEqualTo(GRANT);
   }
 
   @ParameterizedTest
   @CsvSource({"6, 0", "7, 0", "8, 77"})
   void candidateTellsSinceFormat8WhichNodesItKnows(int format, long told) {
-    GrantRequest request = new GrantRequest(LEADERSHIP, EARLIER, true, 2, 900, 77);
+    VoteRequest request = new VoteRequest(LEADERSHIP, EARLIER, true, 2, 900, 77);
     assertThat(
-            ReplicationFormat.readGrant(
-                written(out -> ReplicationFormat.writeGrant(out, format, request))))
-        .isEqualTo(new GrantRequest(LEADERSHIP, EARLIER, true, 2, 900, told));
+            ReplicationFormat.readVoteRequest(
+                written(out -> ReplicationFormat.writeVoteRequest(out, format, request))))
+        .isEqualTo(new VoteRequest(LEADERSHIP, EARLIER, true, 2, 900, told));
   }
 
   @Test
@@ -274,7 +274,7 @@ public class ReplicationFormatTest {
         heartbeat(HEARTBEAT), ReplicationFormat::readHeartbeat,
         append(), ReplicationFormat::readAppend,
         snapshot(HEAD), ReplicationFormat::readSnapshot,
-        grant(), ReplicationFormat::readGrant,
+        grant(), ReplicationFormat::readVoteRequest,
         pull(), ReplicationFormat::readPull,
         invite(), ReplicationFormat::readInvite);
   }
@@ -303,7 +303,7 @@ public class ReplicationFormatTest {
   }
 
   private static ByteBuf grant() {
-    return written(out -> ReplicationFormat.writeGrant(out, FORMAT, GRANT));
+    return written(out -> ReplicationFormat.writeVoteRequest(out, FORMAT, GRANT));
   }
 
   private static ByteBuf pull() {
@@ -319,7 +319,7 @@ public class ReplicationFormatTest {
     for (int i = 0; i < read.size(); i++) {
       assertThat(read.get(i).key()).isEqualTo(MUTATIONS.get(i).key());
       assertThat(read.get(i).value()).isEqualTo(MUTATIONS.get(i).value());
-      assertThat(read.get(i).token()).isEqualTo(MUTATIONS.get(i).token());
+      assertThat(read.get(i).revision()).isEqualTo(MUTATIONS.get(i).revision());
       assertThat(read.get(i).attributes()).isEqualTo(MUTATIONS.get(i).attributes());
     }
   }

@@ -11,7 +11,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.VersionRanges;
-import io.quorate.core.data.Votes;
+import io.quorate.core.data.JointConfig;
 import io.quorate.replication.AlteredBodies;
 import io.quorate.replication.format.ReplyFormat.SentReply;
 import java.util.List;
@@ -91,10 +91,10 @@ final class ReplyFormatTest {
   void nodesThatTheReceiverHasMissedAreReadAsTheyWereWritten() {
     Membership members =
         new Membership(List.of("http://a", "http://b:1"), 0, 1, 5, 9)
-            .withLearner("http://c", Votes.NOBODY)
+            .withLearner("http://c", JointConfig.NOBODY)
             .at(9);
     SentReply plain = reply(Reply.Verdict.ACCEPTED, true, false, ACKNOWLEDGED);
-    for (Membership told : List.of(members, members.seenBy(Votes.NOBODY))) {
+    for (Membership told : List.of(members, members.seenBy(JointConfig.NOBODY))) {
       SentReply reply = new SentReply(plain.reply().with(told), "f1");
       assertThat(read(written(reply))).isEqualTo(reply);
       ByteBuf earlier = Unpooled.buffer();

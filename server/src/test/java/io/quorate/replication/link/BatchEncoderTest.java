@@ -75,7 +75,7 @@ final class BatchEncoderTest {
 
   private final class Noting implements Waiter {
     @Override
-    public void answered(Write write, Answer answer) {
+    public void completed(Write write, Outcome answer) {
       given.addAll(write.mutations());
     }
 

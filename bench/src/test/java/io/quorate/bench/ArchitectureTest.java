@@ -1,0 +1,86 @@
+package io.quorate.bench;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.lang.ArchRule;
+import io.quorate.loadgen.NodeCommand;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Checks the allowed dependencies of both modules that know the nodes by HTTP only. */
+final class ArchitectureTest {
+  private static final JavaClasses PRODUCTION =
+      new ClassFileImporter()
+          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .importPackages("io.quorate.bench", "io.quorate.loadgen");
+
+  /** The packages of each module, from the top down. */
+  private static final List<List<String>> ROOMS =
+      List.of(
+          List.of(
+              "io.quorate.bench",
+              "io.quorate.bench.rows",
+              "io.quorate.bench.peers",
+              "io.quorate.bench.results",
+              "io.quorate.bench.tools"),
+          List.of(
+              "io.quorate.loadgen",
+              "io.quorate.loadgen.sweep",
+              "io.quorate.loadgen.cluster",
+              "io.quorate.loadgen.load",
+              "io.quorate.loadgen.client",
+              "io.quorate.loadgen.process"));
+
+  private static final ArchRule NOTHING_OF_THE_SERVER =
+      noClasses()
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "io.quorate.core..",
+              "io.quorate.log..",
+              "io.quorate.replication..",
+              "io.quorate.http..",
+              "io.quorate.node..");
+
+  @Test
+  void neitherModuleImportsAnythingOfTheServer() {
+    for (List<String> rooms : ROOMS) {
+      assertThat(PRODUCTION.containPackage(rooms.get(0))).as(rooms.get(0)).isTrue();
+    }
+    NOTHING_OF_THE_SERVER.check(PRODUCTION);
+  }
+
+  @Test
+  void packagesDependOnlyOnThoseBelowThem() {
+    for (List<String> rooms : ROOMS) {
+      for (int i = 1; i < rooms.size(); i++) {
+        noClasses()
+            .that()
+            .resideInAPackage(rooms.get(i))
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(rooms.subList(0, i).toArray(String[]::new))
+            .check(PRODUCTION);
+      }
+    }
+  }
+
+  @Test
+  void ruleDetectsAnImportOfTheServer() {
+    JavaClasses planted = new ClassFileImporter().importClasses(PlantedImport.class);
+    assertThat(NOTHING_OF_THE_SERVER.evaluate(planted).hasViolation()).isTrue();
+  }
+
+  @Test
+  void nodeCommandNamesTheServersMainClass() {
+    assertThat(NodeCommand.NODE_MAIN).isEqualTo(PlantedImport.SERVER.getName());
+  }
+
+  private static final class PlantedImport {
+    static final Class<?> SERVER = io.quorate.node.Main.class;
+  }
+}

@@ -1,0 +1,66 @@
+package io.quorate.loadgen.client;
+
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcome of one request: a complete answer, or none. Not to be compared with {@code equals}.
+ *
+ * @param status the HTTP status, or {@link #NONE}
+ * @param version the version in the {@code ETag}, or null if it has none
+ * @param body empty where the request did not ask to keep it
+ * @param sentNanos when the request was handed to the socket, by {@link System#nanoTime}
+ * @param arrivedNanos when the last byte of the answer arrived, or when we gave up
+ * @param failure why there is no answer; null exactly when there is one
+ */
+@SuppressWarnings("ArrayRecordComponent")
+public record Response(
+    int status,
+    @Nullable KeyVersion version,
+    byte[] body,
+    long sentNanos,
+    long arrivedNanos,
+    @Nullable String failure) {
+
+  /** The status when there is no answer. */
+  static final int NONE = 0;
+
+  /** The status of success. */
+  public static final int OK = 200;
+
+  public static final int NOT_FOUND = 404;
+
+  /** The body of an answer that has none, or whose body was not kept. */
+  static final byte[] NO_BODY = {};
+
+  private static final int LONGEST_EXCERPT = 200;
+
+  public static Response none(String failure) {
+    long nowNanos = System.nanoTime();
+    return new Response(NONE, null, NO_BODY, nowNanos, nowNanos, failure);
+  }
+
+  /** Whether there is an answer. */
+  public boolean arrived() {
+    return failure == null;
+  }
+
+  /** How the request failed, in a word or two, for counting failures by kind. */
+  public String kind() {
+    return arrived() ? Integer.toString(status) : "no answer";
+  }
+
+  /**
+   * The outcome in one line for people: the status and the start of the body, or why there is no
+   * answer.
+   */
+  public String describe() {
+    if (failure != null) {
+      return failure;
+    }
+    String text = new String(body, StandardCharsets.UTF_8).replaceAll("\\s+", " ").strip();
+    String excerpt =
+        text.length() > LONGEST_EXCERPT ? text.substring(0, LONGEST_EXCERPT) + "..." : text;
+    return "status " + status + (excerpt.isEmpty() ? "" : ": " + excerpt);
+  }
+}

@@ -1,0 +1,70 @@
+package io.quorate.core.follower;
+
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.Pull;
+import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.state.NodeState;
+import io.quorate.core.state.SnapshotReader;
+import org.jspecify.annotations.Nullable;
+
+/** Sends this node's state to the candidate that has its grant, chunk by chunk. */
+ public final class PullServer {
+
+  private final NodeState state;
+  private final ProcessIdentity process;
+  private final int chunkBytes;
+  private Leadership candidate = Leadership.NONE;
+  private @Nullable SnapshotReader reader;
+
+   public PullServer(NodeState state, ProcessIdentity process, int chunkBytes) {
+    this.state = state;
+    this.process = process;
+    this.chunkBytes = chunkBytes;
+  }
+
+  /** The requested chunk; null when it is not available. */
+   public @Nullable SnapshotChunk answer(Pull pull) {
+    if (!pull.process().equals(process) || !pull.leadership().equals(state.votedFor())) {
+      return null;
+    }
+    SnapshotReader present = reader;
+    boolean another =
+        present == null
+            || !candidate.equals(pull.leadership())
+            || present.head().attempt() != pull.attempt();
+    if (another) {
+      if (pull.number() != 0) {
+        return null;
+      }
+      present = new SnapshotReader(state, head(pull), chunkBytes);
+      candidate = pull.leadership();
+      reader = present;
+    }
+    if (present == null) {
+      return null;
+    }
+    if (pull.number() == present.number()) {
+      return present.again(process);
+    }
+    return pull.number() == present.number() + 1 ? present.nextChunk(process) : null;
+  }
+
+  private SnapshotHead head(Pull pull) {
+    long since = state.collected() <= pull.since() ? pull.since() : 0;
+    // What was applied ahead of a gap is not in the history.
+    boolean everyWrite =
+        since > 0
+            && state.history().holdsAllAfter(since)
+            && state.lastVersion() == state.applied().through();
+    return new SnapshotHead(
+        state.epochState().leadership(),
+        pull.attempt(),
+        state.applied().through(),
+        since,
+        state.collected(),
+        state.epochState(),
+        everyWrite);
+  }
+}

@@ -1,0 +1,450 @@
+package io.quorate.core.role;
+import io.quorate.core.election.ElectionTimer;
+import io.quorate.core.election.ElectionSchedule;
+import io.quorate.core.election.Election;
+
+import io.quorate.core.election.ElectionSettings.Cause;
+import io.quorate.core.role.RoleState.CandidateRole;
+import io.quorate.core.role.RoleState.FollowerRole;
+import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Membership;
+import io.quorate.core.data.Outbox;
+import io.quorate.core.leader.Leader;
+import io.quorate.core.state.Lease;
+import io.quorate.core.state.NodeSettings;
+import io.quorate.core.state.NodeState;
+import io.quorate.core.state.PersistenceWaits;
+import io.quorate.core.state.ServingState;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Decides when a node changes its role. {@link RoleState} has the diagram. */
+ public final class RoleManager {
+
+  /** A leader steps down when its disk has persisted nothing new for this many link timeouts. */
+  private static final int STALL_TIMEOUTS = 3;
+
+  private final NodeSettings settings;
+  private final NodeState state;
+  private final RoleFactory factory;
+  private final PersistenceWaits persisting;
+  private final Outbox outbox;
+  private final Runnable listener;
+  private final ElectionTimer electionTimer;
+  private final ElectionSchedule schedule;
+  private final Promotion promotion = new Promotion();
+
+  /** Changed only by {@link #transitionTo}. */
+  private RoleState role = new FollowerRole();
+
+  /**
+   * Whether the leader that this node followed has timed out or is being replaced, and no other has
+   * made contact.
+   */
+  private boolean leaderLost;
+
+  /** Why the last election for a membership change failed; empty if none has. */
+  private String reconfigurationFailure = "";
+
+  private boolean stopped;
+
+  /**
+   * @param listener called after each transition
+   */
+   public RoleManager(
+      NodeSettings settings,
+      NodeState state,
+      RoleFactory factory,
+      PersistenceWaits persisting,
+      Outbox outbox,
+      Runnable listener) {
+    this.settings = settings;
+    this.state = state;
+    this.factory = factory;
+    this.persisting = persisting;
+    this.outbox = outbox;
+    this.listener = listener;
+    this.electionTimer = new ElectionTimer(settings.leaseNanos());
+    this.schedule = new ElectionSchedule(settings.limits());
+  }
+
+   public RoleState current() {
+    return role;
+  }
+
+  private void transitionTo(RoleState next) {
+    if (!role.mayBecome(next)) {
+      throw new IllegalStateException("no transition from " + role + " to " + next);
+    }
+    role = next;
+    listener.run();
+  }
+
+  /** Chooses the first role. The stored role takes precedence over the configured one. */
+   public void start(long nowNanos) {
+    StartupMembership members = StartupMembership.of(settings.configured(), state);
+    Membership configured = members.configured();
+    Membership stored = members.stored();
+    electionTimer.start(nowNanos);
+    schedule.start(members.moved(), nowNanos);
+    boolean ledLast = stored != null ? state.epochState().own() : configured != null;
+    if (configured != null && !settings.durable()) {
+      transitionTo(new LeaderRole(factory.inMemory(configured, nowNanos), nowNanos));
+    } else if (ledLast) {
+      if (configured != null) {
+        state.storeMembership(configured);
+      }
+      schedule.resume(isVoter(), nowNanos);
+    } else if (configured != null && stored != null && isAutomatic()) {
+      state.storeMembership(stored.withSettingsOf(configured)); // they apply if this node is elected
+    }
+  }
+
+   public void tick(long nowNanos) {
+    Membership moved = schedule.dueMove(nowNanos);
+    if (role instanceof LeaderRole leading) {
+      if (isAutomatic() && isDiskStalled(leading.leader(), nowNanos)) {
+        stepDown(nowNanos);
+      } else {
+        leading.leader().tick(nowNanos);
+      }
+    } else if (moved != null && mayRestartElection()) {
+      startElection(Cause.MOVED, false, moved, nowNanos);
+    } else if (role instanceof CandidateRole candidate) {
+      candidate.election().tick(nowNanos);
+    } else if (schedule.isDue(nowNanos)) {
+      startElectionIfNeeded(nowNanos);
+    }
+    advance(nowNanos);
+    if (promotion.isOverdue(nowNanos)) {
+      timeOutPromotion();
+    }
+  }
+
+  private boolean mayRestartElection() {
+    return !(role instanceof CandidateRole candidate)
+        || (!promotion.isPending()
+            && candidate.election().cause() != Cause.MOVED
+            && candidate.election().isPreVote());
+  }
+
+  private void startElectionIfNeeded(long nowNanos) {
+    Membership members = state.membership();
+    if ((schedule.ledLast() && isVoter()) || electionTimedOut(nowNanos)) {
+      startElection(schedule.ledLast() ? Cause.LED_LAST : Cause.TIMEOUT, false, nowNanos);
+    } else if (electionTimer.hasExpired(nowNanos) && members != null && members.isLeaving()) {
+      // A node that is being removed may miss the heartbeat that completes its removal, and later
+      // leaders do not contact it. The responses to a pre-vote have the current membership.
+      startElection(Cause.TIMEOUT, false, members.withoutGone(), nowNanos);
+    }
+  }
+
+  /** Whether no leader has made contact in time, and this node may run without an operator. */
+  private boolean electionTimedOut(long nowNanos) {
+    return isAutomatic()
+        && electionTimer.hasExpired(nowNanos)
+        && isVoter()
+        && state.isComplete()
+        && !state.isUninitialised();
+  }
+
+  /**
+   * Whether another node should lead because this node's disk has stalled. Followers do not notice,
+   * because heartbeats do not need the disk. A full disk is no reason: the others may be full, too,
+   * and reads continue.
+   */
+  private boolean isDiskStalled(Leader leader, long nowNanos) {
+    return persisting.isStuck(STALL_TIMEOUTS * settings.limits().linkTimeoutNanos(), nowNanos)
+        && state.disk().freeBytes() > 0
+        && leader.followers().spareNodes(nowNanos) > 0;
+  }
+
+  /**
+   * Ends each step: a candidate may have won or lost, and a leader may serve or have been replaced.
+   */
+   public void advance(long nowNanos) {
+    advanceElection(nowNanos);
+    if (role instanceof LeaderRole leading) {
+      Leader leader = leading.leader();
+      if (leader.settings().elected() && leader.newer() != null) {
+        stepDown(nowNanos);
+      } else if (promotion.isPending() && leader.isServing()) {
+        promotion.complete(PromotionOutcome.done(state.epochState()));
+      }
+    }
+  }
+
+  private void advanceElection(long nowNanos) {
+    if (role instanceof CandidateRole candidate) {
+      switch (candidate.election().stage()) {
+        case PRE_VOTE, VOTING, PULLING, PERSISTING -> {}
+        case WON -> becomeLeader(candidate.election(), nowNanos);
+        case LOST -> concede(candidate.election(), nowNanos);
+      }
+    }
+  }
+
+  private void startElection(Cause cause, boolean force, long nowNanos) {
+    Membership members = state.membership();
+    if (members != null && members.isVoter()) {
+      startElection(cause, force, members.withoutGone(), nowNanos);
+    }
+  }
+
+  private void startElection(Cause cause, boolean force, Membership members, long nowNanos) {
+    Election election = factory.election(cause, force, schedule.released(), members, nowNanos);
+    leaderLost |= cause == Cause.TIMEOUT;
+    transitionTo(new CandidateRole(election));
+    election.tick(nowNanos);
+  }
+
+  private void becomeLeader(Election election, long nowNanos) {
+    schedule.onWon();
+    Leader leader = factory.leader(election, nowNanos);
+    transitionTo(new LeaderRole(leader, nowNanos));
+    leader.tick(nowNanos);
+  }
+
+  private void concede(Election election, long nowNanos) {
+    leaderLost &= !election.hasFoundLeader();
+    outbox.close();
+    schedule.onLost(election, nowNanos);
+    if (election.cause() == Cause.MEMBERSHIP_CHANGE) {
+      reconfigurationFailure = election.reason();
+    }
+    transitionTo(new FollowerRole());
+    promotion.complete(
+        PromotionOutcome.refused(
+            election.reason(), election.votes().nodes(), election.votes().needed()));
+  }
+
+  /** Stops leading, if this node leads. Waiting writes end with an unknown outcome. */
+   public void stepDown(long nowNanos) {
+    if (role instanceof LeaderRole leading) {
+      electionTimer.reset(nowNanos);
+      schedule.onSteppedDown(isAutomatic(), nowNanos);
+      outbox.close();
+      // The transition comes before the store stops showing confirmed values, so that a reader on
+      // another thread learns in time that it no longer reads a leader's store.
+      transitionTo(new FollowerRole());
+      leading.leader().stop();
+    }
+  }
+
+  /**
+   * Ends this epoch and runs for the next with these members. If that fails, the node runs again
+   * with the present ones.
+   */
+   public void reconfigure(Membership members, long nowNanos) {
+    if (role instanceof LeaderRole leading) {
+      Leadership ending = leading.leader().leadership();
+      stepDown(nowNanos);
+      schedule.onReleased(ending, nowNanos);
+      startElection(Cause.MEMBERSHIP_CHANGE, false, members, nowNanos);
+    }
+  }
+
+   public String reconfigurationFailure() {
+    return reconfigurationFailure;
+  }
+
+   public void promote(
+      boolean force, long deadlineNanos, Consumer<PromotionOutcome> callback, long nowNanos) {
+    String rejection = promotionRejection(force);
+    if (rejection != null) {
+      callback.accept(PromotionOutcome.refused(rejection, 0, 0));
+      return;
+    }
+    stepDown(nowNanos);
+    promotion.begin(deadlineNanos, callback);
+    startElection(Cause.PROMOTION, force, nowNanos);
+  }
+
+  private @Nullable String promotionRejection(boolean force) {
+    if (role instanceof LeaderRole leading
+        && leading.leader().isWon()
+        && !(force && leading.leader().lacksFollowers())) {
+      return "this node leads already";
+    }
+    if (promotion.isPending() || isElectionFor(Cause.PROMOTION)) {
+      return "a promotion of this node is under way";
+    }
+    Membership members = state.membership();
+    if (members == null) {
+      return "no leader has told this node which nodes its cluster has";
+    }
+    if (members.isVoter()) {
+      return null;
+    }
+    if (members.isRemoved()) {
+      return ServingState.Basic.REMOVED.describe();
+    }
+    return members.config().learner() == members.self()
+        ? "this node is still a learner"
+        : "this node is being removed from its cluster";
+  }
+
+  private void timeOutPromotion() {
+    ServingState serving = servingState();
+    String reason = serving.isServing() ? "" : serving.describe();
+    if (role instanceof CandidateRole candidate) {
+      reason = candidate.election().reason();
+      candidate.election().giveUp(reason);
+    }
+    promotion.complete(PromotionOutcome.timedOut(reason));
+  }
+
+  /**
+   * The leader transfers its leadership to this node, like TimeoutNow (Ongaro's dissertation,
+   * section 3.10).
+   */
+   public void onInvited(long nowNanos) {
+    if (!promotion.isPending() && !role.isCandidate()) {
+      startElection(Cause.PROMOTION, false, nowNanos);
+    }
+  }
+
+  /** This node stepped down for a switchover. It runs again if the target has not taken over. */
+   public void reclaimLeadership(boolean switchoverTimedOut, long nowNanos) {
+    boolean abandoned = settings.durable() ? electionTimer.hasExpired(nowNanos) : switchoverTimedOut;
+    if (role instanceof FollowerRole && abandoned && !schedule.hasJustLost(nowNanos)) {
+      startElection(Cause.LED_LAST, false, nowNanos);
+    }
+  }
+
+  /** This node has accepted a heartbeat of this leadership. */
+   public void onFollowing(Leadership leadership, long nowNanos) {
+    electionTimer.reset(nowNanos);
+    leaderLost = false;
+    schedule.onFollowing();
+    if (role instanceof CandidateRole candidate) {
+      Election election = candidate.election();
+      if (election.cause() != Cause.PROMOTION
+          || election.isBehind(leadership)
+          || isRemoved()
+          || election.hasStaleList()) {
+        election.giveUp("epoch " + leadership.epoch() + " has begun");
+        advanceElection(nowNanos);
+        schedule.cancelReturn();
+      }
+    }
+  }
+
+  /** A candidate that has this node's vote has made contact, and gets time to win. */
+   public void onCandidate(long nowNanos) {
+    electionTimer.reset(nowNanos);
+    leaderLost = isAutomatic();
+    if (role instanceof CandidateRole candidate
+        && candidate.election().cause() == Cause.TIMEOUT
+        && candidate.election().isPreVote()) {
+      candidate.election().giveUp("another node is a candidate");
+    }
+  }
+
+  /** This node may have voted for another node. If so, its own election is lost. */
+   public void onVoted() {
+    Leadership vote = state.votedFor();
+    if (role instanceof CandidateRole candidate
+        && candidate.election().isBehind(vote)
+        && !candidate.election().is(vote)) {
+      candidate.election().giveUp("this node has voted for another in epoch " + vote.epoch());
+    }
+  }
+
+   public void stop() {
+    stopped = true;
+    if (role instanceof LeaderRole leading) {
+      leading.leader().stop();
+    }
+    outbox.close();
+  }
+
+   public boolean isStopped() {
+    return stopped;
+  }
+
+  /** Whether the nodes elect a new leader without an operator. */
+   public boolean isAutomatic() {
+    return settings.durable() && settings.automatic().getAsBoolean();
+  }
+
+  private boolean isVoter() {
+    Membership members = state.membership();
+    return members != null && members.isVoter();
+  }
+
+   public boolean isRemoved() {
+    Membership members = state.membership();
+    return members != null && members.isRemoved();
+  }
+
+   public boolean isElectionFor(Cause cause) {
+    return role instanceof CandidateRole candidate && candidate.election().cause() == cause;
+  }
+
+  /**
+   * Whether this node tells candidates that it leads, which ends their pre-vote. A leader that too
+   * few followers respond to does not, like Raft's CheckQuorum. Otherwise a link that fails in one
+   * direction could keep the cluster without a working leader.
+   */
+   public boolean assertsLeadership(long nowNanos) {
+    return role instanceof LeaderRole leading
+        && leading.leader().isWon()
+        && (!isAutomatic()
+            || leading.leader().readableUntilNanos() > nowNanos
+            || nowNanos - leading.sinceNanos() < Lease.withMargin(settings.leaseNanos()));
+  }
+
+  /** Whether the nodes are going to elect a leader. */
+   public boolean expectsLeader() {
+    return !stopped && isAutomatic() && state.membership() != null && !isRemoved();
+  }
+
+  boolean hasLostLeader() {
+    return leaderLost;
+  }
+
+  /** Whether no leader has made contact for an election timeout. Not every node runs then. */
+   public boolean isLeaderSilent(long nowNanos) {
+    return electionTimer.hasExpired(nowNanos);
+  }
+
+  /**
+   * Whether this node is a new leader that does not serve yet, or whose followers for a write with
+   * this quorum may still be connecting.
+   */
+  boolean isTakingOver(int required, long nowNanos) {
+    if (stopped || !(role instanceof LeaderRole leading) || !leading.leader().isWon()) {
+      return false;
+    }
+    Leader leader = leading.leader();
+    boolean isNew =
+        leader.settings().elected()
+            && nowNanos - leading.sinceNanos() < settings.limits().linkTimeoutNanos();
+    return !leader.isServing()
+        || (isNew
+            && leader.followers().connected(nowNanos)
+                < Math.min(required, leader.followers().size()));
+  }
+
+  /** Whether this node leads, runs without an operator, or will run again. */
+   public boolean wantsToLead() {
+    return role.isLeader()
+        || (role.isCandidate() && !isElectionFor(Cause.PROMOTION))
+        || schedule.ledLast();
+  }
+
+   public ServingState servingState() {
+    if (stopped) {
+      return ServingState.Basic.STOPPING;
+    }
+    if (role instanceof LeaderRole leading) {
+      return leading.leader().servingState();
+    }
+    if (role instanceof CandidateRole candidate) {
+      return new ServingState.Electing(isVoter(), candidate.election().reason());
+    }
+    return isRemoved() ? ServingState.Basic.REMOVED : ServingState.Basic.FOLLOWER;
+  }
+}

@@ -1,0 +1,36 @@
+package io.quorate.core.role;
+
+import io.quorate.core.data.Membership;
+import io.quorate.core.state.NodeState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a starting node makes of its configured and its stored membership.
+ *
+ * @param configured the configured membership, corrected by the stored one; null unless the node is
+ *     configured to lead
+ * @param stored null if the node is new or freshly restored
+ * @param moved the configured nodes, if they may be the stored ones at new addresses; else null
+ */
+record StartupMembership(
+    @Nullable Membership configured, @Nullable Membership stored, @Nullable Membership moved) {
+
+  static StartupMembership of(@Nullable Membership configured, NodeState state) {
+    boolean isNew = state.isUninitialised() || state.cluster().get().isFreshlyRestored();
+    Membership stored = isNew ? null : state.membership();
+    if (stored == null || configured == null) {
+      return new StartupMembership(configured, stored, null);
+    }
+    if (stored.config().epoch() > 0) {
+      return new StartupMembership(stored.withSettingsOf(configured), stored, null);
+    }
+    if (stored.hasOthers(configured.others())) {
+      return new StartupMembership(configured, stored, null);
+    }
+    // Other nodes go by the stored list, so a different one could elect a second leader. A quorum
+    // that was meant for a list of another length is ignored with it.
+    return stored.urls().size() == configured.urls().size()
+        ? new StartupMembership(stored.withSettingsOf(configured), stored, configured)
+        : new StartupMembership(stored, stored, null);
+  }
+}

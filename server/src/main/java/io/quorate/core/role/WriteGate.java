@@ -1,0 +1,108 @@
+package io.quorate.core.role;
+import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.follower.Follower;
+
+import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.data.Refusal;
+import io.quorate.core.leader.HeldWrites;
+import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.ServingState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes a client's write to this node's leader, or redirects it to the leader that this node
+ * follows. While the leadership changes hands, the write waits here, and no later write with the
+ * same quorum overtakes it. Owned by {@code Node}.
+ */
+ public final class WriteGate {
+
+  private final RoleManager roles;
+  private final TransitionSlot slot;
+  private final Follower follower;
+  private final HeldWrites held;
+
+  /** Whether held writes are being handed on: those that arrive meanwhile wait behind them. */
+  private boolean releasing;
+
+   public WriteGate(RoleManager roles, TransitionSlot slot, Follower follower, LeaderLimits limits) {
+    this.roles = roles;
+    this.slot = slot;
+    this.follower = follower;
+    this.held = new HeldWrites(limits);
+  }
+
+   public void put(WriteRequest asked, long nowNanos) {
+    release(nowNanos);
+    if (releasing || mustWait(asked.required(), nowNanos)) {
+      held.hold(asked);
+    } else {
+      handOn(asked, nowNanos);
+    }
+  }
+
+  /** Passes it to this node's leader, or redirects it to the one that this node follows. */
+  private void handOn(WriteRequest asked, long nowNanos) {
+    LeaderAddress address = leaderAddress();
+    if (roles.current() instanceof LeaderRole leading) {
+      leading.leader().put(asked, nowNanos);
+    } else if (address != null) {
+      asked.waiter().refused(Refusal.moved(address.forClients()));
+    } else {
+
+      asked
+          .waiter()
+          .refused(new Refusal(Refusal.Kind.NOT_LEADING, roles.servingState().describe()));
+    }
+  }
+
+  private boolean mustWait(int required, long nowNanos) {
+    return slot.isOccupied() || roles.isTakingOver(required, nowNanos) || awaitsElection();
+  }
+
+  /** Whether this node does not lead, knows of no leader, and the nodes are electing one. */
+  private boolean awaitsElection() {
+    return !roles.current().isLeader()
+        && !roles.isStopped()
+        && roles.expectsLeader()
+        && leaderAddress() == null;
+  }
+
+  /** Where the leader is that this node follows; null while it knows none. */
+   public @Nullable LeaderAddress leaderAddress() {
+    return roles.hasLostLeader() || roles.isRemoved() ? null : follower.leaderAddress();
+  }
+
+  /** Hands on the held writes that need not wait any more. */
+   public void release(long nowNanos) {
+    if (releasing || slot.isOccupied() || held.isEmpty() || awaitsElection()) {
+      return;
+    }
+    releasing = true;
+    try {
+      held.release(write -> mustWait(write.required(), nowNanos), write -> handOn(write, nowNanos));
+    } finally {
+      releasing = false;
+    }
+  }
+
+  /** Deletes expired values, unless writes wait: no such delete may overtake them. */
+   public void deleteExpired(long nowNanos) {
+    if (roles.current() instanceof LeaderRole leading
+        && !slot.isOccupied()
+        && !releasing
+        && held.isEmpty()) {
+      leading.leader().deleteExpired(nowNanos);
+    }
+  }
+
+  /** Refuses held writes whose deadline has passed. */
+   public void expire(long nowNanos) {
+    if (!held.isEmpty()) {
+      ServingState serving = roles.servingState();
+      held.expire(
+          nowNanos,
+          serving.isServing() ? "the leadership is being handed over" : serving.describe());
+    }
+  }
+}

@@ -1,0 +1,143 @@
+package io.quorate.http;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.group.ChannelGroup;
+import io.quorate.access.Credentials;
+import io.quorate.http.access.AccessCheckHandler;
+import io.quorate.http.access.Guard;
+import io.quorate.http.exchange.Caller;
+import io.quorate.http.exchange.HttpCounts;
+import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.Routes;
+import io.quorate.http.exchange.Traffic;
+import io.quorate.http.request.BodyLimitHandler;
+import io.quorate.http.request.BodyAggregationHandler;
+import io.quorate.http.request.ExpectContinueHandler;
+import io.quorate.http.request.HeadValidationHandler;
+import io.quorate.http.request.RequestDecoder;
+import io.quorate.http.request.Serving;
+import io.quorate.http.wire.HttpPipeliningHandler;
+import io.quorate.http.wire.ConnectionLimitHandler;
+import io.quorate.http.wire.TlsDetectionHandler;
+import io.quorate.http.wire.DispatchHandler;
+import io.quorate.http.wire.Framing;
+import io.quorate.http.wire.IdleCloseHandler;
+import io.quorate.http.wire.LingeringCloseHandler;
+import io.quorate.http.wire.LoadLimitHandler;
+import io.quorate.http.wire.NodeLoad;
+import io.quorate.http.wire.RoutingHandler;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The handlers that turn the bytes of a connection into requests, and answers into bytes. A plain
+ * request is answered in {@link HttpPipeliningHandler} at once, because it always passes the checks of the
+ * handlers after it.
+ */
+public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
+
+  private final HttpOptions options;
+  private final Credentials credentials;
+  private final Guard guard;
+  private final AccessCheckHandler accessCheck;
+  private final ConnectionLimitHandler connectionLimit;
+  private final HeadValidationHandler headRules = new HeadValidationHandler();
+  private final RoutingHandler routing;
+  private final NodeLoad load;
+  private final LoadLimitHandler loadLimit;
+  private final BodyLimitHandler bodyLimit = new BodyLimitHandler();
+  private final ExpectContinueHandler expectation = new ExpectContinueHandler();
+  private final Framing framing;
+
+  private final ChannelGroup connections;
+  private final BooleanSupplier stopping;
+  private final HttpCounts counts;
+  private final Serving serving;
+
+  /** Always serves the same routes, to everybody. */
+  HttpChannelInitializer(
+      Routes routes, HttpOptions options, ChannelGroup connections, BooleanSupplier stopping) {
+    this(
+        new Serving(Serving.Part.of(routes, options)),
+        options,
+        Credentials.OPEN,
+        connections,
+        stopping,
+        routes.counts());
+  }
+
+  /**
+   * @param connections gets each connection, so that it can be closed
+   * @param stopping whether no further request is taken
+   * @param counts counters of all answers
+   */
+  HttpChannelInitializer(
+      Serving serving,
+      HttpOptions options,
+      Credentials credentials,
+      ChannelGroup connections,
+      BooleanSupplier stopping,
+      HttpCounts counts) {
+    this.serving = serving;
+    this.connections = connections;
+    this.stopping = stopping;
+    this.counts = counts;
+    this.options = options;
+    this.framing = new Framing(options);
+    this.credentials = credentials;
+    this.guard = new Guard(credentials, options.origins());
+    this.accessCheck = new AccessCheckHandler(guard);
+    this.connectionLimit =
+        new ConnectionLimitHandler(
+            options.maxConnections(),
+            speaksTls() ? options.timeouts().headNanos() : 0,
+            framing,
+            counts);
+    this.routing = new RoutingHandler(serving, options);
+    this.load = new NodeLoad(options);
+    this.loadLimit = new LoadLimitHandler(load);
+  }
+
+  private boolean speaksTls() {
+    return credentials.tls() != Credentials.Tls.OFF;
+  }
+
+  @Override
+  protected void initChannel(Channel channel) {
+    Caller caller = new Caller(credentials, channel.remoteAddress(), channel.localAddress());
+    RequestDecoder decoder = new RequestDecoder(serving, options, caller);
+    Traffic traffic = new Traffic();
+    HttpPipeliningHandler order =
+        new HttpPipeliningHandler(decoder, traffic, caller, guard, load, framing, options, counts);
+    ChannelPipeline pipeline = channel.pipeline();
+    pipeline.addLast(new LingeringCloseHandler());
+    if (speaksTls()) {
+      pipeline.addLast(new TlsDetectionHandler(credentials, caller, options.timeouts().headNanos(), counts));
+    }
+    pipeline.addLast(connectionLimit);
+    pipeline.addLast(decoder);
+    pipeline.addLast(order);
+    pipeline.addLast(headRules);
+    pipeline.addLast(routing);
+    pipeline.addLast(accessCheck);
+    pipeline.addLast(loadLimit);
+    pipeline.addLast(new IdleCloseHandler(decoder, order, traffic, options.timeouts().idleNanos()));
+    pipeline.addLast(bodyLimit);
+    pipeline.addLast(expectation);
+    pipeline.addLast(new BodyAggregationHandler());
+    pipeline.addLast(new DispatchHandler(order));
+    connections.add(channel);
+    if (stopping.getAsBoolean()) {
+      stop(channel);
+    }
+  }
+
+  /** Closes a connection once the requests under way on it are answered. On its loop. */
+  public static void stop(Channel connection) {
+    HttpPipeliningHandler order = connection.pipeline().get(HttpPipeliningHandler.class);
+    if (order != null) {
+      order.stop();
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package io.quorate.http.access;
+
+import io.netty.channel.ChannelHandler.Sharable;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.quorate.http.exchange.Exchange;
+
+/** Refuses requests whose callers may not send them, before their bodies are read. */
+@Sharable
+public final class AccessCheckHandler extends ChannelInboundHandlerAdapter {
+
+  private final Guard guard;
+
+  public AccessCheckHandler(Guard guard) {
+    this.guard = guard;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object message) {
+    if (!(message instanceof Exchange exchange)
+        || !guard.refuses(exchange, exchange.announcesBody())) {
+      ctx.fireChannelRead(message);
+    }
+  }
+}

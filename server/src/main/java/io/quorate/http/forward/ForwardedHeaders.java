@@ -1,0 +1,133 @@
+package io.quorate.http.forward;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.util.AsciiString;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.RequestOutcome;
+import io.quorate.replication.api.BodyParts;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Which header fields a carried request and its answer have (RFC 9110, section 7.6). */
+final class ForwardedHeaders {
+
+  /** What this node adds to {@code Via}. */
+  private static final String VIA = "1.1 quorate";
+
+  /** Fields of one connection, those that this node has dealt with, and those that it adds. */
+  private static final Set<String> NOT_SENT =
+      Set.of(
+          "authorization",
+          "connection",
+          "content-length",
+          "expect",
+          "host",
+          "keep-alive",
+          "origin",
+          "proxy-connection",
+          "te",
+          "trailer",
+          "transfer-encoding",
+          "upgrade");
+
+  /** Fields of one connection, and those that this node adds to every answer. */
+  private static final Set<String> NOT_RETURNED =
+      Set.of(
+          "cache-control",
+          "connection",
+          "content-length",
+          "content-type",
+          "date",
+          "ignored-parameters",
+          "keep-alive",
+          "trailer",
+          "transfer-encoding");
+
+  private static final String OF_ORIGINS = "access-control-";
+
+  private ForwardedHeaders() {}
+
+  /** Whether another node carries the request already. */
+  static boolean areIn(HttpHeaders headers) {
+    return headers.getAll(HttpHeaderNames.VIA).stream().anyMatch(via -> via.contains(VIA));
+  }
+
+  /**
+   * The request as it goes to the leader.
+   *
+   * @param target path and query
+   * @param host of the leader, with its port
+   */
+  static FullHttpRequest request(Exchange exchange, String target, String host, byte[] body) {
+    HttpHeaders headers = DefaultHttpHeadersFactory.headersFactory().newHeaders();
+    Set<String> ofConnection = new HashSet<>(NOT_SENT);
+    for (String named : exchange.headers().getAll(HttpHeaderNames.CONNECTION)) {
+      for (String name : named.split(",", -1)) {
+        ofConnection.add(name.strip().toLowerCase(Locale.ROOT));
+      }
+    }
+    for (Map.Entry<String, String> field : exchange.headers()) {
+      if (!ofConnection.contains(field.getKey().toLowerCase(Locale.ROOT))) {
+        headers.add(field.getKey(), field.getValue());
+      }
+    }
+    headers.set(HttpHeaderNames.HOST, host).add(HttpHeaderNames.VIA, VIA);
+    headers.add(HttpHeaderNames.AUTHORIZATION, exchange.authorizations());
+    if (body.length > 0 || exchange.announcesBody()) {
+      headers.set(HttpHeaderNames.CONTENT_LENGTH, body.length);
+    }
+    return new DefaultFullHttpRequest(
+        HttpVersion.HTTP_1_1,
+        exchange.method(),
+        target,
+        Unpooled.wrappedBuffer(body),
+        headers,
+        DefaultHttpHeadersFactory.trailersFactory().newHeaders());
+  }
+
+  /** The leader's answer as it goes to the client, complete or with a body that is still coming. */
+  static Response answer(HttpResponse head, ByteBuf body, @Nullable BodyParts parts) {
+    AsciiString fields = AsciiString.EMPTY_STRING;
+    for (Map.Entry<String, String> field : head.headers()) {
+      String name = field.getKey().toLowerCase(Locale.ROOT);
+      boolean ofOrigins =
+          name.startsWith(OF_ORIGINS)
+              || (name.equals("vary") && field.getValue().equalsIgnoreCase("origin"));
+      if (!NOT_RETURNED.contains(name) && !ofOrigins) {
+        fields = fields.concat(Response.field(new AsciiString(name), field.getValue()));
+      }
+    }
+    String type = head.headers().get(HttpHeaderNames.CONTENT_TYPE, "");
+    return new Response(
+        head.status(),
+        new AsciiString(type),
+        null,
+        fields,
+        body,
+        parts,
+        false,
+        outcome(head, body));
+  }
+
+  /** What it counts as here. A problem says what became of a write. */
+  private static RequestOutcome outcome(HttpResponse head, ByteBuf body) {
+    RequestOutcome ofStatus = RequestOutcome.of(head.status());
+    return ofStatus == RequestOutcome.UNAVAILABLE
+            && body.toString(StandardCharsets.UTF_8).contains("\"outcome\":\"unknown\"")
+        ? RequestOutcome.UNKNOWN
+        : ofStatus;
+  }
+}

@@ -1,0 +1,65 @@
+package io.quorate.http.keys;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Refusal;
+import io.quorate.core.leader.Change;
+import io.quorate.core.leader.Write;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Problem;
+import io.quorate.http.text.JsonText;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The answers to the client of a batch.
+ *
+ * @param keys keys of the items, in the order of the items and of their versions
+ * @param weak places of items, from 1 on, whose {@code if_match} has weak tags
+ */
+record BatchResponses(List<Key> keys, Set<Integer> weak) implements WritingClient.Words {
+
+  static BatchResponses of(List<Change> changes) {
+    List<Key> keys = changes.stream().map(Change::key).toList();
+    Set<Integer> weak =
+        IntStream.rangeClosed(1, changes.size())
+            .filter(place -> changes.get(place - 1).condition().matchIsWeak())
+            .boxed()
+            .collect(Collectors.toUnmodifiableSet());
+    return new BatchResponses(keys, weak);
+  }
+
+  @Override
+  public byte[] confirmed(Write write) {
+    return JsonText.object(
+        json -> {
+          json.writeNumberField("epoch", write.last().epoch());
+          json.writeNumberField("version", write.version());
+          json.writeNumberField("acks", write.acknowledgements());
+          json.writeNumberField("required", write.required());
+          json.writeArrayFieldStart("writes");
+          writes(json, write.version() - keys.size());
+          json.writeEndArray();
+        });
+  }
+
+  /** Counts the versions up, because the leader may know only the last one of a repeated write. */
+  private void writes(JsonGenerator json, long versionBefore) throws IOException {
+    long version = versionBefore;
+    for (Key key : keys) {
+      json.writeStartObject();
+      json.writeStringField("key", key.toString());
+      json.writeNumberField("version", ++version);
+      json.writeEndObject();
+    }
+  }
+
+  @Override
+  public Problem refused(Refusal refusal, Exchange exchange) {
+    Problem problem = WriteResponses.refused(refusal, exchange, weak.contains(refusal.place()));
+    return refusal.place() == 0 ? problem : problem.number("item", refusal.place());
+  }
+}

@@ -1,0 +1,58 @@
+package io.quorate.http.keys;
+
+import io.quorate.core.data.Key;
+import io.quorate.core.store.KeyPage;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.AsyncResponse;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.text.JsonText;
+import io.quorate.replication.api.Replica;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A page of keys as JSON. */
+final class KeyListResponse {
+
+  private KeyListResponse() {}
+
+  /**
+   * Reads the page and answers with what {@code shown} makes of it. If too many writes interfere,
+   * the loop that owns the store reads the page, because nothing changes there meanwhile.
+   */
+  static void read(
+      Exchange exchange, Replica replica, KeyListRequest asked, Function<KeyPage, Response> shown) {
+    KeyPage page = asked.pageAtOneMoment(replica.store());
+    if (page != null) {
+      exchange.respond(shown.apply(page));
+    } else {
+      AsyncResponse.answer(
+          exchange,
+          replica
+              .node()
+              .readOnEventLoop(
+                  store ->
+                      store.isPartial()
+                          ? Optional.<KeyPage>empty()
+                          : Optional.of(asked.page(store))),
+          still -> still.map(shown).orElseGet(() -> FollowerRead.notCaughtUp(replica)));
+    }
+  }
+
+  static Response of(KeyPage page) {
+    return Response.json(
+        JsonText.object(
+            json -> {
+              json.writeArrayFieldStart("keys");
+              for (KeyPage.Item item : page.items()) {
+                json.writeStartObject();
+                json.writeStringField("key", item.key().toString());
+                json.writeNumberField("version", item.entry().version());
+                json.writeNumberField("epoch", item.entry().epoch());
+                json.writeEndObject();
+              }
+              json.writeEndArray();
+              Key next = page.next();
+              JsonText.field(json, "next", next == null ? null : next.toString());
+            }));
+  }
+}

@@ -1,0 +1,116 @@
+package io.quorate.http.keys;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.util.AsciiString;
+import io.quorate.core.data.Key;
+import io.quorate.core.leader.Condition;
+import io.quorate.core.store.Entry;
+import io.quorate.core.store.Store;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Problem;
+import io.quorate.http.text.Accepted;
+import io.quorate.http.text.JsonText;
+import io.quorate.http.text.LargeObject;
+import io.quorate.http.text.PercentCode;
+import io.quorate.http.text.ValueText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/** The answers to reads of a key. */
+public final class KeyResponses {
+
+  private static final AsciiString VARY =
+      Response.field(HttpHeaderNames.VARY, HttpHeaderNames.ACCEPT);
+  private static final AsciiString VALUE_FIELDS =
+      VARY.concat(Response.field(AsciiString.cached("x-content-type-options"), "nosniff"));
+
+  /** A longer value is converted to JSON while it is sent. */
+  public static final int MOST_BYTES_AT_ONCE = 64 << 10;
+
+  /** JSON made in one turn: well under a millisecond, because there may be many readers. */
+  private static final int PIECE_BYTES = 48 << 10;
+
+  private KeyResponses() {}
+
+  /**
+   * The value of the entry, as its bytes or as JSON; 404 if the entry is null or a tombstone; 412
+   * or 304 if the condition does not hold.
+   */
+  static Response of(Exchange exchange, ReadRequest read, @Nullable Entry entry, Store store) {
+    Condition condition = read.condition();
+    if (!condition.matches(entry)) {
+      return unmet(condition, entry).toResponse().with(VARY);
+    }
+    if (entry != null && !condition.matchesNone(entry)) {
+      return Response.notModified(entry.revision()).with(VARY);
+    }
+    return of(exchange, read.key(), entry, store);
+  }
+
+  private static Problem unmet(Condition condition, @Nullable Entry entry) {
+    Problem problem =
+        Problem.of(
+            HttpResponseStatus.PRECONDITION_FAILED,
+            "the key does not meet the condition on this node"
+                + (condition.matchIsWeak() ? WriteResponses.WEAK_TAG : ""));
+    return entry == null || entry.isTombstone() ? problem : problem.etag(entry.revision());
+  }
+
+  private static Response of(Exchange exchange, Key key, @Nullable Entry entry, Store store) {
+    byte[] value = entry == null ? null : entry.value();
+    if (entry == null || value == null) {
+      return Problem.notFound("this node has no such key").toResponse().with(VARY);
+    }
+    boolean json = Accepted.json(exchange.headers().getAll(HttpHeaderNames.ACCEPT));
+    if (json && value.length > MOST_BYTES_AT_ONCE) {
+      return Response.ofParts(Response.JSON, new Pieces(largeJson(key, entry, value, store)))
+          .of(entry.revision())
+          .with(VALUE_FIELDS);
+    }
+    return new Response(
+        HttpResponseStatus.OK,
+        json ? Response.JSON : Response.OCTETS,
+        entry.revision(),
+        VALUE_FIELDS,
+        Unpooled.wrappedBuffer(json ? json(key, entry, value, store) : value));
+  }
+
+  private static byte[] json(Key key, Entry entry, byte[] value, Store store) {
+    return JsonText.object(
+        json -> {
+          json.writeStringField("key", key.toString());
+          value(json, value);
+          writeFacts(json, entry, store);
+        });
+  }
+
+  private static LargeObject largeJson(Key key, Entry entry, byte[] value, Store store) {
+    return new LargeObject(
+        JsonText.beginning(json -> json.writeStringField("key", key.toString())),
+        new ValueText(value, PIECE_BYTES),
+        JsonText.ending(json -> writeFacts(json, entry, store)));
+  }
+
+  private static void writeFacts(JsonGenerator json, Entry entry, Store store) throws IOException {
+    json.writeNumberField("version", entry.version());
+    json.writeNumberField("epoch", entry.epoch());
+    if (entry.expiresAtMillis() != 0) {
+      json.writeNumberField("expires_at_ms", store.wallMillis(entry.expiresAtMillis()));
+    }
+  }
+
+  /** Writes the value as {@code value} if it is UTF-8, otherwise as {@code value_base64}. */
+  public static void value(JsonGenerator json, byte[] value) throws IOException {
+    if (PercentCode.isUtf8(value)) {
+      json.writeFieldName("value");
+      json.writeString(new String(value, StandardCharsets.UTF_8));
+    } else {
+      json.writeBinaryField("value_base64", value);
+    }
+  }
+}

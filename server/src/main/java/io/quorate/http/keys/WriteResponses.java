@@ -1,0 +1,195 @@
+package io.quorate.http.keys;
+
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.util.AsciiString;
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Refusal;
+import io.quorate.core.data.Revision;
+import io.quorate.core.leader.Waiter;
+import io.quorate.core.leader.Write;
+import io.quorate.core.store.Store;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Paths;
+import io.quorate.http.exchange.Problem;
+import io.quorate.http.exchange.RequestOutcome;
+import io.quorate.http.text.AsciiText;
+import io.quorate.http.text.JsonText;
+
+/** Tells a client how its write ended, as docs/api/failed-writes.md describes. */
+final class WriteResponses {
+
+  private static final AsciiString KEY = AsciiString.cached("{\"key\":\"");
+  private static final AsciiString VERSION = AsciiString.cached("\",\"version\":");
+  private static final AsciiString EPOCH = AsciiString.cached(",\"epoch\":");
+  private static final AsciiString ACKS = AsciiString.cached(",\"acks\":");
+  private static final AsciiString REQUIRED = AsciiString.cached(",\"required\":");
+  private static final AsciiString EXPIRES = AsciiString.cached(",\"expires_at_ms\":");
+
+  /** Says that the answer is the one to an earlier request with the same idempotency key. */
+  static final AsciiString REPLAYED =
+      Response.field(AsciiString.cached("idempotency-replayed"), "true");
+
+  private WriteResponses() {}
+
+  /** Added to a failed condition: a client that retries with the current weak tag must know. */
+  static final String WEAK_TAG =
+      "; it contains a weak tag (W/), which never matches: send the tag without W/";
+
+  /**
+   * The answers to the client of a PUT or DELETE in this store.
+   *
+   * @param weak whether its condition has weak tags
+   */
+  static WritingClient.Words ofKey(Store store, boolean weak) {
+    return new WritingClient.Words() {
+      @Override
+      public byte[] confirmed(Write write) {
+        return json(write, store);
+      }
+
+      @Override
+      public Problem refused(Refusal refusal, Exchange exchange) {
+        return WriteResponses.refused(refusal, exchange, weak);
+      }
+    };
+  }
+
+  /**
+   * The answer to a write that got a version. On the leader's loop, which owns the write.
+   *
+   * @param words make the body for a confirmed write
+   */
+  static Response answered(Write write, Waiter.Outcome answer, WritingClient.Words words) {
+    return switch (answer) {
+      case CONFIRMED -> confirmed(write, words);
+      case UNCONFIRMED -> unconfirmed(write);
+      case UNKNOWN -> unknown(write);
+    };
+  }
+
+  /**
+   * The answer to a write that got no version.
+   *
+   * @param weak whether the condition has weak tags; only matters if it does not hold
+   */
+  static Problem refused(Refusal refusal, Exchange exchange, boolean weak) {
+    HttpResponseStatus status =
+        switch (refusal.kind()) {
+          case MOVED ->
+              refusal.location() == null
+                  ? HttpResponseStatus.SERVICE_UNAVAILABLE
+                  : HttpResponseStatus.TEMPORARY_REDIRECT;
+          case CONDITION_UNMET -> HttpResponseStatus.PRECONDITION_FAILED;
+          case OTHER_PAYLOAD -> HttpResponseStatus.UNPROCESSABLE_ENTITY;
+          // It was possible when the request was read: a node has left since.
+          case IMPOSSIBLE_QUORUM -> HttpResponseStatus.SERVICE_UNAVAILABLE;
+          case NOT_LEADING, TOO_FEW_CONNECTED, CONDITION_UNCERTAIN ->
+              HttpResponseStatus.SERVICE_UNAVAILABLE;
+          case TOO_MANY_WAITING, TOO_MANY_RECEIPTS -> HttpResponseStatus.TOO_MANY_REQUESTS;
+          case STORE_FULL, DISK_FULL -> HttpResponseStatus.INSUFFICIENT_STORAGE;
+        };
+    boolean namesWeakTag = weak && refusal.kind() == Refusal.Kind.CONDITION_UNMET;
+    Problem problem =
+        Problem.of(status, namesWeakTag ? refusal.reason() + WEAK_TAG : refusal.reason())
+            .counted(outcomeOf(refusal));
+    String location = refusal.location();
+    if (location != null) {
+      problem.header(HttpHeaderNames.LOCATION, exchange.at(location));
+    }
+    Revision token = refusal.revision();
+    if (token == null) {
+      return problem;
+    }
+    return refusal.kind() == Refusal.Kind.OTHER_PAYLOAD
+        ? problem.number("version", token.version()).number("epoch", token.epoch())
+        : problem.etag(token);
+  }
+
+  private static RequestOutcome outcomeOf(Refusal refusal) {
+    return switch (refusal.kind()) {
+      case MOVED ->
+          refusal.location() == null ? RequestOutcome.NOT_LEADING : RequestOutcome.REDIRECTED;
+      case IMPOSSIBLE_QUORUM -> RequestOutcome.UNAVAILABLE;
+      case NOT_LEADING -> RequestOutcome.NOT_LEADING;
+      case TOO_FEW_CONNECTED -> RequestOutcome.TOO_FEW_CONNECTED;
+      case TOO_MANY_WAITING, TOO_MANY_RECEIPTS -> RequestOutcome.TOO_MANY_WAITING;
+      case OTHER_PAYLOAD -> RequestOutcome.BAD_REQUEST;
+      case STORE_FULL -> RequestOutcome.STORE_FULL;
+      case DISK_FULL -> RequestOutcome.DISK_FULL;
+      case CONDITION_UNMET -> RequestOutcome.CONDITION_UNMET;
+      case CONDITION_UNCERTAIN -> RequestOutcome.CONDITION_UNCERTAIN;
+    };
+  }
+
+  private static Response confirmed(Write write, WritingClient.Words words) {
+    return new Response(
+        HttpResponseStatus.OK,
+        Response.JSON,
+        write.last().revision(),
+        AsciiString.EMPTY_STRING,
+        Unpooled.wrappedBuffer(words.confirmed(write)));
+  }
+
+  private static Response unconfirmed(Write write) {
+    return withFacts(
+            write,
+            Problem.of(
+                HttpResponseStatus.GATEWAY_TIMEOUT,
+                "the write timed out with "
+                    + write.acknowledgements()
+                    + " of "
+                    + write.required()
+                    + " acknowledgements; the write is still being replicated and may yet be"
+                    + " confirmed"),
+            Problem.Outcome.UNCONFIRMED)
+        .header(HttpHeaderNames.LOCATION, Paths.WRITES + write.last().revision())
+        .toResponse();
+  }
+
+  private static Response unknown(Write write) {
+    return withFacts(
+            write,
+            Problem.unavailable(
+                "this node stopped leading before the quorum confirmed the write; whether it"
+                    + " stays is unknown"),
+            Problem.Outcome.UNKNOWN)
+        .counted(RequestOutcome.UNKNOWN)
+        .toResponse();
+  }
+
+  private static Problem withFacts(Write write, Problem problem, Problem.Outcome outcome) {
+    return problem
+        .outcome(outcome)
+        .number("acked", write.acknowledgements())
+        .number("required", write.required())
+        .number("version", write.version())
+        .number("epoch", write.last().epoch());
+  }
+
+  /** Built by hand, because it is most of what a loaded leader sends. */
+  private static byte[] json(Write write, Store store) {
+    Mutation mutation = write.last();
+    AsciiText text = AsciiText.begin().add(KEY).add(quoted(mutation.key()));
+    text.add(VERSION).add(mutation.version()).add(EPOCH).add(mutation.epoch());
+    text.add(ACKS).add(write.acknowledgements()).add(REQUIRED).add(write.required());
+    long expiresAtMillis = mutation.attributes().expiresAtMillis();
+    if (expiresAtMillis != 0) {
+      text.add(EXPIRES).add(store.wallMillis(expiresAtMillis));
+    }
+    return text.add('}').toBytes();
+  }
+
+  private static byte[] quoted(Key key) {
+    byte[] bytes = key.bytes();
+    for (byte b : bytes) {
+      if (b < ' ' || b == '"' || b == '\\') {
+        return JsonText.quoted(key.toString());
+      }
+    }
+    return bytes;
+  }
+}

@@ -1,0 +1,50 @@
+package io.quorate.http.request;
+
+import io.netty.channel.ChannelHandler.Sharable;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Problem;
+import io.quorate.http.exchange.ReceivedBytes;
+import io.quorate.http.exchange.RequestOutcome;
+
+/**
+ * Refuses a body before any of it is read, if its declared length exceeds the limit of its route or
+ * the memory that is free now.
+ */
+@Sharable
+public final class BodyLimitHandler extends ChannelInboundHandlerAdapter {
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object message) {
+    if (message instanceof Exchange exchange) {
+      ReceivedBytes budget = exchange.match().budget();
+      if (exchange.declaredLength() > exchange.match().maxBodyBytes()) {
+        exchange.respond(refusal(exchange).closing());
+        return;
+      }
+      if (budget != null && !budget.fits(exchange.declaredLength())) {
+        exchange.respond(overBudget(exchange).closing());
+        return;
+      }
+    }
+    ctx.fireChannelRead(message);
+  }
+
+  static Response refusal(Exchange exchange) {
+    return exchange.refusal(
+        Problem.of(
+            HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
+            "the body is longer than "
+                + exchange.match().maxBodyBytes()
+                + " bytes, which is the limit"));
+  }
+
+  public static Response overBudget(Exchange exchange) {
+    return exchange.refusal(
+        Problem.unavailable("this node is receiving as many bytes of request bodies as it may hold")
+            .counted(RequestOutcome.BODIES_FULL));
+  }
+}

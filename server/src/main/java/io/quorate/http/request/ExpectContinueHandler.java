@@ -1,0 +1,48 @@
+package io.quorate.http.request;
+
+import io.netty.channel.ChannelHandler.Sharable;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Problem;
+import io.quorate.http.text.PercentCode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves {@code Expect: 100-continue}. A request that would be refused with any body is refused
+ * before the body is sent; any other is told to go on.
+ */
+@Sharable
+public final class ExpectContinueHandler extends ChannelInboundHandlerAdapter {
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object message) {
+    if (message instanceof Exchange exchange
+        && exchange.head().protocolVersion().isKeepAliveDefault()) {
+      String expected = exchange.headers().get(HttpHeaderNames.EXPECT);
+      Response refusal = expected == null ? null : refusal(exchange, expected);
+      if (refusal != null) {
+        exchange.respond(refusal.closing());
+        return;
+      }
+      if (expected != null && exchange.announcesBody()) {
+        exchange.askForBody();
+      }
+    }
+    ctx.fireChannelRead(message);
+  }
+
+  private static @Nullable Response refusal(Exchange exchange, String expected) {
+    if (!HttpHeaderValues.CONTINUE.contentEqualsIgnoreCase(expected)) {
+      return exchange.refusal(
+          Problem.of(
+              HttpResponseStatus.EXPECTATION_FAILED,
+              "Expect: " + PercentCode.shown(expected) + ": it takes 100-continue"));
+    }
+    return exchange.match().action().refusedWithoutBody(exchange);
+  }
+}

@@ -1,0 +1,104 @@
+package io.quorate.http.request;
+
+import io.netty.channel.ChannelHandler.Sharable;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Problem;
+import io.quorate.http.text.HostName;
+import io.quorate.http.text.PercentCode;
+import io.quorate.http.text.Target;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses requests whose head breaks HTTP/1.1 (RFC 9112) or a limit. It is then uncertain where the
+ * request ends, so the connection is closed after the refusal.
+ */
+@Sharable
+public final class HeadValidationHandler extends ChannelInboundHandlerAdapter {
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object message) {
+    Problem broken = message instanceof Exchange exchange ? broken(exchange.head()) : null;
+    if (broken == null) {
+      ctx.fireChannelRead(message);
+    } else {
+      ((Exchange) message).respond(broken.outcome(Problem.Outcome.NOT_APPLIED).toResponse().closing());
+    }
+  }
+
+  private static @Nullable Problem broken(HttpRequest head) {
+    if (head.decoderResult().isFailure()) {
+      return undecoded(head.decoderResult().cause());
+    }
+    HttpVersion version = head.protocolVersion();
+    if (version.majorVersion() != 1 || !version.protocolName().equals("HTTP")) {
+      return Problem.badRequest(
+          "the request uses " + version.text() + "; this node supports HTTP/1.1 and HTTP/1.0");
+    }
+    if (head.uri().indexOf('#') >= 0) {
+      return Problem.badRequest(
+          "the target "
+              + PercentCode.shown(head.uri())
+              + " contains a #; write it percent-encoded, as %23");
+    }
+    if (!Target.mayBe(head.method(), head.uri())) {
+      return Problem.badRequest(
+          "the target "
+              + PercentCode.shown(head.uri())
+              + " is not valid; it must be a path, or http:// or https:// with a host and a path");
+    }
+    return brokenField(version, head.headers());
+  }
+
+  private static @Nullable Problem brokenField(HttpVersion version, HttpHeaders headers) {
+    int hosts = count(headers, HttpHeaderNames.HOST);
+    if (hosts > 1 || (hosts == 0 && version.isKeepAliveDefault())) {
+      return Problem.badRequest("the request has " + hosts + " Host fields; it must have one");
+    }
+    String host = headers.get(HttpHeaderNames.HOST);
+    if (host != null && !HostName.is(host)) {
+      return Problem.badRequest(
+          "Host: "
+              + PercentCode.shown(host)
+              + ": it takes a host, optionally with a colon and a port");
+    }
+    String coding = headers.get(HttpHeaderNames.TRANSFER_ENCODING);
+    if (coding != null
+        && (count(headers, HttpHeaderNames.TRANSFER_ENCODING) > 1
+            || !HttpHeaderValues.CHUNKED.contentEqualsIgnoreCase(coding.trim()))) {
+      return Problem.of(
+          HttpResponseStatus.NOT_IMPLEMENTED,
+          "Transfer-Encoding " + PercentCode.shown(coding) + ": only chunked is supported");
+    }
+    return null;
+  }
+
+  private static int count(HttpHeaders headers, CharSequence name) {
+    List<String> values = headers.getAll(name);
+    return values.size();
+  }
+
+  private static Problem undecoded(@Nullable Throwable cause) {
+    if (cause instanceof TooLongHttpLineException) {
+      return Problem.of(
+          HttpResponseStatus.REQUEST_URI_TOO_LONG,
+          "the request line is longer than this node accepts");
+    }
+    if (cause instanceof TooLongHttpHeaderException) {
+      return Problem.of(
+          HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE,
+          "the header fields are longer than this node accepts");
+    }
+    return BrokenRequest.problem(cause, "the request is not valid HTTP/1.1 (RFC 9112)");
+  }
+}

@@ -1,0 +1,97 @@
+package io.quorate.http.wire;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler.Sharable;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.util.AttributeKey;
+import io.netty.util.ReferenceCountUtil;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.HttpCounts;
+import io.quorate.http.exchange.Problem;
+import io.quorate.http.text.AsciiText;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Counts the connections of a server. One beyond the limit is answered 503 and closed; if many are
+ * being refused like this already, it is closed without an answer. Where clients may speak TLS, the
+ * answer waits for their first request.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // what fails is seen as the channel closing
+@Sharable
+public final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
+
+  private static final int TOLD_AT_A_TIME = 64;
+  private static final AttributeKey<Boolean> REFUSED =
+      AttributeKey.valueOf(ConnectionLimitHandler.class, "refused");
+
+  private final int maxConnections;
+
+  /** How long to wait for the first request; 0 to answer at once. */
+  private final long waitNanos;
+
+  private final Framing framing;
+  private final HttpCounts counts;
+
+  /**
+   * @param waitNanos how long to wait for the first request of a connection beyond the limit; 0 to
+   *     answer at once
+   */
+  public ConnectionLimitHandler(int maxConnections, long waitNanos, Framing framing, HttpCounts counts) {
+    this.framing = framing;
+    this.maxConnections = maxConnections;
+    this.waitNanos = waitNanos;
+    this.counts = counts;
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext ctx) {
+    int count = counts.connections.incrementAndGet();
+    if (count <= maxConnections) {
+      ctx.fireChannelActive();
+      return;
+    }
+    counts.refusedConnections.increment();
+    ctx.channel().attr(REFUSED).set(true);
+    if (count - maxConnections > TOLD_AT_A_TIME) {
+      ctx.channel().unsafe().closeForcibly();
+      channelInactive(ctx);
+    } else if (waitNanos == 0) {
+      refuse(ctx);
+    } else {
+      ctx.executor().schedule(() -> ctx.close(), waitNanos, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void refuse(ChannelHandlerContext ctx) {
+    ctx.writeAndFlush(refusal()).addListener(ChannelFutureListener.CLOSE);
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext ctx) {
+    counts.connections.decrementAndGet();
+    ctx.fireChannelInactive();
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object message) {
+    if (ctx.channel().hasAttr(REFUSED)) {
+      ReferenceCountUtil.release(message);
+      if (waitNanos > 0 && Boolean.TRUE.equals(ctx.channel().attr(REFUSED).getAndSet(false))) {
+        refuse(ctx);
+      }
+    } else {
+      ctx.fireChannelRead(message);
+    }
+  }
+
+  private ByteBuf refusal() {
+    Response answer =
+        Problem.unavailable(maxConnections + " connections are open, which is the limit").toResponse();
+    AsciiText head = AsciiText.begin();
+    framing.closingHead(head, answer);
+    return Unpooled.wrappedBuffer(Unpooled.wrappedBuffer(head.toBytes()), answer.body());
+  }
+}

@@ -1,0 +1,31 @@
+package io.quorate.http.wire;
+
+import io.netty.channel.ChannelHandler.Sharable;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Problem;
+
+/** Refuses requests beyond the limits of the node, before their bodies are read. */
+@Sharable
+public final class LoadLimitHandler extends ChannelInboundHandlerAdapter {
+
+  private final NodeLoad load;
+
+  public LoadLimitHandler(NodeLoad load) {
+    this.load = load;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object message) {
+    Problem problem = message instanceof Exchange exchange ? load.refusal(exchange) : null;
+    if (problem == null) {
+      ctx.fireChannelRead(message);
+      return;
+    }
+    Exchange exchange = (Exchange) message;
+    Response refusal = exchange.refusal(problem);
+    exchange.respond(exchange.announcesBody() ? refusal.closing() : refusal);
+  }
+}

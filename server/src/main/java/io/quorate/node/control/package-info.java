@@ -1,0 +1,5 @@
+/** What a node does by itself through the HTTP API of other nodes. */
+@NullMarked
+package io.quorate.node.control;
+
+import org.jspecify.annotations.NullMarked;

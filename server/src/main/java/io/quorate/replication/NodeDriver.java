@@ -1,0 +1,361 @@
+package io.quorate.replication;
+
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.quorate.access.Credentials;
+import io.quorate.core.Node;
+import io.quorate.core.data.Heartbeat;
+import io.quorate.core.data.Membership;
+import io.quorate.core.data.JointConfig;
+import io.quorate.core.identity.ClusterIdentity;
+import io.quorate.core.leader.Leader;
+import io.quorate.core.state.NodeSettings;
+import io.quorate.core.state.NodeState;
+import io.quorate.core.state.ServingState;
+import io.quorate.core.store.Store;
+import io.quorate.replication.api.Failover;
+import io.quorate.replication.api.Fatal;
+import io.quorate.replication.api.HttpUrl;
+import io.quorate.replication.api.Identity;
+import io.quorate.replication.api.NodeServices;
+import io.quorate.replication.api.NodeStatus;
+import io.quorate.replication.api.Replica;
+import io.quorate.replication.api.Settings;
+import io.quorate.replication.convergence.Digests;
+import io.quorate.replication.format.LeaderInfo;
+import io.quorate.replication.link.FollowerLink;
+import io.quorate.replication.link.Links;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a node's core, whatever its role: gives the core the time, the links and the disk, passes
+ * other nodes' requests to the core's loop, and shows clients the current role.
+ *
+ * <pre>
+ *  owned by the loop        core, links, pools, injected delays
+ *  read by any thread       the store; what each role shows (volatile, written by the loop)
+ *  on threads of their own  the log, digests, comparisons, snapshots, name look-ups
+ * </pre>
+ */
+public final class NodeDriver {
+
+  private static final Logger LOG = LoggerFactory.getLogger(NodeDriver.class);
+
+  private static final long TICK_MILLIS = 20;
+
+  private final Identity identity;
+  private final EventLoop loop;
+  private final Persistence persistence;
+  private final NodeSettings terms;
+  private final Failover failover;
+  private final Links links;
+  private final Node core;
+  private final PeerRequestDispatcher requests;
+  private final long writeTimeoutNanos;
+
+  private final Digests digests;
+  private final StateExport export;
+  private final Watches watches;
+
+  private final PeerProblems problems;
+  private final RolePublisher publisher;
+  private final NodeServices services;
+
+  private @Nullable Future<?> ticking;
+
+  /**
+   * Does nothing before {@link #start}.
+   *
+   * @param loop owns the core
+   * @param state the node's stored state, or an uninitialised one
+   * @param credentials shown to other nodes
+   * @param failover the same as in {@code terms}
+   * @param settings used if the node is configured to lead, and for links before it leads
+   * @param seed for the injected delays
+   * @param serving receives the role to show to clients, at the start and at every change
+   */
+  public NodeDriver(
+      Identity identity,
+      EventLoop loop,
+      Class<? extends Channel> channelType,
+      NodeSettings terms,
+      Credentials credentials,
+      Failover failover,
+      NodeState state,
+      Persistence persistence,
+      Settings settings,
+      int linkConnections,
+      long seed,
+      Consumer<Replica> serving) {
+    this.identity = identity;
+    this.loop = loop;
+    this.persistence = persistence;
+    this.terms = terms;
+    this.failover = failover;
+
+    this.writeTimeoutNanos = settings.writeTimeoutNanos();
+    this.links =
+        new Links(
+            loop,
+            channelType,
+            identity,
+            credentials,
+            failover,
+            linkConnections,
+            terms.limits().linkTimeoutNanos(),
+            settings,
+            seed);
+
+    this.core = new Node(terms, state, links, this::onTransition, System.nanoTime());
+    this.digests = new Digests(loop, core);
+    this.export = new StateExport(loop, core, terms.minWriteQuorum());
+    this.watches = new Watches(loop, core);
+    this.problems = new PeerProblems(identity);
+    this.requests =
+        new PeerRequestDispatcher(
+            loop, core, identity, digests, this::noteFollowing, this::heard, failover, problems);
+    this.publisher = new RolePublisher(this, failover, serving);
+    this.services = new LocalServices(this, export);
+    links.serve(core);
+  }
+
+  /** Starts as leader, candidate or follower. Completes once clients are shown the role. */
+  public CompletionStage<Void> start() {
+    return CompletableFuture.runAsync(
+        () -> {
+          core.start(System.nanoTime());
+          publisher.start();
+          ticking = loop.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        },
+        loop);
+  }
+
+  private void onTransition() {
+    publisher.onTransition();
+  }
+
+  /** Updates what other threads read of the core. Runs on the loop. */
+  void note() {
+    publisher.refresh();
+  }
+
+  /** What the node offers in every role. */
+  public NodeServices services() {
+    return services;
+  }
+
+  /** The epoch that this node has entered; 0 before the first. Any thread may call. */
+  public long epoch() {
+    return publisher.epoch();
+  }
+
+  RolePublisher publisher() {
+    return publisher;
+  }
+
+  boolean isDurable() {
+    return terms.durable();
+  }
+
+  private void tick() {
+    try {
+      long now = System.nanoTime();
+      core.tick(now);
+      links.expire(now);
+      persistence.tick(core.state());
+      watches.tick(now);
+      if (core.state().isUninitialised()) {
+        problems.checkOwnList(now);
+      }
+      note();
+      if (publisher.published() instanceof LeaderNode leading) {
+        leading.tick(now);
+      }
+      export.look(now);
+    } catch (Throwable bug) {
+      // A periodic task that throws never runs again, and then no deadline would ever expire.
+      Fatal.check(bug);
+      LOG.error("the node's tick failed", bug);
+    }
+  }
+
+  /** Whether it leads, or hears a leader that has no learner. Runs on the loop. */
+  public boolean isSettled() {
+    Membership members = core.state().membership();
+    boolean anyLearns = members != null && members.config().learner() != JointConfig.NOBODY;
+    return core.leader() != null || (core.hearsLeader(System.nanoTime()) && !anyLearns);
+  }
+
+  /**
+   * The URL that this node's data belongs to, if it neither serves nor hears a leader. Runs on the
+   * loop.
+   */
+  public @Nullable String unreachedUrl() {
+    Membership members = core.state().membership();
+    return members != null && core.isLastResort(System.nanoTime()) && !members.isRemoved()
+        ? members.urls().get(members.self())
+        : null;
+  }
+
+  private void noteFollowing(LeaderInfo card) {
+    LOG.info("following {} of epoch {}", card.id(), core.state().votedFor().epoch());
+  }
+
+  /** The log is persisted through this position. Any thread may call. */
+  public void persisted(long position) {
+    loop.execute(
+        () -> {
+          core.onPersisted(position, System.nanoTime());
+          if (publisher.published() instanceof LeaderNode leading) {
+            leading.note(System.nanoTime());
+          }
+        });
+  }
+
+  /**
+   * Hands the leadership to a follower that has caught up, if nodes elect their leaders. Completes
+   * when another node leads, or when none can take over now.
+   */
+  public CompletionStage<Void> handOver() {
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    loop.execute(
+        () -> {
+          long now = System.nanoTime();
+          Leader leading = core.leader();
+          int heir =
+              leading == null || !core.view().automaticFailover()
+                  ? JointConfig.NOBODY
+                  : leading.followers().transferTarget(now);
+          if (heir == JointConfig.NOBODY) {
+            ended.complete(null);
+          } else {
+            long deadline = now + terms.limits().linkTimeoutNanos();
+            core.switchOver(heir, deadline, outcome -> ended.complete(null), now);
+          }
+        });
+    return ended;
+  }
+
+  /** Stops the node and tells every waiting client that its outcome is unknown, then completes. */
+  public CompletionStage<Void> stop() {
+    return CompletableFuture.runAsync(
+        () -> {
+          if (publisher.published() instanceof LeaderNode leading) {
+            leading.end(ServingState.Basic.STOPPING);
+          }
+          core.stop();
+          watches.stop();
+          note();
+          export.stop(System.nanoTime());
+          if (ticking != null) {
+            ticking.cancel(false);
+          }
+        },
+        loop);
+  }
+
+  /** The core has handled another node's request. */
+  private void heard() {
+    if (publisher.published() instanceof FollowerNode following) {
+      following.noteCaughtUp();
+    }
+    export.look(System.nanoTime());
+  }
+
+  /** Why this node does not fit with its peers; null if nothing is known. Runs on the loop. */
+  @Nullable String peerProblem() {
+    String problem = problems.latest(System.nanoTime());
+    return problem != null
+        ? problem
+        : links.present().stream()
+            .map(FollowerLink::conflict)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
+  }
+
+  /** The cluster's ID; null until it is binding. Any thread may call. */
+  public @Nullable String clusterId() {
+    ClusterIdentity cluster = core.state().cluster().get();
+    return cluster.isBinding() ? cluster.hex() : null;
+  }
+
+  long writeTimeoutNanos() {
+    return writeTimeoutNanos;
+  }
+
+  NodeStatus.Standing standing(
+      @Nullable Long leaseLeftNanos, @Nullable Boolean served, @Nullable Integer spareNodes) {
+    NodeState state = core.state();
+    return new NodeStatus.Standing(
+        state.epochState().unclean(),
+        state.votedFor().epoch(),
+        terms.minWriteQuorum(),
+        terms.leaseNanos(),
+        leaseLeftNanos,
+        served,
+        failover.isAutomatic(),
+        spareNodes,
+        clusterId());
+  }
+
+  <T> CompletionStage<T> onLoop(Supplier<T> read) {
+    return CompletableFuture.supplyAsync(read, loop);
+  }
+
+  int minWriteQuorum() {
+    return terms.minWriteQuorum();
+  }
+
+  /** Why the node at this URL cannot come; empty once it has answered. Runs on the loop. */
+  CompletionStage<Optional<String>> arrival(HttpUrl newcomer, long deadlineNanos) {
+    Heartbeat asking = Heartbeat.preVote(terms.minWriteQuorum(), terms.leaseNanos());
+    return links.arrival(newcomer, asking, deadlineNanos);
+  }
+
+  Store store() {
+    return core.store();
+  }
+
+  Node core() {
+    return core;
+  }
+
+  EventLoop loop() {
+    return loop;
+  }
+
+  Links links() {
+    return links;
+  }
+
+  Identity identity() {
+    return identity;
+  }
+
+  Persistence persistence() {
+    return persistence;
+  }
+
+  PeerRequestDispatcher requests() {
+    return requests;
+  }
+
+  Watches watches() {
+    return watches;
+  }
+
+  Digests digests() {
+    return digests;
+  }
+}

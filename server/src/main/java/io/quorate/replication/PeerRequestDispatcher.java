@@ -1,0 +1,252 @@
+package io.quorate.replication;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.CorruptedFrameException;
+import io.quorate.core.Node;
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Reply;
+import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.identity.ClusterHeader;
+import io.quorate.replication.api.Failover;
+import io.quorate.replication.api.Identity;
+import io.quorate.replication.api.NodeServices;
+import io.quorate.replication.api.NodeServices.ReplicationResponse;
+import io.quorate.replication.convergence.DigestFormat;
+import io.quorate.replication.convergence.Digests;
+import io.quorate.replication.format.Bytes;
+import io.quorate.replication.format.Formats;
+import io.quorate.replication.format.LeaderInfo;
+import io.quorate.replication.format.ReplicationFormat;
+import io.quorate.replication.format.ReplicationFormat.HeartbeatMessage;
+import io.quorate.replication.format.ReplyFormat;
+import io.quorate.replication.format.ReplyFormat.SentReply;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Passes other nodes' requests to the core's loop, and encodes its replies. */
+final class PeerRequestDispatcher {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PeerRequestDispatcher.class);
+
+  private final EventLoop loop;
+  private final Node core;
+  private final Identity identity;
+  private final Consumer<LeaderInfo> followed;
+  private final Digests digests;
+  private final Runnable heard;
+  private final Failover failover;
+  private final PeerProblems problems;
+
+  /** The leader that last made contact; null before the first. Written by the loop. */
+  private volatile @Nullable LeaderInfo leader;
+
+  /** The last cluster header and its meaning: nearly all requests repeat it. */
+  private String lastHeaderText = "";
+
+  private @Nullable ClusterHeader lastHeader;
+
+  /**
+   * @param followed called when this node starts to follow another leader
+   * @param heard called after each request to the core, which may have changed the state
+   */
+  PeerRequestDispatcher(
+      EventLoop loop,
+      Node core,
+      Identity identity,
+      Digests digests,
+      Consumer<LeaderInfo> followed,
+      Runnable heard,
+      Failover failover,
+      PeerProblems problems) {
+    this.problems = problems;
+    this.loop = loop;
+    this.core = core;
+    this.identity = identity;
+    this.followed = followed;
+    this.digests = digests;
+    this.heard = heard;
+    this.failover = failover;
+  }
+
+  CompletionStage<ReplicationResponse> answer(
+      String path, @Nullable String formats, @Nullable String cluster, ByteBuf body) {
+    if (loop.inEventLoop()) {
+      return answerHere(path, formats, cluster, body);
+    }
+    return CompletableFuture.supplyAsync(() -> answerHere(path, formats, cluster, body), loop)
+        .thenCompose(Function.identity());
+  }
+
+  private CompletionStage<ReplicationResponse> answerHere(
+      String path, @Nullable String formats, @Nullable String cluster, ByteBuf body) {
+    assert loop.inEventLoop();
+    long now = System.nanoTime();
+    try {
+      ClusterHeader sender = parse(cluster);
+      String conflict = core.guard().checkRequest(sender);
+      if (conflict != null) {
+        return misdirected(conflict, now);
+      }
+      Answering answering =
+          new Answering(answerFormat(formats, body), ReplicationFormat.isOfElection(path));
+      switch (path) {
+        case ReplicationFormat.HEARTBEAT -> {
+          HeartbeatMessage message = ReplicationFormat.readHeartbeat(body);
+          String wrongList = core.guard().checkList(sender, message.card().members());
+          if (wrongList != null) {
+            return misdirected(wrongList, now);
+          }
+          heartbeat(message, sender, answering, now);
+        }
+        case ReplicationFormat.APPEND ->
+            core.onAppend(ReplicationFormat.readAppend(body), answering, now);
+        case ReplicationFormat.SNAPSHOT ->
+            core.onSnapshot(ReplicationFormat.readSnapshot(body), answering, now);
+        case ReplicationFormat.VOTE ->
+            core.onVoteRequest(ReplicationFormat.readVoteRequest(body), answering, now);
+        case ReplicationFormat.PULL ->
+            core.onPull(ReplicationFormat.readPull(body), answering::pulled, now);
+        case ReplicationFormat.INVITE ->
+            core.onInvite(ReplicationFormat.readInvite(body), answering, now);
+        case DigestFormat.DIGESTS -> {
+          return digests.answerSums();
+        }
+        case DigestFormat.BUCKET -> {
+          return digests.answerBucket(Bytes.need(body, 1).readUnsignedByte());
+        }
+        default -> {
+          return empty(404);
+        }
+      }
+      heard.run();
+      return answering.answered;
+    } catch (Formats.NotSpokenException otherRelease) {
+      if (formats == null) {
+        return refused(otherRelease);
+      }
+      problems.report("a node that asks this one " + Formats.nothingInCommon(formats), now);
+      ByteBuf ours = Unpooled.buffer();
+      Formats.OURS.write(ours);
+      return CompletableFuture.completedStage(new ReplicationResponse(Formats.NOT_SPOKEN, ours));
+    } catch (CorruptedFrameException malformed) {
+      return refused(malformed);
+    } finally {
+      body.release();
+    }
+  }
+
+  /** The newest format that both speak if the sender names its formats, else the request's own. */
+  private static int answerFormat(@Nullable String formats, ByteBuf body) {
+    int common = formats == null ? Formats.NONE : Formats.OURS.newestCommon(Formats.parse(formats));
+    return common == Formats.NONE && body.isReadable()
+        ? body.getUnsignedByte(body.readerIndex())
+        : common;
+  }
+
+  private @Nullable ClusterHeader parse(@Nullable String header) {
+    if (header == null) {
+      return null;
+    }
+    if (lastHeader == null || !header.equals(lastHeaderText)) {
+      lastHeader =
+          ClusterHeader.parse(header)
+              .orElseThrow(
+                  () ->
+                      new CorruptedFrameException(
+                          "its header " + ClusterHeader.NAME + " is malformed"));
+      lastHeaderText = header;
+    }
+    return lastHeader;
+  }
+
+  private CompletionStage<ReplicationResponse> misdirected(String conflict, long now) {
+    problems.report("refused another node, because this one " + conflict, now);
+    return CompletableFuture.completedStage(
+        new ReplicationResponse(
+            NodeServices.MISDIRECTED, Unpooled.copiedBuffer(conflict, StandardCharsets.UTF_8)));
+  }
+
+  private static CompletionStage<ReplicationResponse> empty(int status) {
+    return CompletableFuture.completedStage(new ReplicationResponse(status, Unpooled.EMPTY_BUFFER));
+  }
+
+  private void heartbeat(
+      HeartbeatMessage message, @Nullable ClusterHeader sender, Consumer<Reply> answer, long now) {
+    LeaderInfo card = message.card().with(leader);
+    Leadership leadership = message.heartbeat().leadership();
+    core.onHeartbeat(message.heartbeat(), card.address(), card.members(), answer, now);
+    core.onTime(leadership, message.sentMillis(), now);
+    core.guard().onHeartbeat(sender, leadership);
+    if (sender != null && sender.isBlank() && core.state().isUninitialised()) {
+      problems.checkCandidate(card.id(), card.members(), now);
+    }
+    boolean followed = core.leader() == null && core.state().votedFor().equals(leadership);
+    if (followed && leadership.epoch() > 0) {
+      note(card);
+    }
+  }
+
+  private void note(LeaderInfo card) {
+    failover.learn(card.automaticFailover());
+    LeaderInfo before = leader;
+    leader = card;
+    if (before == null || !before.id().equals(card.id())) {
+      followed.accept(card);
+    }
+  }
+
+  private static CompletionStage<ReplicationResponse> refused(CorruptedFrameException malformed) {
+    LOG.warn("refused a request of a node: {}", malformed.getMessage());
+    return empty(400);
+  }
+
+  /** The leader that last made contact; null before the first. Any thread may call. */
+  @Nullable LeaderInfo leader() {
+    return leader;
+  }
+
+  /** Encodes the core's reply, which may come only once the log has persisted the data. */
+  private final class Answering implements Consumer<Reply> {
+    private final CompletableFuture<ReplicationResponse> answered = new CompletableFuture<>();
+    private final int format;
+    private final boolean sendsTime;
+
+    Answering(int format, boolean sendsTime) {
+      this.format = format;
+      this.sendsTime = sendsTime;
+    }
+
+    @Override
+    public void accept(Reply reply) {
+      ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
+      long sentMillis = sendsTime ? core.clusterMillis(System.nanoTime()) : 0;
+      ReplyFormat.write(
+          body,
+          format,
+          new SentReply(reply, identity.id(), sentMillis, sendsTime ? failover.known() : null));
+      int status = reply.verdict() == Reply.Verdict.ACCEPTED ? 200 : 409;
+      answered.complete(
+          new ReplicationResponse(
+              status, body, sendsTime ? core.guard().responseHeader().text() : null));
+    }
+
+    void pulled(@Nullable SnapshotChunk chunk) {
+      if (chunk == null) {
+        answered.complete(new ReplicationResponse(409, Unpooled.EMPTY_BUFFER));
+        return;
+      }
+      ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
+      ReplicationFormat.writeSnapshot(body, format, chunk);
+      answered.complete(new ReplicationResponse(200, body));
+    }
+  }
+}

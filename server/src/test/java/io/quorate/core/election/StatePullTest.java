@@ -1,0 +1,63 @@
+package io.quorate.core.election;
+import io.quorate.core.follower.Follower;
+import io.quorate.core.Nowhere;
+import io.quorate.core.Cores;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.data.EpochState;
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.Reply;
+import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.data.VersionRanges;
+import io.quorate.core.state.NodeState;
+import io.quorate.core.state.RequestNumbers;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What a candidate does with its own state once it has its grants. */
+final class StatePullTest {
+
+  private static final Leadership OLD = new Leadership(1, 11);
+  private static final Leadership OWN = new Leadership(2, 22);
+  private static final ProcessIdentity PROCESS = new ProcessIdentity(1, 1);
+  private static final ProcessIdentity FURTHEST = new ProcessIdentity(2, 2);
+
+  private final NodeState state = new NodeState(1 << 20);
+  private final Follower self = new Follower(PROCESS, state, 1, 0, 0, 0);
+
+  @Test
+  void candidateIsNotCaughtUpWhileItTakesOverAnotherState() {
+    self.onHeartbeat(Cores.heartbeat(OLD, PROCESS), 0);
+    assertThat(self.isCaughtUp()).isTrue();
+    state.voteFor(OWN);
+    StatePull taking = new StatePull(state, self, OWN, List.of(furthest()), new Nowhere());
+    EpochState epochState = new EpochState(new Leadership(2, 7), 4, false, false, List.of());
+    SnapshotHead head = new SnapshotHead(epochState.leadership(), 1, 4, 0, 0, epochState);
+    SnapshotChunk first = new SnapshotChunk(head, PROCESS, 0, false, List.of());
+    assertThat(taking.awaits(first)).isTrue();
+    taking.take(first);
+    assertThat(self.isCaughtUp()).isFalse();
+  }
+
+  /** A node of an epoch that this node never entered. */
+  private static Peer furthest() {
+    Peer peer = new Peer(0, "furthest", new RequestNumbers());
+    peer.grant =
+        new Reply(
+            Reply.Verdict.ACCEPTED,
+            FURTHEST,
+            new Leadership(2, 7),
+            OWN,
+            4,
+            4,
+            true,
+            false,
+            0,
+            Reply.Install.NONE,
+            new VersionRanges());
+    return peer;
+  }
+}

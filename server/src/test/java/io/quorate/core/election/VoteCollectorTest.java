@@ -1,0 +1,102 @@
+package io.quorate.core.election;
+import io.quorate.core.follower.Follower;
+import io.quorate.core.Nowhere;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.data.Disk;
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Membership;
+import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.Reply;
+import io.quorate.core.data.VersionRanges;
+import io.quorate.core.state.NodeState;
+import io.quorate.core.state.PersistenceWaits;
+import io.quorate.core.state.RequestNumbers;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** How long the grants of other nodes count for a candidate. */
+final class VoteCollectorTest {
+
+  private static final int MIN_WRITE_QUORUM = 1;
+  private static final long LEASE_NANOS = 1_000;
+  private static final long AGAIN_NANOS = 10;
+  private static final Leadership HELD = new Leadership(1, 11);
+  private static final Leadership CANDIDATE = new Leadership(2, 22);
+
+  private final NodeState state = new NodeState(1 << 20);
+  private final Follower self =
+      new Follower(new ProcessIdentity(1, 1), state, MIN_WRITE_QUORUM, LEASE_NANOS, LEASE_NANOS, 0);
+  private final Electorate electorate =
+      new Electorate(
+          state,
+          self.process(),
+          new Membership(List.of("http://a", "http://b"), 0, 1, 0, 0),
+          MIN_WRITE_QUORUM,
+          new RequestNumbers());
+  private final Peer other = electorate.peer(0);
+  private final VoteCollector granting =
+      new VoteCollector(
+          new ElectionSettings(
+              ElectionSettings.Cause.PROMOTION,
+              false,
+              Leadership.NONE,
+              22,
+              true,
+              MIN_WRITE_QUORUM,
+              LEASE_NANOS),
+          CANDIDATE,
+          electorate,
+          self,
+          new PersistenceWaits(Disk.NONE),
+          new Nowhere(),
+          AGAIN_NANOS);
+
+  @BeforeEach
+  void ask() {
+    other.lastReply = reply(HELD);
+    granting.request(0);
+    assertThat(granting.isSelfPersisted()).isTrue();
+  }
+
+  private static Reply reply(Leadership granted) {
+    return new Reply(
+        Reply.Verdict.ACCEPTED,
+        new ProcessIdentity(2, 2),
+        HELD,
+        granted,
+        5,
+        5,
+        true,
+        false,
+        0,
+        Reply.Install.NONE,
+        new VersionRanges());
+  }
+
+  private void grants(long nowNanos) {
+    assertThat(other.hears(other.number)).as("was asked").isTrue();
+    granting.onReply(other, reply(CANDIDATE), nowNanos);
+  }
+
+  @Test
+  void grantCountsForOneLeaseFromItsRequestEvenIfItComesLate() {
+    grants(LEASE_NANOS - 1);
+    assertThat(granting.counted(LEASE_NANOS)).containsExactly(other);
+    assertThat(granting.counted(LEASE_NANOS + 1)).isEmpty();
+    assertThat(granting.allGranted(LEASE_NANOS + 1)).isFalse();
+  }
+
+  @Test
+  void candidateRenewsAGrantBeforeItExpires() {
+    grants(1);
+    long again = LEASE_NANOS / 2 + 1;
+    granting.request(again - 1);
+    assertThat(other.hears(other.number)).as("asked while it is fresh").isFalse();
+    granting.request(again);
+    grants(again + 1);
+    assertThat(granting.counted(again + LEASE_NANOS)).containsExactly(other);
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.core.election;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,18 @@
+package io.quorate.core.follower;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+final class LeaderAddressTest {
+
+  @Test
+  void nodeThatBeginsToEncryptStaysWhereItIs() {
+    LeaderAddress encrypted = new LeaderAddress("https://proxy/path", "https://n1:8080");
+
+    assertThat(encrypted.isElsewhere("http://n1:8080")).isFalse();
+    assertThat(encrypted.isElsewhere("https://n1:8080")).isFalse();
+    assertThat(encrypted.isElsewhere("https://n1:8081")).isTrue();
+    assertThat(new LeaderAddress("http://n1", null).isElsewhere("http://n2")).isFalse();
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.core.follower;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,193 @@
+package io.quorate.core.membership;
+import io.quorate.core.Nowhere;
+import io.quorate.core.Node;
+import io.quorate.core.Cores;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.data.Heartbeat;
+import io.quorate.core.data.Membership;
+import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.JointConfig;
+import io.quorate.core.leader.Leader;
+import io.quorate.core.state.NodeState;
+import io.quorate.core.state.RequestNumbers;
+import io.quorate.core.state.TestLimits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which changes of a cluster's nodes are refused, and in which words. */
+final class MembershipRulesTest {
+
+  private static final MembershipRules RULES = new MembershipRules(true, 1);
+  private static final String NEW = "http://new:8080";
+
+  private record Sent(int follower, long number, Heartbeat heartbeat) {}
+
+  private final List<Sent> sent = new ArrayList<>();
+  private long nowNanos;
+
+  private static Membership cluster(int nodes) {
+    return new Membership(
+        IntStream.range(0, nodes).mapToObj(node -> "http://n" + node).toList(), 0, 1, 0, 0);
+  }
+
+  /** The leader of a cluster, of whose followers only the first ones can be reached. */
+  private Leader leader(int nodes, int reached) {
+    Nowhere outbox =
+        new Nowhere() {
+          @Override
+          public void heartbeat(int follower, long number, Heartbeat heartbeat) {
+            if (follower < reached) {
+              sent.add(new Sent(follower, number, heartbeat));
+            }
+          }
+        };
+    Leader leader =
+        Leader.inMemory(
+            new NodeState(1 << 20),
+            new ProcessIdentity(99, 99),
+            cluster(nodes).others(),
+            5,
+            reached,
+            1,
+            new TestLimits().linkTimeoutNanos(1_000_000_000).heartbeatNanos(1, 1).make(),
+            Cores.clock(),
+            outbox,
+            new RequestNumbers(),
+            0);
+    List<Node> followers =
+        IntStream.range(0, reached)
+            .mapToObj(follower -> Cores.follower(new ProcessIdentity(follower, 7)))
+            .toList();
+    for (int round = 0; round < 6; round++) {
+      leader.tick(nowNanos++);
+      for (Sent each : List.copyOf(sent)) {
+        sent.remove(each);
+        leader.onHeartbeatReply(
+            each.follower(),
+            each.number(),
+            Cores.answer(followers.get(each.follower()), each.heartbeat(), nowNanos),
+            nowNanos);
+      }
+    }
+    assertThat(leader.servingState().isServing()).isTrue();
+    return leader;
+  }
+
+  private @Nullable String obstacle(
+      @Nullable String comes, @Nullable String leaves, Membership members) {
+    int nodes = members.config().size();
+    return RULES.rejection(
+        new MembershipChangeRequest(comes, leaves), members, leader(nodes, nodes - 1), nowNanos);
+  }
+
+  @Test
+  void nodeMayComeLeaveOrTakeThePlaceOfAnother() {
+    assertThat(obstacle(NEW, null, cluster(3))).isNull();
+    assertThat(obstacle(null, "http://n2", cluster(3))).isNull();
+    assertThat(obstacle(NEW, "http://n2", cluster(3))).isNull();
+  }
+
+  @Test
+  void nodeThatBeganAloneStaysAlone() {
+    assertThat(obstacle(NEW, null, cluster(1))).startsWith("a node without followers stays alone");
+  }
+
+  @Test
+  void nodesWithoutDisksStayTheSame() {
+    MembershipRules inMemory = new MembershipRules(false, 1);
+    Leader leader = leader(3, 2);
+    for (MembershipChangeRequest order :
+        List.of(new MembershipChangeRequest(NEW, null), new MembershipChangeRequest(null, "http://n1"))) {
+      assertThat(inMemory.rejection(order, cluster(3), leader, nowNanos))
+          .isEqualTo("nodes come and go only where all have a DATA_DIR");
+    }
+  }
+
+  @Test
+  void learnerCanOnlyBeGivenUp() {
+    Membership learning = cluster(3).withLearner(NEW, JointConfig.NOBODY);
+    String underWay = "another change of the nodes is under way: new:8080 has not caught up yet";
+    assertThat(obstacle("http://newer", null, learning)).isEqualTo(underWay);
+    assertThat(obstacle(NEW, null, learning)).isEqualTo(underWay);
+    assertThat(obstacle(null, "http://n1", learning)).isEqualTo(underWay);
+    assertThat(obstacle("http://newer", NEW, learning)).isEqualTo(underWay);
+    assertThat(obstacle(null, NEW, learning)).isNull();
+  }
+
+  @Test
+  void strangerCannotLeave() {
+    String nobody = "no node of this cluster is at http://n7";
+    assertThat(obstacle(null, "http://n7", cluster(3))).isEqualTo(nobody);
+    assertThat(obstacle(NEW, "http://n7", cluster(3))).isEqualTo(nobody);
+  }
+
+  @Test
+  void nodeCannotComeTwice() {
+    assertThat(obstacle("http://n1:80", null, cluster(3)))
+        .isEqualTo("http://n1:80 is in this cluster already");
+    assertThat(obstacle("http://n1", "http://n1", cluster(3)))
+        .isEqualTo("http://n1 is in this cluster already");
+  }
+
+  @Test
+  void leaderDoesNotRemoveItself() {
+    String leads = "this node leads: move the leadership first";
+    assertThat(obstacle(null, "http://n0", cluster(3))).isEqualTo(leads);
+    assertThat(obstacle(NEW, "http://n0", cluster(3))).isEqualTo(leads);
+  }
+
+  @Test
+  void clusterHasAtMostSixtyFourNodes() {
+    assertThat(obstacle(NEW, null, cluster(63))).isNull();
+    assertThat(obstacle(NEW, null, cluster(64)))
+        .isEqualTo("the leader has 63 followers, which is the limit");
+  }
+
+  @Test
+  void asManyFollowersStayAsTheLeastQuorumNeeds() {
+    MembershipRules two = new MembershipRules(true, 2);
+    MembershipChangeRequest order = new MembershipChangeRequest(null, "http://n1");
+    assertThat(two.rejection(order, cluster(3), leader(3, 2), nowNanos))
+        .isEqualTo("1 follower would be left, and MIN_WRITE_QUORUM is 2");
+    assertThat(two.rejection(order, cluster(4), leader(4, 3), nowNanos)).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5, 3, true", // 4 of 5 elect a leader, and there are as many
+    "5, 2, false",
+    "4, 2, true",
+    "4, 1, false",
+    "3, 1, true",
+  })
+  void changeNeedsEnoughNodesToElectALeader(int nodes, int reached, boolean possible) {
+    Leader leader = leader(nodes, reached);
+    Membership members = cluster(nodes);
+    String lost = "http://n" + (nodes - 1);
+    String tooFew = "too few nodes can be reached to elect a leader: it takes 1 more";
+    assertThat(RULES.rejection(new MembershipChangeRequest(null, lost), members, leader, nowNanos))
+        .isEqualTo(possible ? null : tooFew);
+    assertThat(RULES.rejection(new MembershipChangeRequest(NEW, lost), members, leader, nowNanos))
+        .isEqualTo(possible ? null : tooFew);
+    assertThat(RULES.rejection(new MembershipChangeRequest(NEW, null), members, leader, nowNanos))
+        .isEqualTo(possible ? null : tooFew);
+    Membership learning = members.withLearner(NEW, JointConfig.NOBODY);
+    assertThat(RULES.rejection(new MembershipChangeRequest(null, NEW), learning, leader, nowNanos))
+        .as("the learner is given up")
+        .isEqualTo(possible ? null : tooFew);
+  }
+
+  @Test
+  void enoughOfTheNodesThatStayCanBeReached() {
+    MembershipChangeRequest reached = new MembershipChangeRequest(null, "http://n1");
+    assertThat(RULES.rejection(reached, cluster(3), leader(3, 1), nowNanos))
+        .isEqualTo("too few nodes can be reached to elect a leader: it takes 1 more");
+  }
+}

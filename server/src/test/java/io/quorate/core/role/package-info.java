@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.core.role;
+
+import org.jspecify.annotations.NullMarked;

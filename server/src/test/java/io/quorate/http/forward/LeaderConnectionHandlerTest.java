@@ -1,0 +1,111 @@
+package io.quorate.http.forward;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpVersion;
+import io.quorate.http.exchange.Response;
+import io.quorate.replication.api.BodyParts;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Long answers of the leader, which pass on to clients while they come. */
+final class LeaderConnectionHandlerTest {
+
+  private static final int LENGTH = 600_000;
+
+  private final List<Channel> free = new ArrayList<>();
+  private final List<Response> answers = new ArrayList<>();
+  private final LeaderConnectionHandler connection = new LeaderConnectionHandler("leader:80", free::add);
+  private final EmbeddedChannel channel = new EmbeddedChannel(new HttpClientCodec(), connection);
+
+  @BeforeEach
+  void ask() {
+    connection.send(
+        new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/v1/kv/k"),
+        new LeaderConnectionHandler.Receiver() {
+          @Override
+          public void answered(Response answer) {
+            answers.add(answer);
+          }
+
+          @Override
+          public void broken(String why) {
+            throw new AssertionError(why);
+          }
+        });
+    receive("HTTP/1.1 200 OK\r\ncontent-type: a/b\r\ncontent-length: " + LENGTH + "\r\n\r\n");
+  }
+
+  private void receive(String bytes) {
+    channel.writeInbound(Unpooled.copiedBuffer(bytes, StandardCharsets.ISO_8859_1));
+  }
+
+  private BodyParts parts() {
+    return Objects.requireNonNull(answers.get(0).parts());
+  }
+
+  private CompletableFuture<@Nullable ByteBuf> next() {
+    return parts().next().toCompletableFuture();
+  }
+
+  @Test
+  void leaderIsNotReadFromWhileTheClientTakesNothing() {
+    receive("v".repeat(LENGTH / 2));
+    assertThat(channel.config().isAutoRead()).isFalse();
+    int taken = 0;
+    while (!channel.config().isAutoRead()) {
+      ByteBuf part = Objects.requireNonNull(next().join());
+      taken += part.readableBytes();
+      part.release();
+    }
+    assertThat(taken).isLessThan(LENGTH / 2);
+    parts().close();
+  }
+
+  @Test
+  void freeConnectionIsReadFromEvenIfTheClientIsSlow() {
+    receive("v".repeat(LENGTH / 2));
+    assertThat(channel.config().isAutoRead()).isFalse();
+    receive("v".repeat(LENGTH / 2)); // it was on its way
+    assertThat(free).containsExactly(channel);
+    assertThat(channel.config().isAutoRead()).isTrue();
+    int taken = 0;
+    for (ByteBuf part = next().join(); part != null; part = next().join()) {
+      taken += part.readableBytes();
+      part.release();
+      assertThat(channel.config().isAutoRead()).isTrue();
+    }
+    assertThat(taken).isEqualTo(LENGTH);
+    parts().close();
+    assertThat(channel.isOpen()).isTrue();
+  }
+
+  @Test
+  void answerThatComesToAHaltIsBrokenOff() {
+    receive("v".repeat(100_000));
+    CompletableFuture<@Nullable ByteBuf> part = next();
+    while (part.isDone()) {
+      Objects.requireNonNull(part.join()).release();
+      part = next();
+    }
+    channel.advanceTimeBy(31, TimeUnit.SECONDS);
+    channel.runScheduledPendingTasks();
+    assertThat(part).isCompletedExceptionally();
+    assertThat(channel.isOpen()).isFalse();
+    assertThat(free).containsExactly(channel);
+  }
+}
