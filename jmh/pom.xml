@@ -58,7 +58,7 @@
               <mainClass>org.openjdk.jmh.Main</mainClass>
               <manifestEntries>
                 <Multi-Release>true</Multi-Release>
-                <!-- Netty and JMH use native code: JDK 24 and newer warn unless the jar asks for it. -->
+                <!-- Netty and JMH use native code: JDK 24 and newer warn unless the jar enables it. -->
                 <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
               </manifestEntries>
             </transformer>

@@ -28,7 +28,7 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * A write's way through the leader's core: it is assigned a version, handed over for each follower,
+ * A write's path through the leader's core: the write is assigned a version, queued for each follower,
  * acknowledged by all of them, and confirmed by a majority. Counted per write, including the
  * creation of the followers' replies; without batches, bytes and HTTP. 64-byte values, 100 keys.
  */
@@ -50,24 +50,24 @@ public class AcknowledgementBenchmark {
   private final List<Key> keys = new ArrayList<>();
   private final byte[] value = new byte[64];
   private final CountingWaiter waiter = new CountingWaiter();
-  private MetLeader met;
+  private MetLeader fixture;
   private Leader leader;
   private int required;
 
-  /** Meets the followers, and checks that a majority confirms a write and fewer do not. */
+  /** Connects the followers, and checks that a majority confirms a write and fewer do not. */
   @Setup
   public void meet() {
     for (int i = 0; i < KEYS; i++) {
       keys.add(Key.of("key-" + i));
     }
-    met = new MetLeader(followers, (follower, process, write) -> {});
-    leader = met.leader();
+    fixture = new MetLeader(followers, (follower, process, write) -> {});
+    leader = fixture.leader();
     required = followers / 2 + 1;
     append();
     for (int follower = 0; follower < followers; follower++) {
       Expect.equal(follower < required ? 0L : 1L, waiter.confirmed);
       leader.onAppendReply(
-          follower, met.reply(follower, 1, new VersionRanges().add(1)), System.nanoTime());
+          follower, fixture.reply(follower, 1, new VersionRanges().add(1)), System.nanoTime());
     }
     Expect.equal(1L, waiter.confirmed);
   }
@@ -75,7 +75,7 @@ public class AcknowledgementBenchmark {
   /** Every write was confirmed, and nothing has piled up. */
   @TearDown
   public void expectAllConfirmed() {
-    met.expectNothingPending();
+    fixture.expectNothingPending();
     Expect.equal(leader.lastVersion(), waiter.confirmed);
   }
 
@@ -129,7 +129,7 @@ public class AcknowledgementBenchmark {
 
   private void reply(long appliedVersion, VersionRanges acknowledged) {
     for (int follower = 0; follower < followers; follower++) {
-      Reply reply = met.reply(follower, appliedVersion, acknowledged);
+      Reply reply = fixture.reply(follower, appliedVersion, acknowledged);
       leader.onAppendReply(follower, reply, System.nanoTime());
     }
   }
@@ -138,8 +138,8 @@ public class AcknowledgementBenchmark {
     private long confirmed;
 
     @Override
-    public void completed(Write write, Outcome answer) {
-      Expect.equal(Outcome.CONFIRMED, answer);
+    public void completed(Write write, Outcome outcome) {
+      Expect.equal(Outcome.CONFIRMED, outcome);
       confirmed++;
     }
 

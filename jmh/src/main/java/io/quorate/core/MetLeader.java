@@ -25,13 +25,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The real leader, with followers that it has met and that stream. What it hands over for them goes
- * to the benchmark, which replies in their place. Its backlog is full after some 8,000 writes of 64
+ * A real, elected leader whose followers are all streaming. The leader's appends go to the benchmark, which replies for the followers. The backlog is full after some 8,000 writes of 64
  * bytes, and from then on of constant size.
  */
 public final class MetLeader implements Outbox {
 
-  /** Takes what the leader hands over. */
+  /** Receives the leader's appends. */
   public interface Handover {
 
     /** See {@link Outbox#append}. */
@@ -41,16 +40,16 @@ public final class MetLeader implements Outbox {
   private static final long HEARTBEAT_NANOS = 1_000;
   private static final long NEVER_LOST_NANOS = 1L << 60;
 
-  /** The leader asks for grants, begins to lead, and then each follower must follow it. */
-  private static final int ROUNDS_TO_MEET = 4;
+  /** Enough ticks for the leader to request votes, start its epoch and get each follower streaming. */
+  private static final int STARTUP_ROUNDS = 4;
 
   private final List<Follower> followers;
-  private final Handover handover;
+  private final Handover sink;
   private final Leader leader;
   private final ArrayDeque<Runnable> heartbeats = new ArrayDeque<>();
   private long nowNanos = System.nanoTime();
 
-  public MetLeader(int followers, Handover handover) {
+  public MetLeader(int followers, Handover sink) {
     this.followers =
         IntStream.range(0, followers)
             .mapToObj(
@@ -58,7 +57,7 @@ public final class MetLeader implements Outbox {
                     new Follower(
                         new ProcessIdentity(i + 1, i + 1), new NodeState(1 << 20), 1, 0, 0, 0))
             .toList();
-    this.handover = handover;
+    this.sink = sink;
     List<String> names = IntStream.range(0, followers).mapToObj(i -> "f" + i).toList();
     leader =
         Leader.inMemory(
@@ -73,7 +72,7 @@ public final class MetLeader implements Outbox {
             this,
             new RequestNumbers(),
             nowNanos);
-    for (int round = 0; round < ROUNDS_TO_MEET; round++) {
+    for (int round = 0; round < STARTUP_ROUNDS; round++) {
       nowNanos += HEARTBEAT_NANOS;
       leader.tick(nowNanos);
       for (Runnable heartbeat = heartbeats.poll();
@@ -141,7 +140,7 @@ public final class MetLeader implements Outbox {
 
   @Override
   public void append(int follower, ProcessIdentity process, List<Mutation> write) {
-    handover.append(follower, process, write);
+    sink.append(follower, process, write);
   }
 
   @Override

@@ -40,7 +40,7 @@ final class ClientConnection {
     channel.pipeline().fireChannelReadComplete();
   }
 
-  /** Releases what was answered since the last call, and returns its size in bytes. */
+  /** Releases the responses written since the last call, and returns their size in bytes. */
   int receive() {
     channel.runPendingTasks();
     int received = 0;
@@ -51,7 +51,7 @@ final class ClientConnection {
     return received;
   }
 
-  /** What was answered since the last call. */
+  /** The responses written since the last call. */
   String receiveText() {
     channel.runPendingTasks();
     StringBuilder text = new StringBuilder();

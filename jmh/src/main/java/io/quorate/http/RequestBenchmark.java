@@ -25,7 +25,7 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * From the bytes of a request to the bytes of its answer, through a node's own pipeline and without
+ * From the bytes of a request to the bytes of its response, through a node's own pipeline and without
  * a socket. In place of a socket's read, the request is copied into one pooled buffer, which is
  * counted. 64-byte values, 100 keys in turn.
  */
@@ -51,7 +51,7 @@ public class RequestBenchmark {
   @State(Scope.Thread)
   public static class OnLeader {
 
-    /** Follower acknowledgements that a PUT asks for. */
+    /** Follower acknowledgements that a PUT requires. */
     @Param("1")
     public int w;
 
@@ -64,7 +64,7 @@ public class RequestBenchmark {
     private final byte[][] pipelinedPuts = new byte[KEYS][];
     private int next;
 
-    /** Writes every key, and checks what each kind of request is answered. */
+    /** Writes every key, and checks the response to each kind of request. */
     @Setup
     public void open() {
       for (int i = 0; i < KEYS; i++) {
@@ -102,10 +102,10 @@ public class RequestBenchmark {
         Expect.equal("", connection.receiveText());
       }
       leader.turn();
-      String answer = connection.receiveText();
-      Expect.beginning("HTTP/1.1 200 OK\r\n", answer);
-      Expect.equal(true, answer.contains("\"version\":" + version + ","));
-      Expect.equal(true, answer.contains("\"acks\":" + w + ","));
+      String response = connection.receiveText();
+      Expect.beginning("HTTP/1.1 200 OK\r\n", response);
+      Expect.equal(true, response.contains("\"version\":" + version + ","));
+      Expect.equal(true, response.contains("\"acks\":" + w + ","));
     }
 
     /** Nothing has piled up. */
@@ -201,7 +201,7 @@ public class RequestBenchmark {
 
   /**
    * One PUT with nothing else going on. This is the most expensive case, because the PUT has a
-   * batch to itself. Counted: the pipeline from the request to its answer, the leader's core, the
+   * batch to itself. Counted: the pipeline from the request to its response, the leader's core, the
    * batch, which is encoded once and framed for each of five followers, and the five replies, which
    * are decoded and processed one by one, though the first of them confirms the write. The value's
    * array, 80 bytes, is included. Not counted: the HTTP client and the sockets between leader and
@@ -223,7 +223,7 @@ public class RequestBenchmark {
     return on.connection.receive();
   }
 
-  /** The follower's side: a batch is decoded, applied and answered; counted per batch. */
+  /** The follower's side: a batch is decoded, applied and acknowledged; counted per batch. */
   @Benchmark
   public int append(OnFollower on) {
     on.connection.send(on.append.from(on.applied + 1));

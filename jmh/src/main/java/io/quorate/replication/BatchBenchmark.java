@@ -58,7 +58,7 @@ public class BatchBenchmark {
   private static final Leadership LEADERSHIP = new Leadership(1, 42);
   private static final ProcessIdentity PROCESS = new ProcessIdentity(1, 1);
 
-  /** How many are in the batch. */
+  /** How many mutations the batch holds. */
   @Param({"1", "16", "256"})
   public int mutations;
 
@@ -76,7 +76,7 @@ public class BatchBenchmark {
     for (Mutation mutation : batch) {
       leader.put(
           new WriteRequest(
-              mutation.key(), mutation.value(), Condition.NONE, 0, Long.MAX_VALUE, new Unheard()),
+              mutation.key(), mutation.value(), Condition.NONE, 0, Long.MAX_VALUE, new IgnoringWaiter()),
           0);
     }
     Expect.equal((long) mutations, leader.lastVersion());
@@ -149,9 +149,9 @@ public class BatchBenchmark {
   }
 
   /** Nobody waits for the writes that fill the backlog; each must get its version. */
-  private static final class Unheard implements Waiter {
+  private static final class IgnoringWaiter implements Waiter {
     @Override
-    public void completed(Write write, Outcome answer) {}
+    public void completed(Write write, Outcome outcome) {}
 
     @Override
     public void refused(Refusal refusal) {

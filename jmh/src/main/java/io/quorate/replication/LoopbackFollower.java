@@ -22,12 +22,12 @@ public final class LoopbackFollower {
 
   private LoopbackFollower() {}
 
-  /** What it shows. */
+  /** Starts the node, and returns its published role. */
   public static FollowerReplica start(ProcessIdentity process) {
     EmbeddedChannel channel = new EmbeddedChannel();
     long second = TimeUnit.SECONDS.toNanos(1);
     LeaderLimits limits = Unreached.limits(second, second);
-    List<Replica> shown = new ArrayList<>();
+    List<Replica> published = new ArrayList<>();
     new NodeDriver(
             new Identity(
                 "f0:8080",
@@ -48,9 +48,9 @@ public final class LoopbackFollower {
             new Settings(0, 0, 0, second),
             1,
             1,
-            shown::add)
+            published::add)
         .start();
     channel.runPendingTasks();
-    return (FollowerReplica) shown.get(0);
+    return (FollowerReplica) published.get(0);
   }
 }

@@ -36,13 +36,13 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's own core and batches, with followers that answer from prepared bytes. Batches are
+ * The leader's own core and batches, with followers that respond from prepared bytes. Batches are
  * encoded as usual and then dropped, and the replies are decoded as usual. There is no HTTP and no
  * socket between the two.
  */
 public final class LoopbackLeader implements LeaderReplica {
 
-  /** Most writes between two calls of {@link #turn}. */
+  /** Maximum number of writes between two calls of {@link #turn}. */
   public static final int MAX_BATCH = 16;
 
   private static final Settings SETTINGS = new Settings(1, 0, 0, 5_000_000_000L);
@@ -50,13 +50,13 @@ public final class LoopbackLeader implements LeaderReplica {
   private final EmbeddedChannel loop = new EmbeddedChannel();
   private final LaneTurns turns = new LaneTurns(loop.eventLoop());
   private final List<Peer> peers = new ArrayList<>();
-  private final MetLeader met;
+  private final MetLeader fixture;
 
   public LoopbackLeader(int followers) {
-    met =
+    fixture =
         new MetLeader(
             followers, (follower, process, write) -> peers.get(follower).append(process, write));
-    BatchEncoder encoder = new BatchEncoder(met::leader);
+    BatchEncoder encoder = new BatchEncoder(fixture::leader);
     for (int follower = 0; follower < followers; follower++) {
       peers.add(new Peer(follower, encoder));
     }
@@ -78,7 +78,7 @@ public final class LoopbackLeader implements LeaderReplica {
    * Checks that every write is confirmed and acknowledged by all followers, so nothing piles up.
    */
   public void expectNothingPending() {
-    met.expectNothingPending();
+    fixture.expectNothingPending();
   }
 
   /** A follower's end of its link. */
@@ -90,16 +90,16 @@ public final class LoopbackLeader implements LeaderReplica {
     /** By the number of mutations, less one. */
     private final List<VersionedBytes> replies = new ArrayList<>();
 
-    private long handedOver;
+    private long appended;
     private long acknowledged;
-    private BatchLane.@Nullable Progress underWay;
+    private BatchLane.@Nullable Progress inFlight;
 
     Peer(int follower, BatchEncoder encoder) {
       this.follower = follower;
       lane =
           new BatchLane(
               turns,
-              met::leader,
+              fixture::leader,
               encoder,
               new InjectedDelay(new SplittableRandom(follower), SETTINGS.delayOf(follower)),
               1,
@@ -110,39 +110,39 @@ public final class LoopbackLeader implements LeaderReplica {
               },
               new Precedence());
       for (int mutations = 1; mutations <= MAX_BATCH; mutations++) {
-        replies.add(PeerMessages.reply(met.reply(follower, 0, new VersionRanges()), mutations));
+        replies.add(PeerMessages.reply(fixture.reply(follower, 0, new VersionRanges()), mutations));
       }
     }
 
     void append(ProcessIdentity process, List<Mutation> write) {
-      handedOver = write.get(write.size() - 1).version();
+      appended = write.get(write.size() - 1).version();
       lane.append(process, write);
     }
 
     private void send(ByteBuf body, BatchLane.Progress progress) {
       body.release();
       progress.sent();
-      underWay = progress;
+      inFlight = progress;
     }
 
     void reply() {
-      BatchLane.Progress answered = underWay;
-      if (answered == null) {
+      BatchLane.Progress batch = inFlight;
+      if (batch == null) {
         return;
       }
-      underWay = null;
-      ByteBuf body = replies.get((int) (handedOver - acknowledged) - 1).from(acknowledged + 1);
-      acknowledged = handedOver;
+      inFlight = null;
+      ByteBuf body = replies.get((int) (appended - acknowledged) - 1).from(acknowledged + 1);
+      acknowledged = appended;
       Reply reply = format.read(HttpResponseStatus.OK.code(), body).reply();
       long now = System.nanoTime();
-      met.leader().onAppendReply(follower, reply, now);
-      answered.answered(now);
+      fixture.leader().onAppendReply(follower, reply, now);
+      batch.answered(now);
     }
   }
 
   @Override
-  public void write(WriteRequest asked) {
-    met.leader().put(asked, System.nanoTime());
+  public void write(WriteRequest request) {
+    fixture.leader().put(request, System.nanoTime());
   }
 
   @Override
@@ -157,7 +157,7 @@ public final class LoopbackLeader implements LeaderReplica {
 
   @Override
   public Store store() {
-    return met.leader().store();
+    return fixture.leader().store();
   }
 
   @Override
@@ -201,7 +201,7 @@ public final class LoopbackLeader implements LeaderReplica {
   }
 
   @Override
-  public CompletionStage<Optional<WriteReport>> find(Revision token) {
+  public CompletionStage<Optional<WriteReport>> find(Revision revision) {
     throw new UnsupportedOperationException();
   }
 

@@ -30,7 +30,7 @@ public final class PeerMessages {
   /** A leader's complete request that makes a follower follow it. */
   public static ByteBuf heartbeat() {
     ByteBuf body = Unpooled.buffer();
-    LeaderInfo card =
+    LeaderInfo leaderInfo =
         new LeaderInfo(
             "leader:8080",
             "http://leader:8080",
@@ -41,7 +41,7 @@ public final class PeerMessages {
     Heartbeat heartbeat =
         new Heartbeat(LEADERSHIP, ProcessIdentity.NONE, 0, false, false, 0, 0, 0, 0, 1, 0);
     ReplicationFormat.writeHeartbeat(
-        body, Formats.OURS.newest(), new ReplicationFormat.HeartbeatMessage(heartbeat, card, 0));
+        body, Formats.OURS.newest(), new ReplicationFormat.HeartbeatMessage(heartbeat, leaderInfo, 0));
     return request(ReplicationFormat.HEARTBEAT, body);
   }
 

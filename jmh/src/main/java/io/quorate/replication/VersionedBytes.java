@@ -13,37 +13,37 @@ import java.util.List;
  */
 public final class VersionedBytes {
 
-  /** Stands for the first version while the message is encoded. */
+  /** The placeholder for the first version while the message is encoded. */
   static final long MARKER = 0x4d61_726b_6572_0000L;
 
   /** A position in the message, and the version that belongs there, counted from the first. */
-  private record Place(int index, int version) {}
+  private record Slot(int index, int version) {}
 
   private final ByteBuf message;
-  private final List<Place> places = new ArrayList<>();
+  private final List<Slot> slots = new ArrayList<>();
 
   /**
    * @param encoded released
    * @param versions how many versions the message contains
-   * @param expectedPlaces in how many places it contains one
+   * @param expectedSlots how many version fields the message has
    */
-  VersionedBytes(ByteBuf encoded, int versions, int expectedPlaces) {
+  VersionedBytes(ByteBuf encoded, int versions, int expectedSlots) {
     message = Unpooled.directBuffer(encoded.readableBytes()).writeBytes(encoded);
     encoded.release();
     for (int index = 0; index <= message.readableBytes() - Long.BYTES; index++) {
       long version = message.getLong(index) - MARKER;
       if (version >= 0 && version < versions) {
-        places.add(new Place(index, (int) version));
+        slots.add(new Slot(index, (int) version));
       }
     }
-    Expect.equal(expectedPlaces, places.size());
+    Expect.equal(expectedSlots, slots.size());
   }
 
   /** The complete message with versions from {@code first} on. Do not release it. */
   public ByteBuf from(long first) {
-    for (int i = 0; i < places.size(); i++) {
-      Place place = places.get(i);
-      message.setLong(place.index(), first + place.version());
+    for (int i = 0; i < slots.size(); i++) {
+      Slot slot = slots.get(i);
+      message.setLong(slot.index(), first + slot.version());
     }
     return message.readerIndex(0);
   }

@@ -3,7 +3,7 @@ package io.quorate.metrics;
 import java.util.stream.LongStream;
 
 /**
- * {@link Durations} at one moment.
+ * A snapshot of a {@link Durations} histogram.
  *
  * @param boundsNanos upper bound of each bucket but the last
  * @param buckets how many durations fell into each, one more than there are bounds
@@ -12,7 +12,7 @@ import java.util.stream.LongStream;
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record DurationCounts(long[] boundsNanos, long[] buckets, long sumNanos) {
 
-  /** How many there were. */
+  /** The total number of durations. */
   public long count() {
     return LongStream.of(buckets).sum();
   }

@@ -3,12 +3,11 @@ package io.quorate.metrics;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * A histogram of durations with fixed buckets. One thread at a time writes it, so adding takes no
- * locked instruction; any thread may read it.
+ * A histogram of durations with fixed buckets. There is one writer at a time, so adding needs no atomic read-modify-write. Any thread may read.
  */
 public final class Durations {
 
-  /** Upper bound of each bucket but the last, which takes all longer durations. */
+  /** Upper bound of each bucket but the last, which holds all longer durations. */
   private static final long[] BOUNDS_NANOS = {
     50_000L,
     100_000L,
@@ -36,13 +35,13 @@ public final class Durations {
 
   /** Adds a duration; a negative one counts as 0. */
   public void add(long nanos) {
-    long took = Math.max(0, nanos);
+    long duration = Math.max(0, nanos);
     int bucket = 0;
-    while (bucket < BOUNDS_NANOS.length && took > BOUNDS_NANOS[bucket]) {
+    while (bucket < BOUNDS_NANOS.length && duration > BOUNDS_NANOS[bucket]) {
       bucket++;
     }
     increase(bucket, 1);
-    increase(SUM, took);
+    increase(SUM, duration);
   }
 
   private void increase(int cell, long by) {

@@ -1,4 +1,4 @@
-/** Histograms that any layer but the core may fill and others show. Depends on none of them. */
+/** Histograms that any layer but the core may record or report. Depends on no other layer. */
 @NullMarked
 package io.quorate.metrics;
 

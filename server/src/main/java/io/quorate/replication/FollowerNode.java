@@ -14,46 +14,46 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** What a node shows to clients while it does not lead. */
+/** The role that is published to the HTTP layer while this node is not the leader. */
 final class FollowerNode implements FollowerReplica, PublishedRole {
 
-  private final NodeDriver live;
-  private final boolean leadsOn;
+  private final NodeDriver driver;
+  private final boolean reconfiguring;
 
   private volatile boolean caughtUp;
   private volatile boolean removed;
   private volatile boolean joining;
 
   /** Why no leader is known; null when one is. */
-  private volatile @Nullable String leaderless = "no leader has made contact";
+  private volatile @Nullable String noLeaderReason = "no leader has made contact";
 
-  FollowerNode(NodeDriver live) {
-    this.live = live;
-    this.leadsOn = live.core().view().reconfiguring();
+  FollowerNode(NodeDriver driver) {
+    this.driver = driver;
+    this.reconfiguring = driver.core().view().reconfiguring();
   }
 
   @Override
   public void note(long nowNanos) {
-    Node core = live.core();
+    Node core = driver.core();
     caughtUp = core.isCaughtUp();
     removed = core.view().removed();
     Membership members = core.state().membership();
     joining = members != null && members.isJoining();
-    leaderless = leaderUrl().isPresent() ? null : whyLeaderless(core);
+    noLeaderReason = leaderUrl().isPresent() ? null : describeNoLeader(core);
   }
 
-  private String whyLeaderless(Node core) {
+  private String describeNoLeader(Node core) {
     String reason =
         core.view().wantsToLead() || core.view().removed()
             ? core.servingState().describe()
             : "no leader has made contact";
-    String problem = live.peerProblem();
+    String problem = driver.peerProblem();
     return problem == null ? reason : reason + "; " + problem;
   }
 
   /** Updates only {@link #caughtUp}, which readers must not see late. Runs on the loop. */
   void noteCaughtUp() {
-    boolean now = live.core().isCaughtUp();
+    boolean now = driver.core().isCaughtUp();
     if (now != caughtUp) {
       caughtUp = now;
     }
@@ -61,12 +61,12 @@ final class FollowerNode implements FollowerReplica, PublishedRole {
 
   @Override
   public NodeServices node() {
-    return live.services();
+    return driver.services();
   }
 
   @Override
   public Store store() {
-    return live.store();
+    return driver.store();
   }
 
   @Override
@@ -76,7 +76,7 @@ final class FollowerNode implements FollowerReplica, PublishedRole {
 
   @Override
   public boolean leadsOn() {
-    return leadsOn;
+    return reconfiguring;
   }
 
   @Override
@@ -86,31 +86,31 @@ final class FollowerNode implements FollowerReplica, PublishedRole {
 
   @Override
   public Optional<String> unready() {
-    String inTheWay = leaderless;
-    if (inTheWay != null) {
-      return Optional.of(inTheWay);
+    String reason = noLeaderReason;
+    if (reason != null) {
+      return Optional.of(reason);
     }
     if (!isCaughtUp()) {
       return Optional.of("catching up with the leader");
     }
-    // An update stops the next node as soon as this one is ready.
-    return joining ? Optional.of("this node does not count yet") : Optional.empty();
+    // A rolling update stops the next node as soon as this one is ready.
+    return joining ? Optional.of("this node is a learner, not yet a voter") : Optional.empty();
   }
 
   @Override
   public CompletionStage<NodeStatus> status() {
-    return live.onLoop(this::statusNow);
+    return driver.onLoop(this::currentStatus);
   }
 
   @Override
   public CompletionStage<Measures> measures() {
-    return live.onLoop(() -> new Measures(statusNow(), live.persistence().measures(), null));
+    return driver.onLoop(() -> new Measures(currentStatus(), driver.persistence().measures(), null));
   }
 
-  private NodeStatus statusNow() {
-    Node core = live.core();
-    Identity identity = live.identity();
-    LeaderInfo leader = leaderUrl().isEmpty() ? null : live.requests().leader();
+  private NodeStatus currentStatus() {
+    Node core = driver.core();
+    Identity identity = driver.identity();
+    LeaderInfo leader = leaderUrl().isEmpty() ? null : driver.requests().leader();
     Membership members = leader == null ? null : leader.members();
     return new NodeStatus(
         identity.id(),
@@ -130,15 +130,15 @@ final class FollowerNode implements FollowerReplica, PublishedRole {
         core.store().keys(),
         core.store().tombstones(),
         identity.uptimeMillis(),
-        live.watches().size(),
+        driver.watches().size(),
         null,
         null,
-        live.persistence().status(),
-        live.standing(null, null, null));
+        driver.persistence().status(),
+        driver.standing(null, null, null));
   }
 
   @Override
   public long defaultTimeoutNanos() {
-    return live.writeTimeoutNanos();
+    return driver.writeTimeoutNanos();
   }
 }

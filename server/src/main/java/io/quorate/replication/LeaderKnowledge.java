@@ -16,46 +16,46 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** What a node knows of the present leader, and the requests that wait for one. */
+/** Tracks the current leader, and the requests that wait for one. */
 final class LeaderKnowledge implements LeaderSearch {
 
-  private record Waiting(long deadlineNanos, CompletableFuture<Optional<LeaderAddress>> found) {}
+  private record PendingLookup(long deadlineNanos, CompletableFuture<Optional<LeaderAddress>> found) {}
 
-  /** Beyond it, requests are refused at once. */
-  private static final int MOST_WAITING = 100_000;
+  /** Requests beyond this number are rejected at once. */
+  private static final int MAX_WAITING = 100_000;
 
-  /** Times are compared by their distance from it, because they may overflow. */
+  /** Deadlines are compared as offsets from this time, because nanoTime values may overflow. */
   private static final long STARTED_NANOS = System.nanoTime();
 
   private final EventLoop loop;
   private final Identity identity;
 
-  /** Null while no leader is known. Written by the loop, like {@link #promising}. */
+  /** Null while no leader is known. Written by the loop, like {@link #leaderExpected}. */
   private volatile @Nullable LeaderAddress found;
 
-  private volatile boolean promising;
+  private volatile boolean leaderExpected;
 
-  /** The first to end first. Owned by the loop. */
-  private final PriorityQueue<Waiting> waiting =
-      new PriorityQueue<>(comparingLong(one -> one.deadlineNanos() - STARTED_NANOS));
+  /** Ordered by deadline. Owned by the loop. */
+  private final PriorityQueue<PendingLookup> waiting =
+      new PriorityQueue<>(comparingLong(lookup -> lookup.deadlineNanos() - STARTED_NANOS));
 
   LeaderKnowledge(EventLoop loop, Identity identity) {
     this.loop = loop;
     this.identity = identity;
   }
 
-  /** Updates what other threads read, and ends the waits that are over. Runs on the loop. */
+  /** Updates what other threads read, and completes the waits that are finished. Runs on the loop. */
   void note(Node core, long nowNanos) {
-    promising = core.view().expectsLeader();
+    leaderExpected = core.view().expectsLeader();
     found = find(core);
-    endWaits(nowNanos);
+    completeWaits(nowNanos);
   }
 
   private @Nullable LeaderAddress find(Node core) {
     Leader leading = core.leader();
     if (leading != null) {
       Membership members = core.state().membership();
-      return promising && !leading.servingState().isServing()
+      return leaderExpected && !leading.servingState().isServing()
           ? null
           : new LeaderAddress(
               identity.advertiseUrl(), members == null ? null : members.urls().get(members.self()));
@@ -63,11 +63,11 @@ final class LeaderKnowledge implements LeaderSearch {
     return core.view().leaderAddress().orElse(null);
   }
 
-  private void endWaits(long nowNanos) {
+  private void completeWaits(long nowNanos) {
     LeaderAddress known = found;
-    boolean over = known != null || !promising;
-    for (Waiting first = waiting.peek();
-        first != null && (over || first.deadlineNanos() - nowNanos <= 0);
+    boolean finished = known != null || !leaderExpected;
+    for (PendingLookup first = waiting.peek();
+        first != null && (finished || first.deadlineNanos() - nowNanos <= 0);
         first = waiting.peek()) {
       waiting.remove();
       first.found().complete(Optional.ofNullable(known));
@@ -81,7 +81,7 @@ final class LeaderKnowledge implements LeaderSearch {
 
   @Override
   public boolean isPromising() {
-    return promising;
+    return leaderExpected;
   }
 
   @Override
@@ -90,11 +90,11 @@ final class LeaderKnowledge implements LeaderSearch {
     CompletableFuture<Optional<LeaderAddress>> awaited = new CompletableFuture<>();
     loop.execute(
         () -> {
-          if (waiting.size() < MOST_WAITING) {
-            waiting.add(new Waiting(deadline, awaited));
-            endWaits(System.nanoTime());
+          if (waiting.size() < MAX_WAITING) {
+            waiting.add(new PendingLookup(deadline, awaited));
+            completeWaits(System.nanoTime());
           } else {
-            awaited.completeExceptionally(new RejectedExecutionException("too many wait"));
+            awaited.completeExceptionally(new RejectedExecutionException("too many requests are waiting for a leader"));
           }
         });
     return awaited;

@@ -30,10 +30,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a node shows to clients while it leads. Passes writes to the core's loop. */
+/** The role that is published to the HTTP layer while this node is the leader. Passes writes to the core's loop. */
 final class LeaderNode implements LeaderReplica, PublishedRole {
 
-  private final NodeDriver live;
+  private final NodeDriver driver;
   private final EventLoop loop;
   private final Leader leader;
 
@@ -41,7 +41,7 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
   private final List<FollowerLink> links;
 
   private final LeaderReports reports;
-  private final MembershipRequests orders;
+  private final MembershipRequests membershipRequests;
   private final WriteSamples samples;
   private final Background comparisons = new Background("convergence");
 
@@ -57,34 +57,34 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
   private volatile long readableUntilNanos = Long.MIN_VALUE;
 
   /**
-   * Shows one leadership.
+   * Represents one leadership.
    *
-   * @param leader the core's leader while this object is shown
+   * @param leader the core's leader while this object is published
    */
-  LeaderNode(NodeDriver live, Leader leader, Settings settings) {
-    this.live = live;
-    this.loop = live.loop();
+  LeaderNode(NodeDriver driver, Leader leader, Settings settings) {
+    this.driver = driver;
+    this.loop = driver.loop();
     this.leader = leader;
     this.settings = settings;
-    this.links = live.links().present().subList(0, leader.followers().known());
+    this.links = driver.links().present().subList(0, leader.followers().known());
     this.followerIds = links.stream().map(FollowerLink::nodeId).toList();
-    this.reports = new LeaderReports(live, leader, links);
-    this.orders = new MembershipRequests(live, leader, reports);
+    this.reports = new LeaderReports(driver, leader, links);
+    this.membershipRequests = new MembershipRequests(driver, leader, reports);
     this.samples = new WriteSamples(leader, links.size());
     for (int follower = 0; follower < links.size(); follower++) {
-      int which = follower;
-      links.get(follower).onAnswer(nowNanos -> samples.answered(which, nowNanos));
+      int index = follower;
+      links.get(follower).onAnswer(nowNanos -> samples.answered(index, nowNanos));
     }
   }
 
-  /** The settings of this node's next leadership, with those that no other leader takes over. */
+  /** The settings for this node's next leadership after a membership change. Keeps the write timeout and the per-follower delays, which are not replicated. */
   Settings passOn(Settings next, List<FollowerLink> nextLinks) {
     List<HttpUrl> urls = nextLinks.stream().map(FollowerLink::url).toList();
     Map<Integer, Settings.Delay> delays = new HashMap<>();
     settings
         .ownDelays()
         .forEach((follower, delay) -> delays.put(urls.indexOf(links.get(follower).url()), delay));
-    delays.remove(-1); // of a node that has left
+    delays.remove(-1); // the delay of a removed node
     return new Settings(
         next.writeQuorum(),
         next.minDelayNanos(),
@@ -94,8 +94,7 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
   }
 
   /**
-   * Refuses all reads of this leadership from now on. Call this on the loop, before the store stops
-   * showing confirmed values and before any other node hears that the leadership is over.
+   * Refuses all reads of this leadership from now on. Call this on the loop, before the store stops returning confirmed values and before any other node learns that the leadership is over.
    *
    * <p>Other threads read the store first and {@link #servingState} second, both volatile. A thread
    * that read the store after this call, or after another leader confirmed something newer,
@@ -116,13 +115,13 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
 
   /** Call this on the loop, every few to tens of milliseconds. */
   void tick(long nowNanos) {
-    noteFollowerIds();
+    refreshFollowerIds();
     reports.noteVersions(nowNanos);
     samples.tick(nowNanos);
   }
 
-  /** A follower's id is known once it has answered. */
-  private void noteFollowerIds() {
+  /** A follower's id is known once the follower has responded. */
+  private void refreshFollowerIds() {
     List<String> known = followerIds;
     for (int follower = 0; follower < links.size(); follower++) {
       if (!links.get(follower).nodeId().equals(known.get(follower))) {
@@ -138,35 +137,35 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
   }
 
   @Override
-  public void write(WriteRequest asked) {
+  public void write(WriteRequest request) {
     if (loop.inEventLoop()) {
-      put(asked, System.nanoTime());
+      put(request, System.nanoTime());
     } else {
-      loop.execute(() -> put(asked, System.nanoTime()));
+      loop.execute(() -> put(request, System.nanoTime()));
     }
   }
 
-  private void put(WriteRequest asked, long nowNanos) {
+  private void put(WriteRequest request, long nowNanos) {
     if (!samples.wants(nowNanos)) {
-      live.core().put(asked, nowNanos);
+      driver.core().put(request, nowNanos);
       return;
     }
     long before = leader.lastVersion();
-    live.core().put(asked, nowNanos);
+    driver.core().put(request, nowNanos);
     long version = leader.lastVersion();
     if (version > before) {
-      samples.appended(new Revision(leader.leadership().epoch(), version), asked.required(), nowNanos);
+      samples.appended(new Revision(leader.leadership().epoch(), version), request.required(), nowNanos);
     }
   }
 
   @Override
   public CompletionStage<Samples> samples(long after) {
-    return live.onLoop(() -> samples.since(after, System.nanoTime()));
+    return driver.onLoop(() -> samples.since(after, System.nanoTime()));
   }
 
   @Override
   public NodeServices node() {
-    return live.services();
+    return driver.services();
   }
 
   @Override
@@ -181,7 +180,7 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
 
   @Override
   public int minWriteQuorum() {
-    return live.minWriteQuorum();
+    return driver.minWriteQuorum();
   }
 
   @Override
@@ -191,34 +190,34 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
 
   @Override
   public boolean isBetweenLeaders() {
-    return !servingState.isServing() && live.services().leaderSearch().isPromising();
+    return !servingState.isServing() && driver.services().leaderSearch().isPromising();
   }
 
   @Override
   public ServingState confirmedReadState() {
-    ServingState present = servingState;
-    if (!present.isServing()) {
-      return present;
+    ServingState state = servingState;
+    if (!state.isServing()) {
+      return state;
     }
     long until = readableUntilNanos;
-    boolean held =
+    boolean leaseHeld =
         until == Long.MAX_VALUE || (until != Long.MIN_VALUE && System.nanoTime() - until < 0);
-    return held ? present : ServingState.Basic.LEASE_EXPIRED;
+    return leaseHeld ? state : ServingState.Basic.LEASE_EXPIRED;
   }
 
-  /** Ready only when it leads and could confirm a write with the default quorum. */
+  /** The node is ready only when it serves and could confirm a write with the default quorum. */
   @Override
   public Optional<String> unready() {
-    ServingState present = servingState;
-    if (!present.isServing()) {
-      return Optional.of(present.describe());
+    ServingState state = servingState;
+    if (!state.isServing()) {
+      return Optional.of(state.describe());
     }
     int quorum = settings.writeQuorum();
-    int reached = connected;
-    return reached >= quorum
+    int connectedNow = connected;
+    return connectedNow >= quorum
         ? Optional.empty()
         : Optional.of(
-            "the write quorum is " + quorum + ", and " + reached + " followers are connected");
+            "the write quorum is " + quorum + ", and " + connectedNow + " followers are connected");
   }
 
   @Override
@@ -228,46 +227,46 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
 
   @Override
   public CompletionStage<Change> change(Settings from, Settings to) {
-    return live.onLoop(
+    return driver.onLoop(
         () -> {
-          if (!isPresent()) {
+          if (!isCurrent()) {
             return Change.NOT_LEADING;
           }
           if (!settings.equals(from)) {
             return Change.OTHERS_IN_FORCE;
           }
           settings = to;
-          live.links().change(to);
-          live.core().changeSettings(to.writeQuorum(), to.minDelayNanos(), to.maxDelayNanos());
+          driver.links().change(to);
+          driver.core().changeSettings(to.writeQuorum(), to.minDelayNanos(), to.maxDelayNanos());
           return Change.MADE;
         });
   }
 
-  /** Whether this leadership still lasts. Runs on the loop. */
-  private boolean isPresent() {
-    return live.core().leader() == leader;
+  /** Whether this leadership is still the current one. Runs on the loop. */
+  private boolean isCurrent() {
+    return driver.core().leader() == leader;
   }
 
   @Override
-  public CompletionStage<Optional<WriteReport>> find(Revision token) {
-    return live.onLoop(() -> Optional.ofNullable(leader.write(token)).map(reports::write));
+  public CompletionStage<Optional<WriteReport>> find(Revision revision) {
+    return driver.onLoop(() -> Optional.ofNullable(leader.write(revision)).map(reports::write));
   }
 
   @Override
   public CompletionStage<NodeStatus> status() {
-    return live.onLoop(() -> reports.status(settings, System.nanoTime()));
+    return driver.onLoop(() -> reports.status(settings, System.nanoTime()));
   }
 
   @Override
   public CompletionStage<Measures> measures() {
-    return live.onLoop(() -> reports.measures(settings, System.nanoTime()));
+    return driver.onLoop(() -> reports.measures(settings, System.nanoTime()));
   }
 
   @Override
   public CompletionStage<Convergence> convergence(long timeoutNanos) {
     long deadline = System.nanoTime() + timeoutNanos;
     Supplier<ConvergenceCheck.Standing> standing =
-        () -> reports.standing(isPresent(), System.nanoTime());
+        () -> reports.standing(isCurrent(), System.nanoTime());
     ConvergenceCheck check =
         new ConvergenceCheck(new ComparedNodes(loop, leader, links, standing, deadline));
     return new ConvergenceWait(loop, standing, () -> comparisons.call(check::compare), deadline)
@@ -276,55 +275,55 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
 
   @Override
   public CompletionStage<Transition> switchOver(String to, long timeoutNanos) {
-    CompletableFuture<Transition> ended = new CompletableFuture<>();
-    loop.execute(() -> switchOver(to, timeoutNanos, ended));
-    return ended;
+    CompletableFuture<Transition> result = new CompletableFuture<>();
+    loop.execute(() -> switchOver(to, timeoutNanos, result));
+    return result;
   }
 
-  private void switchOver(String to, long timeoutNanos, CompletableFuture<Transition> ended) {
+  private void switchOver(String to, long timeoutNanos, CompletableFuture<Transition> result) {
     int follower = reports.isAmbiguous(to) ? -1 : followerOf(to);
     if (follower < 0) {
-      ended.complete(new Transition.UnknownTarget(reports.noFollower(to)));
+      result.complete(new Transition.UnknownTarget(reports.noFollower(to)));
       return;
     }
     String id = links.get(follower).nodeId();
     long now = System.nanoTime();
-    live.core()
+    driver.core()
         .switchOver(
             follower,
             now + timeoutNanos,
             outcome -> {
-              live.note();
-              ended.complete(moved(outcome, follower, id));
+              driver.note();
+              result.complete(toTransition(outcome, follower, id));
             },
             now);
   }
 
-  private Transition moved(TransitionOutcome outcome, int follower, String id) {
+  private Transition toTransition(TransitionOutcome outcome, int follower, String id) {
     return switch (outcome.kind()) {
       case DONE ->
-          new Transition.Moved(live.identity().id(), id, outcome.epoch(), outcome.pausedNanos());
-      case REFUSED -> new Transition.Refused(id + ": " + outcome.reason() + condition(follower));
-      case UNKNOWN -> new Transition.TimedOut(id + ": " + outcome.reason() + condition(follower));
+          new Transition.Moved(driver.identity().id(), id, outcome.epoch(), outcome.pausedNanos());
+      case REFUSED -> new Transition.Refused(id + ": " + outcome.reason() + describeFollower(follower));
+      case UNKNOWN -> new Transition.TimedOut(id + ": " + outcome.reason() + describeFollower(follower));
     };
   }
 
-  /** What is known about a follower; empty once the leadership has ended. */
-  private String condition(int follower) {
-    return isPresent() ? "; it " + reports.condition(follower, System.nanoTime()) : "";
+  /** A message suffix that describes a follower; empty once the leadership has ended. */
+  private String describeFollower(int follower) {
+    return isCurrent() ? "; it " + reports.condition(follower, System.nanoTime()) : "";
   }
 
   @Override
   public CompletionStage<Members> members() {
-    return live.onLoop(() -> reports.members(System.nanoTime()));
+    return driver.onLoop(() -> reports.members(System.nanoTime()));
   }
 
   @Override
   public CompletionStage<Transition> changeMembers(
       @Nullable HttpUrl add, @Nullable String remove, long timeoutNanos) {
-    CompletableFuture<Transition> ended = new CompletableFuture<>();
-    loop.execute(() -> orders.take(add, remove, timeoutNanos, ended));
-    return ended;
+    CompletableFuture<Transition> result = new CompletableFuture<>();
+    loop.execute(() -> membershipRequests.take(add, remove, timeoutNanos, result));
+    return result;
   }
 
   private int followerOf(String to) {

@@ -27,12 +27,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader reports about itself, its followers and its writes. Reads the core, so only the
- * leader's loop may call.
+ * Builds a leader's reports about itself, its followers and its writes. Reads the core, so only the leader's loop may call.
  */
 final class LeaderReports {
 
-  private final NodeDriver live;
+  private final NodeDriver driver;
   private final Identity identity;
   private final Leader leader;
   private final List<FollowerLink> links;
@@ -43,9 +42,9 @@ final class LeaderReports {
    *
    * @param links that leadership's links, in the order of the followers
    */
-  LeaderReports(NodeDriver live, Leader leader, List<FollowerLink> links) {
-    this.live = live;
-    this.identity = live.identity();
+  LeaderReports(NodeDriver driver, Leader leader, List<FollowerLink> links) {
+    this.driver = driver;
+    this.identity = driver.identity();
     this.leader = leader;
     this.links = links;
   }
@@ -69,11 +68,11 @@ final class LeaderReports {
         leader.store().keys(),
         leader.store().tombstones(),
         identity.uptimeMillis(),
-        live.watches().size(),
+        driver.watches().size(),
         completions(),
         followers(nowNanos),
-        live.persistence().status(),
-        live.standing(
+        driver.persistence().status(),
+        driver.standing(
             leaseLeftNanos(nowNanos),
             leader.servingState().isServing(),
             Math.max(0, leader.followers().spareNodes(nowNanos))));
@@ -96,15 +95,15 @@ final class LeaderReports {
         followers.add(
             new Completed(links.get(follower).nodeId(), leader.completions(required, follower)));
       }
-      QuorumCompletions ofQuorum = new QuorumCompletions(required, followers);
-      if (ofQuorum.writes() > 0) {
-        completions.add(ofQuorum);
+      QuorumCompletions quorumCompletions = new QuorumCompletions(required, followers);
+      if (quorumCompletions.writes() > 0) {
+        completions.add(quorumCompletions);
       }
     }
     return completions;
   }
 
-  /** Call this at every tick. */
+  /** Samples the newest version, for the lag metrics. Call this at every tick. */
   void noteVersions(long nowNanos) {
     long through = Math.min(leader.confirmedVersion(), leader.status().leastAcknowledged());
     versionTimes.note(leader.lastVersion(), through, nowNanos);
@@ -126,7 +125,7 @@ final class LeaderReports {
             leader.status().load(),
             versionTimes.behindNanos(leader.confirmedVersion(), nowNanos),
             followers);
-    return new Measures(status(settings, nowNanos), live.persistence().measures(), ofLeader);
+    return new Measures(status(settings, nowNanos), driver.persistence().measures(), ofLeader);
   }
 
   private static @Nullable HeldBack heldBack(LeaderStatus.@Nullable Pending write) {
@@ -173,26 +172,26 @@ final class LeaderReports {
         > (id.equals(identity.id()) ? 0 : 1);
   }
 
-  /** The nodes of the cluster. */
+  /** The cluster's members. */
   Members members(long nowNanos) {
     List<Members.Member> nodes = new ArrayList<>();
     nodes.add(new Members.Member(identity.id(), ownUrl(), Members.Part.LEADER));
     for (FollowerView view : leader.followers().views(nowNanos)) {
       FollowerLink link = links.get(nodes.size() - 1);
-      Members.Part part = view.learns() ? Members.Part.LEARNER : Members.Part.FOLLOWER;
-      nodes.add(new Members.Member(link.nodeId(), link.url().toString(), part));
+      Members.Part role = view.learns() ? Members.Part.LEARNER : Members.Part.FOLLOWER;
+      nodes.add(new Members.Member(link.nodeId(), link.url().toString(), role));
     }
     return new Members(leader.leadership().epoch(), nodes);
   }
 
   private String ownUrl() {
-    Membership members = live.core().state().membership();
+    Membership members = driver.core().state().membership();
     return members == null || members.isRemoved()
         ? identity.advertiseUrl()
         : members.urls().get(members.self());
   }
 
-  /** Where other nodes reach the node with this id or URL; null if there is none. */
+  /** The peer URL of the member with this id or URL; null if there is none. */
   @Nullable String urlOf(String name) {
     if (isAmbiguous(name)) {
       return null;
@@ -208,15 +207,15 @@ final class LeaderReports {
     return null;
   }
 
-  /** Which names of nodes there are. */
+  /** The error message for a name that identifies no single member. */
   String noMember(String name) {
     if (isAmbiguous(name)) {
       return "several nodes have this NODE_ID; name the node by its URL";
     }
-    return withChoice("no node of this cluster has this id or URL");
+    return withValidNames("no node of this cluster has this id or URL");
   }
 
-  /** Which follower does not know that nodes come and go, in words; null if all do. */
+  /** An error message that names a connected follower whose release does not support membership changes; null if there is none. */
   @Nullable String tooOldForChanges(long nowNanos) {
     for (int follower = 0; follower < links.size(); follower++) {
       FollowerLink link = links.get(follower);
@@ -227,7 +226,7 @@ final class LeaderReports {
     return null;
   }
 
-  /** Why no follower of this name can take over, and which names there are. */
+  /** The error message for a name that identifies no single follower. */
   String noFollower(String name) {
     boolean itself =
         name.equals(identity.id())
@@ -236,10 +235,10 @@ final class LeaderReports {
     if (isAmbiguous(name)) {
       return "several nodes have this NODE_ID; name the follower by its URL";
     }
-    return withChoice(itself ? "this node leads already" : "no follower has this id or URL");
+    return withValidNames(itself ? "this node leads already" : "no follower has this id or URL");
   }
 
-  private String withChoice(String reason) {
+  private String withValidNames(String reason) {
     List<String> ids = links.stream().map(FollowerLink::nodeId).toList();
     return reason
         + (ids.isEmpty()
@@ -247,7 +246,7 @@ final class LeaderReports {
             : "; choose " + String.join(" or ", ids));
   }
 
-  /** What keeps a follower from taking over, worded to follow its name. */
+  /** Why a follower cannot take over, worded to follow the follower's name. */
   String condition(int follower, long nowNanos) {
     FollowerView view = leader.followers().views(nowNanos).get(follower);
     String problem = problem(view, links.get(follower));

@@ -21,32 +21,32 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Passes the requests that do not depend on the node's role to the parts that handle them. */
+/** Delegates the requests that do not depend on the node's role. */
 final class LocalServices implements NodeServices {
 
-  private final NodeDriver live;
+  private final NodeDriver driver;
   private final EventLoop loop;
   private final Node core;
   private final StateExport export;
   private final InjectedFaults faults;
 
-  LocalServices(NodeDriver live, StateExport export) {
-    this.live = live;
-    this.loop = live.loop();
-    this.core = live.core();
+  LocalServices(NodeDriver driver, StateExport export) {
+    this.driver = driver;
+    this.loop = driver.loop();
+    this.core = driver.core();
     this.export = export;
-    this.faults = new InjectedFaults(loop, core.store(), live.links());
+    this.faults = new InjectedFaults(loop, core.store(), driver.links());
   }
 
   @Override
   public CompletionStage<ReplicationResponse> onReplication(
       String path, @Nullable String formats, @Nullable String cluster, ByteBuf body) {
-    return live.requests().answer(path, formats, cluster, body);
+    return driver.requests().answer(path, formats, cluster, body);
   }
 
   @Override
   public CompletionStage<Transition> promote(boolean force, long timeoutNanos) {
-    CompletableFuture<Transition> ended = new CompletableFuture<>();
+    CompletableFuture<Transition> result = new CompletableFuture<>();
     loop.execute(
         () -> {
           long now = System.nanoTime();
@@ -54,20 +54,20 @@ final class LocalServices implements NodeServices {
               force,
               now + timeoutNanos,
               outcome -> {
-                live.note();
-                ended.complete(transition(outcome));
+                driver.note();
+                result.complete(transition(outcome));
               },
               now);
-          live.note();
+          driver.note();
         });
-    return ended;
+    return result;
   }
 
   private Transition transition(PromotionOutcome outcome) {
     return switch (outcome.kind()) {
       case DONE ->
           new Transition.Done(
-              live.identity().id(),
+              driver.identity().id(),
               outcome.epochState().leadership().epoch(),
               outcome.epochState().base(),
               outcome.epochState().unclean());
@@ -77,21 +77,21 @@ final class LocalServices implements NodeServices {
   }
 
   @Override
-  public CompletableFuture<Reached> awaitVersion(Revision token, long timeoutNanos) {
-    CompletableFuture<Reached> ended = new CompletableFuture<>();
+  public CompletableFuture<Reached> awaitVersion(Revision revision, long timeoutNanos) {
+    CompletableFuture<Reached> result = new CompletableFuture<>();
     long deadline = System.nanoTime() + timeoutNanos;
-    loop.execute(() -> awaitVersion(token, deadline, ended));
-    return ended;
+    loop.execute(() -> awaitVersion(revision, deadline, result));
+    return result;
   }
 
-  private void awaitVersion(Revision token, long deadlineNanos, CompletableFuture<Reached> ended) {
-    if (ended.isCancelled()) {
+  private void awaitVersion(Revision revision, long deadlineNanos, CompletableFuture<Reached> result) {
+    if (result.isCancelled()) {
       return;
     }
-    Runnable cancel = core.awaitVersion(token, deadlineNanos, ended::complete, System.nanoTime());
-    ended.whenComplete(
+    Runnable cancel = core.awaitVersion(revision, deadlineNanos, result::complete, System.nanoTime());
+    result.whenComplete(
         (reached, failure) -> {
-          if (ended.isCancelled()) {
+          if (result.isCancelled()) {
             loop.execute(cancel);
           }
         });
@@ -99,12 +99,12 @@ final class LocalServices implements NodeServices {
 
   @Override
   public boolean isLastResort() {
-    return live.publisher().isLastResort();
+    return driver.publisher().isLastResort();
   }
 
   @Override
   public LeaderSearch leaderSearch() {
-    return live.publisher().leaderSearch();
+    return driver.publisher().leaderSearch();
   }
 
   @Override
@@ -114,18 +114,18 @@ final class LocalServices implements NodeServices {
 
   @Override
   public <T> CompletionStage<T> readOnEventLoop(Function<Store, T> read) {
-    return live.onLoop(() -> read.apply(core.store()));
+    return driver.onLoop(() -> read.apply(core.store()));
   }
 
   @Override
   public CompletionStage<StoreDigest> digest() {
-    return live.digests().digest(live.identity().id());
+    return driver.digests().digest(driver.identity().id());
   }
 
   @Override
   public CompletionStage<WatchStart> watch(
       @Nullable Revision after, Key prefix, long heartbeatNanos, EventTexts texts) {
-    return live.watches().begin(after, prefix, heartbeatNanos, texts);
+    return driver.watches().begin(after, prefix, heartbeatNanos, texts);
   }
 
   @Override

@@ -10,86 +10,86 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Takes orders to change the nodes to the core, during one leadership. Owned by the loop. */
+/** Submits membership change requests to the core, during one leadership. Owned by the loop. */
 final class MembershipRequests {
 
-  /** How long a node that is to come has to answer: it may only just have been started. */
-  private static final long ARRIVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+  /** How long a joining node has to respond. Its process may have only just started. */
+  private static final long JOIN_PROBE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** How long followers have to enter a new epoch before an order is refused for lack of them. */
-  private static final long GATHERING_NANOS = TimeUnit.SECONDS.toNanos(3);
+  /** How long followers have to enter a new epoch before a request is rejected because they are missing. */
+  private static final long RECONNECT_GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  private static final long AGAIN_MILLIS = 20;
+  private static final long RETRY_MILLIS = 20;
 
-  private final NodeDriver live;
+  private final NodeDriver driver;
   private final Leader leader;
   private final LeaderReports reports;
-  private final long begunNanos = System.nanoTime();
+  private final long startedNanos = System.nanoTime();
 
-  MembershipRequests(NodeDriver live, Leader leader, LeaderReports reports) {
-    this.live = live;
+  MembershipRequests(NodeDriver driver, Leader leader, LeaderReports reports) {
+    this.driver = driver;
     this.leader = leader;
     this.reports = reports;
   }
 
-  /** Carries the order out, or refuses it. */
+  /** Executes or rejects a request, and completes the future with the outcome. */
   void take(
       @Nullable HttpUrl add,
       @Nullable String remove,
       long timeoutNanos,
-      CompletableFuture<Transition> ended) {
-    String leaves = remove == null ? null : reports.urlOf(remove);
+      CompletableFuture<Transition> result) {
+    String removedUrl = remove == null ? null : reports.urlOf(remove);
     long now = System.nanoTime();
-    if (remove != null && leaves == null) {
-      ended.complete(new Transition.UnknownTarget(reports.noMember(remove)));
+    if (remove != null && removedUrl == null) {
+      result.complete(new Transition.UnknownTarget(reports.noMember(remove)));
       return;
     }
-    MembershipChangeRequest order = new MembershipChangeRequest(add == null ? null : add.toString(), leaves);
-    String old = reports.tooOldForChanges(now);
-    String obstacle = old == null ? live.core().rejection(order, now) : old;
-    if (obstacle != null && isGathering(now)) {
-      live.loop()
+    MembershipChangeRequest request = new MembershipChangeRequest(add == null ? null : add.toString(), removedUrl);
+    String outdated = reports.tooOldForChanges(now);
+    String rejection = outdated == null ? driver.core().rejection(request, now) : outdated;
+    if (rejection != null && areFollowersReconnecting(now)) {
+      driver.loop()
           .schedule(
-              () -> take(add, remove, timeoutNanos, ended), AGAIN_MILLIS, TimeUnit.MILLISECONDS);
-    } else if (obstacle != null) {
-      ended.complete(new Transition.Refused(obstacle));
+              () -> take(add, remove, timeoutNanos, result), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+    } else if (rejection != null) {
+      result.complete(new Transition.Refused(rejection));
     } else if (add == null) {
-      changeMembers(order, now + timeoutNanos, ended);
+      changeMembers(request, now + timeoutNanos, result);
     } else {
-      // The change itself stops all writes for a moment: not for a node that nobody can reach.
-      live.arrival(add, now + Math.min(timeoutNanos, ARRIVAL_NANOS))
+      // The change briefly pauses all writes, so first check that the new node is reachable.
+      driver.arrival(add, now + Math.min(timeoutNanos, JOIN_PROBE_NANOS))
           .thenAccept(
-              unfit -> {
-                if (unfit.isEmpty()) {
-                  changeMembers(order, now + timeoutNanos, ended);
+              problem -> {
+                if (problem.isEmpty()) {
+                  changeMembers(request, now + timeoutNanos, result);
                 } else {
-                  ended.complete(new Transition.Refused(add + " " + unfit.get()));
+                  result.complete(new Transition.Refused(add + " " + problem.get()));
                 }
               });
     }
   }
 
   /** Whether followers may only seem to be missing, as they do right after the previous change. */
-  private boolean isGathering(long nowNanos) {
-    return nowNanos - begunNanos < GATHERING_NANOS
+  private boolean areFollowersReconnecting(long nowNanos) {
+    return nowNanos - startedNanos < RECONNECT_GRACE_NANOS
         && !IntStream.range(0, leader.followers().known())
             .allMatch(follower -> leader.followers().isStreaming(follower, nowNanos));
   }
 
   private void changeMembers(
-      MembershipChangeRequest order, long deadlineNanos, CompletableFuture<Transition> ended) {
-    live.core()
+      MembershipChangeRequest request, long deadlineNanos, CompletableFuture<Transition> result) {
+    driver.core()
         .changeMembers(
-            order,
+            request,
             deadlineNanos,
             outcome -> {
-              live.note();
-              ended.complete(changed(outcome));
+              driver.note();
+              result.complete(toTransition(outcome));
             },
             System.nanoTime());
   }
 
-  private static Transition changed(TransitionOutcome outcome) {
+  private static Transition toTransition(TransitionOutcome outcome) {
     return switch (outcome.kind()) {
       case DONE -> new Transition.Reformed(outcome.epoch(), outcome.pausedNanos());
       case REFUSED -> new Transition.Refused(outcome.reason());

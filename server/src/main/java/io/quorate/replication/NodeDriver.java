@@ -39,12 +39,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs a node's core, whatever its role: gives the core the time, the links and the disk, passes
- * other nodes' requests to the core's loop, and shows clients the current role.
+ * other nodes' requests to the core's loop, and publishes the current role to the HTTP layer.
  *
  * <pre>
  *  owned by the loop        core, links, pools, injected delays
- *  read by any thread       the store; what each role shows (volatile, written by the loop)
- *  on threads of their own  the log, digests, comparisons, snapshots, name look-ups
+ *  read by any thread       the store; the published role (volatile, written by the loop)
+ *  on threads of their own  the log, digests, comparisons, snapshots, DNS lookups
  * </pre>
  */
 public final class NodeDriver {
@@ -56,7 +56,7 @@ public final class NodeDriver {
   private final Identity identity;
   private final EventLoop loop;
   private final Persistence persistence;
-  private final NodeSettings terms;
+  private final NodeSettings nodeSettings;
   private final Failover failover;
   private final Links links;
   private final Node core;
@@ -71,24 +71,24 @@ public final class NodeDriver {
   private final RolePublisher publisher;
   private final NodeServices services;
 
-  private @Nullable Future<?> ticking;
+  private @Nullable Future<?> tickTask;
 
   /**
    * Does nothing before {@link #start}.
    *
    * @param loop owns the core
    * @param state the node's stored state, or an uninitialised one
-   * @param credentials shown to other nodes
-   * @param failover the same as in {@code terms}
+   * @param credentials presented to other nodes
+   * @param failover the same as in {@code nodeSettings}
    * @param settings used if the node is configured to lead, and for links before it leads
    * @param seed for the injected delays
-   * @param serving receives the role to show to clients, at the start and at every change
+   * @param subscriber receives the role that serves clients, at the start and at every change
    */
   public NodeDriver(
       Identity identity,
       EventLoop loop,
       Class<? extends Channel> channelType,
-      NodeSettings terms,
+      NodeSettings nodeSettings,
       Credentials credentials,
       Failover failover,
       NodeState state,
@@ -96,11 +96,11 @@ public final class NodeDriver {
       Settings settings,
       int linkConnections,
       long seed,
-      Consumer<Replica> serving) {
+      Consumer<Replica> subscriber) {
     this.identity = identity;
     this.loop = loop;
     this.persistence = persistence;
-    this.terms = terms;
+    this.nodeSettings = nodeSettings;
     this.failover = failover;
 
     this.writeTimeoutNanos = settings.writeTimeoutNanos();
@@ -112,30 +112,30 @@ public final class NodeDriver {
             credentials,
             failover,
             linkConnections,
-            terms.limits().linkTimeoutNanos(),
+            nodeSettings.limits().linkTimeoutNanos(),
             settings,
             seed);
 
-    this.core = new Node(terms, state, links, this::onTransition, System.nanoTime());
+    this.core = new Node(nodeSettings, state, links, this::onTransition, System.nanoTime());
     this.digests = new Digests(loop, core);
-    this.export = new StateExport(loop, core, terms.minWriteQuorum());
+    this.export = new StateExport(loop, core, nodeSettings.minWriteQuorum());
     this.watches = new Watches(loop, core);
     this.problems = new PeerProblems(identity);
     this.requests =
         new PeerRequestDispatcher(
-            loop, core, identity, digests, this::noteFollowing, this::heard, failover, problems);
-    this.publisher = new RolePublisher(this, failover, serving);
+            loop, core, identity, digests, this::logNewLeader, this::afterPeerRequest, failover, problems);
+    this.publisher = new RolePublisher(this, failover, subscriber);
     this.services = new LocalServices(this, export);
     links.serve(core);
   }
 
-  /** Starts as leader, candidate or follower. Completes once clients are shown the role. */
+  /** Starts as leader, candidate or follower. Completes once the role is published. */
   public CompletionStage<Void> start() {
     return CompletableFuture.runAsync(
         () -> {
           core.start(System.nanoTime());
           publisher.start();
-          ticking = loop.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+          tickTask = loop.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
         },
         loop);
   }
@@ -149,7 +149,7 @@ public final class NodeDriver {
     publisher.refresh();
   }
 
-  /** What the node offers in every role. */
+  /** The operations that are available in every role. */
   public NodeServices services() {
     return services;
   }
@@ -164,7 +164,7 @@ public final class NodeDriver {
   }
 
   boolean isDurable() {
-    return terms.durable();
+    return nodeSettings.durable();
   }
 
   private void tick() {
@@ -189,15 +189,15 @@ public final class NodeDriver {
     }
   }
 
-  /** Whether it leads, or hears a leader that has no learner. Runs on the loop. */
+  /** Whether this node leads, or is in contact with a leader that has no learner. Runs on the loop. */
   public boolean isSettled() {
     Membership members = core.state().membership();
-    boolean anyLearns = members != null && members.config().learner() != JointConfig.NOBODY;
-    return core.leader() != null || (core.hearsLeader(System.nanoTime()) && !anyLearns);
+    boolean hasLearner = members != null && members.config().learner() != JointConfig.NOBODY;
+    return core.leader() != null || (core.hearsLeader(System.nanoTime()) && !hasLearner);
   }
 
   /**
-   * The URL that this node's data belongs to, if it neither serves nor hears a leader. Runs on the
+   * The URL that this node's data belongs to, if the node neither serves nor is in contact with a leader; else null. Runs on the
    * loop.
    */
   public @Nullable String unreachedUrl() {
@@ -207,11 +207,11 @@ public final class NodeDriver {
         : null;
   }
 
-  private void noteFollowing(LeaderInfo card) {
-    LOG.info("following {} of epoch {}", card.id(), core.state().votedFor().epoch());
+  private void logNewLeader(LeaderInfo leaderInfo) {
+    LOG.info("following {} of epoch {}", leaderInfo.id(), core.state().votedFor().epoch());
   }
 
-  /** The log is persisted through this position. Any thread may call. */
+  /** Reports that the log is persisted through this position. Any thread may call. */
   public void persisted(long position) {
     loop.execute(
         () -> {
@@ -223,30 +223,30 @@ public final class NodeDriver {
   }
 
   /**
-   * Hands the leadership to a follower that has caught up, if nodes elect their leaders. Completes
+   * Transfers the leadership to a follower that has caught up, if automatic failover is on. Completes
    * when another node leads, or when none can take over now.
    */
   public CompletionStage<Void> handOver() {
-    CompletableFuture<Void> ended = new CompletableFuture<>();
+    CompletableFuture<Void> result = new CompletableFuture<>();
     loop.execute(
         () -> {
           long now = System.nanoTime();
           Leader leading = core.leader();
-          int heir =
+          int transferTarget =
               leading == null || !core.view().automaticFailover()
                   ? JointConfig.NOBODY
                   : leading.followers().transferTarget(now);
-          if (heir == JointConfig.NOBODY) {
-            ended.complete(null);
+          if (transferTarget == JointConfig.NOBODY) {
+            result.complete(null);
           } else {
-            long deadline = now + terms.limits().linkTimeoutNanos();
-            core.switchOver(heir, deadline, outcome -> ended.complete(null), now);
+            long deadline = now + nodeSettings.limits().linkTimeoutNanos();
+            core.switchOver(transferTarget, deadline, outcome -> result.complete(null), now);
           }
         });
-    return ended;
+    return result;
   }
 
-  /** Stops the node and tells every waiting client that its outcome is unknown, then completes. */
+  /** Stops the node and completes every pending request with an unknown outcome, then completes. */
   public CompletionStage<Void> stop() {
     return CompletableFuture.runAsync(
         () -> {
@@ -257,22 +257,22 @@ public final class NodeDriver {
           watches.stop();
           note();
           export.stop(System.nanoTime());
-          if (ticking != null) {
-            ticking.cancel(false);
+          if (tickTask != null) {
+            tickTask.cancel(false);
           }
         },
         loop);
   }
 
-  /** The core has handled another node's request. */
-  private void heard() {
+  /** Called after the core has handled another node's request. */
+  private void afterPeerRequest() {
     if (publisher.published() instanceof FollowerNode following) {
       following.noteCaughtUp();
     }
     export.look(System.nanoTime());
   }
 
-  /** Why this node does not fit with its peers; null if nothing is known. Runs on the loop. */
+  /** The latest conflict between this node and its peers; null if none is known. Runs on the loop. */
   @Nullable String peerProblem() {
     String problem = problems.latest(System.nanoTime());
     return problem != null
@@ -295,15 +295,15 @@ public final class NodeDriver {
   }
 
   NodeStatus.Standing standing(
-      @Nullable Long leaseLeftNanos, @Nullable Boolean served, @Nullable Integer spareNodes) {
+      @Nullable Long leaseLeftNanos, @Nullable Boolean serving, @Nullable Integer spareNodes) {
     NodeState state = core.state();
     return new NodeStatus.Standing(
         state.epochState().unclean(),
         state.votedFor().epoch(),
-        terms.minWriteQuorum(),
-        terms.leaseNanos(),
+        nodeSettings.minWriteQuorum(),
+        nodeSettings.leaseNanos(),
         leaseLeftNanos,
-        served,
+        serving,
         failover.isAutomatic(),
         spareNodes,
         clusterId());
@@ -314,13 +314,13 @@ public final class NodeDriver {
   }
 
   int minWriteQuorum() {
-    return terms.minWriteQuorum();
+    return nodeSettings.minWriteQuorum();
   }
 
-  /** Why the node at this URL cannot come; empty once it has answered. Runs on the loop. */
-  CompletionStage<Optional<String>> arrival(HttpUrl newcomer, long deadlineNanos) {
-    Heartbeat asking = Heartbeat.preVote(terms.minWriteQuorum(), terms.leaseNanos());
-    return links.arrival(newcomer, asking, deadlineNanos);
+  /** Polls a joining node. Completes empty once the node has responded, or with the reason why it cannot join. Runs on the loop. */
+  CompletionStage<Optional<String>> arrival(HttpUrl joiningUrl, long deadlineNanos) {
+    Heartbeat preVote = Heartbeat.preVote(nodeSettings.minWriteQuorum(), nodeSettings.leaseNanos());
+    return links.arrival(joiningUrl, preVote, deadlineNanos);
   }
 
   Store store() {

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs why this node does not fit with the nodes that contact it, and keeps the latest reason for
+ * Logs conflicts between this node and the nodes that contact it, and keeps the latest one for
  * {@code /readyz}. Owned by the core's loop.
  */
 final class PeerProblems {
@@ -21,7 +21,7 @@ final class PeerProblems {
   private static final Logger LOG = LoggerFactory.getLogger(PeerProblems.class);
 
   /**
-   * A problem is logged at most once in this time, and forgotten if it does not recur within it.
+   * A problem is logged at most once per period, and forgotten if it does not recur within one.
    */
   private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -37,7 +37,7 @@ final class PeerProblems {
   }
 
   void report(String problem, long nowNanos) {
-    latest = problem.replaceAll("\\p{Cntrl}", " "); // parts of it come from the other node
+    latest = problem.replaceAll("\\p{Cntrl}", " "); // parts of the text come from the other node
     latestNanos = nowNanos;
     loggedNanos.values().removeIf(logged -> nowNanos - logged > PERIOD_NANOS);
     if (loggedNanos.size() < MAX_LOGGED_PER_PERIOD
@@ -51,7 +51,7 @@ final class PeerProblems {
     return nowNanos - latestNanos > PERIOD_NANOS ? null : latest;
   }
 
-  /** Reports that this node, which is in no cluster yet, is not on its own list. */
+  /** Reports that this node, which is in no cluster yet, is missing from its own {@code CLUSTER_URLS}. */
   void checkOwnList(long nowNanos) {
     List<HttpUrl> urls = identity.clusterUrls();
     boolean listed = urls.stream().anyMatch(url -> url.isSpelled(identity.nodeUrl()));
@@ -59,12 +59,12 @@ final class PeerProblems {
       report(
           "NODE_URL "
               + identity.nodeUrl()
-              + " is not in CLUSTER_URLS: correct one of them, or add this node to the running cluster with the command members",
+              + " is not in CLUSTER_URLS: correct one of them, or add this node to the running cluster with the members command",
           nowNanos);
     }
   }
 
-  /** Reports that a candidate for a new cluster's first epoch has another list than this node. */
+  /** Reports that a candidate for a new cluster's first epoch has a different {@code CLUSTER_URLS} from this node. */
   void checkCandidate(String candidate, Membership theirs, long nowNanos) {
     List<HttpUrl> urls = identity.clusterUrls();
     boolean same =

@@ -40,53 +40,53 @@ final class PeerRequestDispatcher {
   private final EventLoop loop;
   private final Node core;
   private final Identity identity;
-  private final Consumer<LeaderInfo> followed;
+  private final Consumer<LeaderInfo> onNewLeader;
   private final Digests digests;
-  private final Runnable heard;
+  private final Runnable afterRequest;
   private final Failover failover;
   private final PeerProblems problems;
 
   /** The leader that last made contact; null before the first. Written by the loop. */
   private volatile @Nullable LeaderInfo leader;
 
-  /** The last cluster header and its meaning: nearly all requests repeat it. */
+  /** The last cluster header, as text and parsed. Cached because nearly all requests repeat it. */
   private String lastHeaderText = "";
 
   private @Nullable ClusterHeader lastHeader;
 
   /**
-   * @param followed called when this node starts to follow another leader
-   * @param heard called after each request to the core, which may have changed the state
+   * @param onNewLeader called when this node starts to follow another leader
+   * @param afterRequest called after each request to the core, which may have changed the state
    */
   PeerRequestDispatcher(
       EventLoop loop,
       Node core,
       Identity identity,
       Digests digests,
-      Consumer<LeaderInfo> followed,
-      Runnable heard,
+      Consumer<LeaderInfo> onNewLeader,
+      Runnable afterRequest,
       Failover failover,
       PeerProblems problems) {
     this.problems = problems;
     this.loop = loop;
     this.core = core;
     this.identity = identity;
-    this.followed = followed;
+    this.onNewLeader = onNewLeader;
     this.digests = digests;
-    this.heard = heard;
+    this.afterRequest = afterRequest;
     this.failover = failover;
   }
 
   CompletionStage<ReplicationResponse> answer(
       String path, @Nullable String formats, @Nullable String cluster, ByteBuf body) {
     if (loop.inEventLoop()) {
-      return answerHere(path, formats, cluster, body);
+      return dispatchOnLoop(path, formats, cluster, body);
     }
-    return CompletableFuture.supplyAsync(() -> answerHere(path, formats, cluster, body), loop)
+    return CompletableFuture.supplyAsync(() -> dispatchOnLoop(path, formats, cluster, body), loop)
         .thenCompose(Function.identity());
   }
 
-  private CompletionStage<ReplicationResponse> answerHere(
+  private CompletionStage<ReplicationResponse> dispatchOnLoop(
       String path, @Nullable String formats, @Nullable String cluster, ByteBuf body) {
     assert loop.inEventLoop();
     long now = System.nanoTime();
@@ -96,8 +96,8 @@ final class PeerRequestDispatcher {
       if (conflict != null) {
         return misdirected(conflict, now);
       }
-      Answering answering =
-          new Answering(answerFormat(formats, body), ReplicationFormat.isOfElection(path));
+      Responder responder =
+          new Responder(responseFormat(formats, body), ReplicationFormat.isOfElection(path));
       switch (path) {
         case ReplicationFormat.HEARTBEAT -> {
           HeartbeatMessage message = ReplicationFormat.readHeartbeat(body);
@@ -105,18 +105,18 @@ final class PeerRequestDispatcher {
           if (wrongList != null) {
             return misdirected(wrongList, now);
           }
-          heartbeat(message, sender, answering, now);
+          heartbeat(message, sender, responder, now);
         }
         case ReplicationFormat.APPEND ->
-            core.onAppend(ReplicationFormat.readAppend(body), answering, now);
+            core.onAppend(ReplicationFormat.readAppend(body), responder, now);
         case ReplicationFormat.SNAPSHOT ->
-            core.onSnapshot(ReplicationFormat.readSnapshot(body), answering, now);
+            core.onSnapshot(ReplicationFormat.readSnapshot(body), responder, now);
         case ReplicationFormat.VOTE ->
-            core.onVoteRequest(ReplicationFormat.readVoteRequest(body), answering, now);
+            core.onVoteRequest(ReplicationFormat.readVoteRequest(body), responder, now);
         case ReplicationFormat.PULL ->
-            core.onPull(ReplicationFormat.readPull(body), answering::pulled, now);
+            core.onPull(ReplicationFormat.readPull(body), responder::pulled, now);
         case ReplicationFormat.INVITE ->
-            core.onInvite(ReplicationFormat.readInvite(body), answering, now);
+            core.onInvite(ReplicationFormat.readInvite(body), responder, now);
         case DigestFormat.DIGESTS -> {
           return digests.answerSums();
         }
@@ -127,13 +127,13 @@ final class PeerRequestDispatcher {
           return empty(404);
         }
       }
-      heard.run();
-      return answering.answered;
+      afterRequest.run();
+      return responder.response;
     } catch (Formats.NotSpokenException otherRelease) {
       if (formats == null) {
         return refused(otherRelease);
       }
-      problems.report("a node that asks this one " + Formats.nothingInCommon(formats), now);
+      problems.report("a peer that contacted this node " + Formats.nothingInCommon(formats), now);
       ByteBuf ours = Unpooled.buffer();
       Formats.OURS.write(ours);
       return CompletableFuture.completedStage(new ReplicationResponse(Formats.NOT_SPOKEN, ours));
@@ -144,8 +144,8 @@ final class PeerRequestDispatcher {
     }
   }
 
-  /** The newest format that both speak if the sender names its formats, else the request's own. */
-  private static int answerFormat(@Nullable String formats, ByteBuf body) {
+  /** The newest format that both nodes support if the sender lists its formats, else the request's own. */
+  private static int responseFormat(@Nullable String formats, ByteBuf body) {
     int common = formats == null ? Formats.NONE : Formats.OURS.newestCommon(Formats.parse(formats));
     return common == Formats.NONE && body.isReadable()
         ? body.getUnsignedByte(body.readerIndex())
@@ -169,7 +169,7 @@ final class PeerRequestDispatcher {
   }
 
   private CompletionStage<ReplicationResponse> misdirected(String conflict, long now) {
-    problems.report("refused another node, because this one " + conflict, now);
+    problems.report("rejected a peer's request, because this node " + conflict, now);
     return CompletableFuture.completedStage(
         new ReplicationResponse(
             NodeServices.MISDIRECTED, Unpooled.copiedBuffer(conflict, StandardCharsets.UTF_8)));
@@ -180,32 +180,32 @@ final class PeerRequestDispatcher {
   }
 
   private void heartbeat(
-      HeartbeatMessage message, @Nullable ClusterHeader sender, Consumer<Reply> answer, long now) {
-    LeaderInfo card = message.card().with(leader);
+      HeartbeatMessage message, @Nullable ClusterHeader sender, Consumer<Reply> onReply, long now) {
+    LeaderInfo leaderInfo = message.card().with(leader);
     Leadership leadership = message.heartbeat().leadership();
-    core.onHeartbeat(message.heartbeat(), card.address(), card.members(), answer, now);
+    core.onHeartbeat(message.heartbeat(), leaderInfo.address(), leaderInfo.members(), onReply, now);
     core.onTime(leadership, message.sentMillis(), now);
     core.guard().onHeartbeat(sender, leadership);
     if (sender != null && sender.isBlank() && core.state().isUninitialised()) {
-      problems.checkCandidate(card.id(), card.members(), now);
+      problems.checkCandidate(leaderInfo.id(), leaderInfo.members(), now);
     }
     boolean followed = core.leader() == null && core.state().votedFor().equals(leadership);
     if (followed && leadership.epoch() > 0) {
-      note(card);
+      recordLeader(leaderInfo);
     }
   }
 
-  private void note(LeaderInfo card) {
-    failover.learn(card.automaticFailover());
+  private void recordLeader(LeaderInfo leaderInfo) {
+    failover.learn(leaderInfo.automaticFailover());
     LeaderInfo before = leader;
-    leader = card;
-    if (before == null || !before.id().equals(card.id())) {
-      followed.accept(card);
+    leader = leaderInfo;
+    if (before == null || !before.id().equals(leaderInfo.id())) {
+      onNewLeader.accept(leaderInfo);
     }
   }
 
   private static CompletionStage<ReplicationResponse> refused(CorruptedFrameException malformed) {
-    LOG.warn("refused a request of a node: {}", malformed.getMessage());
+    LOG.warn("rejected a peer's malformed request: {}", malformed.getMessage());
     return empty(400);
   }
 
@@ -215,12 +215,12 @@ final class PeerRequestDispatcher {
   }
 
   /** Encodes the core's reply, which may come only once the log has persisted the data. */
-  private final class Answering implements Consumer<Reply> {
-    private final CompletableFuture<ReplicationResponse> answered = new CompletableFuture<>();
+  private final class Responder implements Consumer<Reply> {
+    private final CompletableFuture<ReplicationResponse> response = new CompletableFuture<>();
     private final int format;
     private final boolean sendsTime;
 
-    Answering(int format, boolean sendsTime) {
+    Responder(int format, boolean sendsTime) {
       this.format = format;
       this.sendsTime = sendsTime;
     }
@@ -234,19 +234,19 @@ final class PeerRequestDispatcher {
           format,
           new SentReply(reply, identity.id(), sentMillis, sendsTime ? failover.known() : null));
       int status = reply.verdict() == Reply.Verdict.ACCEPTED ? 200 : 409;
-      answered.complete(
+      response.complete(
           new ReplicationResponse(
               status, body, sendsTime ? core.guard().responseHeader().text() : null));
     }
 
     void pulled(@Nullable SnapshotChunk chunk) {
       if (chunk == null) {
-        answered.complete(new ReplicationResponse(409, Unpooled.EMPTY_BUFFER));
+        response.complete(new ReplicationResponse(409, Unpooled.EMPTY_BUFFER));
         return;
       }
       ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
       ReplicationFormat.writeSnapshot(body, format, chunk);
-      answered.complete(new ReplicationResponse(200, body));
+      response.complete(new ReplicationResponse(200, body));
     }
   }
 }

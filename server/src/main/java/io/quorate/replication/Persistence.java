@@ -11,12 +11,12 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What outlives a node's process: its log, or nothing. The node's loop owns the state, so snapshots
+ * A node's durable storage: its log, or nothing. The node's loop owns the state, so snapshots
  * begin there.
  *
  * @param log null where everything is in memory
  * @param threads the log's threads
- * @param fsync when the log is flushed to disk; null where there is no log
+ * @param fsync when the log is fsynced; null where there is no log
  */
 public record Persistence(@Nullable Log log, @Nullable LogThreads threads, @Nullable Fsync fsync) {
 
@@ -39,7 +39,7 @@ public record Persistence(@Nullable Log log, @Nullable LogThreads threads, @Null
         true, fsync.toString(), fsync.mayLose(), counts.logBytes(), counts.snapshotVersion());
   }
 
-  /** Null where everything is in memory. On the node's loop. */
+  /** Null where everything is in memory. Runs on the node's loop. */
   Measures.@Nullable OfLog measures() {
     return log == null ? null : new Measures.OfLog(log.counts(), log.freeBytes());
   }

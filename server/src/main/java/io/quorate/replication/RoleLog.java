@@ -14,40 +14,40 @@ final class RoleLog {
 
   private static final Logger LOG = LoggerFactory.getLogger(RoleLog.class);
 
-  private static final long OBSTACLE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long WARNING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** There is no obstacle. */
-  private static final String NONE = "none";
+  /** The value of {@link #last} while the node serves. */
+  private static final String SERVING = "none";
 
   /** What was logged last; empty for a node that is neither leader nor candidate. */
   private String last = "";
 
-  /** Whether the node was removed from its cluster when this last looked. */
+  /** Whether the node was removed from its cluster at the last call. */
   private boolean removed;
 
   private String loggedClusterId = "";
 
-  /** When an obstacle was last logged. */
-  private long loggedNanos = System.nanoTime() - OBSTACLE_PAUSE_NANOS;
+  /** When a reason for not serving was last logged. */
+  private long loggedNanos = System.nanoTime() - WARNING_INTERVAL_NANOS;
 
-  /** How many nodes may be lost, and what would allow more. */
-  private static String elections(Node core) {
+  /** Describes how many node failures an election tolerates, and how to tolerate more. */
+  private static String faultTolerance(Node core) {
     Membership members = core.state().membership();
     int nodes = members == null ? 1 : members.config().size();
-    int least = core.minWriteQuorum();
-    int lost = nodes - ElectionQuorum.needed(nodes - 1, least);
-    boolean more = lost < nodes - ElectionQuorum.needed(nodes - 1, nodes);
-    return lost
+    int minWriteQuorum = core.minWriteQuorum();
+    int tolerated = nodes - ElectionQuorum.needed(nodes - 1, minWriteQuorum);
+    boolean canTolerateMore = tolerated < nodes - ElectionQuorum.needed(nodes - 1, nodes);
+    return tolerated
         + " of "
         + nodes
         + " nodes may be lost before none can be "
         + (core.view().automaticFailover() ? "elected" : "promoted")
-        + (more
-            ? "; a higher MIN_WRITE_QUORUM than " + least + " allows more, but no write with less"
+        + (canTolerateMore
+            ? "; a higher MIN_WRITE_QUORUM than " + minWriteQuorum + " tolerates more failures, but rejects writes with a lower quorum"
             : "");
   }
 
-  /** Call this after each change: logs what has changed, obstacles at most once a second. */
+  /** Logs what has changed; a reason for not serving at most once a second. Call this after each change. */
   void note(Node core, @Nullable String clusterId, long nowNanos) {
     if (clusterId != null && !clusterId.equals(loggedClusterId)) {
       loggedClusterId = clusterId;
@@ -60,27 +60,27 @@ final class RoleLog {
               ? "this node was removed from its cluster: it serves nothing, and may be stopped"
               : "this node is in a cluster again");
     }
-    boolean leadsOrAsks = core.leader() != null || core.role().isCandidate();
-    String now =
-        !leadsOrAsks ? "" : core.servingState().isServing() ? NONE : core.servingState().describe();
-    if (now.equals(last)) {
+    boolean leaderOrCandidate = core.leader() != null || core.role().isCandidate();
+    String state =
+        !leaderOrCandidate ? "" : core.servingState().isServing() ? SERVING : core.servingState().describe();
+    if (state.equals(last)) {
       return;
     }
-    if (now.equals(NONE)) {
+    if (state.equals(SERVING)) {
       EpochState epochState = core.state().epochState();
       LOG.info(
           "leading with epoch {} from version {} on; {}{}",
           epochState.leadership().epoch(),
           epochState.base(),
-          elections(core),
+          faultTolerance(core),
           epochState.unclean() ? "; confirmed writes may have been lost before it" : "");
-    } else if (!now.isEmpty()) {
-      if (nowNanos - loggedNanos < OBSTACLE_PAUSE_NANOS) {
+    } else if (!state.isEmpty()) {
+      if (nowNanos - loggedNanos < WARNING_INTERVAL_NANOS) {
         return;
       }
       loggedNanos = nowNanos;
-      LOG.warn("not leading: {}", now);
+      LOG.warn("not leading: {}", state);
     }
-    last = now;
+    last = state;
   }
 }

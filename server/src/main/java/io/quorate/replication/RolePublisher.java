@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 /** Publishes the core's role to the HTTP layer and the log. Runs on the core's loop. */
 final class RolePublisher {
 
-  private final NodeDriver live;
+  private final NodeDriver driver;
   private final Node core;
   private final Failover failover;
   private final Consumer<Replica> subscriber;
-  private final LeaderKnowledge leaderKnowledge;
+  private final LeaderKnowledge leaderTracker;
   private final RoleLog log = new RoleLog();
 
   private PublishedRole published;
@@ -36,13 +36,13 @@ final class RolePublisher {
   /**
    * @param subscriber receives the role at the start and at every change
    */
-  RolePublisher(NodeDriver live, Failover failover, Consumer<Replica> subscriber) {
-    this.live = live;
-    this.core = live.core();
+  RolePublisher(NodeDriver driver, Failover failover, Consumer<Replica> subscriber) {
+    this.driver = driver;
+    this.core = driver.core();
     this.failover = failover;
     this.subscriber = subscriber;
-    this.leaderKnowledge = new LeaderKnowledge(live.loop(), live.identity());
-    this.published = new FollowerNode(live);
+    this.leaderTracker = new LeaderKnowledge(driver.loop(), driver.identity());
+    this.published = new FollowerNode(driver);
   }
 
   PublishedRole published() {
@@ -57,15 +57,15 @@ final class RolePublisher {
     }
   }
 
-  /** The core has changed its role. */
+  /** Called after the core has changed its role. */
   void onTransition() {
-    assert live.loop().inEventLoop();
+    assert driver.loop().inEventLoop();
     if (core.role() instanceof LeaderRole leading) {
       publishLeader(leading.leader());
     } else if (published instanceof LeaderNode former) {
       former.end(ServingState.Basic.STEPPED_DOWN);
       predecessor = core.view().reconfiguring() ? former : null;
-      publish(new FollowerNode(live));
+      publish(new FollowerNode(driver));
     }
     refresh();
   }
@@ -75,14 +75,14 @@ final class RolePublisher {
     if (predecessor != null) {
       settings =
           predecessor.passOn(
-              settings, live.links().present().subList(0, leader.followers().known()));
+              settings, driver.links().present().subList(0, leader.followers().known()));
       predecessor = null;
     }
-    live.links().change(settings);
-    if (live.isDurable() && core.state().epochState().ancestors().isEmpty()) {
+    driver.links().change(settings);
+    if (driver.isDurable() && core.state().epochState().ancestors().isEmpty()) {
       failover.learnFirst(true); // the first leadership of a new cluster
     }
-    publish(new LeaderNode(live, leader, settings));
+    publish(new LeaderNode(driver, leader, settings));
   }
 
   private void publish(PublishedRole role) {
@@ -96,33 +96,33 @@ final class RolePublisher {
   private Settings storedSettings() {
     Membership members = core.state().membership();
     if (members == null) {
-      return new Settings(0, 0, 0, live.writeTimeoutNanos());
+      return new Settings(0, 0, 0, driver.writeTimeoutNanos());
     }
     int quorum =
         members.writeQuorum() == 0 ? 0 : Math.max(members.writeQuorum(), core.minWriteQuorum());
     return new Settings(
-        quorum, members.minDelayNanos(), members.maxDelayNanos(), live.writeTimeoutNanos());
+        quorum, members.minDelayNanos(), members.maxDelayNanos(), driver.writeTimeoutNanos());
   }
 
-  /** Updates what other threads read of the core. Call it before telling anyone of a new leader. */
+  /** Updates what other threads read of the core. Call this before reporting a new leader to anyone. */
   void refresh() {
     long now = System.nanoTime();
     if (published instanceof FollowerNode follower
         && follower.leadsOn()
         && !core.view().reconfiguring()) {
       predecessor = null; // another node was elected
-      publish(new FollowerNode(live));
+      publish(new FollowerNode(driver));
     }
     published.note(now);
-    leaderKnowledge.note(core, now);
+    leaderTracker.note(core, now);
     epoch = core.state().epochState().leadership().epoch();
     lastResort = core.isLastResort(now);
-    log.note(core, live.clusterId(), now);
+    log.note(core, driver.clusterId(), now);
   }
 
   /** Any thread may call this and the following methods. */
   LeaderSearch leaderSearch() {
-    return leaderKnowledge;
+    return leaderTracker;
   }
 
   long epoch() {

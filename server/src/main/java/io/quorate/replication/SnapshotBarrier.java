@@ -12,30 +12,30 @@ import java.util.function.BooleanSupplier;
  * Runs actions at moments when this node's state is exactly that of one version.
  *
  * <p>A leader's state always is. A follower has to wait for older writes that newer ones have
- * overtaken, and for the end of a full snapshot, because it already shows the part that has
- * arrived. Under load such moments are short, so this also looks for them after each request from
+ * overtaken, and for the end of a full snapshot, because it already exposes the part that has
+ * arrived. Under load such moments are short, so the barrier is also polled after each request from
  * the leader.
  *
  * <p>Owned by the core's loop.
  */
 final class SnapshotBarrier {
 
-  private record Waiting(Runnable action, long deadlineNanos, CompletableFuture<Boolean> done) {}
+  private record PendingAction(Runnable action, long deadlineNanos, CompletableFuture<Boolean> done) {}
 
   private final EventLoop loop;
-  private final BooleanSupplier present;
+  private final BooleanSupplier atOneVersion;
 
-  /** Short: everyone who waits occupies one of the places for snapshots being sent. */
-  private final List<Waiting> waiting = new ArrayList<>();
+  /** Bounded, because each entry holds one of the limited slots for snapshot downloads. */
+  private final List<PendingAction> waiting = new ArrayList<>();
 
   private boolean stopped;
 
   /**
-   * @param present whether now is such a moment; called on the loop
+   * @param atOneVersion whether the state is exactly that of one version now; called on the loop
    */
-  SnapshotBarrier(EventLoop loop, BooleanSupplier present) {
+  SnapshotBarrier(EventLoop loop, BooleanSupplier atOneVersion) {
     this.loop = loop;
-    this.present = present;
+    this.atOneVersion = atOneVersion;
   }
 
   /**
@@ -47,7 +47,7 @@ final class SnapshotBarrier {
     loop.execute(
         () -> {
           long now = System.nanoTime();
-          waiting.add(new Waiting(action, now + timeoutNanos, done));
+          waiting.add(new PendingAction(action, now + timeoutNanos, done));
           look(now);
         });
     return done;
@@ -59,28 +59,28 @@ final class SnapshotBarrier {
     if (waiting.isEmpty()) {
       return;
     }
-    boolean now = present.getAsBoolean();
-    for (Waiting one : List.copyOf(waiting)) {
-      if (now || stopped || nowNanos - one.deadlineNanos() >= 0) {
-        waiting.remove(one);
-        end(one, now);
+    boolean reached = atOneVersion.getAsBoolean();
+    for (PendingAction pending : List.copyOf(waiting)) {
+      if (reached || stopped || nowNanos - pending.deadlineNanos() >= 0) {
+        waiting.remove(pending);
+        complete(pending, reached);
       }
     }
   }
 
-  private static void end(Waiting one, boolean now) {
+  private static void complete(PendingAction pending, boolean reached) {
     try {
-      if (now) {
-        one.action().run();
+      if (reached) {
+        pending.action().run();
       }
-      one.done().complete(now);
+      pending.done().complete(reached);
     } catch (Throwable bug) {
       Fatal.check(bug);
-      one.done().completeExceptionally(bug);
+      pending.done().completeExceptionally(bug);
     }
   }
 
-  /** Ends all waits: their actions run now or never. */
+  /** Completes all waits: their actions run now or never. */
   void stop(long nowNanos) {
     stopped = true;
     look(nowNanos);

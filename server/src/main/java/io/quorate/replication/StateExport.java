@@ -11,46 +11,46 @@ import io.quorate.replication.api.SnapshotStream;
 /** Serves this node's state as snapshots. Owned by the core's loop. */
 final class StateExport {
 
-  /** This much may always change while a snapshot is read. */
-  private static final long LEAST_CHANGED_BYTES = 64L << 20;
+  /** Lower bound of the limit on bytes that may be overwritten while a snapshot is read. */
+  private static final long MIN_OVERWRITE_LIMIT_BYTES = 64L << 20;
 
   private final EventLoop loop;
   private final Node core;
   private final int minWriteQuorum;
-  private final SnapshotBarrier moments;
+  private final SnapshotBarrier barrier;
   private final Background background = new Background("snapshot");
 
   /**
-   * @param minWriteQuorum the cluster's least write quorum
+   * @param minWriteQuorum the cluster's minimum write quorum
    */
   StateExport(EventLoop loop, Node core, int minWriteQuorum) {
     this.loop = loop;
     this.core = core;
     this.minWriteQuorum = minWriteQuorum;
-    this.moments = new SnapshotBarrier(loop, this::isAtOneVersion);
+    this.barrier = new SnapshotBarrier(loop, this::isAtOneVersion);
   }
 
   /** A stream that has not begun. Any thread may call. */
   SnapshotStream stream() {
-    long limitBytes = Math.max(LEAST_CHANGED_BYTES, Runtime.getRuntime().maxMemory() / 8);
-    return new StateStream(loop, background, moments, core.store(), this::head, limitBytes);
+    long limitBytes = Math.max(MIN_OVERWRITE_LIMIT_BYTES, Runtime.getRuntime().maxMemory() / 8);
+    return new StateStream(loop, background, barrier, core.store(), this::head, limitBytes);
   }
 
   /** Call this whenever the state may have changed, and every few milliseconds. */
   void look(long nowNanos) {
-    moments.look(nowNanos);
+    barrier.look(nowNanos);
   }
 
   /** Ends all waits for a snapshot to begin. */
   void stop(long nowNanos) {
-    moments.stop(nowNanos);
+    barrier.stop(nowNanos);
   }
 
   /**
    * Whether the node holds every write through the last version that it has seen, and nothing else.
    * A leader assigns the versions itself, and entered its epoch with every write through its base;
    * one that does not serve yet may hold less than others. A follower must have no gaps: a node
-   * that begins an epoch from the snapshot would take the missing writes for applied. Without a
+   * that begins an epoch from the snapshot would treat the missing writes as applied. Without a
    * leader nothing fills the gaps, so the node sends what it has, and the head lists them.
    */
   private boolean isAtOneVersion() {

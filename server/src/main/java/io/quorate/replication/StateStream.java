@@ -14,23 +14,22 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's complete state at one version, as a snapshot file. A separate thread makes it part by
- * part while writes go on.
+ * A node's complete state at one version, as a snapshot file. A separate thread encodes the file part by part while writes continue.
  */
 final class StateStream implements SnapshotStream {
 
-  /** What the state was when the stream began. */
+  /** The state at the start of the stream. */
   record Begun(SnapshotFile.Head head, StoreCopy copy) {}
 
   private final EventLoop loop;
   private final Background background;
-  private final SnapshotBarrier moments;
+  private final SnapshotBarrier barrier;
   private final Store store;
   private final Supplier<SnapshotFile.Head> head;
   private final long limitBytes;
 
   /** Written on the loop, before {@link #begin} completes. */
-  private @Nullable Begun begun;
+  private @Nullable Begun capture;
 
   private SnapshotFile.@Nullable Writer writer;
   private boolean ended;
@@ -39,18 +38,18 @@ final class StateStream implements SnapshotStream {
    * Holds nothing before {@link #begin}.
    *
    * @param head describes the state; called on the loop, which owns it
-   * @param limitBytes how much may change while the state is read
+   * @param limitBytes how much may be overwritten while the state is read
    */
   StateStream(
       EventLoop loop,
       Background background,
-      SnapshotBarrier moments,
+      SnapshotBarrier barrier,
       Store store,
       Supplier<SnapshotFile.Head> head,
       long limitBytes) {
     this.loop = loop;
     this.background = background;
-    this.moments = moments;
+    this.barrier = barrier;
     this.store = store;
     this.head = head;
     this.limitBytes = limitBytes;
@@ -58,16 +57,16 @@ final class StateStream implements SnapshotStream {
 
   @Override
   public CompletionStage<Boolean> begin(long timeoutNanos) {
-    return moments.await(this::beginNow, timeoutNanos);
+    return barrier.await(this::captureState, timeoutNanos);
   }
 
-  private void beginNow() {
-    begun = new Begun(head.get(), store.copy(limitBytes));
+  private void captureState() {
+    capture = new Begun(head.get(), store.copy(limitBytes));
   }
 
   @Override
   public CompletionStage<@Nullable ByteBuf> next() {
-    Begun state = begun;
+    Begun state = capture;
     if (state == null) {
       throw new IllegalStateException("the stream has not begun");
     }
@@ -78,33 +77,33 @@ final class StateStream implements SnapshotStream {
     if (ended) {
       return null;
     }
-    ByteBuf made = make(state);
+    ByteBuf part = encodeNext(state);
     if (state.copy().isOverfull()) {
-      made.release();
+      part.release();
       throw new BrokenOffException("more was overwritten during the snapshot than fits in memory");
     }
-    return made;
+    return part;
   }
 
-  private ByteBuf make(Begun state) {
-    SnapshotFile.Writer writing = writer;
-    if (writing == null) {
-      writing = new SnapshotFile.Writer(state.head());
-      writer = writing;
-      return Unpooled.copiedBuffer(writing.bytes());
+  private ByteBuf encodeNext(Begun state) {
+    SnapshotFile.Writer current = writer;
+    if (current == null) {
+      current = new SnapshotFile.Writer(state.head());
+      writer = current;
+      return Unpooled.copiedBuffer(current.bytes());
     }
     while (state.copy().hasNext()) {
-      if (writing.add(state.copy().next())) {
-        return Unpooled.copiedBuffer(writing.bytes());
+      if (current.add(state.copy().next())) {
+        return Unpooled.copiedBuffer(current.bytes());
       }
     }
     ended = true;
-    return Unpooled.copiedBuffer(writing.end(0));
+    return Unpooled.copiedBuffer(current.end(0));
   }
 
   @Override
   public void close() {
-    Begun state = begun;
+    Begun state = capture;
     if (state != null) {
       loop.execute(() -> store.end(state.copy()));
     }

@@ -22,11 +22,11 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One watch: its position in the feed, and whether its reader has asked for more. Everything but
+ * One watch: its position in the feed, and whether its reader has requested more. Everything but
  * the reader's calls happens on the node's loop.
  *
  * <pre>
- *   not asked ---- next() ----> READY ---- its turn, nothing yet ----> WAITING
+ *   IDLE --------- next() ----> READY ---- its turn, nothing yet ----> WAITING
  *       ^                        |  ^                                     |
  *       +--- events, heartbeat, -+  +----------- something new -----------+
  *            cut, failure
@@ -45,12 +45,12 @@ final class Watch implements WatchStream {
   private Revision after;
 
   /** The event that was sent in part; null between two events. */
-  private EventTexts.@Nullable Text begun;
+  private EventTexts.@Nullable Text partial;
 
-  /** How many of its bytes were sent. */
+  /** How many bytes of {@link #partial} were sent. */
   private int sentBytes;
 
-  /** The unsent pieces of a large event; null unless it is in the middle of one. */
+  /** The unsent pieces of a large event; null unless one is in progress. */
   private @Nullable Iterator<byte[]> pieces;
 
   /** The largest margin since the history last restarted. */
@@ -60,17 +60,17 @@ final class Watch implements WatchStream {
   private long restarts;
 
   /** The part that the reader waits for; null while it waits for none. */
-  private @Nullable CompletableFuture<WatchPart> asked;
+  private @Nullable CompletableFuture<WatchPart> requested;
 
   /** The wait for a new event; null while there is none. */
   private FeedWaits.@Nullable Waiting waiting;
 
-  /** Why the watch must end; null while it may go on. */
-  private @Nullable String ending;
+  /** Why the watch must end; null while it may continue. */
+  private @Nullable String endReason;
 
   private long sentNanos = System.nanoTime();
 
-  /** Whether the reader was told that the feed is held back, and has received no event since. */
+  /** Whether the reader was notified that the feed is held back, and has received no event since. */
   private boolean sentHeldBack;
 
   Watch(
@@ -95,7 +95,7 @@ final class Watch implements WatchStream {
     CompletableFuture<WatchPart> part = new CompletableFuture<>();
     onLoop(
         () -> {
-          asked = part;
+          requested = part;
           watches.ready(this);
         });
     return part;
@@ -105,7 +105,7 @@ final class Watch implements WatchStream {
   public void end(String reason) {
     onLoop(
         () -> {
-          ending = reason;
+          endReason = reason;
           stopWaiting();
           watches.ready(this);
         });
@@ -116,13 +116,13 @@ final class Watch implements WatchStream {
     onLoop(
         () -> {
           stopWaiting();
-          leaveBegun();
-          asked = null;
+          releasePartial();
+          requested = null;
           watches.closed(this);
         });
   }
 
-  /** Does nothing if the loop has ended, for then the node has, too. */
+  /** Does nothing if the loop has shut down, because then the node has stopped. */
   private void onLoop(Runnable action) {
     if (loop.inEventLoop()) {
       action.run();
@@ -135,59 +135,59 @@ final class Watch implements WatchStream {
     }
   }
 
-  /** Takes one turn: sends a part or searches a part of the history, if the reader has asked. */
+  /** Runs one step: sends a part or scans some of the history, if the reader has requested a part. */
   void step() {
-    if (asked == null || waiting != null) {
+    if (requested == null || waiting != null) {
       return;
     }
     if (restarts != feed.restarts()) {
       restarts = feed.restarts();
       bestMargin = 0;
     }
-    if (begun != null) {
-      goOn(begun);
-    } else if (ending != null) {
-      send(new WatchPart.Cut(after, ending));
+    if (partial != null) {
+      sendNextPiece(partial);
+    } else if (endReason != null) {
+      send(new WatchPart.Cut(after, endReason));
     } else if (feed.isLate(after, bestMargin)) {
       send(new WatchPart.Cut(after, "the client reads more slowly than writes arrive"));
     } else {
-      look();
+      poll();
     }
   }
 
-  private void look() {
+  private void poll() {
     FeedPart found = feed.next(after, prefix, EventTexts.PART_BYTES);
     if (!found.events().isEmpty()) {
-      take(found);
+      sendFound(found);
       return;
     }
     moveTo(found.reached());
     switch (found.kind()) {
       case LOST -> send(new WatchPart.Cut(after, "this node no longer has all of the next writes"));
-      case CAUGHT_UP -> waiting = feed.await(after, prefix, this::isNew);
+      case CAUGHT_UP -> waiting = feed.await(after, prefix, this::onNewEvent);
       case MORE -> watches.ready(this);
     }
   }
 
   /** Sends as many events as fit into one part, or a piece of the first. */
-  private void take(FeedPart found) {
+  private void sendFound(FeedPart found) {
     List<byte[]> part = new ArrayList<>();
-    int room = EventTexts.PART_BYTES;
+    int freeBytes = EventTexts.PART_BYTES;
     Revision last = after;
     for (Revision event : found.events()) {
       EventTexts.Text text = texts.of(event, feed);
       byte[] bytes = text.bytes();
-      if (bytes == null || bytes.length > room) {
+      if (bytes == null || bytes.length > freeBytes) {
         if (part.isEmpty()) {
           begin(text);
-          goOn(text);
+          sendNextPiece(text);
         } else {
           sendEvents(part, last);
         }
         return;
       }
       part.add(bytes);
-      room -= bytes.length;
+      freeBytes -= bytes.length;
       last = event;
     }
     sendEvents(part, found.reached());
@@ -200,13 +200,13 @@ final class Watch implements WatchStream {
 
   private void begin(EventTexts.Text text) {
     texts.begin(text);
-    begun = text;
+    partial = text;
     sentBytes = 0;
     pieces = texts.pieces(text);
   }
 
   /** Sends the next piece of the event in progress. */
-  private void goOn(EventTexts.Text text) {
+  private void sendNextPiece(EventTexts.Text text) {
     if (text.isGone()) {
       fail(new BrokenOffException("this node no longer has the rest of an event"));
       return;
@@ -226,18 +226,18 @@ final class Watch implements WatchStream {
       done = sentBytes == bytes.length;
     }
     if (done) {
-      leaveBegun();
+      releasePartial();
       moveTo(text.event());
     }
     sendEvents(piece);
   }
 
-  private void leaveBegun() {
-    EventTexts.Text left = begun;
-    if (left != null) {
-      begun = null;
+  private void releasePartial() {
+    EventTexts.Text text = partial;
+    if (text != null) {
+      partial = null;
       pieces = null;
-      texts.end(left);
+      texts.end(text);
     }
   }
 
@@ -246,18 +246,18 @@ final class Watch implements WatchStream {
     bestMargin = Math.max(bestMargin, feed.margin(after));
   }
 
-  private void isNew(Revision reached) {
+  private void onNewEvent(Revision reached) {
     waiting = null;
     after = reached;
     watches.ready(this);
   }
 
   private void stopWaiting() {
-    FeedWaits.Waiting was = waiting;
-    if (was != null) {
+    FeedWaits.Waiting wait = waiting;
+    if (wait != null) {
       waiting = null;
-      after = feed.reached(was);
-      was.cancel();
+      after = feed.reached(wait);
+      wait.cancel();
     }
   }
 
@@ -267,18 +267,18 @@ final class Watch implements WatchStream {
   }
 
   private void send(WatchPart part) {
-    CompletableFuture<WatchPart> reader = asked;
-    asked = null;
+    CompletableFuture<WatchPart> reader = requested;
+    requested = null;
     sentNanos = System.nanoTime();
     if (reader != null) {
       reader.complete(part);
     }
   }
 
-  /** Ends the watch where it is: an event that was sent only in part does not count. */
+  /** Fails the watch at its current position. A partly sent event is treated as unsent. */
   void fail(Throwable cause) {
-    CompletableFuture<WatchPart> reader = asked;
-    asked = null;
+    CompletableFuture<WatchPart> reader = requested;
+    requested = null;
     if (reader != null) {
       reader.completeExceptionally(cause);
     }
@@ -291,9 +291,9 @@ final class Watch implements WatchStream {
    */
   void tick(@Nullable String heldBack, long nowNanos) {
     sentHeldBack &= heldBack != null;
-    boolean news = heldBack != null && !sentHeldBack;
-    boolean due = news || nowNanos - sentNanos >= heartbeatNanos;
-    if (asked != null && begun == null && due) {
+    boolean newlyHeldBack = heldBack != null && !sentHeldBack;
+    boolean due = newlyHeldBack || nowNanos - sentNanos >= heartbeatNanos;
+    if (requested != null && partial == null && due) {
       sentHeldBack = heldBack != null;
       stopWaiting();
       send(new WatchPart.Alive(after, heldBack));

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** The open watches of a node, whatever its role. Owned by the node's loop. */
 final class Watches {
 
-  /** Watches are told that a write waits for its quorum only after this time. */
-  private static final long HELD_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** Watches are notified that a write waits for its quorum only after this time. */
+  private static final long HELD_BACK_NOTICE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** Time for all watches together in one turn of the loop; the last step may exceed it. */
   private static final long TURN_NANOS = TimeUnit.MICROSECONDS.toNanos(250);
@@ -37,13 +37,13 @@ final class Watches {
   private final Set<Watch> ready = new LinkedHashSet<>();
 
   /** Whether their turn is already scheduled. */
-  private boolean turnDue;
+  private boolean turnScheduled;
 
   /** Shared by all watches; null before the first one. */
   private @Nullable EventTexts texts;
 
   /** How far the feed was at the last tick. */
-  private Revision shown = Revision.NONE;
+  private Revision lastFeedEnd = Revision.NONE;
 
   /** Since when the feed has not moved although there are newer writes. */
   private long heldSinceNanos;
@@ -58,7 +58,7 @@ final class Watches {
   /**
    * Opens a watch.
    *
-   * @param after newer events are sent; null starts at the present end of the feed
+   * @param after newer events are sent; null starts at the current end of the feed
    * @param prefix of the keys
    * @param heartbeatNanos how long to be silent before a heartbeat is sent
    * @param shared the encoded events, shared by all watches of this node
@@ -70,9 +70,9 @@ final class Watches {
   }
 
   private WatchStart beginNow(
-      @Nullable Revision asked, Key prefix, long heartbeatNanos, EventTexts shared) {
+      @Nullable Revision requested, Key prefix, long heartbeatNanos, EventTexts shared) {
     Feed feed = core.feed();
-    Revision after = asked == null ? feed.now() : asked;
+    Revision after = requested == null ? feed.now() : requested;
     if (!feed.reachesBackTo(after) || core.state().cluster().get().hasLost(after)) {
       return new WatchStart.Gone(feed.oldest());
     }
@@ -103,25 +103,25 @@ final class Watches {
    */
   void ready(Watch watch) {
     ready.add(watch);
-    if (!turnDue) {
+    if (!turnScheduled) {
       scheduleTurn();
     }
   }
 
   private void scheduleTurn() {
-    turnDue = true;
+    turnScheduled = true;
     loop.schedule(this::turn, 0, TimeUnit.NANOSECONDS);
   }
 
   /** Runs one step of each watch after the other, while there is time. */
   private void turn() {
-    long begunNanos = System.nanoTime();
-    while (!ready.isEmpty() && System.nanoTime() - begunNanos < TURN_NANOS) {
+    long startNanos = System.nanoTime();
+    while (!ready.isEmpty() && System.nanoTime() - startNanos < TURN_NANOS) {
       Watch watch = ready.iterator().next();
       ready.remove(watch);
       step(watch);
     }
-    turnDue = false;
+    turnScheduled = false;
     if (!ready.isEmpty()) {
       scheduleTurn();
     }
@@ -129,7 +129,7 @@ final class Watches {
 
   /**
    * A watch that fails may have missed something: it ends, and its client resumes from its last id.
-   * The other watches go on. The caller of {@link Watch#next} logs the cause.
+   * The other watches continue. The caller of {@link Watch#next} logs the cause.
    */
   private static void step(Watch watch) {
     try {
@@ -150,12 +150,12 @@ final class Watches {
       return;
     }
     Revision now = core.feed().now();
-    if (!now.equals(shown) || core.state().lastVersion() <= now.version()) {
-      shown = now;
+    if (!now.equals(lastFeedEnd) || core.state().lastVersion() <= now.version()) {
+      lastFeedEnd = now;
       heldSinceNanos = nowNanos;
     }
     if (!open.isEmpty()) {
-      String held = nowNanos - heldSinceNanos < HELD_NANOS ? null : heldBack();
+      String held = nowNanos - heldSinceNanos < HELD_BACK_NOTICE_NANOS ? null : heldBack();
       List.copyOf(open).forEach(watch -> watch.tick(held, nowNanos));
     }
   }
@@ -166,7 +166,7 @@ final class Watches {
         leader == null || !leader.servingState().isServing() ? null : leader.status().heldBackBy();
     return write == null
         ? "held back: confirmed through "
-            + shown
+            + lastFeedEnd
             + " as far as this node knows, applied through "
             + core.state().appliedVersion()
         : "held back by "

@@ -13,92 +13,92 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /**
- * Notes of some writes when each follower had them, while somebody asks for that. Owned by the
+ * Samples writes and records when each follower acknowledged them, as long as a client keeps requesting samples. Owned by the
  * leader's loop.
  */
 final class WriteSamples {
 
-  /** Between two sampled writes. */
-  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+  /** Minimum time between two sampled writes. */
+  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-  /** How long sampling goes on after somebody has asked. */
-  private static final long INTEREST_NANOS = TimeUnit.SECONDS.toNanos(5);
+  /** How long sampling continues after the last request for samples. */
+  private static final long IDLE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** Without an answer for this long, the follower is taken not to have it. */
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+  /** A follower that has not acknowledged a write within this time is reported as not having it. */
+  private static final long ACK_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  private static final int MOST_KEPT = 1_000;
+  private static final int MAX_SAMPLES = 1_000;
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Open(Revision token, int required, long sinceNanos, long[] ackNanos) {}
+  private record PendingSample(Revision revision, int required, long sinceNanos, long[] ackNanos) {}
 
   private final Leader leader;
   private final int followers;
-  private final List<Open> open = new ArrayList<>();
+  private final List<PendingSample> pending = new ArrayList<>();
   private final ArrayDeque<SampledWrite> done = new ArrayDeque<>();
 
-  /** How many have been noted; the last of them is the last of {@link #done}. */
+  /** How many samples were completed. The newest is the last of {@link #done}. */
   private long through;
 
   private long lastNanos;
-  private boolean on;
-  private long askedNanos;
+  private boolean enabled;
+  private long lastRequestNanos;
 
   WriteSamples(Leader leader, int followers) {
     this.leader = leader;
     this.followers = followers;
   }
 
-  /** Whether the next write is to be noted. */
+  /** Whether the next write should be sampled. */
   boolean wants(long nowNanos) {
-    return on && nowNanos - lastNanos >= PAUSE_NANOS;
+    return enabled && nowNanos - lastNanos >= INTERVAL_NANOS;
   }
 
-  /** The newest write got its version just now. */
-  void appended(Revision token, int required, long nowNanos) {
+  /** Starts the sample of a write that was just assigned its version. */
+  void appended(Revision revision, int required, long nowNanos) {
     long[] ackNanos = new long[followers];
     Arrays.fill(ackNanos, SampledWrite.NOT_YET);
-    open.add(new Open(token, required, nowNanos, ackNanos));
+    pending.add(new PendingSample(revision, required, nowNanos, ackNanos));
     lastNanos = nowNanos;
   }
 
-  /** The follower has answered. */
+  /** Records the acknowledgements in a follower's latest response. */
   void answered(int follower, long nowNanos) {
-    for (Open write : open) {
+    for (PendingSample write : pending) {
       if (write.ackNanos[follower] == SampledWrite.NOT_YET
-          && leader.followers().hasAcknowledged(follower, write.token.version())) {
+          && leader.followers().hasAcknowledged(follower, write.revision.version())) {
         write.ackNanos[follower] = nowNanos - write.sinceNanos;
       }
     }
   }
 
-  /** Call it every few to tens of milliseconds. */
+  /** Call this every few to tens of milliseconds. */
   void tick(long nowNanos) {
-    if (!on) {
+    if (!enabled) {
       return;
     }
-    for (Iterator<Open> writes = open.iterator(); writes.hasNext(); ) {
-      Open write = writes.next();
+    for (Iterator<PendingSample> writes = pending.iterator(); writes.hasNext(); ) {
+      PendingSample write = writes.next();
       if (isDone(write, nowNanos)) {
         writes.remove();
         List<Long> ackNanos = LongStream.of(write.ackNanos).boxed().toList();
-        done.add(new SampledWrite(write.token, write.required, ackNanos));
+        done.add(new SampledWrite(write.revision, write.required, ackNanos));
         through++;
       }
     }
-    while (done.size() > MOST_KEPT) {
+    while (done.size() > MAX_SAMPLES) {
       done.remove();
     }
-    if (nowNanos - askedNanos > INTEREST_NANOS) {
-      on = false;
-      open.clear();
+    if (nowNanos - lastRequestNanos > IDLE_TIMEOUT_NANOS) {
+      enabled = false;
+      pending.clear();
       done.clear();
     }
   }
 
-  /** Whether all followers have it that may still get it. */
-  private boolean isDone(Open write, long nowNanos) {
-    if (nowNanos - write.sinceNanos > PATIENCE_NANOS) {
+  /** Whether every connected follower has acknowledged the write, or the sample has timed out. */
+  private boolean isDone(PendingSample write, long nowNanos) {
+    if (nowNanos - write.sinceNanos > ACK_TIMEOUT_NANOS) {
       return true;
     }
     for (int follower = 0; follower < followers; follower++) {
@@ -110,10 +110,10 @@ final class WriteSamples {
     return true;
   }
 
-  /** The writes noted after the first {@code after}; none if that is negative. */
+  /** The writes sampled after the first {@code after}; none if that is negative. */
   Samples since(long after, long nowNanos) {
-    on = true;
-    askedNanos = nowNanos;
+    enabled = true;
+    lastRequestNanos = nowNanos;
     long missed = after < 0 ? done.size() : done.size() - (through - after);
     return new Samples(through, done.stream().skip(Math.max(0, missed)).toList());
   }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the snapshot that a node gives to clients says about the node. */
+/** The node state that is recorded in a snapshot that a client downloads. */
 final class ExportedStateTest {
 
   private static final long NEW_INCARNATION = 77;
@@ -92,7 +92,7 @@ final class ExportedStateTest {
     Restore.run(file, directory, NEW_INCARNATION);
     NodeState restored = new NodeState(1 << 20);
     DataDirectory opened = DataDirectory.open(directory, 1, 0);
-    Log log = new Log(opened, SETTINGS, System::nanoTime, NOBODY);
+    Log log = new Log(opened, SETTINGS, System::nanoTime, NO_OP_LISTENER);
     log.replay(restored.replay());
     log.close();
     assertThat(opened.incarnation()).isEqualTo(NEW_INCARNATION);
@@ -102,7 +102,7 @@ final class ExportedStateTest {
     assertThat(restored.store().keys()).isEqualTo(1);
   }
 
-  private static final Log.Listener NOBODY =
+  private static final Log.Listener NO_OP_LISTENER =
       new Log.Listener() {
         @Override
         public void persisted(long position) {}

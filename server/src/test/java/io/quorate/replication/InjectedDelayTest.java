@@ -45,7 +45,7 @@ class InjectedDelayTest {
   private final RecordingFollower one = new RecordingFollower(loopOfOne, 1);
   private final RecordingFollower other = new RecordingFollower(loopOfOther, 2);
   private final AtomicInteger confirmed = new AtomicInteger();
-  private final long[] givenNanos = new long[WRITES + 1];
+  private final long[] submittedNanos = new long[WRITES + 1];
   private @Nullable LeaderReplica leader;
 
   private void start(long minDelayNanos, long maxDelayNanos) {
@@ -60,7 +60,7 @@ class InjectedDelayTest {
 
   /** Starts a write that needs both followers. */
   private void write(int version) {
-    givenNanos[version] = System.nanoTime();
+    submittedNanos[version] = System.nanoTime();
     Objects.requireNonNull(leader)
         .write(
             new WriteRequest(
@@ -119,7 +119,7 @@ class InjectedDelayTest {
     writeAllWithRandomDelays();
     for (int version = 1; version <= WRITES; version++) {
       long arrived = one.arrivedNanos.getOrDefault((long) version, 0L);
-      assertThat(arrived - givenNanos[version]).isGreaterThanOrEqualTo(MIN_DELAY_NANOS);
+      assertThat(arrived - submittedNanos[version]).isGreaterThanOrEqualTo(MIN_DELAY_NANOS);
     }
   }
 
@@ -169,7 +169,7 @@ class InjectedDelayTest {
     start(MAX_DELAY_NANOS, MAX_DELAY_NANOS);
     write(1);
     awaitConfirmed(1);
-    double restMicros = (System.nanoTime() - givenNanos[1] - MAX_DELAY_NANOS) / 1e3;
+    double restMicros = (System.nanoTime() - submittedNanos[1] - MAX_DELAY_NANOS) / 1e3;
     assertThat(status().followers())
         .hasSize(2)
         .allSatisfy(
@@ -222,8 +222,8 @@ class InjectedDelayTest {
 
   private final class Counter implements Waiter {
     @Override
-    public void completed(Write write, Outcome answer) {
-      if (answer == Outcome.CONFIRMED) {
+    public void completed(Write write, Outcome outcome) {
+      if (outcome == Outcome.CONFIRMED) {
         confirmed.incrementAndGet();
       }
     }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What a node shows and answers at the moment when another node begins to lead. */
+/** A node's published role and responses at the moment when another node begins to lead. */
 final class LeadershipChangeTest {
 
   private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -43,7 +43,7 @@ final class LeadershipChangeTest {
   private final LoopbackNode third = nodes.third;
 
   @Test
-  void promotedNodeServesByTheTimeItAnswers() {
+  void promotedNodeServesByTheTimeItResponds() {
     boolean serves =
         join(
             second.shown().node().promote(false, TIMEOUT_NANOS).thenApply(done -> second.serves()));
@@ -51,10 +51,10 @@ final class LeadershipChangeTest {
   }
 
   @Test
-  void oldLeaderNamesTheNewOneByTheTimeItAnswers() {
-    Replica shown =
+  void oldLeaderNamesTheNewOneByTheTimeItResponds() {
+    Replica published =
         join(first.leader().switchOver("second", TIMEOUT_NANOS).thenApply(done -> first.shown()));
-    assertThat(shown).isInstanceOf(FollowerReplica.class);
+    assertThat(published).isInstanceOf(FollowerReplica.class);
     await().until(second::serves);
     String named =
         join(
@@ -74,7 +74,7 @@ final class LeadershipChangeTest {
     assertThat(refused).isInstanceOf(Transition.Refused.class);
     assertThat(((Transition.Refused) refused).reason())
         .startsWith("third: ")
-        .contains("it is not connected and is out of reach: ")
+        .contains("it is not connected and is unreachable: ")
         .doesNotContain("\n");
   }
 
@@ -91,22 +91,22 @@ final class LeadershipChangeTest {
   }
 
   /**
-   * The store of a node that no longer leads shows nothing confirmed for a key that was taken over
+   * The store of a node that no longer leads returns nothing confirmed for a key that was taken over
    * from an earlier epoch, and the old value for one that the next leader writes. Here another node
-   * confirms the old value, because a store continues to show what its own node confirmed.
+   * confirms the old value, because a store continues to return what its own node confirmed.
    */
   @Test
-  void endedLeadershipAnswersNoConfirmedReadOnAnotherThread() throws Exception {
-    handOver(first, second);
+  void endedLeadershipServesNoConfirmedReadOnAnotherThread() throws Exception {
+    transferLeadership(first, second);
     put(second, "k", "old");
-    handOver(second, first);
+    transferLeadership(second, first);
     Reader reader = new Reader(first.leader());
     reader.start();
-    await().until(() -> reader.answered > 0);
-    handOver(first, second);
+    await().until(() -> reader.served > 0);
+    transferLeadership(first, second);
     put(second, "k", "new");
     reader.isOverwritten = true;
-    reader.isEnough = true;
+    reader.shouldStop = true;
     reader.join();
     assertThat(reader.wrong).isEmpty();
     assertThat(reader.leader.servingState().describe()).contains("this node no longer leads");
@@ -114,7 +114,7 @@ final class LeadershipChangeTest {
         .isEqualTo("this node no longer leads");
   }
 
-  private static void handOver(LoopbackNode from, LoopbackNode to) {
+  private static void transferLeadership(LoopbackNode from, LoopbackNode to) {
     assertThat(join(from.leader().switchOver(to.id(), TIMEOUT_NANOS)))
         .isInstanceOf(Transition.Moved.class);
     await().until(() -> to.serves() && to.leader().unready().isEmpty());
@@ -124,12 +124,12 @@ final class LeadershipChangeTest {
   private static final class Reader extends Thread {
     private final LeaderReplica leader;
     private final Set<String> wrong = ConcurrentHashMap.newKeySet();
-    private volatile int answered;
+    private volatile int served;
 
     /** Whether a newer value was confirmed elsewhere. */
     private volatile boolean isOverwritten;
 
-    private volatile boolean isEnough;
+    private volatile boolean shouldStop;
 
     Reader(LeaderReplica leader) {
       this.leader = leader;
@@ -139,7 +139,7 @@ final class LeadershipChangeTest {
     public void run() {
       boolean last;
       do {
-        last = isEnough;
+        last = shouldStop;
         read();
       } while (!last);
     }
@@ -149,7 +149,7 @@ final class LeadershipChangeTest {
       boolean overwritten = isOverwritten;
       Entry entry = leader.store().confirmed(Key.of("k"));
       if (leader.confirmedReadState().isServing()) {
-        answered++;
+        served++;
         if (entry == null) {
           wrong.add("nothing");
         } else if (overwritten) {
@@ -161,9 +161,9 @@ final class LeadershipChangeTest {
 
   @Test
   void readsAreRefusedBeforeTheStoreDropsConfirmedValues() {
-    handOver(first, second);
+    transferLeadership(first, second);
     put(second, "k", "v");
-    handOver(second, first);
+    transferLeadership(second, first);
     LeaderReplica old = first.leader();
     CompletableFuture<Boolean> refusedInTime = new CompletableFuture<>();
     first.whenShown(
@@ -171,35 +171,35 @@ final class LeadershipChangeTest {
           Entry entry = old.store().confirmed(Key.of("k"));
           refusedInTime.complete(entry != null && !old.confirmedReadState().isServing());
         });
-    handOver(first, second);
+    transferLeadership(first, second);
     assertThat(join(refusedInTime)).isTrue();
     assertThat(old.store().confirmed(Key.of("k"))).isNull();
   }
 
   @Test
-  void readsAreRefusedBeforeAGrantIsAnswered() {
+  void readsAreRefusedBeforeAVoteIsSent() {
     LeaderReplica old = first.leader();
-    NodeDriver live = first.live();
+    NodeDriver driver = first.live();
     VoteRequest request =
         new VoteRequest(
-            new Leadership(100, 7), Leadership.NONE, true, live.minWriteQuorum(), 0, 0);
+            new Leadership(100, 7), Leadership.NONE, true, driver.minWriteQuorum(), 0, 0);
     CompletableFuture<Boolean> refusedInTime = new CompletableFuture<>();
-    Consumer<Reply> answered =
+    Consumer<Reply> onReply =
         reply ->
             refusedInTime.complete(
                 reply.verdict() == Reply.Verdict.ACCEPTED && !old.confirmedReadState().isServing());
     join(
-        live.onLoop(
+        driver.onLoop(
             () -> {
               assertThat(old.confirmedReadState().isServing()).isTrue();
-              live.core().onVoteRequest(request, answered, System.nanoTime());
+              driver.core().onVoteRequest(request, onReply, System.nanoTime());
               return true;
             }));
     assertThat(join(refusedInTime)).isTrue();
   }
 
   @Test
-  void stoppedNodeAnswersNoConfirmedRead() {
+  void stoppedNodeServesNoConfirmedRead() {
     put(first, "k", "v");
     LeaderReplica stopped = first.leader();
     join(first.live().stop());
@@ -253,10 +253,10 @@ final class LeadershipChangeTest {
   void waitingConvergenceCheckEndsWhenAnotherNodeLeads() {
     third.cutOff();
     put(first, "k", "v", 1);
-    CompletionStage<Convergence> asked = first.leader().convergence(TimeUnit.HOURS.toNanos(1));
+    CompletionStage<Convergence> pending = first.leader().convergence(TimeUnit.HOURS.toNanos(1));
     assertThat(join(second.shown().node().promote(false, TIMEOUT_NANOS)))
         .isInstanceOf(Transition.Done.class);
-    Convergence found = join(asked);
+    Convergence found = join(pending);
     assertThat(found.converged()).isNull();
     assertThat(found.reason()).isEqualTo("the leadership of epoch 1 has ended");
   }

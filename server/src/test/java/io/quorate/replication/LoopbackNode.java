@@ -43,7 +43,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A live node without a disk, on its own socket. It serves other nodes, and the test is its client.
+ * A running node without a disk, on its own socket. The node serves other nodes, and the test is its client.
  */
 final class LoopbackNode {
 
@@ -77,16 +77,16 @@ final class LoopbackNode {
   private final Channel listening;
   private final SplittableRandom random;
 
-  private volatile @Nullable NodeDriver live;
+  private volatile @Nullable NodeDriver driver;
 
   /** Whether other nodes' requests get lost. */
   private volatile boolean ignoresRequests;
 
-  /** Called on the node's loop with what it shows from now on. */
-  private volatile Consumer<Replica> watcher = next -> {};
+  /** Called on the node's loop with each newly published role. */
+  private volatile Consumer<Replica> roleListener = next -> {};
 
-  /** What it shows to clients now. */
-  private volatile @Nullable Replica shown;
+  /** The role that is published now. */
+  private volatile @Nullable Replica published;
 
   /** Listens. Start the node before anyone sends it a request. */
   LoopbackNode(EventLoop loop, String id, long seed, Observer observer) {
@@ -106,7 +106,7 @@ final class LoopbackNode {
                         .pipeline()
                         .addLast(new HttpServerCodec())
                         .addLast(new HttpObjectAggregator(1 << 20))
-                        .addLast(new FromNodes());
+                        .addLast(new PeerHandler());
                   }
                 })
             .bind("127.0.0.1", 0)
@@ -119,7 +119,7 @@ final class LoopbackNode {
     return "http://127.0.0.1:" + ((InetSocketAddress) listening.localAddress()).getPort();
   }
 
-  /** Whether the caller is the thread that owns its store. */
+  /** Whether the caller is the thread that owns the node's store. */
   boolean isOnLoop() {
     return loop.inEventLoop();
   }
@@ -132,7 +132,7 @@ final class LoopbackNode {
     return start(null, new Settings(0, 0, 0, SECOND_NANOS));
   }
 
-  /** Leads these as soon as the default write quorum of them has answered. */
+  /** Leads these followers as soon as the default write quorum of them has responded. */
   LoopbackNode lead(List<LoopbackNode> followers, Settings settings) {
     return leadThoseAt(followers.stream().map(LoopbackNode::url).toList(), settings);
   }
@@ -150,7 +150,7 @@ final class LoopbackNode {
 
   private LoopbackNode start(@Nullable Membership configured, Settings settings) {
     ProcessIdentity process = new ProcessIdentity(random.nextLong(), random.nextLong());
-    NodeDriver made =
+    NodeDriver created =
         new NodeDriver(
             new Identity(
                 id, url(), url(), List.of(), "nio", process.incarnation(), System.nanoTime()),
@@ -175,36 +175,36 @@ final class LoopbackNode {
             settings,
             LINK_CONNECTIONS,
             random.nextLong(),
-            this::show);
-    live = made;
-    made.start().toCompletableFuture().join();
+            this::publish);
+    driver = created;
+    created.start().toCompletableFuture().join();
     return this;
   }
 
-  private void show(Replica replica) {
-    shown = replica;
-    watcher.accept(replica);
+  private void publish(Replica replica) {
+    published = replica;
+    roleListener.accept(replica);
   }
 
-  /** From now on, calls this watcher on the node's loop whenever the node shows something else. */
-  void whenShown(Consumer<Replica> newWatcher) {
-    watcher = newWatcher;
+  /** From now on, calls the listener on the node's loop whenever the node publishes a role. */
+  void whenShown(Consumer<Replica> listener) {
+    roleListener = listener;
   }
 
   NodeDriver live() {
-    return Objects.requireNonNull(live, "not started");
+    return Objects.requireNonNull(driver, "not started");
   }
 
   Replica shown() {
-    return Objects.requireNonNull(shown, "not started");
+    return Objects.requireNonNull(published, "not started");
   }
 
-  /** From now on, reads other nodes' requests and does not answer, like a paused process. */
+  /** From now on, reads other nodes' requests and does not respond, like a paused process. */
   void cutOff() {
     ignoresRequests = true;
   }
 
-  /** Whether it shows a leader that serves. */
+  /** Whether the published role is a serving leader. */
   boolean serves() {
     return shown() instanceof LeaderReplica leader && leader.servingState().isServing();
   }
@@ -222,7 +222,7 @@ final class LoopbackNode {
   }
 
   /** Passes other nodes' requests to the node. */
-  private final class FromNodes extends SimpleChannelInboundHandler<FullHttpRequest> {
+  private final class PeerHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
       if (ignoresRequests) {
@@ -237,17 +237,17 @@ final class LoopbackNode {
               request.headers().get(NodeServices.FORMATS),
               request.headers().get(NodeServices.CLUSTER),
               request.content().retain())
-          .thenAccept(answer -> context.writeAndFlush(response(answer)));
+          .thenAccept(result -> context.writeAndFlush(response(result)));
     }
   }
 
-  private static FullHttpResponse response(NodeServices.ReplicationResponse answer) {
+  private static FullHttpResponse response(NodeServices.ReplicationResponse result) {
     FullHttpResponse response =
         new DefaultFullHttpResponse(
-            HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.status()), answer.body());
-    HttpUtil.setContentLength(response, answer.body().readableBytes());
-    if (answer.cluster() != null) {
-      response.headers().set(NodeServices.CLUSTER, answer.cluster());
+            HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(result.status()), result.body());
+    HttpUtil.setContentLength(response, result.body().readableBytes());
+    if (result.cluster() != null) {
+      response.headers().set(NodeServices.CLUSTER, result.cluster());
     }
     return response;
   }

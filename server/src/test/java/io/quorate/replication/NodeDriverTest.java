@@ -49,12 +49,12 @@ final class NodeDriverTest {
   }
 
   @Test
-  void stillReadRunsOnTheLoopThatOwnsTheStore() {
+  void readOnEventLoopRunsOnTheLoopThatOwnsTheStore() {
     put(first, "k", "v");
     for (LoopbackNode node : List.of(first, second)) {
       assertThat(node.isOnLoop()).isFalse();
-      boolean wasThere = join(node.shown().node().readOnEventLoop(store -> node.isOnLoop()));
-      assertThat(wasThere).isTrue();
+      boolean ranOnLoop = join(node.shown().node().readOnEventLoop(store -> node.isOnLoop()));
+      assertThat(ranOnLoop).isTrue();
     }
   }
 
@@ -84,10 +84,10 @@ final class NodeDriverTest {
     stopListening(first, third);
     Transition refused = join(second.shown().node().promote(false, TIMEOUT_NANOS));
     assertThat(refused).isInstanceOf(Transition.Refused.class);
-    Transition.Refused because = (Transition.Refused) refused;
-    assertThat(because.reason()).contains(authority(first)).contains(authority(third));
-    assertThat(because.grants()).isEqualTo(1);
-    assertThat(because.needed()).isEqualTo(2);
+    Transition.Refused refusal = (Transition.Refused) refused;
+    assertThat(refusal.reason()).contains(authority(first)).contains(authority(third));
+    assertThat(refusal.grants()).isEqualTo(1);
+    assertThat(refusal.needed()).isEqualTo(2);
     assertThat(second.shown()).isInstanceOf(FollowerReplica.class);
   }
 
@@ -165,7 +165,7 @@ final class NodeDriverTest {
   }
 
   @Test
-  void endedLeadershipStillAnswersItsStatus() {
+  void endedLeadershipStillReportsItsStatus() {
     LeaderReplica old = first.leader();
     join(old.switchOver("second", TIMEOUT_NANOS));
     assertThat(join(old.status()).followers())

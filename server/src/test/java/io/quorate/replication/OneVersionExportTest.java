@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A follower's snapshot shows exactly one version, whatever is still on its way to the follower.
+ * A follower's snapshot contains exactly one version, whatever is still on its way to the follower.
  */
 final class OneVersionExportTest {
 
@@ -42,23 +42,23 @@ final class OneVersionExportTest {
   @RegisterExtension
   private final ThreeNodes nodes = new ThreeNodes(new Settings(2, 0, LAG_NANOS, TIMEOUT_NANOS));
 
-  private record Asked(SnapshotStream stream, CompletableFuture<Boolean> begun) {}
+  private record Export(SnapshotStream stream, CompletableFuture<Boolean> begun) {}
 
-  /** Asks the second node for its snapshot. */
-  private Asked ask(long timeoutNanos) {
+  /** Requests the second node's snapshot. */
+  private Export requestExport(long timeoutNanos) {
     SnapshotStream stream = nodes.second.shown().node().snapshot();
-    Asked asked = new Asked(stream, stream.begin(timeoutNanos).toCompletableFuture());
+    Export export = new Export(stream, stream.begin(timeoutNanos).toCompletableFuture());
     // Once this has run, the follower has checked its state once.
     onFollower((core, process) -> {});
-    return asked;
+    return export;
   }
 
   private void onFollower(BiConsumer<Node, ProcessIdentity> action) {
-    NodeDriver live = nodes.second.live();
+    NodeDriver driver = nodes.second.live();
     join(
-        live.onLoop(
+        driver.onLoop(
             () -> {
-              action.accept(live.core(), live.core().process());
+              action.accept(driver.core(), driver.core().process());
               return true;
             }));
   }
@@ -96,11 +96,11 @@ final class OneVersionExportTest {
   @Test
   void followerWithAGapExportsOnceTheGapIsClosed() throws Exception {
     receiveAppend(2);
-    Asked asked = ask(TIMEOUT_NANOS);
-    assertThat(asked.begun()).isNotDone();
+    Export export = requestExport(TIMEOUT_NANOS);
+    assertThat(export.begun()).isNotDone();
     put(nodes.first, "k1", "v");
-    assertThat(join(asked.begun())).isTrue();
-    expectAllThrough(SnapshotBytes.rest(asked.stream()).read(), 2);
+    assertThat(join(export.begun())).isTrue();
+    expectAllThrough(SnapshotBytes.rest(export.stream()).read(), 2);
   }
 
   @Test
@@ -108,9 +108,9 @@ final class OneVersionExportTest {
     put(nodes.first, "k1", "v");
     await().until(() -> holds(nodes.second, "k1", "v"));
     receiveAppend(3);
-    Asked asked = ask(SHORT_NANOS);
-    assertThat(join(asked.begun())).isFalse();
-    asked.stream().close();
+    Export export = requestExport(SHORT_NANOS);
+    assertThat(join(export.begun())).isFalse();
+    export.stream().close();
     expectAllThrough(SnapshotBytes.of(nodes.first.shown().node().snapshot()).read(), 1);
   }
 
@@ -128,15 +128,15 @@ final class OneVersionExportTest {
   @Test
   void followerReceivingAFullSnapshotExportsOnceItIsComplete() throws Exception {
     receiveSnapshotPart(0, 0, false, new Mutation(Key.of("k1"), bytes("v"), 1, 1));
-    Asked asked = ask(TIMEOUT_NANOS);
+    Export export = requestExport(TIMEOUT_NANOS);
     assertThat(nodes.second.isCaughtUp()).isFalse();
-    assertThat(asked.begun()).isNotDone();
+    assertThat(export.begun()).isNotDone();
     receiveSnapshotPart(0, 1, true, new Mutation(Key.of("k2"), bytes("v"), 1, 2));
-    assertThat(join(asked.begun())).isTrue();
-    expectAllThrough(SnapshotBytes.rest(asked.stream()).read(), 2);
+    assertThat(join(export.begun())).isTrue();
+    expectAllThrough(SnapshotBytes.rest(export.stream()).read(), 2);
   }
 
-  /** Each write has its own key, so a complete state has as many keys as its version says. */
+  /** Each write has its own key, so a complete state has as many keys as versions. */
   @Test
   void exportsAreCompleteWhileWritesOvertakeEachOther() throws Exception {
     List<ThreeNodes.RecordingWaiter> outcomes = new ArrayList<>();
@@ -154,9 +154,9 @@ final class OneVersionExportTest {
   }
 
   /** Checks that the snapshot is complete, and returns its last version. */
-  private static long expectAllThrough(SnapshotBytes.Read read, long least) {
+  private static long expectAllThrough(SnapshotBytes.Read read, long minVersion) {
     StateHead head = read.summary().head().state();
-    assertThat(head.appliedVersion()).isEqualTo(head.lastVersion()).isGreaterThanOrEqualTo(least);
+    assertThat(head.appliedVersion()).isEqualTo(head.lastVersion()).isGreaterThanOrEqualTo(minVersion);
     assertThat(head.appliedAbove().size()).isZero();
     assertThat(read.entries())
         .extracting(Mutation::version)

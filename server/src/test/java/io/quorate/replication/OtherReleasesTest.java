@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** How a node of this release treats nodes that speak other formats. */
+/** How a node of this release treats nodes that use other formats. */
 final class OtherReleasesTest {
 
   private static final Settings ALONE = new Settings(0, 0, 0, ThreeNodes.TIMEOUT_NANOS);
@@ -42,7 +42,7 @@ final class OtherReleasesTest {
   }
 
   @AfterEach
-  void endLoops() {
+  void stopLoops() {
     loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
   }
 
@@ -83,7 +83,7 @@ final class OtherReleasesTest {
               () ->
                   assertThat(problem(leader))
                       .isEqualTo(
-                          "speaks formats 9-10 of messages between nodes, and this node 6-8: only"
+                          "supports peer message formats 9-10, and this node 6-8: only"
                               + " neighbouring releases replicate with each other"));
     } finally {
       later.stop(0);
@@ -91,17 +91,17 @@ final class OtherReleasesTest {
   }
 
   @Test
-  void nodeAnswersALaterFormatWithTheFormatsItSpeaks() {
+  void nodeRespondsToALaterFormatWithItsSupportedFormats() {
     LoopbackNode follower = node("f").follow();
     ByteBuf heartbeat = Unpooled.wrappedBuffer(new byte[] {9, 1, 2, 3});
-    ReplicationResponse answer =
+    ReplicationResponse response =
         join(
             follower
                 .shown()
                 .node()
                 .onReplication(ReplicationFormat.HEARTBEAT, "9-10", null, heartbeat));
-    assertThat(answer.status()).isEqualTo(Formats.NOT_SPOKEN);
-    assertThat(ByteBufUtil.hexDump(answer.body())).isEqualTo("000608");
+    assertThat(response.status()).isEqualTo(Formats.NOT_SPOKEN);
+    assertThat(ByteBufUtil.hexDump(response.body())).isEqualTo("000608");
     await()
         .untilAsserted(
             () ->
@@ -114,24 +114,24 @@ final class OtherReleasesTest {
   void malformedMessageIsRefused() {
     LoopbackNode follower = node("f").follow();
     ByteBuf text = Unpooled.copiedBuffer("{}", StandardCharsets.US_ASCII);
-    ReplicationResponse answer =
+    ReplicationResponse response =
         join(follower.shown().node().onReplication(ReplicationFormat.HEARTBEAT, null, null, text));
-    assertThat(answer.status()).isEqualTo(400);
+    assertThat(response.status()).isEqualTo(400);
   }
 
   @Test
-  void nodeWithoutAFormatListIsAnsweredInItsOwnFormat() {
+  void requestWithoutAFormatListGetsAResponseInItsOwnFormat() {
     LoopbackNode follower = node("f").follow();
     for (int format : List.of(6, 7)) {
       ByteBuf heartbeat = Unpooled.buffer();
       ReplicationFormat.writeHeartbeat(heartbeat, format, ReplicationFormatTest.HEARTBEAT);
-      ReplicationResponse answer =
+      ReplicationResponse response =
           join(
               follower
                   .shown()
                   .node()
                   .onReplication(ReplicationFormat.HEARTBEAT, null, null, heartbeat));
-      assertThat(answer.body().getByte(0)).isEqualTo((byte) format);
+      assertThat(response.body().getByte(0)).isEqualTo((byte) format);
     }
   }
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A follower on loopback that notes when each version first arrived, and in which order. */
+/** A follower on loopback that records when each version first arrived, and in which order. */
 final class RecordingFollower {
 
   /** Versions in the order of their arrival. */
@@ -21,10 +21,10 @@ final class RecordingFollower {
   final LoopbackNode node;
 
   RecordingFollower(EventLoop loop, long seed) {
-    node = new LoopbackNode(loop, "f" + seed, seed, this::note).follow();
+    node = new LoopbackNode(loop, "f" + seed, seed, this::recordArrivals).follow();
   }
 
-  private void note(String path, ByteBuf body) {
+  private void recordArrivals(String path, ByteBuf body) {
     if (!path.equals(ReplicationFormat.APPEND)) {
       return;
     }

@@ -17,8 +17,8 @@ final class SnapshotBarrierTest {
 
   private final DefaultEventLoop loop = new DefaultEventLoop();
   private final AtomicInteger runs = new AtomicInteger();
-  private volatile boolean present;
-  private final SnapshotBarrier moments = new SnapshotBarrier(loop, () -> present);
+  private volatile boolean atOneVersion;
+  private final SnapshotBarrier barrier = new SnapshotBarrier(loop, () -> atOneVersion);
 
   @AfterEach
   void stop() {
@@ -26,34 +26,34 @@ final class SnapshotBarrierTest {
   }
 
   private CompletableFuture<Boolean> begin(long timeoutNanos) {
-    return moments.await(runs::incrementAndGet, timeoutNanos).toCompletableFuture();
+    return barrier.await(runs::incrementAndGet, timeoutNanos).toCompletableFuture();
   }
 
   private void onLoop(Runnable action) {
     join(CompletableFuture.runAsync(action, loop));
   }
 
-  private void look() {
-    onLoop(() -> moments.look(System.nanoTime()));
+  private void poll() {
+    onLoop(() -> barrier.look(System.nanoTime()));
   }
 
   @Test
-  void actionRunsAtOnceIfTheMomentIsPresent() {
-    present = true;
+  void actionRunsAtOnceIfTheStateIsAtOneVersion() {
+    atOneVersion = true;
     assertThat(join(begin(0))).isTrue();
     assertThat(runs).hasValue(1);
   }
 
   @Test
-  void nextMomentRunsEachWaitingActionOnce() {
+  void reachingOneVersionRunsEachWaitingActionOnce() {
     CompletableFuture<Boolean> one = begin(TIMEOUT_NANOS);
     CompletableFuture<Boolean> other = begin(TIMEOUT_NANOS);
-    look();
+    poll();
     assertThat(one).isNotDone();
     assertThat(other).isNotDone();
-    present = true;
-    look();
-    look();
+    atOneVersion = true;
+    poll();
+    poll();
     assertThat(join(one)).isTrue();
     assertThat(join(other)).isTrue();
     assertThat(runs).hasValue(2);
@@ -62,30 +62,30 @@ final class SnapshotBarrierTest {
   @Test
   void expiredActionDoesNotRunLater() {
     CompletableFuture<Boolean> late = begin(1);
-    look();
+    poll();
     assertThat(join(late)).isFalse();
-    present = true;
-    look();
+    atOneVersion = true;
+    poll();
     assertThat(runs).hasValue(0);
   }
 
   @Test
   void stoppingNodeEndsTheWait() {
     CompletableFuture<Boolean> waiting = begin(TIMEOUT_NANOS);
-    onLoop(() -> moments.stop(System.nanoTime()));
+    onLoop(() -> barrier.stop(System.nanoTime()));
     assertThat(join(waiting)).isFalse();
     assertThat(join(begin(TIMEOUT_NANOS))).isFalse();
-    present = true;
+    atOneVersion = true;
     assertThat(join(begin(TIMEOUT_NANOS))).isTrue();
   }
 
   @Test
   void failedActionReportsItsErrorAndBlocksNobodyElse() {
-    present = true;
+    atOneVersion = true;
     assertThatThrownBy(
             () ->
                 join(
-                    moments.await(
+                    barrier.await(
                         () -> {
                           throw new IllegalStateException("planted");
                         },

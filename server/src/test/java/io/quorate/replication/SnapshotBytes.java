@@ -21,7 +21,7 @@ final class SnapshotBytes {
 
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
-  /** What the reader made of them. */
+  /** The parsed snapshot. */
   record Read(SnapshotFile.Summary summary, List<Mutation> entries) {}
 
   /** Begins the stream, reads all of it and closes it. */
@@ -42,15 +42,15 @@ final class SnapshotBytes {
     return all;
   }
 
-  private static @Nullable ByteBuf part(CompletionStage<@Nullable ByteBuf> asked) {
-    return ThreeNodes.join(asked);
+  private static @Nullable ByteBuf part(CompletionStage<@Nullable ByteBuf> pending) {
+    return ThreeNodes.join(pending);
   }
 
   /** The bytes of a part. Releases the part. */
   static byte[] taken(@Nullable ByteBuf part) {
-    ByteBuf there = Objects.requireNonNull(part, "the stream has ended");
-    byte[] bytes = Bytes.readBytes(there, there.readableBytes());
-    there.release();
+    ByteBuf buffer = Objects.requireNonNull(part, "the stream has ended");
+    byte[] bytes = Bytes.readBytes(buffer, buffer.readableBytes());
+    buffer.release();
     return bytes;
   }
 
@@ -67,9 +67,9 @@ final class SnapshotBytes {
   }
 
   /** A copy in which one bit of this byte is flipped. */
-  SnapshotBytes flipped(int place) {
+  SnapshotBytes flipped(int index) {
     byte[] altered = array();
-    altered[place] ^= 4;
+    altered[index] ^= 4;
     SnapshotBytes flipped = new SnapshotBytes();
     flipped.add(altered);
     return flipped;

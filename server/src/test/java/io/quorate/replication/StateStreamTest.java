@@ -34,7 +34,7 @@ final class StateStreamTest {
   private final SplittableRandom random = new SplittableRandom(SEED);
   private final DefaultEventLoop loop = new DefaultEventLoop();
   private final Background background = new Background("snapshot");
-  private final SnapshotBarrier moments = new SnapshotBarrier(loop, () -> true);
+  private final SnapshotBarrier barrier = new SnapshotBarrier(loop, () -> true);
   private final NodeState state = new NodeState(1 << 20);
   private final Replay changes = state.replay();
   private final AtomicInteger begun = new AtomicInteger();
@@ -45,12 +45,12 @@ final class StateStreamTest {
     loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
   }
 
-  private StateStream unbegun(long limitBytes) {
-    return new StateStream(loop, background, moments, state.store(), this::head, limitBytes);
+  private StateStream unstarted(long limitBytes) {
+    return new StateStream(loop, background, barrier, state.store(), this::head, limitBytes);
   }
 
   private StateStream stream(long limitBytes) {
-    StateStream stream = unbegun(limitBytes);
+    StateStream stream = unstarted(limitBytes);
     assertThat(begin(stream)).isTrue();
     return stream;
   }
@@ -86,12 +86,12 @@ final class StateStreamTest {
     changes.collected(version - writes / 2);
   }
 
-  /** Tokens of all entries, negative for tombstones. */
+  /** Versions of all entries, negative for tombstones. */
   private Map<Key, Long> held() {
     Map<Key, Long> held = new HashMap<>();
     for (Map.Entry<Key, Entry> entry : state.store().entries()) {
-      Entry there = entry.getValue();
-      held.put(entry.getKey(), there.isTombstone() ? -there.version() : there.version());
+      Entry stored = entry.getValue();
+      held.put(entry.getKey(), stored.isTombstone() ? -stored.version() : stored.version());
     }
     return held;
   }
@@ -101,12 +101,12 @@ final class StateStreamTest {
     return part == null ? null : SnapshotBytes.taken(part);
   }
 
-  private static Map<Key, Long> shown(SnapshotBytes bytes) throws Exception {
-    Map<Key, Long> shown = new HashMap<>();
+  private static Map<Key, Long> exported(SnapshotBytes bytes) throws Exception {
+    Map<Key, Long> exported = new HashMap<>();
     for (Mutation mutation : bytes.read().entries()) {
-      shown.put(mutation.key(), mutation.isDelete() ? -mutation.version() : mutation.version());
+      exported.put(mutation.key(), mutation.isDelete() ? -mutation.version() : mutation.version());
     }
-    return shown;
+    return exported;
   }
 
   private static SnapshotBytes rest(StateStream stream, SnapshotBytes bytes) {
@@ -125,7 +125,7 @@ final class StateStreamTest {
     assertThat(read.summary().head().position()).isZero();
     assertThat(read.summary().through()).isZero();
     assertThat(read.summary().bytes()).isEqualTo(bytes.size());
-    assertThat(shown(bytes)).as("seed %d", SEED).isEqualTo(held());
+    assertThat(exported(bytes)).as("seed %d", SEED).isEqualTo(held());
   }
 
   @Test
@@ -170,11 +170,11 @@ final class StateStreamTest {
       bytes.add(part);
       onLoop(() -> change(KEYS));
     }
-    assertThat(shown(bytes)).as("seed %d", SEED).isEqualTo(before).isNotEqualTo(held());
+    assertThat(exported(bytes)).as("seed %d", SEED).isEqualTo(before).isNotEqualTo(held());
   }
 
   @Test
-  void eachStreamShowsTheStateAtItsOwnStart() throws Exception {
+  void eachStreamContainsTheStateAtItsOwnStart() throws Exception {
     onLoop(() -> change(4 * KEYS));
     StateStream earlier = stream(LIMIT_BYTES);
     SnapshotBytes ofEarlier = new SnapshotBytes();
@@ -186,10 +186,10 @@ final class StateStreamTest {
     ofLater.add(next(later));
     Map<Key, Long> after = held();
     onLoop(() -> change(KEYS));
-    assertThat(shown(rest(later, ofLater))).as("seed %d", SEED).isEqualTo(after);
+    assertThat(exported(rest(later, ofLater))).as("seed %d", SEED).isEqualTo(after);
     later.close();
     onLoop(() -> change(KEYS));
-    assertThat(shown(rest(earlier, ofEarlier))).as("seed %d", SEED).isEqualTo(before);
+    assertThat(exported(rest(earlier, ofEarlier))).as("seed %d", SEED).isEqualTo(before);
   }
 
   @Test
@@ -206,7 +206,7 @@ final class StateStreamTest {
     assertThat(part).isNotDone();
     held.countDown();
     bytes.add(SnapshotBytes.taken(part.orTimeout(10, TimeUnit.SECONDS).join()));
-    assertThat(shown(rest(stream, bytes))).as("seed %d", SEED).isEqualTo(before);
+    assertThat(exported(rest(stream, bytes))).as("seed %d", SEED).isEqualTo(before);
   }
 
   @Test
@@ -231,7 +231,7 @@ final class StateStreamTest {
   @Test
   void noPartIsCreatedBeforeItIsRequested() {
     onLoop(() -> change(4 * KEYS));
-    StateStream stream = unbegun(100_000);
+    StateStream stream = unstarted(100_000);
     assertThat(begun).hasValue(0);
     assertThat(begin(stream)).isTrue();
     assertThat(begun).hasValue(1);
@@ -270,7 +270,7 @@ final class StateStreamTest {
 
   @Test
   void streamThatHasNotBegunGivesNothing() {
-    StateStream stream = unbegun(LIMIT_BYTES);
+    StateStream stream = unstarted(LIMIT_BYTES);
     assertThatThrownBy(stream::next).hasMessageContaining("has not begun");
     stream.close();
     onLoop(() -> {});
@@ -283,7 +283,7 @@ final class StateStreamTest {
         new StateStream(
             loop,
             background,
-            moments,
+            barrier,
             state.store(),
             () -> {
               throw new IllegalStateException("planted");

@@ -98,13 +98,13 @@ final class ThreeNodes implements BeforeEachCallback, AfterEachCallback {
     return stage.toCompletableFuture().orTimeout(2 * TIMEOUT_NANOS, TimeUnit.NANOSECONDS).join();
   }
 
-  /** How a write ended, in words. */
+  /** Records a write's outcome as text. */
   static final class RecordingWaiter implements Waiter {
     final CompletableFuture<String> end = new CompletableFuture<>();
 
     @Override
-    public void completed(Write write, Outcome answer) {
-      end.complete(answer.name());
+    public void completed(Write write, Outcome outcome) {
+      end.complete(outcome.name());
     }
 
     @Override

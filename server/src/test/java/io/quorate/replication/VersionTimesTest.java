@@ -43,10 +43,10 @@ final class VersionTimesTest {
       times.note(tick, 0, tick * TICK);
     }
     long now = ticks * TICK;
-    long most = now / 500;
+    long maxError = now / 500;
     for (long through = 0; through < ticks; through += 997) {
       long age = now - (through + 1) * TICK;
-      assertThat(times.behindNanos(through, now)).isBetween(age - most, age);
+      assertThat(times.behindNanos(through, now)).isBetween(age - maxError, age);
     }
     assertThat(times.behindNanos(0, now)).isEqualTo(now - TICK);
   }

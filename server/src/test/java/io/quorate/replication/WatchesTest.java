@@ -41,14 +41,14 @@ final class WatchesTest {
   /** Size of a value that is sent in pieces. */
   private static final int LARGE = 100_000;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private static final long HEARTBEAT_NANOS = TimeUnit.HOURS.toNanos(1);
 
-  private static final Waiter NOBODY =
+  private static final Waiter NO_OP_WAITER =
       new Waiter() {
         @Override
-        public void completed(Write write, Outcome answer) {}
+        public void completed(Write write, Outcome outcome) {}
 
         @Override
         public void refused(Refusal refusal) {}
@@ -58,7 +58,7 @@ final class WatchesTest {
       new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final EventLoop loop = loops.next();
   private final LoopbackNode node = new LoopbackNode(loop, "n", 1, (path, body) -> {});
-  private final List<Revision> made = new ArrayList<>();
+  private final List<Revision> encoded = new ArrayList<>();
 
   @BeforeEach
   void lead() {
@@ -81,7 +81,7 @@ final class WatchesTest {
   }
 
   private byte[] text(Mutation event) {
-    made.add(event.revision());
+    encoded.add(event.revision());
     byte[] value = event.value();
     return value == null ? new byte[0] : value;
   }
@@ -89,7 +89,7 @@ final class WatchesTest {
   private void write(String key, String value) {
     byte[] bytes = value.getBytes(StandardCharsets.US_ASCII);
     node.leader()
-        .write(new WriteRequest(Key.of(key), bytes, Condition.NONE, 0, Long.MAX_VALUE, NOBODY));
+        .write(new WriteRequest(Key.of(key), bytes, Condition.NONE, 0, Long.MAX_VALUE, NO_OP_WAITER));
   }
 
   private WatchStream watch(Key prefix, EventTexts texts) {
@@ -102,7 +102,7 @@ final class WatchesTest {
     return ((WatchStart.Begun) start).stream();
   }
 
-  private static CompletableFuture<WatchPart> ask(WatchStream watch) {
+  private static CompletableFuture<WatchPart> requestPart(WatchStream watch) {
     return watch.next().toCompletableFuture();
   }
 
@@ -114,7 +114,7 @@ final class WatchesTest {
   private static String read(WatchStream watch, int bytes) {
     StringBuilder all = new StringBuilder();
     while (all.length() < bytes) {
-      String part = read(ask(watch).join());
+      String part = read(requestPart(watch).join());
       assertThat(part.length()).isBetween(1, EventTexts.PART_BYTES);
       all.append(part);
     }
@@ -133,13 +133,13 @@ final class WatchesTest {
     for (WatchStream watch : watches) {
       assertThat(read(watch, 3 + LARGE)).isEqualTo("one" + "2".repeat(LARGE));
     }
-    assertThat(made).hasSize(2);
+    assertThat(encoded).hasSize(2);
     watches.forEach(WatchStream::close);
     assertThat(onLoop(texts::heldBytes)).isZero();
   }
 
   @Test
-  void watchBreaksOffWhenTheTextItReadsIsDropped() {
+  void watchAbortsWhenTheTextItReadsIsEvicted() {
     EventTexts texts = texts(5L * LARGE / 2);
     List<WatchStream> watches = new ArrayList<>();
     for (String key : List.of("a", "b", "c")) {
@@ -149,11 +149,11 @@ final class WatchesTest {
       watches.add(watch);
       assertThat(onLoop(texts::heldBytes)).isLessThanOrEqualTo(5L * LARGE / 2);
     }
-    assertThatThrownBy(() -> ask(watches.get(0)).join())
+    assertThatThrownBy(() -> requestPart(watches.get(0)).join())
         .hasCauseInstanceOf(BrokenOffException.class);
     read(watches.get(1), LARGE - EventTexts.PART_BYTES);
     read(watches.get(2), LARGE - EventTexts.PART_BYTES);
-    assertThat(made).doesNotHaveDuplicates();
+    assertThat(encoded).doesNotHaveDuplicates();
     watches.get(0).close();
     assertThat(read(watch(Key.of("a"), texts), LARGE)).isEqualTo("a".repeat(LARGE));
   }
@@ -162,7 +162,7 @@ final class WatchesTest {
   void waitingPieceHoldsNoMoreThanOnePart() {
     WatchStream watch = watch(ALL, texts(1 << 20));
     write("k", "1".repeat(LARGE));
-    ByteBuf piece = ((WatchPart.Events) ask(watch).join()).text();
+    ByteBuf piece = ((WatchPart.Events) requestPart(watch).join()).text();
     assertThat(piece.readableBytes()).isEqualTo(EventTexts.PART_BYTES);
     assertThat(piece.array()).hasSize(EventTexts.PART_BYTES);
   }
@@ -182,8 +182,8 @@ final class WatchesTest {
     write("b", "two");
     WatchStream watch = watch(ALL, texts);
     WatchStream other = watch(Key.of("a"), texts);
-    assertThat(ask(watch))
-        .failsWithin(PATIENCE)
+    assertThat(requestPart(watch))
+        .failsWithin(TIMEOUT)
         .withThrowableThat()
         .withMessageContaining("planted");
     assertThat(read(other, 3)).isEqualTo("one");
@@ -202,13 +202,13 @@ final class WatchesTest {
       read(fast, LARGE);
     }
     assertThat(read(slow, LARGE - EventTexts.PART_BYTES)).endsWith("1");
-    assertThat(ask(slow).join())
+    assertThat(requestPart(slow).join())
         .isInstanceOfSatisfying(
             WatchPart.Cut.class,
             cut -> {
               assertThat(cut.resume()).isEqualTo(new Revision(1, 1));
             });
-    assertThat(made).doesNotHaveDuplicates();
+    assertThat(encoded).doesNotHaveDuplicates();
   }
 
   @Test
@@ -218,7 +218,7 @@ final class WatchesTest {
     read(watch, 1);
     watch.end("it is over");
     read(watch, LARGE - EventTexts.PART_BYTES);
-    assertThat(ask(watch).join()).isEqualTo(new WatchPart.Cut(new Revision(1, 1), "it is over"));
+    assertThat(requestPart(watch).join()).isEqualTo(new WatchPart.Cut(new Revision(1, 1), "it is over"));
   }
 
   @Test
@@ -237,7 +237,7 @@ final class WatchesTest {
     long sentByThen =
         onLoop(
                 () -> {
-                  watches.forEach(watch -> parts.add(ask(watch)));
+                  watches.forEach(watch -> parts.add(requestPart(watch)));
                   return loop.schedule(
                       () -> parts.stream().filter(CompletableFuture::isDone).count(),
                       0,

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** When each follower had a write. */
+/** Sampling when each follower acknowledged a write. */
 final class WriteSamplesTest {
 
   private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
@@ -26,7 +26,7 @@ final class WriteSamplesTest {
   }
 
   @Test
-  void slowFollowerHasAWriteLater() {
+  void slowFollowerAcknowledgesAWriteLater() {
     Map<Integer, Settings.Delay> slow = Map.of(1, new Settings.Delay(SLOW_NANOS, SLOW_NANOS));
     Settings own = new Settings(2, 0, 0, ThreeNodes.TIMEOUT_NANOS, slow);
     ThreeNodes.join(nodes.first.leader().change(SETTINGS, own));

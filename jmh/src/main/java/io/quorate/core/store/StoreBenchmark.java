@@ -44,7 +44,7 @@ public class StoreBenchmark {
   public int keys;
 
   private final Store store = new Store();
-  private final List<Key> asked = new ArrayList<>();
+  private final List<Key> requested = new ArrayList<>();
   private final List<Key> absent = new ArrayList<>();
   private final List<Mutation> late = new ArrayList<>();
   private final byte[] value = new byte[64];
@@ -55,19 +55,19 @@ public class StoreBenchmark {
   @Setup
   public void fill() {
     for (int i = 0; i < keys; i++) {
-      asked.add(Key.of("key-" + i));
+      requested.add(Key.of("key-" + i));
       absent.add(Key.of("key-" + i + "-absent"));
     }
-    Collections.shuffle(asked, new Random(SEED));
+    Collections.shuffle(requested, new Random(SEED));
     Collections.shuffle(absent, new Random(SEED + 1));
-    for (Key key : asked) {
+    for (Key key : requested) {
       late.add(new Mutation(key, value, 1, version));
       Key stored = Key.of(key.toString());
       store.putUnconfirmed(new Mutation(stored, value, 1, ++version));
       store.confirm(new Mutation(stored, value, 1, version));
     }
     Expect.equal(true, apply());
-    Entry applied = store.newest(asked.get(next));
+    Entry applied = store.newest(requested.get(next));
     Expect.equal(version, applied == null ? 0L : applied.version());
     Expect.equal(false, applyLate());
     Expect.equal(version + 1, giveAndConfirm());
@@ -87,7 +87,7 @@ public class StoreBenchmark {
   /** A follower applies a newer put. */
   @Benchmark
   public boolean apply() {
-    return store.apply(new Mutation(asked.get(next()), value, 1, ++version));
+    return store.apply(new Mutation(requested.get(next()), value, 1, ++version));
   }
 
   /** A follower skips a put that something newer has overtaken. */
@@ -99,7 +99,7 @@ public class StoreBenchmark {
   /** The leader assigns a put its version, and confirms it. */
   @Benchmark
   public long giveAndConfirm() {
-    Mutation mutation = new Mutation(asked.get(next()), value, 1, ++version);
+    Mutation mutation = new Mutation(requested.get(next()), value, 1, ++version);
     store.putUnconfirmed(mutation);
     store.confirm(mutation);
     return mutation.version();
@@ -108,13 +108,13 @@ public class StoreBenchmark {
   /** A local read. */
   @Benchmark
   public @Nullable Entry newest() {
-    return store.newest(asked.get(next()));
+    return store.newest(requested.get(next()));
   }
 
   /** A confirmed read. */
   @Benchmark
   public @Nullable Entry confirmed() {
-    return store.confirmed(asked.get(next()));
+    return store.confirmed(requested.get(next()));
   }
 
   /** A read of a key that is not there. */
@@ -135,7 +135,7 @@ public class StoreBenchmark {
   /** A page of a listing, from anywhere; a shorter one near the end. */
   @Benchmark
   public KeyPage page() {
-    return page(asked.get(next()));
+    return page(requested.get(next()));
   }
 
   private KeyPage page(Key after) {

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Background {
 
-  private static final int QUEUE = 16;
+  private static final int QUEUE_CAPACITY = 16;
 
   private final ThreadPoolExecutor executor;
 
@@ -26,7 +26,7 @@ public final class Background {
             1,
             10,
             TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(QUEUE),
+            new LinkedBlockingQueue<>(QUEUE_CAPACITY),
             new DefaultThreadFactory(name, true));
     executor.allowCoreThreadTimeOut(true);
   }
@@ -47,8 +47,8 @@ public final class Background {
               result.completeExceptionally(failure);
             }
           });
-    } catch (RejectedExecutionException tooMuchWaits) {
-      result.completeExceptionally(tooMuchWaits);
+    } catch (RejectedExecutionException queueFull) {
+      result.completeExceptionally(queueFull);
     }
     return result;
   }

@@ -5,31 +5,30 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of an answer, produced on demand. It has one reader, whose calls never overlap: it asks
- * for the next part when it has the one before, and closes once, while no part is outstanding.
+ * A response body that is produced on demand. There is one reader, whose calls never overlap: the reader requests the next part once it has the previous one, and closes the body once, while no part is outstanding.
  * Calls may come from any thread.
  */
 public interface BodyParts {
 
-  /** The length of a body that is made while it is sent. */
+  /** The length of a body that is produced while it is sent. */
   long UNKNOWN_LENGTH = -1;
 
   /**
    * The next bytes, which the reader releases; null after the last. If the stage fails, the body
-   * ends incomplete. It fails with {@link BrokenOffException} if nothing is wrong with this node.
+   * ends incomplete. The stage fails with {@link BrokenOffException} if nothing is wrong with this node.
    */
   CompletionStage<@Nullable ByteBuf> next();
 
-  /** Releases what it holds: after the last part, after a failure, or in between. */
+  /** Releases the body's resources: after the last part, after a failure, or in between. */
   void close();
 
-  /** How long the whole body is, or {@link #UNKNOWN_LENGTH}. */
+  /** The total length in bytes, or {@link #UNKNOWN_LENGTH}. */
   default long length() {
     return UNKNOWN_LENGTH;
   }
 
   /**
-   * Whether the body goes on for as long as the client likes. Its connection then holds as little
+   * Whether the body continues for as long as the client stays connected. Its connection then holds as little
    * memory as possible, because it may stay open for long.
    */
   default boolean isEndless() {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether all replicas hold the same data.
  *
- * @param converged null when unknown; the reason says why
+ * @param converged null when unknown; see {@code reason}
  * @param version the leader's last version in the comparison
  * @param keys live keys of the leader
  * @param digest the leader's digest; null when it was not computed
@@ -25,8 +25,7 @@ public record Convergence(
     @Nullable String reason) {
 
   /**
-   * One follower's part. {@code equal}, {@code keys} and the digest are null when it was not
-   * reached.
+   * One follower's result. {@code equal}, {@code keys} and the digest are null when the follower was unreachable.
    */
   public record FollowerDigest(
       String id,
@@ -39,7 +38,7 @@ public record Convergence(
    * A key that is not the same everywhere.
    *
    * @param versions maps each node's id to its {@code epoch.version} of the key, or null where it
-   *     has none; the same token on all nodes means that the bytes differ
+   *     has none; the same revision on all nodes means that the bytes differ
    */
   public record Difference(String key, Map<String, @Nullable String> versions) {}
 }

@@ -9,22 +9,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events as clients read them. Each is encoded once for all watches of a node, and cached while
- * there is room. Two maps decide which texts are evicted first:
+ * A cache of encoded watch events. Each event is encoded once for all watches of a node, and cached up to a size limit. Two maps decide which texts are evicted first:
  *
  * <pre>
  *  idle:   no watch is in the middle of it   | oldest ... newest |  evicted first
- *  begun:  a watch has received a part of it | oldest ... newest |  evicted if none is idle
+ *  inUse: a watch has received a part of it | oldest ... newest |  evicted if none is idle
  * </pre>
  *
  * An evicted text is encoded again for the next watch that reaches its event. A watch that was in
- * the middle of it ends, and its client comes back for the whole event. If many readers compete for
- * too little room, encoding the text again for each piece would cost a large text for every small
+ * the middle of it ends, and its client reconnects for the complete event. If many readers compete for
+ * a small cache, encoding the text again for each piece would cost a large text for every small
  * piece. Owned by the node's loop, whatever its role.
  */
 public final class EventTexts {
 
-  /** Most bytes that a watch is sent at a time. A larger event is sent in pieces. */
+  /** Maximum number of bytes that a watch sends at a time. A larger event is sent in pieces. */
   public static final int PART_BYTES = 8 << 10;
 
   /** Encodes events for clients. */
@@ -36,9 +35,9 @@ public final class EventTexts {
 
     /**
      * The same in pieces, for an event that is too large to encode at once; null for any other. A
-     * piece has at most {@code mostBytes} bytes, and may be empty.
+     * piece has at most {@code maxBytes} bytes, and may be empty.
      */
-    default @Nullable Iterator<byte[]> pieces(Mutation event, int mostBytes) {
+    default @Nullable Iterator<byte[]> pieces(Mutation event, int maxBytes) {
       return null;
     }
   }
@@ -54,10 +53,10 @@ public final class EventTexts {
     /** A large event, which each watch encodes in its own pieces; null once evicted. */
     private @Nullable Mutation large;
 
-    /** How much it counts towards the limit. */
+    /** The bytes that this text counts towards the limit. */
     private final long cost;
 
-    /** Watches that are in the middle of it. */
+    /** The number of watches that have sent a part of this text. */
     private int readers;
 
     private Text(Revision event, byte[] bytes) {
@@ -92,7 +91,7 @@ public final class EventTexts {
   private final Format format;
   private final long limitBytes;
   private final Map<Revision, Text> idle = new LinkedHashMap<>();
-  private final Map<Revision, Text> begun = new LinkedHashMap<>();
+  private final Map<Revision, Text> inUse = new LinkedHashMap<>();
 
   /**
    * Cost of all texts in both maps. Invariant: at most the limit, unless there is only one text.
@@ -115,16 +114,16 @@ public final class EventTexts {
 
   /** The text of a write that the feed holds. It stays cached at least until the next call. */
   public Text of(Revision event, Feed feed) {
-    Text there = idle.get(event);
-    if (there == null) {
-      there = begun.get(event);
+    Text cached = idle.get(event);
+    if (cached == null) {
+      cached = inUse.get(event);
     }
-    if (there != null) {
-      return there;
+    if (cached != null) {
+      return cached;
     }
     Mutation write = feed.read(event);
     if (write == null) {
-      throw new IllegalStateException(event + " is not held");
+      throw new IllegalStateException(event + " is not in the feed");
     }
     return add(
         format.pieces(write, PART_BYTES) == null
@@ -138,16 +137,16 @@ public final class EventTexts {
     return large == null ? null : format.pieces(large, PART_BYTES);
   }
 
-  private Text add(Text made) {
-    heldBytes += made.cost;
-    while (heldBytes > limitBytes && !(idle.isEmpty() && begun.isEmpty())) {
-      dropOldest(idle.isEmpty() ? begun : idle);
+  private Text add(Text text) {
+    heldBytes += text.cost;
+    while (heldBytes > limitBytes && !(idle.isEmpty() && inUse.isEmpty())) {
+      evictOldest(idle.isEmpty() ? inUse : idle);
     }
-    idle.put(made.event, made);
-    return made;
+    idle.put(text.event, text);
+    return text;
   }
 
-  private void dropOldest(Map<Revision, Text> from) {
+  private void evictOldest(Map<Revision, Text> from) {
     Text oldest = from.values().iterator().next();
     from.remove(oldest.event);
     heldBytes -= oldest.cost;
@@ -159,14 +158,14 @@ public final class EventTexts {
   public void begin(Text text) {
     text.readers++;
     if (idle.remove(text.event, text)) {
-      begun.put(text.event, text);
+      inUse.put(text.event, text);
     }
   }
 
   /** A watch no longer sends the text in pieces. */
   public void end(Text text) {
     text.readers--;
-    if (text.readers == 0 && begun.remove(text.event, text)) {
+    if (text.readers == 0 && inUse.remove(text.event, text)) {
       idle.put(text.event, text);
     }
   }
@@ -174,7 +173,7 @@ public final class EventTexts {
   /** Evicts all idle texts, because nobody watches any more. */
   public void clear() {
     while (!idle.isEmpty()) {
-      dropOldest(idle);
+      evictOldest(idle);
     }
   }
 }

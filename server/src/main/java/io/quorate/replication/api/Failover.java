@@ -4,10 +4,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the nodes elect a new leader by themselves. A node that is not told does as its cluster
- * does, which it learns from its leader, or from any other node if it knows nothing. The first
- * leader of a new cluster with disks decides that they do. In a cluster of an earlier release, no
- * node knows, and all wait for an operator. Any thread may read; the node's loop changes it.
+ * Whether failover is automatic, that is, whether the nodes elect a new leader without an operator. A node without an explicit setting adopts its cluster's: from the leader, or from any other node while it has none. The first leader of a new cluster with disks turns automatic failover on. In a cluster that release b189245 created, no node has a setting, and all wait for an operator. Any thread may read; the node's loop writes.
  */
 public final class Failover {
 
@@ -21,21 +18,21 @@ public final class Failover {
     this.store = store;
   }
 
-  /** Of a node without a disk: it waits for an operator, and says nothing of its cluster. */
+  /** For a node without a disk, which waits for an operator and sends no setting to its peers. */
   public static Failover inMemory() {
     return new Failover(true, null, ignored -> {});
   }
 
-  /** As configured, whatever others say. */
+  /** An explicit setting, which peers cannot change. */
   public static Failover configured(boolean automatic) {
     return new Failover(true, automatic, ignored -> {});
   }
 
   /**
-   * As the cluster does.
+   * A setting that is adopted from the cluster.
    *
-   * @param automatic what this node last learned; null if nothing
-   * @param store keeps what it learns, for its next process
+   * @param automatic the setting that this node last adopted; null if there is none
+   * @param store persists an adopted setting across restarts
    */
   public static Failover learned(@Nullable Boolean automatic, Consumer<Boolean> store) {
     return new Failover(false, automatic, store);
@@ -45,23 +42,23 @@ public final class Failover {
     return Boolean.TRUE.equals(automatic);
   }
 
-  /** What this node tells others; null if it does not know. */
+  /** The setting that this node sends to its peers; null if it has none. */
   public @Nullable Boolean known() {
     return automatic;
   }
 
-  /** What this node's leader says; null if it does not. */
-  public void learn(@Nullable Boolean ofLeader) {
-    if (!configured && ofLeader != null && !ofLeader.equals(automatic)) {
-      automatic = ofLeader;
-      store.accept(ofLeader);
+  /** Adopts the leader's setting, unless that is null or this node has an explicit one. */
+  public void learn(@Nullable Boolean leaderSetting) {
+    if (!configured && leaderSetting != null && !leaderSetting.equals(automatic)) {
+      automatic = leaderSetting;
+      store.accept(leaderSetting);
     }
   }
 
-  /** What another node says, or the first leader decides. Only counts if nothing is known. */
-  public void learnFirst(@Nullable Boolean ofOther) {
+  /** Adopts a peer's setting or the first leader's default, only if this node has none. */
+  public void learnFirst(@Nullable Boolean peerSetting) {
     if (automatic == null) {
-      learn(ofOther);
+      learn(peerSetting);
     }
   }
 }

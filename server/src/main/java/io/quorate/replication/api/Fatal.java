@@ -5,9 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the process after a failure that it cannot survive. A node that lost a thread, or ran out of
- * heap in the middle of a change, may look alive and serve nothing. It ends, so that its supervisor
- * can start it again.
+ * Halts the process after an unrecoverable failure. A node that lost a thread, or ran out of
+ * heap in the middle of a change, may look alive and serve nothing. Halting lets the supervisor restart the node.
  */
 public final class Fatal {
 
@@ -20,7 +19,7 @@ public final class Fatal {
   private Fatal() {}
 
   /**
-   * Ends the process at once if the JVM itself failed. Netty's refusal to allocate a buffer is no
+   * Halts the process if the JVM itself failed. Netty's refusal to allocate a buffer is no
    * such failure.
    */
   public static void check(Throwable cause) {
@@ -29,27 +28,26 @@ public final class Fatal {
     }
   }
 
-  /** Ends the process at once with status 3. */
+  /** Halts the process with status 3. */
   public static void end(String reason) {
     end(reason, EXIT_BROKEN);
   }
 
   /**
-   * Ends the process at once with status 4. After a failed write or flush, nobody knows what the
-   * disk holds, and a retry may succeed without having written the data.
+   * Halts the process with status 4. After a failed write or fsync, the disk's contents are unknown, and a retry may succeed without having written the data.
    */
   public static void diskFailed(String reason) {
     end("its disk failed: " + reason, EXIT_DISK_FAILED);
   }
 
-  /** Ends the process at once with status 1, like one that cannot start with its data. */
+  /** Halts the process with status 1, like one that cannot start with its data. */
   public static void unusableData(String reason) {
     end(reason, EXIT_UNUSABLE_DATA);
   }
 
   private static void end(String reason, int status) {
     try {
-      LOG.error("ending this node: {}", reason);
+      LOG.error("halting this node: {}", reason);
     } finally {
       Runtime.getRuntime().halt(status);
     }

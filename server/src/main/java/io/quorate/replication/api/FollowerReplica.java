@@ -7,17 +7,15 @@ import java.util.Optional;
 public interface FollowerReplica extends Replica {
 
   /**
-   * Whether clients may read its data: not before it has caught up with the leader that it first
-   * met, and not while a snapshot replaces the data. Ask this after reading.
+   * Whether clients may read this node's data: not before the node has caught up with its first leader, and not while a snapshot replaces the data. Call this after reading.
    */
   boolean isCaughtUp();
 
-  /** Whether it was removed from its cluster, so that it never catches up. */
+  /** Whether this node was removed from its cluster, so that it never catches up. */
   boolean isRemoved();
 
   /**
-   * Whether it is between two leaderships of its own, because the nodes change. To its clients it
-   * stays the leader. The same for as long as this object is shown.
+   * Whether this node is between two of its own leaderships because of a membership change. Clients still see the node as the leader. Constant while this object is published.
    */
   boolean leadsOn();
 

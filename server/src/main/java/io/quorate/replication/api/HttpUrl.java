@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  *
  * {@link java.net.URI} finds no host whose name has an underscore, as names in compose projects do.
  *
- * <p>Two URLs are equal if they lead to the same place. The case of the host's letters, a dot at
+ * <p>Two URLs are equal if they name the same endpoint. The case of the host's letters, a dot at
  * its end, an explicit default port and encryption make no difference.
  *
  * @param scheme {@code http} or {@code https}
@@ -38,19 +38,19 @@ public record HttpUrl(String scheme, String host, int port, String path) {
               + "(?<path>(/[a-zA-Z0-9._~!$&'()*+,;=:@/%-]*)?)");
 
   private static final Pattern NAME = Pattern.compile("([a-zA-Z0-9_-]+\\.)*[a-zA-Z0-9_-]+\\.?");
-  private static final Pattern HALF_ENCODED = Pattern.compile("%(?![0-9a-fA-F]{2})");
+  private static final Pattern BAD_PERCENT_ESCAPE = Pattern.compile("%(?![0-9a-fA-F]{2})");
   private static final Pattern ENDS_IN_NUMBER = Pattern.compile("(.*\\.)?[0-9]+\\.?");
 
   /** A URL may spell the percent sign before a zone as {@code %25} (RFC 6874). */
   private static final Pattern SCOPED =
       Pattern.compile("(?<address>[^%]+)(%(25(?=[a-zA-Z]))?(?<zone>[a-zA-Z0-9._~-]+))?");
 
-  private static final int LONGEST_NAME = 253;
+  private static final int MAX_NAME_LENGTH = 253;
 
-  /** Parses a URL; empty if the text is none, or has other parts, such as a user or a query. */
+  /** Parses a URL; empty if the text is not a URL, or has other parts, such as a user or a query. */
   public static Optional<HttpUrl> parse(String text) {
     Matcher url = URL.matcher(text);
-    if (!url.matches() || HALF_ENCODED.matcher(url.group("path")).find()) {
+    if (!url.matches() || BAD_PERCENT_ESCAPE.matcher(url.group("path")).find()) {
       return Optional.empty();
     }
     String digits = url.group("port");
@@ -72,15 +72,15 @@ public record HttpUrl(String scheme, String host, int port, String path) {
       String zone = scoped.group("zone");
       return Optional.of("[" + scoped.group("address") + (zone == null ? "" : "%" + zone) + "]");
     }
-    String name = inAscii(text);
-    boolean is =
-        name.length() <= LONGEST_NAME
+    String name = toAscii(text);
+    boolean valid =
+        name.length() <= MAX_NAME_LENGTH
             && NAME.matcher(name).matches()
             && (!ENDS_IN_NUMBER.matcher(name).matches() || NetUtil.isValidIpV4Address(name));
-    return is ? Optional.of(name) : Optional.empty();
+    return valid ? Optional.of(name) : Optional.empty();
   }
 
-  private static String inAscii(String name) {
+  private static String toAscii(String name) {
     if (name.chars().allMatch(c -> c < 0x80)) {
       return name;
     }
@@ -91,7 +91,7 @@ public record HttpUrl(String scheme, String host, int port, String path) {
     }
   }
 
-  /** Whether the text is an IPv6 address without brackets and zone. Asks no name server. */
+  /** Whether the text is an IPv6 address without brackets and zone. Makes no DNS query. */
   public static boolean isIpv6(String text) {
     try {
       return text.indexOf(':') >= 0
@@ -116,7 +116,7 @@ public record HttpUrl(String scheme, String host, int port, String path) {
     return scheme.equals("https");
   }
 
-  /** The same place, reached with encryption. */
+  /** The same endpoint with the scheme {@code https}. */
   public HttpUrl encrypted() {
     return new HttpUrl("https", host, effectivePort(), path);
   }
@@ -127,8 +127,7 @@ public record HttpUrl(String scheme, String host, int port, String path) {
   }
 
   /**
-   * What requests to it have in the field Host. The zone of an address, {@code [fe80::2%eth0]:80},
-   * has a meaning only on this machine.
+   * The value of the Host header. Omits the zone of an address such as {@code [fe80::2%eth0]:80}, because a zone has a meaning only on this machine.
    */
   public String hostField() {
     int zone = host.indexOf('%');
@@ -140,7 +139,7 @@ public record HttpUrl(String scheme, String host, int port, String path) {
     return port != 0 ? port : scheme.equals("http") ? 80 : 443;
   }
 
-  /** Whether the text is a URL that leads to the same place. */
+  /** Whether the text is a URL for the same endpoint. */
   public boolean isSpelled(String text) {
     return parse(text).filter(this::equals).isPresent();
   }
@@ -149,19 +148,19 @@ public record HttpUrl(String scheme, String host, int port, String path) {
     return parse(one).filter(url -> url.isSpelled(other)).isPresent();
   }
 
-  private String place() {
+  private String endpoint() {
     String name = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
     return name.toLowerCase(Locale.ROOT) + ":" + effectivePort() + path;
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof HttpUrl url && place().equals(url.place());
+    return other instanceof HttpUrl url && endpoint().equals(url.endpoint());
   }
 
   @Override
   public int hashCode() {
-    return place().hashCode();
+    return endpoint().hashCode();
   }
 
   /** The URL as it was written, but without slashes at its end. */

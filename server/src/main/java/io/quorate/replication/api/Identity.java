@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Who a node is.
+ * A node's name, addresses and process identity.
  *
  * @param id the node's name
- * @param advertiseUrl the URL that it advertises to clients, without a slash at the end
+ * @param advertiseUrl the URL that the node advertises to clients, without a slash at the end
  * @param nodeUrl where other nodes reach it
  * @param clusterUrls the nodes of a new cluster, as configured; empty if there is no such list
  * @param transport {@code epoll}, {@code io_uring} or {@code nio}
  * @param incarnation random
- * @param startedNanos when it started, {@link System#nanoTime}
+ * @param startedNanos when the node started, {@link System#nanoTime}
  */
 public record Identity(
     String id,

@@ -11,17 +11,17 @@ import org.jspecify.annotations.Nullable;
 /** What a leader offers to its HTTP pipeline. Any thread may call. */
 public interface LeaderReplica extends Replica {
 
-  /** The outcome of a change of the settings. */
+  /** The outcome of a settings change. */
   enum Change {
     MADE,
-    /** Nothing was changed: the settings to be replaced are no longer in force. */
+    /** Nothing was changed: the settings to be replaced are no longer current. */
     OTHERS_IN_FORCE,
     /** Nothing was changed: this leadership has ended, and its settings with it. */
     NOT_LEADING
   }
 
   /**
-   * When the followers had a write.
+   * When the followers acknowledged a write.
    *
    * @param required its quorum
    * @param ackNanos for each follower, from the moment when the write got its version until the
@@ -29,7 +29,7 @@ public interface LeaderReplica extends Replica {
    */
   record SampledWrite(Revision token, int required, List<Long> ackNanos) {
 
-    /** The follower did not acknowledge it within three seconds. */
+    /** The follower did not acknowledge the write within three seconds. */
     public static final long NOT_YET = -1;
 
     public SampledWrite {
@@ -40,7 +40,7 @@ public interface LeaderReplica extends Replica {
   /**
    * Sampled writes.
    *
-   * @param through how many there have been in this leadership
+   * @param through how many writes were sampled in this leadership
    */
   record Samples(long through, List<SampledWrite> writes) {
 
@@ -58,7 +58,7 @@ public interface LeaderReplica extends Replica {
    */
   ServingState servingState();
 
-  /** Whether it does not serve, but some leader soon will: requests may wait for that. */
+  /** Whether this node does not serve, but some leader soon will: requests may wait for that. */
   boolean isBetweenLeaders();
 
   /**
@@ -68,13 +68,13 @@ public interface LeaderReplica extends Replica {
    */
   ServingState confirmedReadState();
 
-  /** The least {@code w} above 0 that is accepted. */
+  /** The lowest {@code w} above 0 that is accepted. */
   int minWriteQuorum();
 
   /**
    * Puts or deletes. The leader's loop calls the waiter. The deadline is a {@link System#nanoTime}.
    */
-  void write(WriteRequest asked);
+  void write(WriteRequest request);
 
   /**
    * Up to 200 writes a second, sampled after the first {@code after}; none if that is negative.
@@ -83,44 +83,42 @@ public interface LeaderReplica extends Replica {
   CompletionStage<Samples> samples(long after);
 
   /** What is known about a write; empty when there was none or it is forgotten. */
-  CompletionStage<Optional<WriteReport>> find(Revision token);
+  CompletionStage<Optional<WriteReport>> find(Revision revision);
 
   /** The ids of the followers, in the order of the configuration. */
   List<String> followerIds();
 
-  /** The settings in force. */
+  /** The current settings. */
   Settings settings();
 
-  /** Replaces the settings from the next write on, if {@code from} are still in force. */
+  /** Replaces the settings from the next write on, if {@code from} are still current. */
   CompletionStage<Change> change(Settings from, Settings to);
 
   /**
-   * Hands the leadership over to another node. New writes wait meanwhile.
+   * Transfers the leadership to another node. New writes wait meanwhile.
    *
    * @param to id or URL of a follower
-   * @return {@link Transition.Moved} once it leads, {@link Transition.UnknownTarget}, or {@link
+   * @return {@link Transition.Moved} once the target leads, {@link Transition.UnknownTarget}, or {@link
    *     Transition.Refused} or {@link Transition.TimedOut}, after which this node still leads
    */
   CompletionStage<Transition> switchOver(String to, long timeoutNanos);
 
-  /** The nodes of the cluster. */
+  /** The cluster's members. */
   CompletionStage<Members> members();
 
   /**
-   * Adds a node to the cluster, removes one, or has one take the place of another. New writes wait
-   * for a moment.
+   * Adds a node to the cluster, removes one, or replaces one with another. New writes pause briefly.
    *
-   * @param add where other nodes reach the new node; null if none comes
-   * @param remove id or URL of the node that leaves; null if none does
-   * @return {@link Transition.Reformed} once it is done, {@link Transition.UnknownTarget}, {@link
-   *     Transition.Refused}, or {@link Transition.TimedOut} if it may yet be done
+   * @param add where other nodes reach the new node; null to add none
+   * @param remove id or URL of the node to remove; null to remove none
+   * @return {@link Transition.Reformed} once the change is complete, {@link Transition.UnknownTarget}, {@link
+   *     Transition.Refused}, or {@link Transition.TimedOut} if the change may still complete
    */
   CompletionStage<Transition> changeMembers(
       @Nullable HttpUrl add, @Nullable String remove, long timeoutNanos);
 
   /**
-   * Compares all replicas, once the followers have reached the leader's last version or the time is
-   * up.
+   * Compares all replicas, once the followers have reached the leader's last version or the timeout has expired.
    */
   CompletionStage<Convergence> convergence(long timeoutNanos);
 
@@ -136,11 +134,11 @@ public interface LeaderReplica extends Replica {
       nodes = List.copyOf(nodes);
     }
 
-    /** What a node does in the cluster. */
+    /** A member's role. */
     public enum Part {
       LEADER,
       FOLLOWER,
-      /** It catches up, and counts for nothing before it has. */
+      /** A new node that is catching up, and is not yet a voter. */
       LEARNER
     }
 

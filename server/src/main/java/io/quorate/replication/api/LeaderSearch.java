@@ -7,12 +7,12 @@ import java.util.concurrent.CompletionStage;
 /** Where the leader is, as far as a node knows. Any thread may call. */
 public interface LeaderSearch {
 
-  /** The present leader, which may be this node; empty while none is known. */
+  /** The current leader, which may be this node; empty while none is known. */
   Optional<LeaderAddress> found();
 
-  /** Whether there will soon be a leader, although none is known. */
+  /** Whether a leader is expected soon, although none is known. */
   boolean isPromising();
 
-  /** The leader as soon as one is known; empty if that takes longer, or is not to be expected. */
+  /** Completes with the leader as soon as one is known; empty after the timeout, or if no leader is expected. */
   CompletionStage<Optional<LeaderAddress>> await(long timeoutNanos);
 }

@@ -17,7 +17,7 @@ public record Measures(NodeStatus status, @Nullable OfLog log, @Nullable OfLeade
   /**
    * Measurements of the log.
    *
-   * @param roomBytes how much is certain to fit still, without the reserve for data other than
+   * @param roomBytes the guaranteed free capacity, without the reserve for data other than
    *     writes
    */
   public record OfLog(LogCounts counts, long roomBytes) {}
@@ -35,7 +35,7 @@ public record Measures(NodeStatus status, @Nullable OfLog log, @Nullable OfLeade
    * Measurements of a follower, as its leader knows them.
    *
    * @param address host and port of its URL, which no two followers share
-   * @param connected whether it counts for writes
+   * @param connected whether the follower is available for write quorums
    * @param lagNanos age of the oldest write that it has not acknowledged, accurate to a tick; 0
    *     when there is none
    * @param roundTrips of the batches sent to it since the leadership began

@@ -14,12 +14,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node does for its HTTP pipeline in every role. Any thread may call, and stages may
+ * The operations that a node offers to its HTTP pipeline in every role. Any thread may call, and stages may
  * complete on any thread.
  */
 public interface NodeServices {
 
-  /** The HTTP header in which another node's request names the formats that it speaks. */
+  /** The HTTP header in which another node's request lists the formats that the sender supports. */
   String FORMATS = Formats.FIELD;
 
   /** The HTTP header in which a node names its cluster. */
@@ -28,7 +28,7 @@ public interface NodeServices {
   /** Status of a refusal by {@code ClusterGuard}; the body is the reason, in UTF-8. */
   int MISDIRECTED = 421;
 
-  /** Reads the store while nothing changes it. The function must be brief. */
+  /** Reads the store on the node's loop, so that no write interleaves. The function must be brief. */
   <T> CompletionStage<T> readOnEventLoop(Function<Store, T> read);
 
   /** Finds the cluster's leader. */
@@ -41,10 +41,10 @@ public interface NodeServices {
    * Waits until this node has reached the version: a leader has confirmed this write or all through
    * it, a follower has applied all through it. Cancel the future when nobody waits for it any more.
    */
-  CompletableFuture<Reached> awaitVersion(Revision token, long timeoutNanos);
+  CompletableFuture<Reached> awaitVersion(Revision revision, long timeoutNanos);
 
   /**
-   * Sends a client the confirmed writes as they come.
+   * Sends a client the confirmed writes as they are confirmed.
    *
    * @param after newer writes are sent; null starts with the next one to be confirmed
    * @param prefix of the keys
@@ -60,8 +60,8 @@ public interface NodeServices {
    * @param path what follows {@code /v1/replication/}
    * @param formats value of the {@link #FORMATS} header; null if it is missing
    * @param cluster value of the {@link #CLUSTER} header; null if it is missing
-   * @param body the whole body; released by this method
-   * @return the answer, whose body the caller releases
+   * @param body the complete body; released by this method
+   * @return the response, whose body the caller releases
    */
   CompletionStage<ReplicationResponse> onReplication(
       String path, @Nullable String formats, @Nullable String cluster, ByteBuf body);
@@ -69,7 +69,7 @@ public interface NodeServices {
   /**
    * Makes this node the leader.
    *
-   * @param force whether to go on with too few grants, so that confirmed writes may be lost
+   * @param force whether to proceed with too few votes, so that confirmed writes may be lost
    * @return {@link Transition.Done} once it serves, {@link Transition.Refused}, also if it leads
    *     already, or {@link Transition.TimedOut}
    */
@@ -89,14 +89,14 @@ public interface NodeServices {
    */
   CompletionStage<Boolean> alter(Key key, Alteration alteration);
 
-  /** Cuts the link from this node to another one, or mends it, for tests and demonstrations. */
+  /** Cuts or restores the link from this node to another one, for tests and demonstrations. */
   CompletionStage<Void> cut(HttpUrl to, boolean nowCut);
 
   /**
-   * An answer to another node.
+   * A response to another node.
    *
    * @param status HTTP status
-   * @param body in the format of {@link ReplicationFormat}; empty if the status says it all
+   * @param body in the format of {@link ReplicationFormat}; empty if the status is sufficient
    * @param cluster value of the {@link #CLUSTER} header; null for none
    */
   record ReplicationResponse(int status, ByteBuf body, @Nullable String cluster) {

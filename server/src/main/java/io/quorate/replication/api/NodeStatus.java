@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node at one moment, as {@code /v1/status} shows it.
+ * A node's state at one moment, as {@code /v1/status} reports it.
  *
  * @param leaderId null when no leader is known
  * @param leaderUrl the URL that the leader advertises to clients; null when no leader is known
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param completions on the leader, for each quorum that has confirmed a write; null on a follower
  * @param followers on the leader, in the order of its configuration; null on a follower
  * @param durability which of its data survives the end of its process
- * @param standing its grants and lease, and whether it serves
+ * @param standing its vote and lease, and whether it serves
  */
 public record NodeStatus(
     String id,
@@ -47,13 +47,13 @@ public record NodeStatus(
     Durability durability,
     Standing standing) {
 
-  /** The formats of messages between nodes that this release speaks, the first and the last. */
+  /** The range of peer message formats that this release supports. */
   public static final String FORMATS = Formats.OURS.toString();
 
   /**
    * Which of a node's data survives the end of its process.
    *
-   * @param dataDirectory whether it keeps its data on disk
+   * @param dataDirectory whether the node keeps its data on disk
    * @param fsync {@code always}, {@code interval:} and a time, or {@code never}; {@code none} where
    *     nothing is on disk
    * @param mayLose what may be lost, in one sentence
@@ -69,15 +69,15 @@ public record NodeStatus(
   }
 
   /**
-   * A node's grants and lease, and whether it serves.
+   * A node's vote and lease, and whether it serves.
    *
-   * @param unclean whether the epoch, or one that it builds on, was forced, so that confirmed
+   * @param unclean whether the epoch, or one that it builds on, began with a forced promotion, so that confirmed
    *     writes may have been lost
-   * @param grantedEpoch newest epoch that it granted or entered; it refuses older ones
-   * @param minWriteQuorum least {@code w} above 0 that is accepted
+   * @param grantedEpoch newest epoch that the node voted for or entered; the node rejects older ones
+   * @param minWriteQuorum lowest {@code w} above 0 that is accepted
    * @param leaseNanos how long a follower's reply lets its leader serve confirmed reads
    * @param leaseLeftNanos how much longer the leader may serve them; null on a follower
-   * @param serving whether the leader takes writes; null on a follower
+   * @param serving whether the leader accepts writes; null on a follower
    * @param automaticFailover whether the nodes elect a new leader by themselves
    * @param spareNodes how many nodes can be lost before no leader can be elected any more; null on
    *     a follower
@@ -98,7 +98,7 @@ public record NodeStatus(
   public record HeldBack(long epoch, long version, int required, int acknowledgements) {}
 
   /**
-   * Which followers completed the quorums of confirmed writes that asked for {@code required}
+   * Which followers completed the quorums of confirmed writes that required {@code required}
    * followers, 1 or more.
    *
    * @param followers all, in the order of the leader's configuration
@@ -118,14 +118,14 @@ public record NodeStatus(
    * One follower, as its leader knows it.
    *
    * @param state {@code probing}, {@code catching_up} or {@code streaming}
-   * @param lastContactMillis how long ago it was heard from; null before the first time
-   * @param problem why it does not count, such as data of another leadership; null when it does
+   * @param lastContactMillis how long ago the follower last responded; null before its first response
+   * @param problem why the follower is unavailable for quorums, such as data of another leadership; null when it is available
    * @param delayError how exact the injected delay was since the settings last changed
    * @param roundTrip for the batches sent to it since the leadership began
    * @param sentBytes bytes of replication handed to the socket since the leadership began
-   * @param format of the messages sent to it, the newest that both understand; null before its
+   * @param format of the messages sent to it, the newest that both nodes support; null before its
    *     first reply
-   * @param learns whether it is new, and counts for nothing before it has caught up
+   * @param learns whether the follower is a learner, which becomes a voter once it has caught up
    */
   public record FollowerStatus(
       String id,
@@ -149,10 +149,10 @@ public record NodeStatus(
   public record DelayError(long count, double p50Micros, double p99Micros, double maxMicros) {}
 
   /**
-   * From the moment a batch of appends was handed to the socket to its answer, without the injected
+   * From the moment a batch of appends was handed to the socket to its response, without the injected
    * delay; microseconds, all 0 while the count is 0.
    *
-   * @param count batches that were answered
+   * @param count batches that got a response
    */
   public record RoundTrip(
       long count, double p50Micros, double p90Micros, double p99Micros, double maxMicros) {}

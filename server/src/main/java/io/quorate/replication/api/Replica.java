@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What a node offers to its HTTP pipeline in its present role. Any thread may call, and stages may
+ * What a node offers to its HTTP pipeline in its current role. Any thread may call, and stages may
  * complete on any thread.
  */
 public interface Replica {
 
-  /** What the node does in every role. */
+  /** The operations that are available in every role. */
   NodeServices node();
 
   /** What this node holds, to be read directly. */
@@ -18,10 +18,10 @@ public interface Replica {
 
   CompletionStage<NodeStatus> status();
 
-  /** Measurements of this node, to show with its status. */
+  /** Measurements of this node, to report with its status. */
   CompletionStage<Measures> measures();
 
-  /** How long a request waits if it names no time. */
+  /** The timeout of a request that specifies none. */
   long defaultTimeoutNanos();
 
   /** Why this node is not ready to serve; empty when it is. */

@@ -7,7 +7,7 @@ public enum Role {
   LEADER,
   FOLLOWER;
 
-  /** As configuration and status spell it. */
+  /** The role's name in the configuration and the status. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -5,12 +5,11 @@ import java.util.Map;
 /**
  * The settings that can be changed while a leader runs.
  *
- * @param writeQuorum follower acknowledgements for a write that names no number
+ * @param writeQuorum follower acknowledgements for a write that specifies no quorum
  * @param minDelayNanos lower bound of the injected delay
  * @param maxDelayNanos upper bound of the injected delay
- * @param writeTimeoutNanos how long a write waits that names no time
- * @param ownDelays of followers with bounds of their own, by their index; the next leader does not
- *     take them over
+ * @param writeTimeoutNanos the timeout of a write that specifies none
+ * @param ownDelays delay overrides by follower index; the next leader does not inherit them
  */
 public record Settings(
     int writeQuorum,

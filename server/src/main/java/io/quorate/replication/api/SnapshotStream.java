@@ -2,7 +2,7 @@ package io.quorate.replication.api;
 
 import java.util.concurrent.CompletionStage;
 
-/** The bytes of a snapshot file. If it fails before its last part, there is no snapshot. */
+/** The bytes of a snapshot file. If the stream fails before its last part, there is no snapshot. */
 public interface SnapshotStream extends BodyParts {
 
   /**

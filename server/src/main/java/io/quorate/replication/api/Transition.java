@@ -1,6 +1,6 @@
 package io.quorate.replication.api;
 
-/** The outcome of a requested change of the leadership, or of the cluster's nodes. */
+/** The outcome of a requested leadership change or membership change. */
 public sealed interface Transition {
 
   /**
@@ -8,7 +8,7 @@ public sealed interface Transition {
    *
    * @param id of this node
    * @param baseVersion the version at which the epoch begins
-   * @param unclean whether it was forced, so that confirmed writes may be missing
+   * @param unclean whether this was a forced promotion, so that confirmed writes may be missing
    */
   record Done(String id, long epoch, long baseVersion, boolean unclean) implements Transition {}
 
@@ -23,9 +23,9 @@ public sealed interface Transition {
   record Moved(String from, String to, long epoch, long pausedNanos) implements Transition {}
 
   /**
-   * The cluster has the nodes that were asked for.
+   * The membership change is complete.
    *
-   * @param epoch of the leadership that began with them
+   * @param epoch of the leadership that began with the new members
    * @param pausedNanos how long no write was assigned a version
    */
   record Reformed(long epoch, long pausedNanos) implements Transition {}
@@ -34,21 +34,21 @@ public sealed interface Transition {
    * The change was refused without lasting harm: a later attempt can still succeed.
    *
    * @param reason what is missing, and what could be lost by forcing the change
-   * @param grants nodes that granted or would grant the epoch, the candidate included
-   * @param needed grants that it takes; 0 when their number is not the obstacle
+   * @param grants nodes that voted or would vote for the epoch, the candidate included
+   * @param needed the votes required; 0 when the refusal has another cause
    */
   record Refused(String reason, int grants, int needed) implements Transition {
 
-    /** A refusal that is not about grants. */
+    /** A refusal that is not about votes. */
     public Refused(String reason) {
       this(reason, 0, 0);
     }
   }
 
   /**
-   * The time was up before the change was complete.
+   * The timeout expired before the change was complete.
    *
-   * @param reason how far it got, and who leads now
+   * @param reason how far the change got, and who leads now
    */
   record TimedOut(String reason) implements Transition {}
 

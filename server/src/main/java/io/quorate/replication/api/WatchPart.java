@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface WatchPart {
 
   /**
-   * Confirmed writes in the order of their tokens, encoded by {@link EventTexts}; or a piece of a
+   * Confirmed writes in the order of their revisions, encoded by {@link EventTexts}; or a piece of a
    * large one, whose rest comes next.
    *
    * @param text the texts' own bytes, or a copy of the piece, so that it keeps nothing else in
@@ -20,7 +20,7 @@ public sealed interface WatchPart {
    * A heartbeat: nothing is new, and the node is alive.
    *
    * @param reached all matching writes through it were sent
-   * @param heldBack what holds the feed back, in words; null if nothing does
+   * @param heldBack what holds the feed back, as text; null if nothing does
    */
   record Alive(Revision reached, @Nullable String heldBack) implements WatchPart {}
 
@@ -28,7 +28,7 @@ public sealed interface WatchPart {
    * The last part.
    *
    * @param resume all matching writes through it were sent
-   * @param reason why it ends, one clause
+   * @param reason why the watch ends, one clause
    */
   record Cut(Revision resume, String reason) implements WatchPart {}
 }

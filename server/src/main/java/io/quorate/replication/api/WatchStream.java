@@ -3,8 +3,7 @@ package io.quorate.replication.api;
 import java.util.concurrent.CompletionStage;
 
 /**
- * An open watch. It keeps only its position: the next part is read from the node's history when it
- * is asked for. It has one reader, whose calls of {@link #next} do not overlap. Calls may come from
+ * An open watch. A watch keeps only its position: the next part is read from the node's history on demand. There is one reader, whose calls of {@link #next} do not overlap. Calls may come from
  * any thread.
  */
 public interface WatchStream {

@@ -6,16 +6,16 @@ import java.util.List;
 /**
  * What a leader remembers about one write.
  *
- * @param confirmed whether its quorum had it at some time
- * @param followers who has it now, in the order of the configuration
+ * @param confirmed whether the write reached its quorum at some time
+ * @param followers which followers have the write now, in the order of the configuration
  */
 public record WriteReport(
     long epoch, long version, Key key, int required, boolean confirmed, List<Holder> followers) {
 
-  /** Whether one follower's present process has acknowledged the write. */
+  /** Whether one follower's current process has acknowledged the write. */
   public record Holder(String id, boolean acknowledged) {}
 
-  /** How many followers have it now. */
+  /** How many followers have the write now. */
   public int acknowledgements() {
     return (int) followers.stream().filter(Holder::acknowledged).count();
   }

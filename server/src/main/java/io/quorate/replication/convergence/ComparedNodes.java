@@ -21,43 +21,43 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Asks the leader and its followers on behalf of a {@link ConvergenceCheck}, which does not run on
+ * Queries the leader and its followers on behalf of a {@link ConvergenceCheck}, which does not run on
  * the leader's thread.
  */
 public final class ComparedNodes implements ConvergenceCheck.Nodes {
 
-  /** A follower that has caught up answers within this time, unless it holds very much. */
-  private static final long LAST_MOMENT_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** A follower that has caught up responds within this time, unless its store is very large. */
+  private static final long MIN_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final EventLoop loop;
   private final Leader leader;
   private final List<FollowerLink> links;
-  private final Supplier<ConvergenceCheck.Standing> standing;
+  private final Supplier<ConvergenceCheck.Standing> clusterState;
   private final long deadlineNanos;
 
   /**
-   * Asks them through the links, as long as the leadership lasts.
+   * Queries the followers over their links, as long as the leadership lasts.
    *
    * @param links this leadership's links, in the order of the followers
-   * @param standing called on the leader's loop
+   * @param clusterState called on the leader's loop
    * @param deadlineNanos when to stop waiting for followers; each still gets at least a second
    */
   public ComparedNodes(
       EventLoop loop,
       Leader leader,
       List<FollowerLink> links,
-      Supplier<ConvergenceCheck.Standing> standing,
+      Supplier<ConvergenceCheck.Standing> clusterState,
       long deadlineNanos) {
     this.loop = loop;
     this.leader = leader;
     this.links = links;
-    this.standing = standing;
+    this.clusterState = clusterState;
     this.deadlineNanos = deadlineNanos;
   }
 
   @Override
   public ConvergenceCheck.Standing standing() {
-    return onLoop(standing);
+    return onLoop(clusterState);
   }
 
   @Override
@@ -81,7 +81,7 @@ public final class ComparedNodes implements ConvergenceCheck.Nodes {
 
   @Override
   public Optional<BucketSums> followerSums(int follower) {
-    return ask(follower, DigestFormat.DIGESTS, new byte[0], DigestFormat::readSums);
+    return request(follower, DigestFormat.DIGESTS, new byte[0], DigestFormat::readSums);
   }
 
   @Override
@@ -93,33 +93,33 @@ public final class ComparedNodes implements ConvergenceCheck.Nodes {
 
   @Override
   public Optional<Map<Key, Held>> followerBucket(int follower, int bucket) {
-    return ask(follower, DigestFormat.BUCKET, new byte[] {(byte) bucket}, DigestFormat::readBucket)
-        .filter(answer -> answer.leadership().equals(leadership()))
+    return request(follower, DigestFormat.BUCKET, new byte[] {(byte) bucket}, DigestFormat::readBucket)
+        .filter(response -> response.leadership().equals(leadership()))
         .map(Bucket::held);
   }
 
-  /** Blocks until the follower has answered, its link has failed, or the time is up. */
-  private <T> Optional<T> ask(int follower, String path, byte[] body, Function<ByteBuf, T> reader) {
+  /** Blocks until the follower has responded, its link has failed, or the timeout has expired. */
+  private <T> Optional<T> request(int follower, String path, byte[] body, Function<ByteBuf, T> reader) {
     try {
-      byte[] answer =
+      byte[] response =
           CompletableFuture.completedFuture(path)
-              .thenComposeAsync(asked -> askHere(follower, asked, body), loop)
-              .orTimeout(patienceNanos(), TimeUnit.NANOSECONDS)
+              .thenComposeAsync(requestPath -> requestOnLoop(follower, requestPath, body), loop)
+              .orTimeout(timeoutNanos(), TimeUnit.NANOSECONDS)
               .join();
-      return Optional.of(reader.apply(Unpooled.wrappedBuffer(answer)));
-    } catch (CompletionException | CorruptedFrameException noAnswer) {
+      return Optional.of(reader.apply(Unpooled.wrappedBuffer(response)));
+    } catch (CompletionException | CorruptedFrameException noResponse) {
       return Optional.empty();
     }
   }
 
-  /** Does not use a closed link, because nobody watches over its timeouts. */
-  private CompletableFuture<byte[]> askHere(int follower, String path, byte[] body) {
-    return standing.get().leading()
+  /** Does not use a closed link, because nothing would time out the request. */
+  private CompletableFuture<byte[]> requestOnLoop(int follower, String path, byte[] body) {
+    return clusterState.get().leading()
         ? links.get(follower).ask(path, Unpooled.wrappedBuffer(body))
         : CompletableFuture.failedFuture(new IllegalStateException("the leadership has ended"));
   }
 
-  private long patienceNanos() {
-    return Math.max(LAST_MOMENT_NANOS, deadlineNanos - System.nanoTime());
+  private long timeoutNanos() {
+    return Math.max(MIN_TIMEOUT_NANOS, deadlineNanos - System.nanoTime());
   }
 }

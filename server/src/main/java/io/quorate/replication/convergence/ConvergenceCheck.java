@@ -24,20 +24,20 @@ public final class ConvergenceCheck {
 
   private static final int MAX_DIFFERENCES = 20;
 
-  /** What the check asks the nodes; each call blocks for a bounded time. */
+  /** The queries that the check sends to the nodes. Each call blocks for a bounded time. */
   public interface Nodes {
 
-    /** The present state of the leader and its followers. */
+    /** The current state of the leader and its followers. */
     Standing standing();
 
     BucketSums leaderSums();
 
-    /** Empty when the follower does not answer. */
+    /** Empty when the follower does not respond. */
     Optional<BucketSums> followerSums(int follower);
 
     Map<Key, Held> leaderBucket(int bucket);
 
-    /** Empty when the follower does not answer. */
+    /** Empty when the follower does not respond. */
     Optional<Map<Key, Held>> followerBucket(int follower, int bucket);
   }
 
@@ -52,8 +52,8 @@ public final class ConvergenceCheck {
     /**
      * One follower.
      *
-     * @param caughtUp whether it has acknowledged all through the last version
-     * @param problem why it is not counted; null when it is
+     * @param caughtUp whether the follower has acknowledged all through the last version
+     * @param problem why the follower is unavailable for quorums; null when it is available
      */
     public record Follower(
         String id, boolean connected, boolean caughtUp, @Nullable String problem) {}
@@ -108,14 +108,14 @@ public final class ConvergenceCheck {
         nodes.standing().lastVersion() == before.lastVersion()
             && leader.lastVersion() == before.lastVersion();
     List<FollowerDigest> digests = new ArrayList<>();
-    List<String> obstacles = new ArrayList<>();
+    List<String> problems = new ArrayList<>();
     boolean allEqual = true;
     for (int follower = 0; follower < followers.size(); follower++) {
       String id = before.followers().get(follower).id();
       BucketSums sums = followers.get(follower).orElse(null);
       Boolean equal = (quiet && sums != null) ? equal(leader, sums) : null;
       if (equal == null && quiet) {
-        obstacles.add(obstacle(before.followers().get(follower), sums, leader));
+        problems.add(whyNotComparable(before.followers().get(follower), sums, leader));
       }
       allEqual &= equal == null || equal;
       digests.add(
@@ -123,7 +123,7 @@ public final class ConvergenceCheck {
               ? new FollowerDigest(id, null, null, null, null)
               : new FollowerDigest(id, sums.appliedVersion(), sums.keys(), sums.digest(), equal));
     }
-    Verdict verdict = verdict(quiet, allEqual, obstacles);
+    Verdict verdict = verdict(quiet, allEqual, problems);
     List<Difference> differences =
         Boolean.FALSE.equals(verdict.converged())
             ? differences(before, leader, followers)
@@ -141,19 +141,19 @@ public final class ConvergenceCheck {
 
   private record Verdict(@Nullable Boolean converged, @Nullable String reason) {}
 
-  private static Verdict verdict(boolean quiet, boolean allEqual, List<String> obstacles) {
+  private static Verdict verdict(boolean quiet, boolean allEqual, List<String> problems) {
     if (!quiet) {
       return new Verdict(null, "writes are still in progress");
     }
     if (!allEqual) {
       return new Verdict(false, "followers have different data than the leader");
     }
-    return obstacles.isEmpty()
+    return problems.isEmpty()
         ? new Verdict(true, null)
-        : new Verdict(null, String.join("; ", obstacles));
+        : new Verdict(null, String.join("; ", problems));
   }
 
-  /** Null when the two cannot be compared, because the follower is not where the leader is. */
+  /** Null when the two cannot be compared, because the follower is at another version or in another leadership. */
   private static @Nullable Boolean equal(BucketSums leader, BucketSums follower) {
     boolean comparable =
         isOfSameLeadership(leader, follower)
@@ -167,11 +167,11 @@ public final class ConvergenceCheck {
         && !leader.leadership().equals(Leadership.NONE);
   }
 
-  private static String obstacle(
+  private static String whyNotComparable(
       Standing.Follower follower, @Nullable BucketSums sums, BucketSums leader) {
     if (sums == null) {
       String problem = follower.problem();
-      return follower.id() + " " + (problem == null ? "is out of reach" : problem);
+      return follower.id() + " " + (problem == null ? "is unreachable" : problem);
     }
     if (!isOfSameLeadership(leader, sums)) {
       return follower.id() + " follows another leader, or none";
@@ -184,11 +184,11 @@ public final class ConvergenceCheck {
   }
 
   private List<Difference> differences(
-      Standing standing, BucketSums leader, List<Optional<BucketSums>> followers) {
+      Standing state, BucketSums leader, List<Optional<BucketSums>> followers) {
     List<Difference> differences = new ArrayList<>();
     for (int bucket = 0; bucket < StoreDigester.BUCKETS; bucket++) {
       if (differences.size() < MAX_DIFFERENCES && differs(bucket, leader, followers)) {
-        addDifferences(standing, bucket, differences);
+        addDifferences(state, bucket, differences);
       }
     }
     return differences.subList(0, Math.min(MAX_DIFFERENCES, differences.size()));
@@ -204,13 +204,13 @@ public final class ConvergenceCheck {
                 Boolean.FALSE.equals(equal(leader, sums)) && !sums.sums().get(bucket).equals(sum));
   }
 
-  private void addDifferences(Standing standing, int bucket, List<Difference> differences) {
+  private void addDifferences(Standing state, int bucket, List<Difference> differences) {
     Map<String, Map<Key, Held>> buckets = new LinkedHashMap<>();
-    buckets.put(standing.leaderId(), nodes.leaderBucket(bucket));
-    for (int follower = 0; follower < standing.followers().size(); follower++) {
-      Standing.Follower asked = standing.followers().get(follower);
-      if (asked.connected()) {
-        nodes.followerBucket(follower, bucket).ifPresent(held -> buckets.put(asked.id(), held));
+    buckets.put(state.leaderId(), nodes.leaderBucket(bucket));
+    for (int follower = 0; follower < state.followers().size(); follower++) {
+      Standing.Follower target = state.followers().get(follower);
+      if (target.connected()) {
+        nodes.followerBucket(follower, bucket).ifPresent(held -> buckets.put(target.id(), held));
       }
     }
     TreeSet<Key> keys = new TreeSet<>();
@@ -231,9 +231,9 @@ public final class ConvergenceCheck {
     Map<String, @Nullable String> versions = new LinkedHashMap<>();
     buckets.forEach(
         (id, held) -> {
-          Held ofKey = held.get(key);
-          Revision token = ofKey == null ? null : ofKey.token();
-          versions.put(id, token == null ? null : token.toString());
+          Held entry = held.get(key);
+          Revision revision = entry == null ? null : entry.token();
+          versions.put(id, revision == null ? null : revision.toString());
         });
     return versions;
   }

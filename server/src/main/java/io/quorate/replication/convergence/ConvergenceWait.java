@@ -9,16 +9,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the replicas once the followers have caught up, and again until there is a result, the
- * time is up or the leadership has ended. Waits on the leader's loop, so that a long wait blocks no
+ * Compares the replicas once the followers have caught up, and again until there is a result, the deadline has passed or the leadership has ended. Waits on the leader's loop, so that a long wait blocks no
  * thread that the next one needs.
  */
 public final class ConvergenceWait {
 
-  private static final long PAUSE_MILLIS = 10;
+  private static final long POLL_INTERVAL_MILLIS = 10;
 
   private final EventLoop loop;
-  private final Supplier<ConvergenceCheck.Standing> standing;
+  private final Supplier<ConvergenceCheck.Standing> clusterState;
   private final Supplier<CompletionStage<Convergence>> compare;
   private final long deadlineNanos;
   private final CompletableFuture<Convergence> result = new CompletableFuture<>();
@@ -26,56 +25,56 @@ public final class ConvergenceWait {
   /**
    * Does nothing before {@link #start}.
    *
-   * @param standing called on the loop
+   * @param clusterState called on the loop
    * @param compare compares once, on another thread
    */
   public ConvergenceWait(
       EventLoop loop,
-      Supplier<ConvergenceCheck.Standing> standing,
+      Supplier<ConvergenceCheck.Standing> clusterState,
       Supplier<CompletionStage<Convergence>> compare,
       long deadlineNanos) {
     this.loop = loop;
-    this.standing = standing;
+    this.clusterState = clusterState;
     this.compare = compare;
     this.deadlineNanos = deadlineNanos;
   }
 
   public CompletionStage<Convergence> start() {
-    loop.execute(this::look);
+    loop.execute(this::poll);
     return result;
   }
 
-  private void look() {
+  private void poll() {
     try {
-      lookAt(standing.get());
+      evaluate(clusterState.get());
     } catch (RuntimeException bug) {
       result.completeExceptionally(bug);
     }
   }
 
-  private void lookAt(ConvergenceCheck.Standing now) {
-    boolean over = System.nanoTime() - deadlineNanos >= 0;
-    if (!now.leading()) {
-      result.complete(ConvergenceCheck.ended(now));
-    } else if (over || now.allCaughtUp()) {
-      compare.get().whenCompleteAsync((found, failure) -> compared(found, failure, over), loop);
+  private void evaluate(ConvergenceCheck.Standing state) {
+    boolean expired = System.nanoTime() - deadlineNanos >= 0;
+    if (!state.leading()) {
+      result.complete(ConvergenceCheck.ended(state));
+    } else if (expired || state.allCaughtUp()) {
+      compare.get().whenCompleteAsync((found, failure) -> onCompared(found, failure, expired), loop);
     } else {
-      lookLater();
+      schedulePoll();
     }
   }
 
-  private void compared(@Nullable Convergence found, @Nullable Throwable failure, boolean over) {
+  private void onCompared(@Nullable Convergence found, @Nullable Throwable failure, boolean expired) {
     if (found == null) {
       result.completeExceptionally(
-          failure == null ? new IllegalStateException("compared nothing") : failure);
-    } else if (over || found.converged() != null) {
+          failure == null ? new IllegalStateException("the comparison returned no result") : failure);
+    } else if (expired || found.converged() != null) {
       result.complete(found);
     } else {
-      lookLater();
+      schedulePoll();
     }
   }
 
-  private void lookLater() {
-    loop.schedule(this::look, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+  private void schedulePoll() {
+    loop.schedule(this::poll, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 }

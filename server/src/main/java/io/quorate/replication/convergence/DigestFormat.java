@@ -36,14 +36,14 @@ public final class DigestFormat {
   public static final String DIGESTS = "digests";
   public static final String BUCKET = "bucket";
 
-  private static final int HELD_HEADER_BYTES = 2 + 2 * Long.BYTES + StoreDigester.SUM_BYTES;
+  private static final int ENTRY_HEADER_BYTES = 2 + 2 * Long.BYTES + StoreDigester.SUM_BYTES;
 
   private DigestFormat() {}
 
   /**
    * A node's digest with the sum of each bucket, in hexadecimal.
    *
-   * @param leadership which the node was in all the time; {@link Leadership#NONE} if it was in
+   * @param leadership the node's leadership throughout the computation; {@link Leadership#NONE} if it was in
    *     none, or entered another meanwhile
    */
   record BucketSums(
@@ -74,7 +74,7 @@ public final class DigestFormat {
   /**
    * What a node holds for the keys of one bucket.
    *
-   * @param leadership which the node has entered
+   * @param leadership the leadership that the node has entered
    */
   record Bucket(Leadership leadership, Map<Key, Held> held) {}
 
@@ -132,13 +132,13 @@ public final class DigestFormat {
   static Bucket readBucket(ByteBuf in) {
     Leadership leadership = readLeadership(in);
     int count = need(in, 4).readInt();
-    check(count >= 0 && count <= in.readableBytes() / HELD_HEADER_BYTES, "count", count);
+    check(count >= 0 && count <= in.readableBytes() / ENTRY_HEADER_BYTES, "count", count);
     Map<Key, Held> held = new HashMap<>();
     for (int i = 0; i < count; i++) {
       Key key = new Key(Bytes.readBytes(in, need(in, 2).readUnsignedShort()));
       need(in, 2 * Long.BYTES);
-      Revision token = new Revision(in.readLong(), in.readLong());
-      held.put(key, new Held(token, readHash(in)));
+      Revision revision = new Revision(in.readLong(), in.readLong());
+      held.put(key, new Held(revision, readHash(in)));
     }
     checkEnd(in);
     return new Bucket(leadership, held);

@@ -26,7 +26,7 @@ public final class Digests {
     this.core = core;
   }
 
-  /** Serves clients. */
+  /** Computes the digest for a client. */
   public CompletionStage<StoreDigest> digest(String nodeId) {
     return sums()
         .thenApply(
@@ -35,14 +35,14 @@ public final class Digests {
                     nodeId, sums.appliedVersion(), sums.lastVersion(), sums.keys(), sums.digest()));
   }
 
-  /** Answers a leader that compares digests. */
+  /** Responds to a leader that compares digests. */
   public CompletionStage<ReplicationResponse> answerSums() {
     return sums().thenApply(sums -> ok(body -> DigestFormat.writeSums(body, sums)));
   }
 
-  /** Answers a leader that looks for differences; 409 if the leadership changed meanwhile. */
+  /** Responds to a leader that searches for differences; 409 if the leadership changed meanwhile. */
   public CompletionStage<ReplicationResponse> answerBucket(int bucket) {
-    return entered()
+    return currentLeadership()
         .thenCompose(
             before ->
                 background
@@ -52,18 +52,18 @@ public final class Digests {
                                 body ->
                                     DigestFormat.writeBucket(body, before, core.store(), bucket)))
                     .thenCompose(
-                        answer ->
-                            entered()
+                        response ->
+                            currentLeadership()
                                 .thenApply(
-                                    after -> after.equals(before) ? answer : takenBack(answer))));
+                                    after -> after.equals(before) ? response : replaceWithConflict(response))));
   }
 
-  private CompletionStage<Leadership> entered() {
+  private CompletionStage<Leadership> currentLeadership() {
     return CompletableFuture.supplyAsync(() -> core.state().epochState().leadership(), loop);
   }
 
-  private static ReplicationResponse takenBack(ReplicationResponse answer) {
-    answer.body().release();
+  private static ReplicationResponse replaceWithConflict(ReplicationResponse response) {
+    response.body().release();
     return new ReplicationResponse(409, Unpooled.EMPTY_BUFFER);
   }
 
@@ -77,25 +77,25 @@ public final class Digests {
   private CompletionStage<BucketSums> sums() {
     return CompletableFuture.supplyAsync(this::begin, loop)
         .thenCompose(
-            begun ->
+            start ->
                 background
                     .call(() -> StoreDigester.of(core.store()))
-                    .thenApplyAsync(digester -> end(begun, digester), loop));
+                    .thenApplyAsync(digester -> end(start, digester), loop));
   }
 
   /** The state before the store was read. */
-  private record Begun(Leadership leadership, long appliedVersion) {}
+  private record StartState(Leadership leadership, long appliedVersion) {}
 
-  private Begun begin() {
-    return new Begun(core.state().epochState().leadership(), core.state().appliedVersion());
+  private StartState begin() {
+    return new StartState(core.state().epochState().leadership(), core.state().appliedVersion());
   }
 
-  private BucketSums end(Begun begun, StoreDigester digester) {
-    boolean same = core.state().epochState().leadership().equals(begun.leadership());
+  private BucketSums end(StartState start, StoreDigester digester) {
+    boolean same = core.state().epochState().leadership().equals(start.leadership());
     return BucketSums.of(
-        same ? begun.leadership() : Leadership.NONE,
+        same ? start.leadership() : Leadership.NONE,
         digester,
-        begun.appliedVersion(),
+        start.appliedVersion(),
         core.state().lastVersion());
   }
 }

@@ -24,7 +24,7 @@ import java.util.List;
  *  text       u16 length | UTF-8
  *  leadership i64 epoch | i64 id
  *  process    i64 incarnation | i64 boot
- *  mutation   as {@link MutationBytes} draws it
+ *  mutation   as documented in {@link MutationBytes}
  *  mutations  i32 count | mutation ...
  * </pre>
  */
@@ -45,7 +45,7 @@ public final class Bytes {
     return need(in, length).readString(length, StandardCharsets.UTF_8);
   }
 
-  /** The same; returns {@code known} if it is that text. */
+  /** Reads a text. Returns {@code known} if that is equal, to avoid an allocation. */
   static String readText(ByteBuf in, String known) {
     int begin = in.readerIndex();
     int length = need(in, 2).readUnsignedShort();
@@ -74,7 +74,7 @@ public final class Bytes {
     return readLeadership(in, Leadership.NONE);
   }
 
-  /** The same; returns {@code known} if it is that leadership. */
+  /** Reads a leadership. Returns {@code known} if that is equal, to avoid an allocation. */
   static Leadership readLeadership(ByteBuf in, Leadership known) {
     need(in, 16);
     long epoch = in.readLong();
@@ -90,7 +90,7 @@ public final class Bytes {
     return readProcess(in, ProcessIdentity.NONE);
   }
 
-  /** The same; returns {@code known} if it is that process. */
+  /** Reads a process identity. Returns {@code known} if that is equal, to avoid an allocation. */
   static ProcessIdentity readProcess(ByteBuf in, ProcessIdentity known) {
     need(in, 16);
     long incarnation = in.readLong();
@@ -118,9 +118,9 @@ public final class Bytes {
     int rest = 0;
     for (int i = 0; i < count; i++) {
       Mutation mutation = readMutation(in);
-      int follow = mutation.attributes().mutationsAfter();
-      check(follow == rest - 1 || rest == 0, "mutations that follow in a write", follow);
-      rest = follow;
+      int following = mutation.attributes().mutationsAfter();
+      check(following == rest - 1 || rest == 0, "mutations that follow in a write", following);
+      rest = following;
       mutations.add(mutation);
     }
     check(rest == 0, "mutations that a write lacks", rest);
@@ -150,8 +150,8 @@ public final class Bytes {
     ByteBuffer bytes = ByteBuffer.wrap(readBytes(in, length));
     try {
       return AttributeBytes.read(bytes, 0, length);
-    } catch (BufferUnderflowException | IllegalArgumentException wrong) {
-      throw new CorruptedFrameException("replication format: attributes", wrong);
+    } catch (BufferUnderflowException | IllegalArgumentException malformed) {
+      throw new CorruptedFrameException("replication format: attributes", malformed);
     }
   }
 
@@ -162,7 +162,7 @@ public final class Bytes {
     return bytes;
   }
 
-  /** Refuses to read on when fewer than {@code bytes} are left. */
+  /** Throws when fewer than {@code bytes} are left. */
   public static ByteBuf need(ByteBuf in, long bytes) {
     check(in.readableBytes() >= bytes, "bytes left", in.readableBytes());
     return in;
@@ -174,7 +174,7 @@ public final class Bytes {
     }
   }
 
-  /** Refuses bytes after the end. */
+  /** Throws if there are trailing bytes. */
   public static void checkEnd(ByteBuf in) {
     check(!in.isReadable(), "bytes after the end", in.readableBytes());
   }

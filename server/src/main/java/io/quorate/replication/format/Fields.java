@@ -20,7 +20,7 @@ final class Fields {
 
   private Fields() {}
 
-  /** Handles the fields that it knows. */
+  /** Handles known fields and ignores the others. */
   interface Reader {
 
     /**

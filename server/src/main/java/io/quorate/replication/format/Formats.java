@@ -10,45 +10,42 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The message formats that a node speaks, from the least to the newest. Two nodes use the newest
- * that both speak, and agree on it without an extra message:
+ * The message formats that a node supports, from the oldest to the newest. Two nodes use the newest that both support, and agree on it without an extra message:
  *
  * <pre>
- *  sender    names its formats in a header of every request but an append:  quorate-formats: 6-8
- *  receiver  replies in the newest format that both speak; to an append, in the append's
- *  sender    starts with the least format that it speaks, and goes on in the format of the reply
+ *  sender    lists its formats in a header of every request but an append:  quorate-formats: 6-8
+ *  receiver  replies in the newest format that both support; to an append, in the append's
+ *  sender    starts with its oldest format, and continues in the format of the reply
  * </pre>
  *
- * <p>The first release sends no such header, and speaks 6. If a request names the sender's formats,
- * but is in one that the receiver does not speak, the receiver answers 415 and its own formats, the
+ * <p>Release b189245 sends no such header, and supports only format 6. If a request lists the sender's formats, but is in one that the receiver does not support, the receiver responds with 415 and its own formats, the
  * same way in every release:
  *
  * <pre>
- *  formats   u8 0 | u8 least | u8 newest
+ *  formats   u8 0 | u8 oldest | u8 newest
  * </pre>
  */
 public record Formats(int least, int newest) {
 
-  /** What this release speaks. */
+  /** The formats that this release supports. */
   public static final Formats OURS = new Formats(6, 8);
 
-  /** The first format that says which nodes count, after some have come or gone. */
+  /** The first format that includes the voter configuration, which membership changes require. */
   public static final int LEAST_WITH_VOTES = 8;
 
-  /** The HTTP header of a request that names the sender's formats. */
+  /** The HTTP header of a request that lists the sender's formats. */
   public static final String FIELD = "quorate-formats";
 
-  /** HTTP status of an answer that names the receiver's formats. */
+  /** HTTP status of a response that lists the receiver's formats. */
   public static final int NOT_SPOKEN = 415;
 
-  /** Stands for a format where there is none. */
+  /** Means that there is no format. */
   public static final int NONE = 0;
 
   private static final Pattern TEXT = Pattern.compile("([0-9]{1,3})-([0-9]{1,3})");
 
   /**
-   * Reads the byte that every message begins with, and refuses a format that this release does not
-   * speak.
+   * Reads the byte that every message begins with, and rejects a format that this release does not support.
    */
   static int readFormat(ByteBuf in) {
     int format = need(in, 1).readUnsignedByte();
@@ -83,12 +80,12 @@ public record Formats(int least, int newest) {
     return format >= least && format <= newest;
   }
 
-  /** Whether nodes that speak this format know that nodes come and go. */
+  /** Whether this format supports membership changes. */
   public static boolean knowsThatNodesChange(int format) {
     return format >= LEAST_WITH_VOTES;
   }
 
-  /** The newest format that both speak; {@link #NONE} if there is none. */
+  /** The newest format in both ranges; {@link #NONE} if there is none. */
   public int newestCommon(Formats other) {
     int common = Math.min(newest, other.newest);
     return speaks(common) && other.speaks(common) ? common : NONE;
@@ -99,11 +96,11 @@ public record Formats(int least, int newest) {
     return least + "-" + newest;
   }
 
-  /** Why two nodes cannot talk to each other, worded to follow the other's name. */
+  /** Why two nodes cannot communicate, worded to follow the other node's name. */
   public static String nothingInCommon(String others) {
-    return "speaks formats "
+    return "supports peer message formats "
         + others
-        + " of messages between nodes, and this node "
+        + ", and this node "
         + OURS
         + ": only neighbouring releases replicate with each other";
   }
@@ -117,7 +114,7 @@ public record Formats(int least, int newest) {
     }
   }
 
-  /** A message of a format that this release does not speak. */
+  /** A message in a format that this release does not support. */
   public static final class NotSpokenException extends CorruptedFrameException {
     private static final long serialVersionUID = 1;
 

@@ -5,15 +5,14 @@ import io.quorate.core.data.Membership;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a leader introduces itself to another node, with each heartbeat.
+ * The description of itself that a leader sends with each heartbeat.
  *
  * @param id the leader's node id
- * @param url the URL that it advertises to clients, without a slash at the end
+ * @param url the URL that the leader advertises to clients, without a slash at the end
  * @param members the nodes of the cluster, and which of them the other node is
- * @param automaticFailover whether its nodes elect a new leader by themselves; null if the leader
- *     does not say
- * @param index of the leader among the members; {@link #NOT_TOLD} by earlier releases
- * @param encrypted whether it takes only encrypted connections
+ * @param automaticFailover whether failover is automatic; null if the leader omits the field
+ * @param index of the leader among the members; {@link #NOT_TOLD} if the leader omits the field
+ * @param encrypted whether the leader accepts only TLS connections
  */
 public record LeaderInfo(
     String id,
@@ -25,9 +24,9 @@ public record LeaderInfo(
 
   public static final int NOT_TOLD = -1;
 
-  private static final String PLAIN = "http://";
+  private static final String HTTP_PREFIX = "http://";
 
-  /** The same, with what it does not say and the leader's card before it did. */
+  /** Fills in a missing index from the same leader's previous heartbeat. */
   public LeaderInfo with(@Nullable LeaderInfo before) {
     if (index != NOT_TOLD
         || before == null
@@ -38,12 +37,12 @@ public record LeaderInfo(
     return new LeaderInfo(id, url, members, automaticFailover, before.index, encrypted);
   }
 
-  /** Where it is. If it does not say which member it is, its id may still tell. */
+  /** The leader's address. Without an index, the leader's id may still identify the member. */
   public LeaderAddress address() {
     if (index >= 0 && index < members.urls().size()) {
       return new LeaderAddress(url, forNodes(members.urls().get(index)));
     }
-    String byId = PLAIN + id;
+    String byId = HTTP_PREFIX + id;
     return new LeaderAddress(url, members.urls().contains(byId) ? byId : null);
   }
 
@@ -52,10 +51,10 @@ public record LeaderInfo(
    * ports stay the same.
    */
   private String forNodes(String known) {
-    if (!encrypted || !known.startsWith(PLAIN)) {
+    if (!encrypted || !known.startsWith(HTTP_PREFIX)) {
       return known;
     }
-    String place = known.substring(PLAIN.length());
-    return "https://" + place + (place.matches(".*:[0-9]+") ? "" : ":80");
+    String authority = known.substring(HTTP_PREFIX.length());
+    return "https://" + authority + (authority.matches(".*:[0-9]+") ? "" : ":80");
   }
 }

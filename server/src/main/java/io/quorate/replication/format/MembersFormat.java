@@ -10,19 +10,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The nodes of a cluster in messages between nodes, since format 8. A node is an index among the
- * URLs; the largest value of the field stands for none.
+ * A cluster's membership in messages between nodes, since format 8. A node is an index among the
+ * URLs; the largest value of the field means none.
  *
  * <pre>
  *  members  i32 write quorum | i64 min delay ns | i64 max delay ns
- *           | u16 which of the nodes the reader is | u16 count | text node url ... | votes
- *  votes    i64 epoch | i64 now | i64 before | u8 learner | u8 replaced
+ *           | u16 index of the receiver | u16 count | text node url ... | config
+ *  config   i64 epoch | i64 incoming | i64 outgoing | u8 learner | u8 replaced
  * </pre>
  */
 final class MembersFormat {
 
   private static final int NO_NODE = 0xffff;
-  private static final int VOTES_BYTES = 26;
+  private static final int CONFIG_BYTES = 26;
 
   private MembersFormat() {}
 
@@ -33,19 +33,19 @@ final class MembersFormat {
     write(out, members.config());
   }
 
-  /** Which of the nodes the reader is, and where all are. */
+  /** Writes the receiver's index and the URLs of all nodes. */
   static void writeUrls(ByteBuf out, Membership members) {
     out.writeShort(members.self()).writeShort(members.urls().size());
     members.urls().forEach(url -> Bytes.writeText(out, url));
   }
 
-  static void write(ByteBuf out, JointConfig votes) {
-    out.writeLong(votes.epoch()).writeLong(votes.incoming()).writeLong(votes.outgoing());
-    out.writeByte(votes.learner()).writeByte(votes.replaced());
+  static void write(ByteBuf out, JointConfig config) {
+    out.writeLong(config.epoch()).writeLong(config.incoming()).writeLong(config.outgoing());
+    out.writeByte(config.learner()).writeByte(config.replaced());
   }
 
   static JointConfig readVotes(ByteBuf in) {
-    need(in, VOTES_BYTES);
+    need(in, CONFIG_BYTES);
     return new JointConfig(in.readLong(), in.readLong(), in.readLong(), in.readByte(), in.readByte());
   }
 
@@ -59,19 +59,19 @@ final class MembersFormat {
     return with(members, readVotes(in));
   }
 
-  /** These nodes with the votes that were read for them. */
-  static Membership with(Membership members, JointConfig votes) {
-    for (int node : new int[] {votes.learner(), votes.replaced()}) {
-      check(node >= JointConfig.NOBODY && node < members.urls().size(), "which of the nodes", node);
+  /** Validates a voter configuration that was read, and combines it with the members. */
+  static Membership with(Membership members, JointConfig config) {
+    for (int node : new int[] {config.learner(), config.replaced()}) {
+      check(node >= JointConfig.NOBODY && node < members.urls().size(), "node index", node);
     }
-    return members.with(votes);
+    return members.with(config);
   }
 
   /** Reads what {@link #writeUrls} has written. */
   static Membership readUrls(ByteBuf in, int writeQuorum, long minDelayNanos, long maxDelayNanos) {
     int self = need(in, 4).readUnsignedShort();
     int count = in.readUnsignedShort();
-    check(self < count || self == NO_NODE, "which of the nodes", self);
+    check(self < count || self == NO_NODE, "node index", self);
     List<String> urls = new ArrayList<>();
     for (int left = count; left > 0; left--) {
       urls.add(Bytes.readText(in));

@@ -9,27 +9,24 @@ import io.quorate.core.data.JointConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Fields} of heartbeats, and of the replies to them and to grant requests: the cluster's
- * time when the message was sent ({@link io.quorate.core.Node#clusterMillis}), whether the nodes of
- * the cluster elect a new leader by themselves, which of them leads, whether that one takes only
- * encrypted connections, which of the nodes in the heartbeat count, and, in a reply to a node that
- * has missed a change of the nodes, all nodes.
+ * The {@link Fields} of heartbeats, and of the replies to them and to vote requests: the cluster's
+ * time when the message was sent ({@link io.quorate.core.Node#clusterMillis}), whether failover is automatic, which member leads, whether the leader accepts only TLS connections, the voter configuration of the nodes in the heartbeat, and, in a reply to a node that has missed a membership change, the complete membership.
  *
  * <pre>
  *  time      u8 1 | u16 8 | i64 milliseconds since 1970
  *  failover  u8 2 | u16 1 | u8 1 automatic, 0 manual
  *  leader    u8 3 | u16 1 | u8 index among the members
  *  tls       u8 4 | u16 1 | u8 1
- *  votes     u8 5 | u16   | votes, as {@link MembersFormat} draws them
- *  members   u8 6 | u16   | members, as {@link MembersFormat} draws them
+ *  config    u8 5 | u16   | config, as documented in {@link MembersFormat}
+ *  members   u8 6 | u16   | members, as documented in {@link MembersFormat}
  * </pre>
  *
- * @param sentMillis 0 if the sender does not say
- * @param automaticFailover null if the sender does not say
- * @param leader {@link LeaderInfo#NOT_TOLD} if the sender does not say
- * @param encrypted false if the sender does not say
- * @param votes null if the cluster has the nodes with which it began
- * @param members null if the sender does not say
+ * @param sentMillis 0 if the sender omits the field
+ * @param automaticFailover null if the sender omits the field
+ * @param leader {@link LeaderInfo#NOT_TOLD} if the sender omits the field
+ * @param encrypted false if the sender omits the field
+ * @param votes null if the cluster still has its initial membership
+ * @param members null if the sender omits the field
  */
 record PeerFields(
     long sentMillis,
@@ -43,13 +40,13 @@ record PeerFields(
   private static final int FAILOVER = 2;
   private static final int LEADER = 3;
   private static final int TLS = 4;
-  private static final int VOTES = 5;
+  private static final int CONFIG = 5;
   private static final int MEMBERS = 6;
 
   private static final PeerFields NONE =
       new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, null, null);
 
-  /** Writes what is said, if the format has fields. */
+  /** Writes the fields that are set, if the format has fields. */
   void write(ByteBuf out, int format) {
     if (!Fields.areIn(format)) {
       return;
@@ -67,7 +64,7 @@ record PeerFields(
       Fields.write(out, TLS, value -> value.writeByte(1));
     }
     if (votes != null) {
-      Fields.write(out, VOTES, value -> MembersFormat.write(value, votes));
+      Fields.write(out, CONFIG, value -> MembersFormat.write(value, votes));
     }
     if (members != null) {
       Fields.write(out, MEMBERS, value -> MembersFormat.write(value, members));
@@ -79,18 +76,18 @@ record PeerFields(
     if (!in.isReadable()) {
       return NONE;
     }
-    Reading reading = new Reading();
-    Fields.read(in, format, reading);
+    FieldCollector collector = new FieldCollector();
+    Fields.read(in, format, collector);
     return new PeerFields(
-        reading.sentMillis,
-        reading.automaticFailover,
-        reading.leader,
-        reading.encrypted,
-        reading.votes,
-        reading.members);
+        collector.sentMillis,
+        collector.automaticFailover,
+        collector.leader,
+        collector.encrypted,
+        collector.votes,
+        collector.members);
   }
 
-  private static final class Reading implements Fields.Reader {
+  private static final class FieldCollector implements Fields.Reader {
 
     private long sentMillis;
     private @Nullable Boolean automaticFailover;
@@ -106,10 +103,10 @@ record PeerFields(
         case FAILOVER -> automaticFailover = need(value, 1).readByte() != 0;
         case LEADER -> leader = need(value, 1).readUnsignedByte();
         case TLS -> encrypted = need(value, 1).readByte() != 0;
-        case VOTES -> votes = MembersFormat.readVotes(value);
+        case CONFIG -> votes = MembersFormat.readVotes(value);
         case MEMBERS -> members = MembersFormat.read(value);
         default -> {
-          return; // of a later release
+          return; // a field of a later release
         }
       }
       checkEnd(value);

@@ -20,27 +20,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The bodies of {@code POST /v1/replication/...} and of their answers, built from the pieces of
+ * The bodies of {@code POST /v1/replication/...} and of their responses, built from the pieces of
  * {@link Bytes} and {@link ReplyFormat}. Each begins with one byte, its {@linkplain Formats
- * format}. A format that this release does not speak is refused, and so is anything too short or
+ * format}. A format that this release does not support is rejected, and so is anything too short or
  * too long. Format 7 is format 6 with {@link Fields} at the end of the heartbeat and the reply, and
- * format 8 knows that nodes come and go. The path of a heartbeat is {@code hello}.
+ * format 8 supports membership changes. The path of a heartbeat is {@code hello}, and that of a vote request is {@value #VOTE}.
  *
  * <pre>
- *  heartbeat u8 format | leadership | process | i64 base | u8 flags (1 granted, 2 unclean)
+ *  heartbeat u8 format | leadership | process | i64 base | u8 flags (1 elected, 2 unclean)
  *            | i64 last version | i64 confirmed version | i64 tombstone floor | i64 receipt floor
- *            | i32 least quorum | i64 lease ns | text leader id | text leader url | i32 write quorum
+ *            | i32 min quorum | i64 lease ns | text leader id | text leader url | i32 write quorum
  *            | i64 min delay ns | i64 max delay ns
- *            | u16 which of the nodes the reader is | u16 count | text node url ... | fields
+ *            | u16 index of the receiver | u16 count | text node url ... | fields
  *
  *  append    u8 format | leadership | process | i64 confirmed version | i64 tombstone floor
  *            | mutations
  *
  *  snapshot  u8 format | snapshot head | process | i32 number | u8 last | mutations
- *  pulled    the answer to a pull: the same, or nothing if the node does not send its data
+ *  pulled    the response to a pull: the same, or nothing if the node does not send its data
  *
- *  grant     u8 format | leadership of the candidate | leadership released | u8 force
- *            | i32 least quorum | i64 lease ns | since format 8: i64 epoch of the votes
+ *  vote      u8 format | leadership of the candidate | leadership released | u8 force
+ *            | i32 min quorum | i64 lease ns | since format 8: i64 epoch of the voter configuration
  *
  *  pull      u8 format | leadership of the candidate | process | i64 attempt | i32 number
  *            | i64 since
@@ -48,7 +48,7 @@ import java.util.List;
  *  invite    u8 format | leadership that ends
  *
  *  head      leadership | i64 attempt | i64 version | i64 since | i64 tombstone floor
- *            | u8 shows every write | epoch
+ *            | u8 includes every write | epoch
  *  epoch     leadership | i64 base | u8 flags (1 own, 2 unclean) | u8 count | ancestor ...
  *  ancestor  leadership | i64 through
  * </pre>
@@ -67,22 +67,22 @@ public final class ReplicationFormat {
 
   private ReplicationFormat() {}
 
-  /** Whether a candidate may send this request, so that the response names time and cluster. */
+  /** Whether a candidate may send this request, so that the response includes the cluster's time and ID. */
   public static boolean isOfElection(String path) {
     return path.equals(HEARTBEAT) || path.equals(VOTE);
   }
 
   /**
-   * A heartbeat and the leader's card.
+   * A heartbeat and the leader's description of itself.
    *
-   * @param sentMillis the cluster's time when it was sent; 0 if the leader does not say
+   * @param sentMillis the cluster's time when the heartbeat was sent; 0 if the leader omits the field
    */
   public record HeartbeatMessage(Heartbeat heartbeat, LeaderInfo card, long sentMillis) {}
 
   public static void writeHeartbeat(ByteBuf out, int format, HeartbeatMessage message) {
     Heartbeat heartbeat = message.heartbeat();
-    LeaderInfo card = message.card();
-    Membership members = card.members();
+    LeaderInfo leaderInfo = message.card();
+    Membership members = leaderInfo.members();
     out.writeByte(format);
     Bytes.writeLeadership(out, heartbeat.leadership());
     Bytes.writeProcess(out, heartbeat.process());
@@ -92,16 +92,16 @@ public final class ReplicationFormat {
     out.writeLong(heartbeat.tombstoneFloor()).writeLong(heartbeat.receiptFloor());
     out.writeInt(heartbeat.minWriteQuorum());
     out.writeLong(heartbeat.leaseNanos());
-    Bytes.writeText(out, card.id());
-    Bytes.writeText(out, card.url());
+    Bytes.writeText(out, leaderInfo.id());
+    Bytes.writeText(out, leaderInfo.url());
     out.writeInt(members.writeQuorum());
     out.writeLong(members.minDelayNanos()).writeLong(members.maxDelayNanos());
     MembersFormat.writeUrls(out, members);
     new PeerFields(
             message.sentMillis(),
-            card.automaticFailover(),
-            card.index(),
-            card.encrypted(),
+            leaderInfo.automaticFailover(),
+            leaderInfo.index(),
+            leaderInfo.encrypted(),
             members.config().epoch() == 0 ? null : members.config(),
             null)
         .write(out, format);
@@ -136,13 +136,13 @@ public final class ReplicationFormat {
     need(in, 20);
     Membership members = MembersFormat.readUrls(in, in.readInt(), in.readLong(), in.readLong());
     PeerFields fields = PeerFields.read(in, format);
-    JointConfig votes = fields.votes();
+    JointConfig config = fields.votes();
     return new HeartbeatMessage(
         heartbeat,
         new LeaderInfo(
             id,
             url,
-            votes == null ? members : MembersFormat.with(members, votes),
+            config == null ? members : MembersFormat.with(members, config),
             fields.automaticFailover(),
             fields.leader(),
             fields.encrypted()),

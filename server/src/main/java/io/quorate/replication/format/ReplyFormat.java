@@ -16,23 +16,23 @@ import org.jspecify.annotations.Nullable;
  * Bytes}.
  *
  * <pre>
- *  reply     u8 format | u8 verdict | process | leadership entered | leadership granted
+ *  reply     u8 format | u8 verdict | process | leadership entered | leadership voted for
  *            | i64 applied version | i64 last version | u8 flags (1 complete, 2 leading,
- *            4 standing, 8 removed)
- *            | i64 lease left ns | i64 attempt of the snapshot that arrives | i32 its next chunk
+ *            4 candidate, 8 removed)
+ *            | i64 lease left ns | i64 attempt of the incoming snapshot | i32 its next chunk
  *            | i32 count | acknowledged range ... | text node id | fields
  *
  *  range     i64 first version | i64 last version
  *
  *  verdict   0 accepted, 1 other process, 2 other leadership, 3 other snapshot, 4 leased,
- *            5 other least quorum, 6 no room, 7 other lease, since format 8: 8 other members
+ *            5 other min quorum, 6 full, 7 other lease, since format 8: 8 other members
  * </pre>
  */
 public final class ReplyFormat {
 
   private static final int RANGE_BYTES = 2 * Long.BYTES;
 
-  /** Stands for the reply before a node's first. */
+  /** The placeholder for the previous reply, before a node's first. */
   public static final SentReply NONE =
       new SentReply(
           new Reply(
@@ -49,9 +49,8 @@ public final class ReplyFormat {
   /**
    * A reply and the id of the node that sent it.
    *
-   * @param sentMillis the cluster's time when it was sent; 0 if the node does not say
-   * @param automaticFailover whether the nodes elect a new leader by themselves; null if the node
-   *     does not say
+   * @param sentMillis the cluster's time when the reply was sent; 0 if the node omits the field
+   * @param automaticFailover whether failover is automatic; null if the node omits the field
    */
   public record SentReply(
       Reply reply, String nodeId, long sentMillis, @Nullable Boolean automaticFailover) {
@@ -95,8 +94,7 @@ public final class ReplyFormat {
   /**
    * Reads the next reply of a node.
    *
-   * @param last the one before it. What has not changed since is shared, because a loaded leader
-   *     reads nothing as often as replies
+   * @param last the previous reply. Unchanged parts are reused, because replies are the most frequent message that a loaded leader decodes
    */
   public static SentReply read(ByteBuf in, SentReply last) {
     Reply before = last.reply();
@@ -104,7 +102,7 @@ public final class ReplyFormat {
     Reply.Verdict verdict = verdict(need(in, 1).readUnsignedByte());
     ProcessIdentity process = Bytes.readProcess(in, before.process());
     Leadership entered = Bytes.readLeadership(in, before.leadership());
-    Leadership granted = Bytes.readLeadership(in, before.votedFor());
+    Leadership votedFor = Bytes.readLeadership(in, before.votedFor());
     need(in, 41);
     long appliedVersion = in.readLong();
     long lastVersion = in.readLong();
@@ -119,7 +117,7 @@ public final class ReplyFormat {
             verdict,
             process,
             entered,
-            granted,
+            votedFor,
             appliedVersion,
             lastVersion,
             (flags & 1) != 0,

@@ -5,7 +5,7 @@ import io.quorate.replication.format.Bytes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A request to a follower whose answer is not for the core. The answer is copied. */
+/** A request to a follower whose response is not for the core. The response body is copied. */
 record AskExchange(CompletableFuture<byte[]> asked) implements LinkConnectionHandler.Exchange {
 
   /** A digest reads every stored byte. */
@@ -22,11 +22,11 @@ record AskExchange(CompletableFuture<byte[]> asked) implements LinkConnectionHan
   @Override
   public void answered(LinkResponse response) {
     int status = response.status();
-    ByteBuf answer = response.body();
+    ByteBuf body = response.body();
     if (status == 200) {
-      asked.complete(Bytes.readBytes(answer, answer.readableBytes()));
+      asked.complete(Bytes.readBytes(body, body.readableBytes()));
     } else {
-      asked.completeExceptionally(new IllegalStateException("answered " + status));
+      asked.completeExceptionally(new IllegalStateException("responded with " + status));
     }
   }
 

@@ -28,7 +28,7 @@ public final class BatchEncoder {
     this.leader = leader;
   }
 
-  /** Writes mutations of the present leadership in the format of {@link Bytes}. */
+  /** Writes mutations of the current leadership in the format of {@link Bytes}. */
   public void encode(List<Mutation> mutations, ByteBuf out) {
     out.writeInt(mutations.size());
     batch = out;

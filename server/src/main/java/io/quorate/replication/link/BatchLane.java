@@ -20,12 +20,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes on their way to one follower. Each waits for its own injected delay, then all that are
+ * Batches the writes to one follower. Each waits for its own injected delay, then all that are
  * due go in one batch. Owned by the leader's loop.
  *
  * <p>With an injected delay, a batch goes out as soon as a connection is free. Each connection
- * carries one request at a time, so later writes can overtake earlier ones. Without a delay, only
- * one batch is under way. The next one fills meanwhile, and then for up to a few turns of the loop,
+ * handles one request at a time, so later writes can overtake earlier ones. Without a delay, only
+ * one batch is in flight. The next one fills meanwhile, and then for up to a few turns of the loop,
  * as long as each turn still adds writes. Under load, batches for followers that no write waits for
  * are held back until they are larger; see {@link Precedence}.
  */
@@ -35,19 +35,19 @@ public final class BatchLane implements Precedence.Lane {
   public static final int BATCH_BYTES = 1 << 20;
 
   private static final int MAX_BATCH_MUTATIONS = 1024;
-  private static final int MOST_TURNS_FILLED = 4;
+  private static final int MAX_FILL_TURNS = 4;
 
-  /** How long a write may be held back at most. */
-  private static final long MOST_HELD_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+  /** The maximum time that a write is held back. */
+  private static final long MAX_LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
-  /** How a batch is sent. */
+  /** Sends batches. */
   public interface Sender {
 
     /** Sends an append; the body is released. */
     void send(ByteBuf body, Progress progress);
   }
 
-  /** Follows a batch. There are no more calls for a batch that is lost. */
+  /** Callbacks for one batch. There are no more calls for a batch that is lost. */
   public interface Progress {
 
     /** The bytes were handed to the socket. */
@@ -69,7 +69,7 @@ public final class BatchLane implements Precedence.Lane {
   private final IntSupplier format;
   private final Sender sender;
   private final Consumer<Throwable> failed;
-  private final Precedence precedence;
+  private final Precedence priority;
   private final RoundTrips roundTrips = new RoundTrips();
 
   private final DelayedMutations waiting;
@@ -77,18 +77,18 @@ public final class BatchLane implements Precedence.Lane {
   /** Writes whose delay is over. Together with {@link #waiting}, bounded by the core's window. */
   private final ArrayDeque<Due> due = new ArrayDeque<>();
 
-  /** Grows with each {@link #startOver}: answers from before no longer count. */
-  private long start;
+  /** Incremented by each {@link #startOver}, so that responses to earlier batches are ignored. */
+  private long generation;
 
   private @Nullable ProcessIdentity process;
-  private int batchesUnderWay;
+  private int batchesInFlight;
   private boolean flushScheduled;
 
   /**
    * For how many turns of the loop the next batch was left to grow; at most {@link
-   * #MOST_TURNS_FILLED}.
+   * #MAX_FILL_TURNS}.
    */
-  private int turnsFilled;
+  private int fillTurns;
 
   /** How many writes were due at the last check. */
   private int dueBefore;
@@ -96,16 +96,16 @@ public final class BatchLane implements Precedence.Lane {
   /** When the latest batch was handed to the connection. */
   private long latestBatchNanos;
 
-  /** Version of the newest write handed to this lane; 0 if there is none since it started over. */
+  /** Version of the newest write handed to this lane; 0 if there was none since the last reset. */
   private long newestVersion;
 
-  /** Whether a task is set that ends the holding back. */
+  /** Whether a task is scheduled to send the batch that is held back. */
   private boolean releaseScheduled;
 
   /**
    * Starts with no writes.
    *
-   * @param format the present format of messages to the follower
+   * @param format the current format of messages to the follower
    */
   public BatchLane(
       LaneTurns turns,
@@ -116,7 +116,7 @@ public final class BatchLane implements Precedence.Lane {
       IntSupplier format,
       Sender sender,
       Consumer<Throwable> failed,
-      Precedence precedence) {
+      Precedence priority) {
     this.turns = turns;
     this.leader = leader;
     this.encoder = encoder;
@@ -125,23 +125,23 @@ public final class BatchLane implements Precedence.Lane {
     this.format = format;
     this.sender = sender;
     this.failed = failed;
-    this.precedence = precedence;
+    this.priority = priority;
     this.waiting = new DelayedMutations(turns.loop(), System::nanoTime, delay, due, this::flush);
-    precedence.putLast(this);
+    priority.putLast(this);
   }
 
-  /** Drops all unsent writes, and gives up the batches under way. */
+  /** Drops all unsent writes, and abandons the batches in flight. */
   void startOver() {
-    start++;
+    generation++;
     waiting.clear();
     due.clear();
-    batchesUnderWay = 0;
+    batchesInFlight = 0;
     newestVersion = 0;
-    precedence.putLast(this);
+    priority.putLast(this);
   }
 
-  public void append(ProcessIdentity meant, List<Mutation> write) {
-    process = meant;
+  public void append(ProcessIdentity target, List<Mutation> write) {
+    process = target;
     newestVersion = write.get(write.size() - 1).version();
     if (!delay.isOn()) {
       due.add(turns.dueNow(write));
@@ -159,11 +159,11 @@ public final class BatchLane implements Precedence.Lane {
   private boolean isFilling() {
     boolean filling =
         !delay.isOn()
-            && batchesUnderWay == 0
+            && batchesInFlight == 0
             && due.size() > dueBefore
-            && turnsFilled < MOST_TURNS_FILLED;
+            && fillTurns < MAX_FILL_TURNS;
     dueBefore = filling ? due.size() : 0;
-    turnsFilled = filling ? turnsFilled + 1 : 0;
+    fillTurns = filling ? fillTurns + 1 : 0;
     return filling;
   }
 
@@ -177,7 +177,7 @@ public final class BatchLane implements Precedence.Lane {
 
   /**
    * Whether the next batch stays back until it is larger, because enough other followers get the
-   * same writes at once. Makes sure that it goes out in time.
+   * same writes at once. If so, schedules the flush of the batch.
    */
   private boolean isHeldBack() {
     Due oldest = due.peek();
@@ -185,11 +185,11 @@ public final class BatchLane implements Precedence.Lane {
       return false;
     }
     long now = System.nanoTime();
-    precedence.note(leader.get().unconfirmed(), now);
-    if (!precedence.isCrowded(now) || precedence.isNeeded(this, leader.get().largestQuorum())) {
+    priority.note(leader.get().unconfirmed(), now);
+    if (!priority.isCrowded(now) || priority.isNeeded(this, leader.get().largestQuorum())) {
       return false;
     }
-    long leftNanos = oldest.dueNanos() + MOST_HELD_NANOS - now;
+    long leftNanos = oldest.dueNanos() + MAX_LINGER_NANOS - now;
     if (leftNanos <= 0) {
       return false;
     }
@@ -216,39 +216,39 @@ public final class BatchLane implements Precedence.Lane {
     if (isHeldBack()) {
       return;
     }
-    ProcessIdentity meant = process;
+    ProcessIdentity target = process;
     try {
-      while (meant != null && !due.isEmpty() && batchesUnderWay < (delay.isOn() ? maxBatches : 1)) {
-        send(meant);
+      while (target != null && !due.isEmpty() && batchesInFlight < (delay.isOn() ? maxBatches : 1)) {
+        send(target);
       }
     } catch (RuntimeException | OutOfMemoryError noBuffer) {
       failed.accept(noBuffer);
     }
   }
 
-  private void send(ProcessIdentity meant) {
+  private void send(ProcessIdentity target) {
     List<Due> delayed = delay.isOn() ? new ArrayList<>() : List.of();
-    List<Mutation> mutations = takeDue(delayed);
+    List<Mutation> mutations = drainDue(delayed);
     int bytes = ReplicationFormat.APPEND_HEAD_BYTES + Integer.BYTES;
-    for (int i = 0; i < mutations.size(); i++) { // a lone write is worth no iterator
+    for (int i = 0; i < mutations.size(); i++) { // avoids an iterator for the common single write
       bytes += MutationBytes.sizeBytes(mutations.get(i));
     }
     ByteBuf body = ByteBufAllocator.DEFAULT.buffer(bytes);
     try {
       ReplicationFormat.writeAppendHead(
-          body, format.getAsInt(), leader.get().append(meant, mutations));
+          body, format.getAsInt(), leader.get().append(target, mutations));
       encoder.encode(mutations, body);
     } catch (RuntimeException | OutOfMemoryError failure) {
       body.release();
       throw failure;
     }
-    batchesUnderWay++;
+    batchesInFlight++;
     latestBatchNanos = System.nanoTime();
     sender.send(body, new Batch(delayed));
   }
 
   /** The mutations of the next batch. Adds their writes to {@code delayed} if they were delayed. */
-  private List<Mutation> takeDue(List<Due> delayed) {
+  private List<Mutation> drainDue(List<Due> delayed) {
     if (due.size() == 1 && !delay.isOn()) {
       return due.remove().write();
     }
@@ -274,10 +274,10 @@ public final class BatchLane implements Precedence.Lane {
 
   @Override
   public boolean waitsSinceBefore(long nanos) {
-    return batchesUnderWay > 0 && latestBatchNanos - nanos < 0;
+    return batchesInFlight > 0 && latestBatchNanos - nanos < 0;
   }
 
-  /** How long its batches took. */
+  /** The round-trip times of this lane's batches. */
   NodeStatus.RoundTrip roundTrip() {
     return roundTrips.summary();
   }
@@ -286,12 +286,12 @@ public final class BatchLane implements Precedence.Lane {
     return roundTrips.counts();
   }
 
-  /** One batch under way. */
+  /** One batch in flight. */
   private final class Batch implements Progress {
     /** The writes that were delayed. */
     private final List<Due> writes;
 
-    private final long started = start;
+    private final long batchGeneration = generation;
     private boolean sent;
     private long sentNanos;
 
@@ -312,10 +312,10 @@ public final class BatchLane implements Precedence.Lane {
     public void answered(long nowNanos) {
       if (sent) {
         roundTrips.answered(sentNanos, nowNanos);
-        precedence.answered(BatchLane.this, sentNanos);
+        priority.answered(BatchLane.this, sentNanos);
       }
-      if (started == start) {
-        batchesUnderWay--;
+      if (batchGeneration == generation) {
+        batchesInFlight--;
         scheduleFlush();
       }
     }

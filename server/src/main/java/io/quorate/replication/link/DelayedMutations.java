@@ -24,9 +24,9 @@ final class DelayedMutations {
   private final LongSupplier clock;
   private final InjectedDelay delay;
   private final Queue<Due> due;
-  private final Runnable someAreDue;
+  private final Runnable onDue;
 
-  /** The next to come due first. Together with those due, bounded by the core's window. */
+  /** Ordered by due time. Together with the writes that are due, bounded by the core's window. */
   private final PriorityQueue<Due> waiting =
       new PriorityQueue<>((one, other) -> Long.compare(one.dueNanos() - other.dueNanos(), 0));
 
@@ -35,7 +35,7 @@ final class DelayedMutations {
   /** Set for the first waiting write. Invariant: null if and only if none waits. */
   private @Nullable ScheduledFuture<?> timer;
 
-  /** When the write comes due that the timer is set for. */
+  /** The due time of the write that the timer is set for. */
   private long dueNanos;
 
   /** When the timer fires: {@link #dueNanos} minus the lead. */
@@ -46,19 +46,19 @@ final class DelayedMutations {
    *
    * @param clock by which delays are measured
    * @param due receives the writes whose delay is over, in the order in which they came due
-   * @param someAreDue called once for all that came due together
+   * @param onDue called once for all that came due together
    */
   DelayedMutations(
       EventLoop loop,
       LongSupplier clock,
       InjectedDelay delay,
       Queue<Due> due,
-      Runnable someAreDue) {
+      Runnable onDue) {
     this.loop = loop;
     this.clock = clock;
     this.delay = delay;
     this.due = due;
-    this.someAreDue = someAreDue;
+    this.onDue = onDue;
     this.lead = new TimerLead(clock.getAsLong());
   }
 
@@ -96,17 +96,17 @@ final class DelayedMutations {
   private void fire() {
     long now = clock.getAsLong();
     lead.fired(now - fireNanos, dueNanos - now);
-    handOver();
+    releaseDue();
   }
 
   /**
-   * Hands over what is due. If nothing is due yet, keeps the loop spinning, for no longer than the
+   * Moves the writes that are due to the lane's queue. If nothing is due yet, keeps the loop spinning, for no longer than the
    * lead: each turn checks again, after it has checked for I/O.
    */
-  private void handOver() {
+  private void releaseDue() {
     long now = clock.getAsLong();
     if (dueNanos - now > 0) {
-      timer = loop.schedule(this::handOver, 0, TimeUnit.NANOSECONDS);
+      timer = loop.schedule(this::releaseDue, 0, TimeUnit.NANOSECONDS);
       return;
     }
     timer = null;
@@ -116,6 +116,6 @@ final class DelayedMutations {
       due.add(waiting.remove());
     }
     setTimer();
-    someAreDue.run();
+    onDue.run();
   }
 }

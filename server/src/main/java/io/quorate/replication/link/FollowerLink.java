@@ -44,9 +44,9 @@ public final class FollowerLink {
 
   private static final long CLOSED = -1;
 
-  /** Gets a reply, and when it came. */
+  /** Receives a reply and its arrival time. */
   private interface ReplyHandler {
-    void answered(Reply reply, long nowNanos);
+    void handle(Reply reply, long nowNanos);
   }
 
   private final int follower;
@@ -65,14 +65,14 @@ public final class FollowerLink {
   private String nodeId;
   private long sentBytes;
 
-  /** Called after each answer to a batch, with the time. */
-  private LongConsumer answered = nowNanos -> {};
+  /** Called after each response to a batch, with the time. */
+  private LongConsumer responseListener = nowNanos -> {};
 
-  /** Why it is out of reach; null when it is not. */
+  /** Why the follower is unreachable; null when it is not. */
   private @Nullable String loss;
 
-  /** Whether {@link #loss} is that the node does not belong here. */
-  private boolean refused;
+  /** Whether {@link #loss} is a conflict of cluster or node identity. */
+  private boolean foreign;
 
   FollowerLink(
       int follower,
@@ -118,14 +118,14 @@ public final class FollowerLink {
     return nodeId;
   }
 
-  /** Why the follower is out of reach; null when it is not. */
+  /** Why the follower is unreachable; null when it is not. */
   public @Nullable String loss() {
     return loss;
   }
 
-  /** Why the node does not belong here, beginning with its address; null if it does. */
+  /** The node's identity conflict, beginning with its address; null if there is none. */
   public @Nullable String conflict() {
-    return refused && loss != null ? url.authority() + " " + loss : null;
+    return foreign && loss != null ? url.authority() + " " + loss : null;
   }
 
   public HttpUrl url() {
@@ -136,17 +136,17 @@ public final class FollowerLink {
     return delay;
   }
 
-  /** The newest format of messages that the follower is known to understand. */
+  /** The newest format of messages that the follower is known to support. */
   public int format() {
     return format.understood();
   }
 
-  /** Whether the follower's release knows that nodes come and go. */
+  /** Whether the follower's release supports membership changes. */
   public boolean knowsThatNodesChange() {
     return Formats.knowsThatNodesChange(format());
   }
 
-  /** Bytes of requests on this link since it was made. */
+  /** Bytes of requests on this link since its creation. */
   public long sentBytes() {
     return sentBytes;
   }
@@ -172,9 +172,9 @@ public final class FollowerLink {
     batches.append(process, write);
   }
 
-  /** Sets what is called after each answer to a batch, with the time. */
+  /** Sets a listener that receives the time of each response to a batch. */
   public void onAnswer(LongConsumer listener) {
-    answered = listener;
+    responseListener = listener;
   }
 
   private void sendBatch(ByteBuf body, BatchLane.Progress progress) {
@@ -184,7 +184,7 @@ public final class FollowerLink {
         progress::sent,
         (reply, now) -> {
           core.onAppendReply(follower, reply, now);
-          answered.accept(now);
+          responseListener.accept(now);
           progress.answered(now);
         });
   }
@@ -221,10 +221,10 @@ public final class FollowerLink {
 
   /** A chunk is delayed like a mutation. */
   void snapshot(SnapshotChunk chunk) {
-    long opened = session;
+    long requestSession = session;
     loop.schedule(
         () -> {
-          if (opened == session) {
+          if (requestSession == session) {
             sendChunk(chunk);
           }
         },
@@ -257,23 +257,23 @@ public final class FollowerLink {
         new ReplyExchange(session, ReplicationFormat.isOfElection(path), sent, onReply));
   }
 
-  private void lost(long opened, Throwable cause) {
+  private void onLost(long requestSession, Throwable cause) {
     if (session == CLOSED) {
       return;
     }
-    if (opened == session) {
+    if (requestSession == session) {
       String message = String.valueOf(cause.getMessage());
-      refused = cause instanceof ForeignNodeException;
-      boolean stranger = refused || cause instanceof Formats.NothingInCommonException;
-      String found = stranger ? message : "is out of reach: " + message;
-      if (stranger && !found.equals(loss)) {
-        LOG.warn("follower {} {}", nodeId, found);
+      foreign = cause instanceof ForeignNodeException;
+      boolean incompatible = foreign || cause instanceof Formats.NothingInCommonException;
+      String problem = incompatible ? message : "is unreachable: " + message;
+      if (incompatible && !problem.equals(loss)) {
+        LOG.warn("follower {} {}", nodeId, problem);
       } else if (loss == null) {
-        LOG.info("follower {} {}", nodeId, found);
+        LOG.info("follower {} {}", nodeId, problem);
       }
-      loss = found;
+      loss = problem;
     }
-    core.onLost(follower, opened, System.nanoTime());
+    core.onLost(follower, requestSession, System.nanoTime());
   }
 
   /**
@@ -281,8 +281,8 @@ public final class FollowerLink {
    */
   private void couldNotSend(Throwable cause) {
     Fatal.check(cause);
-    long opened = session;
-    loop.execute(() -> lost(opened, cause));
+    long requestSession = session;
+    loop.execute(() -> onLost(requestSession, cause));
   }
 
   private @Nullable String conflict(@Nullable String header, Reply reply) {
@@ -298,16 +298,16 @@ public final class FollowerLink {
   /** Only batches measure when they were sent. */
   private static void notMeasured() {}
 
-  /** A request of one session that the follower answers with a {@link Reply}. */
+  /** A request of one session to which the follower responds with a {@link Reply}. */
   private final class ReplyExchange implements LinkConnectionHandler.Exchange {
-    private final long opened;
+    private final long requestSession;
     private final boolean checksCluster;
     private final Runnable sent;
     private final ReplyHandler onReply;
 
-    ReplyExchange(long opened, boolean checksCluster, Runnable sent, ReplyHandler onReply) {
+    ReplyExchange(long requestSession, boolean checksCluster, Runnable sent, ReplyHandler onReply) {
       this.checksCluster = checksCluster;
-      this.opened = opened;
+      this.requestSession = requestSession;
       this.sent = sent;
       this.onReply = onReply;
     }
@@ -329,17 +329,17 @@ public final class FollowerLink {
       try {
         message = format.read(status, response.body());
       } catch (Formats.NothingInCommonException otherRelease) {
-        lost(opened, otherRelease);
+        onLost(requestSession, otherRelease);
         return;
       } catch (CorruptedFrameException notAReply) {
-        String answer =
+        String reason =
             switch (status) {
-              case 413 -> "its heap has no room for a value as large as the next one";
-              case 401 -> "it does not know this node by TLS_CA or CLUSTER_TOKEN";
-              case 426 -> "it takes TLS only, and this node has no TLS_CERT";
-              default -> "answered " + status + " without a valid reply";
+              case 413 -> "its heap is too small for the next value";
+              case 401 -> "it rejects this node's credentials: check TLS_CA and CLUSTER_TOKEN";
+              case 426 -> "it accepts only TLS, and this node has no TLS_CERT";
+              default -> "responded with " + status + " and no valid reply";
             };
-        lost(opened, new IllegalStateException(answer, notAReply));
+        onLost(requestSession, new IllegalStateException(reason, notAReply));
         return;
       }
       if (session == CLOSED) {
@@ -347,38 +347,38 @@ public final class FollowerLink {
       }
       String conflict = checksCluster ? conflict(response.cluster(), message.reply()) : null;
       if (conflict != null) {
-        lost(opened, new ForeignNodeException(conflict));
+        onLost(requestSession, new ForeignNodeException(conflict));
         return;
       }
       nodeId = message.nodeId();
       if (loss != null) {
-        LOG.info("follower {} is back", nodeId);
+        LOG.info("follower {} is reachable again", nodeId);
         loss = null;
       }
       long now = System.nanoTime();
       core.onTime(message.reply(), message.sentMillis(), now);
-      if (message.reply().counts()) { // a new node does not know yet how its cluster will do it
+      if (message.reply().counts()) { // a new node does not have its cluster's setting yet
         failover.learnFirst(message.automaticFailover());
       }
-      onReply.answered(message.reply(), now);
+      onReply.handle(message.reply(), now);
     }
 
     @Override
     public void failed(Throwable cause) {
-      if (opened == session) {
+      if (requestSession == session) {
         format.startOver();
       }
-      lost(opened, cause);
+      onLost(requestSession, cause);
     }
   }
 
   /** A request for a part of what the node holds. */
   private final class PullExchange implements LinkConnectionHandler.Exchange {
-    private final long opened;
+    private final long requestSession;
     private final long number;
 
-    PullExchange(long opened, long number) {
-      this.opened = opened;
+    PullExchange(long requestSession, long number) {
+      this.requestSession = requestSession;
       this.number = number;
     }
 
@@ -396,7 +396,7 @@ public final class FollowerLink {
       try {
         chunk = response.status() == 200 ? ReplicationFormat.readSnapshot(response.body()) : null;
       } catch (CorruptedFrameException notAChunk) {
-        failed(new IllegalStateException("answered a pull without a chunk", notAChunk));
+        failed(new IllegalStateException("responded to a pull without a chunk", notAChunk));
         return;
       }
       if (session != CLOSED) {
@@ -406,15 +406,15 @@ public final class FollowerLink {
 
     @Override
     public void failed(Throwable cause) {
-      lost(opened, cause);
+      onLost(requestSession, cause);
     }
   }
 
-  /** Asks the follower for something other than replication; the answer is copied. */
+  /** Sends a request that is not part of replication, and returns a copy of the response body. */
   public CompletableFuture<byte[]> ask(String path, ByteBuf body) {
-    CompletableFuture<byte[]> asked = new CompletableFuture<>();
-    pool.send(path, body, new AskExchange(asked));
-    return asked;
+    CompletableFuture<byte[]> result = new CompletableFuture<>();
+    pool.send(path, body, new AskExchange(result));
+    return result;
   }
 
   /** Fails the requests that have waited too long. */
@@ -422,7 +422,7 @@ public final class FollowerLink {
     pool.expire(nowNanos);
   }
 
-  /** Cuts the link, or mends it. */
+  /** Cuts or restores the link. */
   void cut(boolean nowCut) {
     pool.cut(nowCut);
   }

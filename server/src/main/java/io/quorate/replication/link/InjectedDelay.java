@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /**
- * The delay injected on one link. It is drawn anew for each write, uniformly between two bounds,
+ * The delay injected on one link. The delay is drawn anew for each write, uniformly between two bounds,
  * and its accuracy is measured. Owned by the leader's loop.
  */
 public final class InjectedDelay {

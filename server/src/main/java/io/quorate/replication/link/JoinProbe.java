@@ -11,43 +11,42 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Waits until a node answers that is to come, before anything changes for the others. It may only
- * just have been started. Owned by the leader's loop.
+ * Polls a joining node until it responds, before the membership changes. The node's process may have only just started. Owned by the leader's loop.
  */
 final class JoinProbe implements LinkConnectionHandler.Exchange {
 
-  private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final EventLoop loop;
   private final LinkPool pool;
-  private final Supplier<ByteBuf> question;
+  private final Supplier<ByteBuf> request;
   private final long deadlineNanos;
 
-  /** Completes with why the node cannot come, worded to follow its URL, or else empty. */
-  private final CompletableFuture<Optional<String>> answers = new CompletableFuture<>();
+  /** Completes with why the node cannot join, worded to follow its URL, or else empty. */
+  private final CompletableFuture<Optional<String>> result = new CompletableFuture<>();
 
-  JoinProbe(EventLoop loop, LinkPool pool, Supplier<ByteBuf> question, long deadlineNanos) {
+  JoinProbe(EventLoop loop, LinkPool pool, Supplier<ByteBuf> request, long deadlineNanos) {
     this.loop = loop;
     this.pool = pool;
-    this.question = question;
+    this.request = request;
     this.deadlineNanos = deadlineNanos;
   }
 
   CompletableFuture<Optional<String>> await() {
-    pool.send(ReplicationFormat.HEARTBEAT, question.get(), this);
-    loop.schedule(this::look, AGAIN_NANOS, TimeUnit.NANOSECONDS);
-    return answers;
+    pool.send(ReplicationFormat.HEARTBEAT, request.get(), this);
+    loop.schedule(this::pollTimeouts, RETRY_NANOS, TimeUnit.NANOSECONDS);
+    return result;
   }
 
-  private void look() {
-    if (!answers.isDone()) {
+  private void pollTimeouts() {
+    if (!result.isDone()) {
       pool.expire(System.nanoTime());
-      loop.schedule(this::look, AGAIN_NANOS, TimeUnit.NANOSECONDS);
+      loop.schedule(this::pollTimeouts, RETRY_NANOS, TimeUnit.NANOSECONDS);
     }
   }
 
-  private void end(Optional<String> unfit) {
-    if (answers.complete(unfit)) {
+  private void complete(Optional<String> problem) {
+    if (result.complete(problem)) {
       pool.closeAll();
     }
   }
@@ -64,34 +63,34 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
   public void answered(LinkResponse response) {
     int status = response.status();
     ByteBuf body = response.body();
-    // A node with other settings refuses with a reply, and the election says which they are.
-    boolean replies =
+    // A node with other settings still sends a reply. The election reports the mismatch.
+    boolean hasReply =
         status == HttpResponseStatus.OK.code() || status == HttpResponseStatus.CONFLICT.code();
-    if (!replies || !body.isReadable()) {
-      again("answers " + status + ", not as a node that this one may lead");
+    if (!hasReply || !body.isReadable()) {
+      retry("responds with " + status + ", which is not the reply of a node that can join");
     } else if (Formats.knowsThatNodesChange(body.readUnsignedByte())) {
-      end(Optional.empty());
+      complete(Optional.empty());
     } else {
-      end(Optional.of("is of an earlier release: upgrade it first"));
+      complete(Optional.of("is of an earlier release: upgrade it first"));
     }
   }
 
   @Override
   public void failed(Throwable cause) {
     if (cause instanceof ForeignNodeException) {
-      again(String.valueOf(cause.getMessage()));
+      retry(String.valueOf(cause.getMessage()));
     } else {
-      again("does not answer");
+      retry("does not respond");
     }
   }
 
-  private void again(String unfit) {
-    if (System.nanoTime() + AGAIN_NANOS >= deadlineNanos) {
-      end(Optional.of(unfit));
+  private void retry(String problem) {
+    if (System.nanoTime() + RETRY_NANOS >= deadlineNanos) {
+      complete(Optional.of(problem));
     } else {
       loop.schedule(
-          () -> pool.send(ReplicationFormat.HEARTBEAT, question.get(), this),
-          AGAIN_NANOS,
+          () -> pool.send(ReplicationFormat.HEARTBEAT, request.get(), this),
+          RETRY_NANOS,
           TimeUnit.NANOSECONDS);
     }
   }

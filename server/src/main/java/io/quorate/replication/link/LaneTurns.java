@@ -30,7 +30,7 @@ public final class LaneTurns {
   }
 
   /** The write, due now. All lanes get the same list, one after the other, and share the result. */
-  @SuppressWarnings("ReferenceEquality") // equal lists of another moment are another write
+  @SuppressWarnings("ReferenceEquality") // an equal list from another call is a different write
   Due dueNow(List<Mutation> write) {
     if (latest.write() != write) {
       latest = new Due(write, System.nanoTime());

@@ -15,17 +15,17 @@ import org.jspecify.annotations.Nullable;
 /** One connection to a follower: one request at a time. Owned by the leader's loop. */
 final class LinkConnectionHandler extends ChannelInboundHandlerAdapter {
 
-  /** A request and its outcome: {@link #answered} or {@link #failed}, once. */
+  /** A request and its outcome: {@link #current} or {@link #failed}, once. */
   interface Exchange {
 
-    /** How long to wait for the answer. */
+    /** How long to wait for the response. */
     long timeoutNanos();
 
     /** The bytes of the request were handed to the socket. */
     void sent();
 
     /**
-     * The follower answered.
+     * The follower responded.
      *
      * @param response its body is valid during the call
      */
@@ -81,7 +81,7 @@ final class LinkConnectionHandler extends ChannelInboundHandlerAdapter {
     return exchange != null && nowNanos - busySinceNanos > exchange.timeoutNanos();
   }
 
-  /** Fails the exchange under way and closes the connection. */
+  /** Fails the exchange in flight and closes the connection. */
   void fail(Throwable cause) {
     Exchange failed = exchange;
     exchange = null;
@@ -106,17 +106,17 @@ final class LinkConnectionHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    if (message instanceof LinkResponse answer) {
-      take(answer);
+    if (message instanceof LinkResponse received) {
+      onResponse(received);
       return;
     }
     FullHttpResponse response = (FullHttpResponse) message;
     if (response.decoderResult().isFailure()) {
       response.release();
-      fail(new IllegalStateException("an answer that is not HTTP"));
+      fail(new IllegalStateException("the response is not valid HTTP"));
       return;
     }
-    take(
+    onResponse(
         new LinkResponse(
             response.status().code(),
             response.content(),
@@ -124,26 +124,26 @@ final class LinkConnectionHandler extends ChannelInboundHandlerAdapter {
             response.headers().get(ClusterHeader.NAME)));
   }
 
-  private void take(LinkResponse answer) {
+  private void onResponse(LinkResponse received) {
     try {
-      Exchange answered = exchange;
-      if (answered == null) {
-        fail(new IllegalStateException("an answer that nobody asked for"));
+      Exchange current = exchange;
+      if (current == null) {
+        fail(new IllegalStateException("received a response without a request"));
         return;
       }
       exchange = null;
-      if (answer.keepAlive()) {
+      if (received.keepAlive()) {
         pool.release(this);
       } else {
         close();
       }
-      if (answer.status() == NodeServices.MISDIRECTED) {
-        answered.failed(new ForeignNodeException(answer.body().toString(StandardCharsets.UTF_8)));
+      if (received.status() == NodeServices.MISDIRECTED) {
+        current.failed(new ForeignNodeException(received.body().toString(StandardCharsets.UTF_8)));
       } else {
-        answered.answered(answer);
+        current.answered(received);
       }
     } finally {
-      answer.body().release();
+      received.body().release();
     }
   }
 

@@ -23,13 +23,12 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The connections to one follower, opened when needed and kept. The follower's name is resolved
- * each time one is opened. Where neither its URL nor this node requires TLS, a node that does not
- * speak it yet is reached by plain HTTP. Owned by the leader's loop.
+ * each time one is opened. Where neither its URL nor this node requires TLS, a node that does not support TLS yet is reached by plain HTTP. Owned by the leader's loop.
  */
 final class LinkPool {
 
-  /** Largest answer that is accepted from a follower. */
-  private static final int MAX_ANSWER_BYTES = 16 << 20;
+  /** Largest response that is accepted from a follower. */
+  private static final int MAX_RESPONSE_BYTES = 16 << 20;
 
   private final EventLoop loop;
   private final NameResolver resolver;
@@ -90,7 +89,7 @@ final class LinkPool {
     connect(encrypts(), path, body, exchange);
   }
 
-  /** Whether to speak TLS first. */
+  /** Whether to try TLS first. */
   private boolean encrypts() {
     return url.isEncrypted() || credentials.triesToEncrypt();
   }
@@ -104,12 +103,12 @@ final class LinkPool {
         .whenCompleteAsync(
             (address, unresolved) -> {
               if (unresolved != null) {
-                refuse(connection, body, exchange, unresolved);
+                failExchange(connection, body, exchange, unresolved);
                 return;
               }
               bootstrap
                   .clone()
-                  .handler(new Handlers(connection, encrypted))
+                  .handler(new Initializer(connection, encrypted))
                   .connect(new InetSocketAddress(address, url.effectivePort()))
                   .addListener(
                       (ChannelFutureListener)
@@ -135,16 +134,16 @@ final class LinkPool {
         .get(SslHandler.class)
         .handshakeFuture()
         .addListener(
-            shaken -> {
-              if (shaken.isSuccess()) {
+            handshake -> {
+              if (handshake.isSuccess()) {
                 onConnect(connection, channel.newSucceededFuture(), path, body, exchange);
-              } else if (shaken.cause() instanceof NotSslRecordException
+              } else if (handshake.cause() instanceof NotSslRecordException
                   && !url.isEncrypted()
                   && !credentials.alwaysEncrypts()) {
                 open.remove(connection);
                 connect(false, path, body, exchange);
               } else {
-                refuse(connection, body, exchange, TlsFailure.of(shaken.cause()));
+                failExchange(connection, body, exchange, TlsFailure.of(handshake.cause()));
               }
             });
   }
@@ -156,23 +155,23 @@ final class LinkPool {
       ByteBuf body,
       LinkConnectionHandler.Exchange exchange) {
     if (!connected.isSuccess()) {
-      refuse(connection, body, exchange, connected.cause());
+      failExchange(connection, body, exchange, connected.cause());
     } else if (!open.contains(connection)) {
       connected.channel().close();
-      refuse(connection, body, exchange, new IllegalStateException("no longer wanted"));
+      failExchange(connection, body, exchange, new IllegalStateException("the link was reset while connecting"));
     } else {
       connection.send(path, body, exchange, System.nanoTime());
     }
   }
 
-  private void refuse(
+  private void failExchange(
       LinkConnectionHandler connection, ByteBuf body, LinkConnectionHandler.Exchange exchange, Throwable cause) {
     open.remove(connection);
     body.release();
     exchange.failed(cause);
   }
 
-  /** Cuts the link, or mends it. */
+  /** Cuts or restores the link. */
   void cut(boolean nowCut) {
     cut = nowCut;
     if (cut) {
@@ -195,23 +194,23 @@ final class LinkPool {
   void expire(long nowNanos) {
     for (LinkConnectionHandler connection : List.copyOf(open)) {
       if (connection.isOverdue(nowNanos)) {
-        connection.fail(new IllegalStateException("no answer in time"));
+        connection.fail(new IllegalStateException("no response in time"));
       }
     }
   }
 
-  /** Closes all; the exchanges under way fail. */
+  /** Closes all connections, and fails the exchanges in flight. */
   void closeAll() {
     for (LinkConnectionHandler connection : List.copyOf(open)) {
-      connection.fail(new IllegalStateException("the link starts over"));
+      connection.fail(new IllegalStateException("the link was reset"));
     }
   }
 
-  private final class Handlers extends ChannelInitializer<Channel> {
+  private final class Initializer extends ChannelInitializer<Channel> {
     private final LinkConnectionHandler connection;
     private final boolean encrypted;
 
-    Handlers(LinkConnectionHandler connection, boolean encrypted) {
+    Initializer(LinkConnectionHandler connection, boolean encrypted) {
       this.connection = connection;
       this.encrypted = encrypted;
     }
@@ -224,7 +223,7 @@ final class LinkPool {
             .addLast(
                 credentials.client(channel.alloc(), url.host(), url.effectivePort(), timeoutNanos));
       }
-      channel.pipeline().addLast(new PlainResponseDecoder(MAX_ANSWER_BYTES)).addLast(connection);
+      channel.pipeline().addLast(new PlainResponseDecoder(MAX_RESPONSE_BYTES)).addLast(connection);
     }
   }
 }

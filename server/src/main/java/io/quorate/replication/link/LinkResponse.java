@@ -4,10 +4,10 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A follower's answer to a request.
+ * A follower's response to a request.
  *
- * @param body the whole body; whoever takes the answer releases it
- * @param keepAlive whether the connection can carry another request
+ * @param body the complete body, which the receiver of the response releases
+ * @param keepAlive whether the connection can be reused for another request
  * @param cluster the header in which the follower names its cluster; null if there is none
  */
 record LinkResponse(int status, ByteBuf body, boolean keepAlive, @Nullable String cluster) {}

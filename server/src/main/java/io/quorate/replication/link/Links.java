@@ -55,10 +55,10 @@ public final class Links implements Outbox {
   /** The URLs by which the core knows the other nodes. */
   private List<String> known = List.of();
 
-  /** What each node was last found to speak: a next leadership or candidacy goes on with it. */
+  /** The format last negotiated with each node, which the next leadership or candidacy reuses. */
   private final Map<HttpUrl, SpokenFormat> formats = new HashMap<>();
 
-  /** What each node last called itself, so that one that is gone can be removed by that. */
+  /** Each node's last reported id, so that a node that is down can be removed by id. */
   private final Map<HttpUrl, String> ids = new HashMap<>();
 
   /** Nodes that this one must not reach, for tests and demonstrations. */
@@ -68,8 +68,8 @@ public final class Links implements Outbox {
   private Settings settings;
 
   /**
-   * @param credentials shown to other nodes
-   * @param failover told to other nodes, and learned from them
+   * @param credentials presented to other nodes
+   * @param failover sent to other nodes, and adopted from them
    */
   public Links(
       EventLoop loop,
@@ -116,12 +116,12 @@ public final class Links implements Outbox {
     NameResolver resolver = new NameResolver(timeoutNanos);
     BatchEncoder encoder = new BatchEncoder(this::leader);
     LaneTurns turns = new LaneTurns(loop);
-    Precedence precedence = new Precedence();
+    Precedence priority = new Precedence();
     for (String text : urls) {
       HttpUrl url =
           HttpUrl.parse(text)
-              .map(this::reached)
-              .orElseThrow(() -> new IllegalStateException("no URL of a node: " + text));
+              .map(this::withRequiredTls)
+              .orElseThrow(() -> new IllegalStateException("invalid node URL: " + text));
       links.add(
           new FollowerLink(
               links.size(),
@@ -143,14 +143,14 @@ public final class Links implements Outbox {
               new InjectedDelay(random.split(), settings.delayOf(links.size())),
               connectionsPerLink,
               turns,
-              precedence,
+              priority,
               failover,
               timeoutNanos));
       links.get(links.size() - 1).cut(cut.contains(url));
     }
   }
 
-  /** Cuts the present and future links to this node, or mends them. */
+  /** Cuts or restores the current and future links to this URL. */
   public void cut(HttpUrl url, boolean nowCut) {
     if (nowCut) {
       cut.add(url);
@@ -168,7 +168,7 @@ public final class Links implements Outbox {
     closed.forEach(FollowerLink::close);
   }
 
-  /** The present links, in the order of the followers. */
+  /** The current links, in the order of the followers. */
   public List<FollowerLink> present() {
     return List.copyOf(links);
   }
@@ -177,7 +177,7 @@ public final class Links implements Outbox {
     return links.get(follower);
   }
 
-  /** Applies the settings to all present and future links. */
+  /** Applies the settings to all current and future links. */
   public void change(Settings newSettings) {
     settings = newSettings;
     for (int follower = 0; follower < links.size(); follower++) {
@@ -201,18 +201,17 @@ public final class Links implements Outbox {
         .get(follower)
         .heartbeat(
             heartbeatNumber,
-            new HeartbeatMessage(heartbeat, card(known.get(follower)), sentMillis));
+            new HeartbeatMessage(heartbeat, leaderInfo(known.get(follower)), sentMillis));
   }
 
   /**
-   * Why the node at this URL cannot come; empty if it can be asked to. Completes once it answers,
-   * or at the deadline.
+   * Polls a joining node. Completes empty once the node has responded, or with the reason why it cannot join, at the latest at the deadline.
    *
-   * @param asking what a candidate asks
+   * @param preVote the pre-vote heartbeat to send
    */
   public CompletionStage<Optional<String>> arrival(
-      HttpUrl newcomer, Heartbeat asking, long deadlineNanos) {
-    HttpUrl url = reached(newcomer);
+      HttpUrl joiningUrl, Heartbeat preVote, long deadlineNanos) {
+    HttpUrl url = withRequiredTls(joiningUrl);
     LinkPool pool =
         new LinkPool(
             loop,
@@ -222,27 +221,28 @@ public final class Links implements Outbox {
             credentials,
             new ClusterHeaders(core(), url.toString()),
             timeoutNanos);
-    // An earlier release reads no card that is for nobody, and no node keeps that of a question.
-    LeaderInfo own = card(members().urls().get(members().self()));
-    HeartbeatMessage question = new HeartbeatMessage(asking, own, 0);
+    // Use this node's own index as the receiver's: release b189245 rejects a heartbeat without
+    // one, and no node keeps the leader info of a pre-vote.
+    LeaderInfo own = leaderInfo(members().urls().get(members().self()));
+    HeartbeatMessage probe = new HeartbeatMessage(preVote, own, 0);
     return new JoinProbe(
             loop,
             pool,
             () -> {
               ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
-              ReplicationFormat.writeHeartbeat(body, Formats.OURS.least(), question);
+              ReplicationFormat.writeHeartbeat(body, Formats.OURS.least(), probe);
               return body;
             },
             deadlineNanos)
         .await();
   }
 
-  private HttpUrl reached(HttpUrl url) {
+  private HttpUrl withRequiredTls(HttpUrl url) {
     return credentials.alwaysEncrypts() ? url.encrypted() : url;
   }
 
-  /** Tells the other node its index in the cluster. This node has an index, too, but no link. */
-  private LeaderInfo card(String url) {
+  /** The leader info for the node at this URL, with that node's index in the cluster. This node has an index, too, but no link. */
+  private LeaderInfo leaderInfo(String url) {
     Membership members = members();
     return new LeaderInfo(
         identity.id(),

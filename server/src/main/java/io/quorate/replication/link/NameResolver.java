@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 public final class NameResolver {
 
   private static final int THREADS = 4;
-  private static final int QUEUE = 1024;
+  private static final int QUEUE_CAPACITY = 1024;
 
   private final Executor executor;
   private final long timeoutNanos;
@@ -28,7 +28,7 @@ public final class NameResolver {
   /**
    * Starts no thread before one is needed.
    *
-   * @param timeoutNanos how long a look-up may take
+   * @param timeoutNanos how long a lookup may take
    */
   public NameResolver(long timeoutNanos) {
     this.timeoutNanos = timeoutNanos;
@@ -38,14 +38,14 @@ public final class NameResolver {
             THREADS,
             10,
             TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(QUEUE),
+            new LinkedBlockingQueue<>(QUEUE_CAPACITY),
             new DefaultThreadFactory("resolver", true));
     threads.allowCoreThreadTimeOut(true);
     this.executor = threads;
   }
 
   /**
-   * Fails if the name has no address or the look-up takes too long. IP addresses need no look-up.
+   * Fails if the name has no address or the lookup takes too long. IP addresses need no lookup.
    */
   public CompletionStage<InetAddress> resolve(String host) {
     if (NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)) {
@@ -54,8 +54,8 @@ public final class NameResolver {
     try {
       return CompletableFuture.supplyAsync(() -> lookUp(host), executor)
           .orTimeout(timeoutNanos, TimeUnit.NANOSECONDS);
-    } catch (RejectedExecutionException tooManyLookUps) {
-      return CompletableFuture.failedStage(tooManyLookUps);
+    } catch (RejectedExecutionException queueFull) {
+      return CompletableFuture.failedStage(queueFull);
     }
   }
 

@@ -13,9 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a follower's answers if they are plain: HTTP/1.1, a status that has a body, the body's
- * length once, in decimal digits, and no header about the body's encoding or the connection. An
- * answer that is not plain goes to Netty's own decoder, and so does all that follows on this
+ * A fast path that decodes a follower's responses if they are plain: HTTP/1.1, a status that has a body, the body's
+ * length once, in decimal digits, and no header about the body's encoding or the connection. A response that is not plain goes to Netty's own decoder, and so does all that follows on this
  * connection.
  *
  * <pre>
@@ -28,16 +27,16 @@ import org.jspecify.annotations.Nullable;
 final class PlainResponseDecoder extends ByteToMessageDecoder {
 
   /** A longer head is not plain. */
-  private static final int MOST_HEAD_BYTES = 4 << 10;
+  private static final int MAX_HEAD_BYTES = 4 << 10;
 
-  private static final AsciiString BEGINNING = AsciiString.cached("HTTP/1.1 ");
+  private static final AsciiString STATUS_LINE_PREFIX = AsciiString.cached("HTTP/1.1 ");
   private static final AsciiString CONTENT_LENGTH = AsciiString.cached("content-length");
   private static final AsciiString TRANSFER_ENCODING = AsciiString.cached("transfer-encoding");
   private static final AsciiString CONNECTION = AsciiString.cached("connection");
 
   private static final AsciiString CLUSTER = AsciiString.cached(ClusterHeader.NAME);
   private static final int STATUS_LINE_BYTES = 13;
-  private static final int MOST_LENGTH_DIGITS = 9;
+  private static final int MAX_LENGTH_DIGITS = 9;
   private static final int UNKNOWN = -1;
   private static final int NOT_PLAIN = -2;
 
@@ -63,7 +62,7 @@ final class PlainResponseDecoder extends ByteToMessageDecoder {
       }
       if (bodyBytes == NOT_PLAIN || bodyBytes > maxBodyBytes) {
         in.readerIndex(begin);
-        giveUp(context);
+        fallBack(context);
         return;
       }
     }
@@ -73,8 +72,8 @@ final class PlainResponseDecoder extends ByteToMessageDecoder {
     }
   }
 
-  /** Leaves the answer, of which nothing has been consumed, to Netty's decoder. */
-  private void giveUp(ChannelHandlerContext context) {
+  /** Leaves the response, of which nothing has been consumed, to Netty's decoder. */
+  private void fallBack(ChannelHandlerContext context) {
     context
         .pipeline()
         .addAfter(context.name(), null, new HttpObjectAggregator(maxBodyBytes))
@@ -90,7 +89,7 @@ final class PlainResponseDecoder extends ByteToMessageDecoder {
     }
     status = plainStatus(in);
     cluster = null;
-    int limit = Math.min(in.writerIndex(), in.readerIndex() + MOST_HEAD_BYTES);
+    int limit = Math.min(in.writerIndex(), in.readerIndex() + MAX_HEAD_BYTES);
     int line = status == NOT_PLAIN ? NOT_PLAIN : nextLine(in, in.readerIndex(), limit);
     while (line > 0) {
       int next = nextLine(in, line, limit);
@@ -116,14 +115,14 @@ final class PlainResponseDecoder extends ByteToMessageDecoder {
 
   private static int plainStatus(ByteBuf in) {
     int begin = in.readerIndex();
-    for (int i = 0; i < BEGINNING.length(); i++) {
-      if (in.getByte(begin + i) != BEGINNING.byteAt(i)) {
+    for (int i = 0; i < STATUS_LINE_PREFIX.length(); i++) {
+      if (in.getByte(begin + i) != STATUS_LINE_PREFIX.byteAt(i)) {
         return NOT_PLAIN;
       }
     }
-    int found = decimal(in, begin + BEGINNING.length(), begin + BEGINNING.length() + 3);
+    int found = decimal(in, begin + STATUS_LINE_PREFIX.length(), begin + STATUS_LINE_PREFIX.length() + 3);
     boolean hasBody = found >= 200 && found < 600 && found != 204 && found != 304;
-    return hasBody && in.getByte(begin + BEGINNING.length() + 3) == ' ' ? found : NOT_PLAIN;
+    return hasBody && in.getByte(begin + STATUS_LINE_PREFIX.length() + 3) == ' ' ? found : NOT_PLAIN;
   }
 
   /** Where the next line begins. This line must end in CRLF, and have no CR or LF elsewhere. */
@@ -147,7 +146,7 @@ final class PlainResponseDecoder extends ByteToMessageDecoder {
     while (value < end && in.getByte(value) == ' ') {
       value++;
     }
-    return end - value > MOST_LENGTH_DIGITS ? NOT_PLAIN : decimal(in, value, end);
+    return end - value > MAX_LENGTH_DIGITS ? NOT_PLAIN : decimal(in, value, end);
   }
 
   private static boolean isField(ByteBuf in, int begin, int end, AsciiString name) {

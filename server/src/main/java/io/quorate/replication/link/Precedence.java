@@ -6,33 +6,33 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Which followers new writes go to first. Under load, only as many get them at once as the writes
+ * Decides which followers new writes go to first. Under load, only as many get them at once as the writes
  * need for their quorum. The others get them in larger batches a little later, which costs every
- * node less. Those that answer fastest come first. One or two clients that wait for each write are
+ * node less. The followers that respond fastest come first. One or two clients that wait for each write are
  * no load: all followers race for their writes. Owned by the leader's loop.
  */
 public final class Precedence {
 
-  /** So many unconfirmed writes are a load. */
-  private static final int CROWD = 3;
+  /** The leader is under load from this many unconfirmed writes on. */
+  private static final int LOAD_THRESHOLD = 3;
 
-  /** For so long after the last crowd, the next one is expected. */
-  private static final long CROWDED_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+  /** How long the leader is considered under load after the threshold was last reached. */
+  private static final long LOAD_HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
-  /** What counts of the way to one follower. */
+  /** The state of one follower's lane that determines its priority. */
   interface Lane {
 
     /** Version of the newest write on its way to the follower. */
     long newestVersion();
 
-    /** Whether a batch that was sent before this time has no answer yet. */
+    /** Whether a batch that was sent before this time has no response yet. */
     boolean waitsSinceBefore(long nanos);
   }
 
-  /** The lanes of all followers, the first to send first. */
+  /** The lanes of all followers, highest priority first. */
   private final List<Lane> order = new ArrayList<>();
 
-  private long crowdedUntilNanos = System.nanoTime();
+  private long loadedUntilNanos = System.nanoTime();
 
   /** Puts a lane last: a new one, or one whose follower was lost. */
   void putLast(Lane lane) {
@@ -40,15 +40,15 @@ public final class Precedence {
     order.add(lane);
   }
 
-  /** Notes how many writes are unconfirmed now. */
+  /** Records how many writes are unconfirmed now. */
   void note(int unconfirmed, long nowNanos) {
-    if (unconfirmed >= CROWD) {
-      crowdedUntilNanos = nowNanos + CROWDED_NANOS;
+    if (unconfirmed >= LOAD_THRESHOLD) {
+      loadedUntilNanos = nowNanos + LOAD_HOLD_NANOS;
     }
   }
 
   boolean isCrowded(long nowNanos) {
-    return nowNanos - crowdedUntilNanos < 0;
+    return nowNanos - loadedUntilNanos < 0;
   }
 
   /**
@@ -59,8 +59,8 @@ public final class Precedence {
    */
   boolean isNeeded(Lane lane, int quorum) {
     int before = 0;
-    for (int place = 0; order.get(place) != lane && before < quorum; place++) {
-      if (order.get(place).newestVersion() >= lane.newestVersion()) {
+    for (int index = 0; order.get(index) != lane && before < quorum; index++) {
+      if (order.get(index).newestVersion() >= lane.newestVersion()) {
         before++;
       }
     }
@@ -68,16 +68,15 @@ public final class Precedence {
   }
 
   /**
-   * A lane's batch was answered: the lane takes the place of the first one that still waits for the
-   * answer to an earlier batch.
+   * Records the response to a batch. The lane swaps positions with the first lane that still awaits the response to an earlier batch.
    *
-   * @param sentNanos when the answered batch was sent
+   * @param sentNanos when the batch was sent
    */
   void answered(Lane lane, long sentNanos) {
     int own = order.indexOf(lane);
-    for (int place = 0; place < own; place++) {
-      if (order.get(place).waitsSinceBefore(sentNanos)) {
-        Collections.swap(order, place, own);
+    for (int index = 0; index < own; index++) {
+      if (order.get(index).waitsSinceBefore(sentNanos)) {
+        Collections.swap(order, index, own);
         return;
       }
     }

@@ -18,9 +18,9 @@ final class RequestHeads {
   private static final byte[] END = "\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
   /** A body up to this size is copied behind its head, and sent with it in one buffer. */
-  private static final int MOST_COPIED_BYTES = 16 << 10;
+  private static final int MAX_COPIED_BYTES = 16 << 10;
 
-  private static final int MOST_DIGITS = 10;
+  private static final int MAX_DIGITS = 10;
 
   /** Left out of appends, to keep their heads short. */
   private static final String FORMATS = Formats.FIELD + ": " + Formats.OURS + "\r\n";
@@ -30,18 +30,18 @@ final class RequestHeads {
   private final Supplier<String> fullCluster;
   private final Supplier<String> briefCluster;
 
-  /** The cluster header that the beginning of appends has. */
-  private String clusterOfAppends = "";
+  /** The cluster header in the cached prefix. */
+  private String cachedClusterHeader = "";
 
   /** The value of Authorization; empty for none. */
-  private String shown = "";
+  private String cachedAuthorization = "";
 
-  /** The beginning of an append's head; null before the first, and after a change. */
-  private byte @Nullable [] ofAppends;
+  /** An append's head up to the content length; null before the first, and after a change. */
+  private byte @Nullable [] cachedAppendPrefix;
 
   /**
-   * @param host of the follower, as the field of that name takes it
-   * @param authorization what this node shows now; empty if nothing
+   * @param host the value of the Host header
+   * @param authorization the current value of the Authorization header; empty for none
    * @param fullCluster the cluster header
    * @param briefCluster the same for appends
    */
@@ -61,20 +61,20 @@ final class RequestHeads {
    * released.
    */
   ByteBuf write(ByteBufAllocator allocator, String path, ByteBuf body) {
-    String present = authorization.get();
-    if (!present.equals(shown)) {
-      shown = present;
-      ofAppends = null;
+    String current = authorization.get();
+    if (!current.equals(cachedAuthorization)) {
+      cachedAuthorization = current;
+      cachedAppendPrefix = null;
     }
-    byte[] beginning =
+    byte[] prefix =
         path.equals(ReplicationFormat.APPEND)
-            ? appendBeginning()
-            : beginning(path, fullCluster.get());
+            ? appendPrefix()
+            : prefix(path, fullCluster.get());
     int bodyBytes = body.readableBytes();
     boolean copied = isCopied(body);
     ByteBuf out =
-        allocator.buffer(beginning.length + MOST_DIGITS + END.length + (copied ? bodyBytes : 0));
-    out.writeBytes(beginning);
+        allocator.buffer(prefix.length + MAX_DIGITS + END.length + (copied ? bodyBytes : 0));
+    out.writeBytes(prefix);
     writeDecimal(out, bodyBytes);
     out.writeBytes(END);
     if (copied) {
@@ -86,28 +86,28 @@ final class RequestHeads {
 
   /** Whether {@link #write} copies the body, too. */
   static boolean isCopied(ByteBuf body) {
-    return body.readableBytes() <= MOST_COPIED_BYTES;
+    return body.readableBytes() <= MAX_COPIED_BYTES;
   }
 
-  private byte[] appendBeginning() {
+  private byte[] appendPrefix() {
     String header = briefCluster.get();
-    byte[] beginning = ofAppends;
-    if (beginning == null || !header.equals(clusterOfAppends)) {
-      beginning = beginning(ReplicationFormat.APPEND, header);
-      ofAppends = beginning;
-      clusterOfAppends = header;
+    byte[] prefix = cachedAppendPrefix;
+    if (prefix == null || !header.equals(cachedClusterHeader)) {
+      prefix = prefix(ReplicationFormat.APPEND, header);
+      cachedAppendPrefix = prefix;
+      cachedClusterHeader = header;
     }
-    return beginning;
+    return prefix;
   }
 
-  private byte[] beginning(String path, String clusterHeader) {
+  private byte[] prefix(String path, String clusterHeader) {
     String text =
         "POST /v1/replication/"
             + path
             + " HTTP/1.1\r\nhost: "
             + host
             + "\r\ncontent-type: application/octet-stream\r\n"
-            + (shown.isEmpty() ? "" : "authorization: " + shown + "\r\n")
+            + (cachedAuthorization.isEmpty() ? "" : "authorization: " + cachedAuthorization + "\r\n")
             + (path.equals(ReplicationFormat.APPEND) ? "" : FORMATS)
             + ClusterHeader.NAME
             + ": "

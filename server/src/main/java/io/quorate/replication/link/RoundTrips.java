@@ -12,8 +12,7 @@ import org.HdrHistogram.Histogram;
  * ways, the follower, and the wait for this loop. It excludes the injected delay and the wait for a
  * free connection, both of which end before the batch is handed to the socket.
  *
- * <p>A batch counts once, however many writes are in it, when the follower replies, whatever the
- * reply says. A batch does not count if its reply is lost, comes too late, or comes before the
+ * <p>A batch counts once, however many writes are in it, when the follower replies, whatever the verdict. A batch does not count if its reply is lost, comes too late, or comes before the
  * whole batch is sent. Only a leader sends batches, and each leadership has links of its own, so
  * all counts belong to one leadership.
  *

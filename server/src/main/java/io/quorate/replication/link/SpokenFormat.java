@@ -12,10 +12,10 @@ import io.quorate.replication.format.ReplyFormat.SentReply;
  */
 public final class SpokenFormat {
 
-  /** Format of the next message. Invariant: one that this release speaks. */
+  /** Format of the next message. Invariant: one that this release supports. */
   private int next = Formats.OURS.least();
 
-  /** The newest format that both spoke at the follower's last reply. */
+  /** The newest format that both nodes supported at the follower's last reply. */
   private int understood = Formats.OURS.least();
 
   /** The follower's last reply. */
@@ -26,10 +26,9 @@ public final class SpokenFormat {
   }
 
   /**
-   * The format of a message that says which nodes count. An earlier one leaves that out once nodes
-   * have come or gone, and its reader would count as on the first day.
+   * The format for a message that includes the voter configuration. Older formats omit the configuration, so after a membership change the receiver would assume the initial voters.
    *
-   * @param membersEpoch epoch since which these nodes count; 0 for those with which a cluster began
+   * @param membersEpoch epoch of the voter configuration; 0 for the initial one
    */
   int next(long membersEpoch) {
     return membersEpoch == 0 ? next : Math.max(next, Formats.LEAST_WITH_VOTES);
@@ -45,20 +44,20 @@ public final class SpokenFormat {
   }
 
   /**
-   * Reads an answer, and learns from it what the follower speaks.
+   * Decodes a response, and adopts the follower's format from it.
    *
-   * @throws CorruptedFrameException if it is not a reply. A follower that was upgraded or
+   * @throws CorruptedFrameException if the body is not a reply. A follower that was upgraded or
    *     downgraded meanwhile gets the next message in another format; {@link
    *     Formats.NothingInCommonException} if there is no common one
    */
-  public SentReply read(int status, ByteBuf answer) {
+  public SentReply read(int status, ByteBuf body) {
     if (status == Formats.NOT_SPOKEN) {
-      next = agree(Formats.read(answer));
-      throw new CorruptedFrameException("the follower now speaks format " + next);
+      next = agree(Formats.read(body));
+      throw new CorruptedFrameException("the follower now uses format " + next);
     }
     try {
-      int format = answer.isReadable() ? answer.getUnsignedByte(answer.readerIndex()) : 0;
-      last = ReplyFormat.read(answer, last);
+      int format = body.isReadable() ? body.getUnsignedByte(body.readerIndex()) : 0;
+      last = ReplyFormat.read(body, last);
       next = format;
       understood = format;
       return last;

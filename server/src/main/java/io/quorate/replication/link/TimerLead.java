@@ -5,8 +5,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * How much earlier than its due time a link's timer is set, learnt from how late its timers fire:
  * the kernel takes some time to wake a thread, most of all on a machine that had gone idle. A loop
- * that wakes early spins until the due time, so the lead has two bounds: a maximum length, and a
- * share of a processor's time.
+ * that wakes early spins until the due time, so the lead has two bounds: a maximum length, and a share of one core's CPU time.
  *
  * <p>The lead follows a quantile of the lateness by stochastic approximation (Robbins and Monro,
  * 1951): up by a fraction of a fixed step after each timer that was later than the lead, down by
@@ -18,10 +17,10 @@ final class TimerLead {
 
   static final long MAX_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
-  /** At most one part in this many of a processor's time may be spent spinning. */
+  /** At most one part in this many of one core's CPU time may be spent spinning. */
   static final int AWAKE_SHARE = 50;
 
-  /** Most spinning time that a quiet period can save up. */
+  /** The maximum spin budget that can accumulate in a quiet period. */
   static final long MAX_SAVED_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   /** Share of the timers that should fire before the lead is over. */
@@ -33,35 +32,35 @@ final class TimerLead {
   private double latenessNanos;
 
   /** Time that may still be spent spinning; one wait may overdraw it. */
-  private long savedNanos = MAX_SAVED_NANOS;
+  private long budgetNanos = MAX_SAVED_NANOS;
 
-  private long savedAtNanos;
+  private long refilledAtNanos;
 
   TimerLead(long nowNanos) {
-    savedAtNanos = nowNanos;
+    refilledAtNanos = nowNanos;
   }
 
   /** How much earlier to set a timer now: 0 to {@link #MAX_NANOS}. */
   long nanos(long nowNanos) {
-    save(nowNanos);
-    return savedNanos > 0 ? (long) latenessNanos : 0;
+    refill(nowNanos);
+    return budgetNanos > 0 ? (long) latenessNanos : 0;
   }
 
   /**
    * A timer fired.
    *
    * @param lateNanos how long after the moment that it was set for
-   * @param awakeNanos time left until the write is due; 0 or less if it is due already
+   * @param spinNanos time left until the write is due; 0 or less if it is due already
    */
-  void fired(long lateNanos, long awakeNanos) {
+  void fired(long lateNanos, long spinNanos) {
     double step = lateNanos > latenessNanos ? QUANTILE : QUANTILE - 1;
     latenessNanos = Math.min(Math.max(latenessNanos + step * STEP_NANOS, 0), (double) MAX_NANOS);
-    savedNanos -= Math.max(awakeNanos, 0);
+    budgetNanos -= Math.max(spinNanos, 0);
   }
 
-  private void save(long nowNanos) {
-    long earned = (nowNanos - savedAtNanos) / AWAKE_SHARE;
-    savedAtNanos += earned * AWAKE_SHARE;
-    savedNanos = Math.min(savedNanos + earned, MAX_SAVED_NANOS);
+  private void refill(long nowNanos) {
+    long earned = (nowNanos - refilledAtNanos) / AWAKE_SHARE;
+    refilledAtNanos += earned * AWAKE_SHARE;
+    budgetNanos = Math.min(budgetNanos + earned, MAX_SAVED_NANOS);
   }
 }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who decides whether nodes elect a new leader by themselves. */
+/** How a node determines whether failover is automatic. */
 final class FailoverTest {
 
   private final List<Boolean> stored = new ArrayList<>();
@@ -14,7 +14,7 @@ final class FailoverTest {
   @Test
   void clusterOfAnEarlierReleaseWaitsForAnOperator() {
     Failover node = Failover.learned(null, stored::add);
-    node.learn(null); // its leader does not know either
+    node.learn(null); // its leader has no setting either
     node.learnFirst(null);
     assertThat(node.isAutomatic()).isFalse();
     assertThat(node.known()).isNull();
@@ -22,7 +22,7 @@ final class FailoverTest {
   }
 
   @Test
-  void nodeDoesAsItsLeaderSaysAndKeepsThat() {
+  void nodeAdoptsAndPersistsItsLeadersSetting() {
     Failover node = Failover.learned(null, stored::add);
     node.learn(true);
     node.learn(null); // a heartbeat without fields changes nothing
@@ -33,7 +33,7 @@ final class FailoverTest {
   }
 
   @Test
-  void nodeThatLostItsDiskLearnsFromAnyOther() {
+  void nodeThatLostItsDiskAdoptsAnyPeersSetting() {
     Failover emptied = Failover.learned(null, stored::add);
     emptied.learnFirst(true);
     emptied.learnFirst(false);
@@ -42,7 +42,7 @@ final class FailoverTest {
   }
 
   @Test
-  void configuredNodeDoesAsItIsTold() {
+  void configuredNodeKeepsItsOwnSetting() {
     Failover node = Failover.configured(false);
     node.learn(true);
     node.learnFirst(true);

@@ -73,7 +73,7 @@ class HttpUrlTest {
   }
 
   @Test
-  void hostFieldHasThePortButNoZone() {
+  void hostHeaderHasThePortButNoZone() {
     assertThat(HttpUrl.parse("http://[fe80::2%eth0]:8080").map(HttpUrl::hostField))
         .contains("[fe80::2]:8080");
     assertThat(HttpUrl.parse("http://node").map(HttpUrl::hostField)).contains("node:80");
@@ -94,7 +94,7 @@ class HttpUrlTest {
     "http://n0:81, http://n0, false",
     "http://n0/a, http://n0/A, false",
   })
-  void urlsThatLeadToTheSamePlaceAreEqual(String one, String other, boolean same) {
+  void urlsOfTheSameEndpointAreEqual(String one, String other, boolean same) {
     HttpUrl url = HttpUrl.parse(one).orElseThrow();
     assertThat(url.equals(HttpUrl.parse(other).orElseThrow())).isEqualTo(same);
     assertThat(url.isSpelled(other)).isEqualTo(same);

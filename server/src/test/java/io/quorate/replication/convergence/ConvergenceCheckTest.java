@@ -69,7 +69,7 @@ class ConvergenceCheckTest {
     nodes.followers.get(1).reachable = false;
     Convergence result = check();
     assertThat(result.converged()).isNull();
-    assertThat(result.reason()).contains("f1").contains("out of reach");
+    assertThat(result.reason()).contains("f1").contains("unreachable");
   }
 
   @Test
@@ -83,7 +83,7 @@ class ConvergenceCheckTest {
 
   @Test
   void ongoingWritesMakeTheCheckInconclusive() {
-    nodes.moving = true;
+    nodes.writing = true;
     Convergence result = check();
     assertThat(result.converged()).isNull();
     assertThat(result.reason()).contains("writes are still in progress");
@@ -110,15 +110,15 @@ class ConvergenceCheckTest {
   }
 
   /**
-   * The check asks for the leader's state before it compares, after the digests, and at the end.
+   * The check reads the leader's state before it compares, after the digests, and at the end.
    */
   @ParameterizedTest
   @CsvSource({"0, true", "1, true", "2, true", "0, false", "1, false", "2, false"})
-  void endOfTheLeadershipMakesTheCheckInconclusive(int standings, boolean holdTheSame) {
+  void endOfTheLeadershipMakesTheCheckInconclusive(int reads, boolean holdTheSame) {
     if (!holdTheSame) {
       nodes.followers.get(1).hold("k", new Revision(1, 4), "other");
     }
-    nodes.standingsUntilTheEnd = standings;
+    nodes.readsWhileLeading = reads;
     Convergence result = check();
     assertThat(result.converged()).isNull();
     assertThat(result.reason()).isEqualTo("the leadership of epoch 1 has ended");
@@ -147,8 +147,8 @@ class ConvergenceCheckTest {
       hold("l", new Revision(1, 5), "value");
     }
 
-    void hold(String key, Revision token, String hash) {
-      held.put(Key.of(key), new Held(token, hash));
+    void hold(String key, Revision revision, String hash) {
+      held.put(Key.of(key), new Held(revision, hash));
     }
 
     BucketSums sums(long last) {
@@ -171,19 +171,19 @@ class ConvergenceCheckTest {
   private static final class FakeNodes implements ConvergenceCheck.Nodes {
     final FakeNode leader = new FakeNode();
     final List<FakeNode> followers = List.of(new FakeNode(), new FakeNode());
-    boolean moving;
+    boolean writing;
 
-    /** How many more times it is shown as the leader. */
-    int standingsUntilTheEnd = Integer.MAX_VALUE;
+    /** How many more times the node is reported as the leader. */
+    int readsWhileLeading = Integer.MAX_VALUE;
 
     private long version = VERSION;
 
     @Override
     public ConvergenceCheck.Standing standing() {
-      version += moving ? 1 : 0;
+      version += writing ? 1 : 0;
       return new ConvergenceCheck.Standing(
           "leader",
-          standingsUntilTheEnd-- > 0,
+          readsWhileLeading-- > 0,
           1,
           version,
           List.of(

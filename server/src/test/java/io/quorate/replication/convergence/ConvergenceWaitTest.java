@@ -18,7 +18,7 @@ class ConvergenceWaitTest {
   private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final DefaultEventLoop loop = new DefaultEventLoop();
-  private final AtomicInteger looks = new AtomicInteger();
+  private final AtomicInteger polls = new AtomicInteger();
   private final AtomicInteger comparisons = new AtomicInteger();
 
   @AfterEach
@@ -30,7 +30,7 @@ class ConvergenceWaitTest {
   void comparisonStartsOnceTheFollowersHaveCaughtUp() {
     Convergence found = await(LONG_NANOS, 3, true);
     assertThat(found.converged()).isTrue();
-    assertThat(looks.get()).isEqualTo(3);
+    assertThat(polls.get()).isEqualTo(3);
     assertThat(comparisons.get()).isEqualTo(1);
   }
 
@@ -51,7 +51,7 @@ class ConvergenceWaitTest {
     ConvergenceWait wait =
         new ConvergenceWait(
             loop,
-            () -> standing(true, true),
+            () -> clusterState(true, true),
             () -> CompletableFuture.failedFuture(new IllegalStateException("planted")),
             System.nanoTime() + LONG_NANOS);
     assertThatThrownBy(() -> wait.start().toCompletableFuture().get(10, TimeUnit.SECONDS))
@@ -63,18 +63,18 @@ class ConvergenceWaitTest {
     ConvergenceWait wait =
         new ConvergenceWait(
             loop,
-            () -> standing(looks.incrementAndGet() < 3, false),
+            () -> clusterState(polls.incrementAndGet() < 3, false),
             () -> CompletableFuture.completedFuture(found(comparisons.incrementAndGet() > 0)),
             System.nanoTime() + LONG_NANOS);
     Convergence found = wait.start().toCompletableFuture().orTimeout(10, TimeUnit.SECONDS).join();
     assertThat(found.converged()).isNull();
     assertThat(found.reason()).contains("epoch 1 has ended");
-    assertThat(looks.get()).isEqualTo(3);
+    assertThat(polls.get()).isEqualTo(3);
     assertThat(comparisons.get()).isZero();
   }
 
   @Test
-  void failedLookAtTheNodesFailsTheWait() {
+  void failedPollFailsTheWait() {
     ConvergenceWait wait =
         new ConvergenceWait(
             loop,
@@ -87,17 +87,17 @@ class ConvergenceWaitTest {
         .hasMessageContaining("planted");
   }
 
-  private Convergence await(long timeoutNanos, int levelAtLook, @Nullable Boolean... results) {
+  private Convergence await(long timeoutNanos, int caughtUpAtPoll, @Nullable Boolean... results) {
     ConvergenceWait wait =
         new ConvergenceWait(
             loop,
-            () -> standing(true, looks.incrementAndGet() >= levelAtLook),
+            () -> clusterState(true, polls.incrementAndGet() >= caughtUpAtPoll),
             () -> CompletableFuture.completedFuture(found(results[comparisons.getAndIncrement()])),
             System.nanoTime() + timeoutNanos);
     return wait.start().toCompletableFuture().orTimeout(10, TimeUnit.SECONDS).join();
   }
 
-  private static ConvergenceCheck.Standing standing(boolean leading, boolean caughtUp) {
+  private static ConvergenceCheck.Standing clusterState(boolean leading, boolean caughtUp) {
     return new ConvergenceCheck.Standing(
         "leader",
         leading,

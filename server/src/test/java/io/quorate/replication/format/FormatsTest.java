@@ -36,7 +36,7 @@ final class FormatsTest {
 
   private static final SentReply REPLY =
       ReplyFormatTest.reply(Reply.Verdict.LEASED, false, true, ReplyFormatTest.ACKNOWLEDGED);
-  private static final Consumer<ByteBuf> NEWS =
+  private static final Consumer<ByteBuf> UNKNOWN_FIELD =
       out -> Fields.write(out, 255, value -> value.writeLong(7));
 
   /** One message of each kind, in hexadecimal. */
@@ -70,7 +70,7 @@ final class FormatsTest {
     return out;
   }
 
-  /** The same messages as the first release wrote them. */
+  /** The same messages as release b189245 wrote them. */
   private static Map<String, String> released() throws IOException {
     try (InputStream file = FormatsTest.class.getResourceAsStream("messages-of-format-6.txt")) {
       byte[] bytes = Objects.requireNonNull(file).readAllBytes();
@@ -84,7 +84,7 @@ final class FormatsTest {
   }
 
   @Test
-  void messagesOfFormat6MatchTheFirstReleaseByteForByte() throws IOException {
+  void messagesOfFormat6MatchTheReleasedBytes() throws IOException {
     assertThat(messages(6)).isEqualTo(released());
   }
 
@@ -100,24 +100,24 @@ final class FormatsTest {
   @Test
   void unknownFieldIsSkipped() {
     ByteBuf heartbeat = written(out -> ReplicationFormat.writeHeartbeat(out, 7, HEARTBEAT));
-    NEWS.andThen(NEWS).accept(heartbeat);
+    UNKNOWN_FIELD.andThen(UNKNOWN_FIELD).accept(heartbeat);
     assertThat(ReplicationFormat.readHeartbeat(heartbeat)).isEqualTo(HEARTBEAT);
     ByteBuf reply = written(out -> ReplyFormat.write(out, 7, REPLY));
-    NEWS.accept(reply);
+    UNKNOWN_FIELD.accept(reply);
     assertThat(ReplyFormat.read(reply, ReplyFormat.NONE)).isEqualTo(REPLY);
   }
 
   @Test
   void messageOfFormat6HasNoFields() {
     ByteBuf heartbeat = written(out -> ReplicationFormat.writeHeartbeat(out, 6, HEARTBEAT));
-    NEWS.accept(heartbeat);
+    UNKNOWN_FIELD.accept(heartbeat);
     assertThatThrownBy(() -> ReplicationFormat.readHeartbeat(heartbeat))
         .isInstanceOf(CorruptedFrameException.class);
   }
 
   @Test
   void truncatedFieldIsRefused() {
-    ByteBuf field = written(NEWS);
+    ByteBuf field = written(UNKNOWN_FIELD);
     for (int length = 1; length < field.readableBytes(); length++) {
       ByteBuf cut = field.copy(0, length);
       assertThatThrownBy(() -> Fields.read(cut, 7, (tag, value) -> {}))
@@ -139,39 +139,39 @@ final class FormatsTest {
   }
 
   @Test
-  void leaderUsesTheFormatOfTheFollowersAnswer() {
-    SpokenFormat spoken = new SpokenFormat();
-    assertThat(spoken.next()).isEqualTo(6);
-    spoken.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)));
-    assertThat(spoken.next()).isEqualTo(7);
-    spoken.read(200, written(out -> ReplyFormat.write(out, 6, REPLY)));
-    assertThat(spoken.next()).isEqualTo(6);
+  void leaderUsesTheFormatOfTheFollowersResponse() {
+    SpokenFormat negotiator = new SpokenFormat();
+    assertThat(negotiator.next()).isEqualTo(6);
+    negotiator.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)));
+    assertThat(negotiator.next()).isEqualTo(7);
+    negotiator.read(200, written(out -> ReplyFormat.write(out, 6, REPLY)));
+    assertThat(negotiator.next()).isEqualTo(6);
   }
 
   @Test
   void leaderReturnsToTheOldestFormatAfterADowngrade() {
-    SpokenFormat spoken = new SpokenFormat();
-    spoken.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)));
+    SpokenFormat negotiator = new SpokenFormat();
+    negotiator.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)));
     ByteBuf refusal = Unpooled.copiedBuffer("{\"status\":400}", StandardCharsets.US_ASCII);
-    assertThatThrownBy(() -> spoken.read(400, refusal)).isInstanceOf(CorruptedFrameException.class);
-    assertThat(spoken.next()).isEqualTo(6);
+    assertThatThrownBy(() -> negotiator.read(400, refusal)).isInstanceOf(CorruptedFrameException.class);
+    assertThat(negotiator.next()).isEqualTo(6);
   }
 
   @Test
   void leaderStartsWithTheOldestFormatAfterALostConnection() {
-    SpokenFormat spoken = new SpokenFormat();
-    spoken.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)));
-    spoken.startOver();
-    assertThat(spoken.next()).isEqualTo(6);
-    assertThat(spoken.understood()).isEqualTo(7);
+    SpokenFormat negotiator = new SpokenFormat();
+    negotiator.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)));
+    negotiator.startOver();
+    assertThat(negotiator.next()).isEqualTo(6);
+    assertThat(negotiator.understood()).isEqualTo(7);
   }
 
   @Test
   void leaderUsesANewerFormatIfTheFollowerRefusesTheOldest() {
-    SpokenFormat spoken = new SpokenFormat();
+    SpokenFormat negotiator = new SpokenFormat();
     ByteBuf refusal = written(new Formats(7, 8)::write);
-    assertThatThrownBy(() -> spoken.read(Formats.NOT_SPOKEN, refusal))
+    assertThatThrownBy(() -> negotiator.read(Formats.NOT_SPOKEN, refusal))
         .isInstanceOf(CorruptedFrameException.class);
-    assertThat(spoken.next()).isEqualTo(8);
+    assertThat(negotiator.next()).isEqualTo(8);
   }
 }

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What nodes tell each other besides the core's messages. */
+/** The optional fields that accompany the core's messages. */
 final class PeerFieldsTest {
 
-  private static final PeerFields SILENT =
+  private static final PeerFields EMPTY =
       new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, null, null);
 
-  private static final JointConfig VOTES = new JointConfig(9, -1, Long.MIN_VALUE, 63, 0);
+  private static final JointConfig CONFIG = new JointConfig(9, -1, Long.MIN_VALUE, 63, 0);
 
   private static final Membership MEMBERS =
       new Membership(List.of("http://a", "http://b:1"), 1, 3, 100, 1000)
@@ -38,25 +38,25 @@ final class PeerFieldsTest {
             new PeerFields(1_800_000_000_000L, true, 0, false, null, null),
             new PeerFields(-1, false, 63, true, null, null),
             new PeerFields(7, null, LeaderInfo.NOT_TOLD, false, null, null),
-            new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, VOTES, null),
+            new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, CONFIG, null),
             new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, null, MEMBERS),
             new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, null, MEMBERS.seenBy("http://c")),
-            new PeerFields(7, true, 2, true, VOTES, MEMBERS),
-            SILENT)) {
+            new PeerFields(7, true, 2, true, CONFIG, MEMBERS),
+            EMPTY)) {
       assertThat(PeerFields.read(written(fields, 7), 7)).isEqualTo(fields);
     }
   }
 
   @Test
-  void whatIsNotKnownIsLeftOut() {
-    assertThat(written(SILENT, 7).isReadable()).isFalse();
+  void unsetFieldsAreOmitted() {
+    assertThat(written(EMPTY, 7).isReadable()).isFalse();
   }
 
   @Test
   void earlierFormatHasNoFields() {
-    ByteBuf out = written(new PeerFields(1, true, 0, false, VOTES, MEMBERS), 6);
+    ByteBuf out = written(new PeerFields(1, true, 0, false, CONFIG, MEMBERS), 6);
     assertThat(out.isReadable()).isFalse();
-    assertThat(PeerFields.read(out, 6)).isEqualTo(SILENT);
+    assertThat(PeerFields.read(out, 6)).isEqualTo(EMPTY);
   }
 
   @Test
@@ -79,19 +79,19 @@ final class PeerFieldsTest {
   }
 
   @Test
-  void incompleteVotesAndMembersAreRefused() {
+  void incompleteConfigAndMembersAreRefused() {
     for (PeerFields fields :
         List.of(
-            new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, VOTES, null),
+            new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, CONFIG, null),
             new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, null, MEMBERS))) {
       ByteBuf field = written(fields, 8);
       int tag = field.readUnsignedByte();
-      ByteBuf whole = field.readSlice(field.readUnsignedShort());
-      for (int length = 0; length <= whole.readableBytes() + 1; length++) {
-        ByteBuf value = whole.copy().writeByte(0).slice(0, length);
+      ByteBuf complete = field.readSlice(field.readUnsignedShort());
+      for (int length = 0; length <= complete.readableBytes() + 1; length++) {
+        ByteBuf value = complete.copy().writeByte(0).slice(0, length);
         ByteBuf out = Unpooled.buffer();
         Fields.write(out, tag, to -> to.writeBytes(value));
-        if (length == whole.readableBytes()) {
+        if (length == complete.readableBytes()) {
           assertThat(PeerFields.read(out, 8)).isEqualTo(fields);
         } else {
           assertThatThrownBy(() -> PeerFields.read(out, 8))

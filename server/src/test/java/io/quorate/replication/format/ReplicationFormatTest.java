@@ -80,7 +80,7 @@ public class ReplicationFormatTest {
           0);
   static final VoteRequest GRANT = new VoteRequest(LEADERSHIP, EARLIER, true, 2, 900, 3);
   static final Pull PULL = new Pull(LEADERSHIP, PROCESS, 5, 6, 38);
-  private static final EpochState REIGN =
+  private static final EpochState EPOCH_STATE =
       new EpochState(
           LEADERSHIP,
           39,
@@ -89,7 +89,7 @@ public class ReplicationFormatTest {
           List.of(
               new EpochState.Ancestor(EARLIER, 38),
               new EpochState.Ancestor(new Leadership(1, 9), 20)));
-  static final SnapshotHead HEAD = new SnapshotHead(LEADERSHIP, 5, 41, 38, 12, REIGN);
+  static final SnapshotHead HEAD = new SnapshotHead(LEADERSHIP, 5, 41, 38, 12, EPOCH_STATE);
 
   @Test
   void heartbeatIsReadAsItWasWritten() {
@@ -100,8 +100,8 @@ public class ReplicationFormatTest {
   void flagsAndFieldsOfAHeartbeatAreNotMixedUp() {
     Heartbeat unclean =
         new Heartbeat(LEADERSHIP, ProcessIdentity.NONE, 39, false, true, 42, 40, 12, 0, 2, 7);
-    LeaderInfo card = new LeaderInfo("l", "http://l", HEARTBEAT.card().members(), true, 0, true);
-    HeartbeatMessage message = new HeartbeatMessage(unclean, card, 1_800_000_000_000L);
+    LeaderInfo leaderInfo = new LeaderInfo("l", "http://l", HEARTBEAT.card().members(), true, 0, true);
+    HeartbeatMessage message = new HeartbeatMessage(unclean, leaderInfo, 1_800_000_000_000L);
     assertThat(ReplicationFormat.readHeartbeat(heartbeat(message))).isEqualTo(message);
   }
 
@@ -129,25 +129,25 @@ public class ReplicationFormatTest {
   }
 
   private static HeartbeatMessage heartbeatTo(Membership members) {
-    LeaderInfo card = new LeaderInfo("l", "http://l", members, true, 0, true);
-    return new HeartbeatMessage(HEARTBEAT.heartbeat(), card, 7);
+    LeaderInfo leaderInfo = new LeaderInfo("l", "http://l", members, true, 0, true);
+    return new HeartbeatMessage(HEARTBEAT.heartbeat(), leaderInfo, 7);
   }
 
   @Test
-  void heartbeatTellsWhichNodesCountAndWhoWasRemoved() {
+  void heartbeatIncludesTheVotersAndWhoWasRemoved() {
     Membership members = HEARTBEAT.card().members();
-    for (Membership told :
+    for (Membership sent :
         List.of(
             members.withLearner("http://new:1", 1).at(9),
             members.without(1).at(9),
             members.without(1).at(9).settled().seenBy("http://f:1"))) {
-      assertThat(ReplicationFormat.readHeartbeat(heartbeat(heartbeatTo(told))))
-          .isEqualTo(heartbeatTo(told));
+      assertThat(ReplicationFormat.readHeartbeat(heartbeat(heartbeatTo(sent))))
+          .isEqualTo(heartbeatTo(sent));
     }
   }
 
   @Test
-  void heartbeatOfTheFirstNodesHasNoVotes() {
+  void heartbeatOfTheInitialMembershipHasNoConfigField() {
     HeartbeatMessage first = heartbeatTo(HEARTBEAT.card().members());
     HeartbeatMessage changed = heartbeatTo(HEARTBEAT.card().members().at(9));
     assertThat(heartbeat(changed).readableBytes() - heartbeat(first).readableBytes())
@@ -177,11 +177,11 @@ public class ReplicationFormatTest {
 
   @Test
   void appendThatSplitsABatchIsRefused() {
-    for (List<Mutation> parted : List.of(MUTATIONS.subList(0, 4), List.of(MUTATIONS.get(3)))) {
+    for (List<Mutation> split : List.of(MUTATIONS.subList(0, 4), List.of(MUTATIONS.get(3)))) {
       ByteBuf body = Unpooled.buffer();
       ReplicationFormat.writeAppendHead(
-          body, FORMAT, new Append(LEADERSHIP, PROCESS, 40, 12, parted));
-      Bytes.writeMutations(body, parted);
+          body, FORMAT, new Append(LEADERSHIP, PROCESS, 40, 12, split));
+      Bytes.writeMutations(body, split);
       assertThatThrownBy(() -> ReplicationFormat.readAppend(body))
           .isInstanceOf(CorruptedFrameException.class);
     }
@@ -206,7 +206,7 @@ public class ReplicationFormatTest {
   }
 
   @Test
-  void epochStateWithTheMostAncestorsIsReadAsItWasWritten() {
+  void epochStateWithTheMaximumOfAncestorsIsReadAsItWasWritten() {
     SnapshotHead head = headWithAncestors(EpochState.MOST_ANCESTORS);
     assertThat(ReplicationFormat.readSnapshot(snapshot(head)).head()).isEqualTo(head);
   }
@@ -226,18 +226,18 @@ public class ReplicationFormatTest {
   }
 
   @Test
-  void grantIsReadAsItWasWritten() {
-    assertThat(ReplicationFormat.readVoteRequest(grant())).isEqualTo(GRANT);
+  void voteRequestIsReadAsItWasWritten() {
+    assertThat(ReplicationFormat.readVoteRequest(voteRequest())).isEqualTo(GRANT);
   }
 
   @ParameterizedTest
   @CsvSource({"6, 0", "7, 0", "8, 77"})
-  void candidateTellsSinceFormat8WhichNodesItKnows(int format, long told) {
+  void voteRequestIncludesTheMembershipEpochSinceFormat8(int format, long membersEpoch) {
     VoteRequest request = new VoteRequest(LEADERSHIP, EARLIER, true, 2, 900, 77);
     assertThat(
             ReplicationFormat.readVoteRequest(
                 written(out -> ReplicationFormat.writeVoteRequest(out, format, request))))
-        .isEqualTo(new VoteRequest(LEADERSHIP, EARLIER, true, 2, 900, told));
+        .isEqualTo(new VoteRequest(LEADERSHIP, EARLIER, true, 2, 900, membersEpoch));
   }
 
   @Test
@@ -274,7 +274,7 @@ public class ReplicationFormatTest {
         heartbeat(HEARTBEAT), ReplicationFormat::readHeartbeat,
         append(), ReplicationFormat::readAppend,
         snapshot(HEAD), ReplicationFormat::readSnapshot,
-        grant(), ReplicationFormat::readVoteRequest,
+        voteRequest(), ReplicationFormat::readVoteRequest,
         pull(), ReplicationFormat::readPull,
         invite(), ReplicationFormat::readInvite);
   }
@@ -302,7 +302,7 @@ public class ReplicationFormatTest {
     return written(out -> ReplicationFormat.writeSnapshot(out, FORMAT, chunk));
   }
 
-  private static ByteBuf grant() {
+  private static ByteBuf voteRequest() {
     return written(out -> ReplicationFormat.writeVoteRequest(out, FORMAT, GRANT));
   }
 

@@ -24,10 +24,10 @@ final class ReplyFormatTest {
 
   private static final ProcessIdentity PROCESS = new ProcessIdentity(0x1234_5678_9abc_def0L, -2);
   private static final Leadership ENTERED = new Leadership(3, -7);
-  private static final Leadership GRANTED = new Leadership(5, Long.MAX_VALUE);
+  private static final Leadership VOTED_FOR = new Leadership(5, Long.MAX_VALUE);
   static final VersionRanges ACKNOWLEDGED = new VersionRanges().add(42).add(7, 9).add(41);
 
-  /** The verdict's place in the bytes. */
+  /** The verdict's offset in the bytes. */
   private static final int VERDICT = 1;
 
   static SentReply reply(
@@ -37,7 +37,7 @@ final class ReplyFormatTest {
             verdict,
             PROCESS,
             ENTERED,
-            GRANTED,
+            VOTED_FOR,
             40,
             42,
             complete,
@@ -88,14 +88,14 @@ final class ReplyFormatTest {
   }
 
   @Test
-  void nodesThatTheReceiverHasMissedAreReadAsTheyWereWritten() {
+  void missedMembershipIsReadAsItWasWritten() {
     Membership members =
         new Membership(List.of("http://a", "http://b:1"), 0, 1, 5, 9)
             .withLearner("http://c", JointConfig.NOBODY)
             .at(9);
     SentReply plain = reply(Reply.Verdict.ACCEPTED, true, false, ACKNOWLEDGED);
-    for (Membership told : List.of(members, members.seenBy(JointConfig.NOBODY))) {
-      SentReply reply = new SentReply(plain.reply().with(told), "f1");
+    for (Membership sent : List.of(members, members.seenBy(JointConfig.NOBODY))) {
+      SentReply reply = new SentReply(plain.reply().with(sent), "f1");
       assertThat(read(written(reply))).isEqualTo(reply);
       ByteBuf earlier = Unpooled.buffer();
       ReplyFormat.write(earlier, 6, reply);
@@ -105,7 +105,7 @@ final class ReplyFormatTest {
 
   @ParameterizedTest
   @CsvSource({"6, OTHER_LEADERSHIP", "7, OTHER_LEADERSHIP", "8, OTHER_MEMBERS"})
-  void earlierReleaseIsRefusedInWordsThatItKnows(int format, Reply.Verdict understood) {
+  void earlierFormatGetsAVerdictThatItSupports(int format, Reply.Verdict understood) {
     ByteBuf body = Unpooled.buffer();
     ReplyFormat.write(body, format, reply(Reply.Verdict.OTHER_MEMBERS, true, false, ACKNOWLEDGED));
     assertThat(read(body).reply().verdict()).isEqualTo(understood);

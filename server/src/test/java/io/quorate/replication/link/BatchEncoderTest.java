@@ -26,7 +26,7 @@ final class BatchEncoderTest {
   private static final int BACKLOG_BYTES = 6_400;
   private static final int WRITES = 200;
 
-  private final List<Mutation> given = new ArrayList<>();
+  private final List<Mutation> written = new ArrayList<>();
   private final Leader leader =
       Cores.alone(
           new TestLimits()
@@ -40,10 +40,10 @@ final class BatchEncoderTest {
     for (int i = 0; i < WRITES; i++) {
       byte[] value = i % 7 == 0 ? null : new byte[i % 50];
       leader.put(
-          new WriteRequest(Key.of("k" + i), value, Condition.NONE, 0, Long.MAX_VALUE, new Noting()),
+          new WriteRequest(Key.of("k" + i), value, Condition.NONE, 0, Long.MAX_VALUE, new RecordingWaiter()),
           0);
     }
-    assertThat(given).hasSize(WRITES);
+    assertThat(written).hasSize(WRITES);
   }
 
   @Test
@@ -52,7 +52,7 @@ final class BatchEncoderTest {
       SplittableRandom random = new SplittableRandom(seed);
       int first = random.nextInt(WRITES);
       List<Mutation> batch =
-          new ArrayList<>(given.subList(first, random.nextInt(first, WRITES) + 1));
+          new ArrayList<>(written.subList(first, random.nextInt(first, WRITES) + 1));
       if (random.nextBoolean()) {
         Collections.swap(batch, random.nextInt(batch.size()), random.nextInt(batch.size()));
       }
@@ -73,10 +73,10 @@ final class BatchEncoderTest {
     assertThat(leader.encoded(1, 1, (array, offset, bytes) -> {})).isFalse();
   }
 
-  private final class Noting implements Waiter {
+  private final class RecordingWaiter implements Waiter {
     @Override
-    public void completed(Write write, Outcome answer) {
-      given.addAll(write.mutations());
+    public void completed(Write write, Outcome outcome) {
+      written.addAll(write.mutations());
     }
 
     @Override

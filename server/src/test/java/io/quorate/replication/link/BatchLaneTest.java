@@ -33,7 +33,7 @@ final class BatchLaneTest {
   private final List<Throwable> failures = new ArrayList<>();
   private final Leader leader =
       Cores.alone(new TestLimits().linkTimeoutNanos(1).heartbeatNanos(1, 1).make());
-  private final Precedence precedence = new Precedence();
+  private final Precedence priority = new Precedence();
   private final BatchLane lane =
       new BatchLane(
           new LaneTurns(channel.eventLoop()),
@@ -42,14 +42,14 @@ final class BatchLaneTest {
           new InjectedDelay(new SplittableRandom(1), new Settings.Delay(0, 0)),
           1,
           Formats.OURS::newest,
-          this::take,
+          this::recordBatch,
           failures::add,
-          precedence);
+          priority);
 
   /** The number of mutations in each batch sent. */
   private final List<Integer> sizes = new ArrayList<>();
 
-  private void take(ByteBuf body, BatchLane.Progress progress) {
+  private void recordBatch(ByteBuf body, BatchLane.Progress progress) {
     sizes.add(body.getInt(ReplicationFormat.APPEND_HEAD_BYTES));
     body.release();
     sent.add(progress);
@@ -85,7 +85,7 @@ final class BatchLaneTest {
   }
 
   @Test
-  void roundTripIsMeasuredOncePerBatchFromSocketToAnswer() {
+  void roundTripIsMeasuredOncePerBatchFromSocketToResponse() {
     append(1);
     BatchLane.Progress batch = sendOne(2);
     long beforeNanos = System.nanoTime();
@@ -101,7 +101,7 @@ final class BatchLaneTest {
   }
 
   @Test
-  void batchWithoutAnAnswerIsNotMeasured() {
+  void batchWithoutAResponseIsNotMeasured() {
     sendOne(1).sent();
     lane.startOver();
     sendOne(2);
@@ -110,7 +110,7 @@ final class BatchLaneTest {
   }
 
   @Test
-  void answerBeforeTheBatchIsSentIsNotMeasured() {
+  void responseBeforeTheBatchIsSentIsNotMeasured() {
     sendOne(1).answered(System.nanoTime());
     assertThat(lane.roundTrip().count()).isZero();
     sendOne(2);
@@ -125,7 +125,7 @@ final class BatchLaneTest {
   }
 
   @Test
-  void nextBatchFillsWhileOneIsUnderWay() {
+  void nextBatchFillsWhileOneIsInFlight() {
     sendOne(1);
     appendEachTurn(2, 40);
     runTurns(60);
@@ -141,7 +141,7 @@ final class BatchLaneTest {
     long startNanos = System.nanoTime();
     int writes = 0;
     while (sizes.isEmpty()) {
-      precedence.note(3, System.nanoTime());
+      priority.note(3, System.nanoTime());
       if (writes < 100) {
         writes++;
         append(writes);

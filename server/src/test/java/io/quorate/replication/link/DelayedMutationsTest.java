@@ -16,16 +16,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
-/** On a loop in virtual time, whose timers fire as late as a test says. */
+/** On a loop in virtual time, whose timers fire as late as a test specifies. */
 final class DelayedMutationsTest {
 
   private static final long MICRO = TimeUnit.MICROSECONDS.toNanos(1);
   private static final long SEED = 20_251_122;
 
   /** How long reading the clock takes. */
-  private static final long LOOK_NANOS = 100;
+  private static final long CLOCK_READ_NANOS = 100;
 
-  private final LookedAt clock = new LookedAt();
+  private final AutoAdvancingTicker clock = new AutoAdvancingTicker();
   private final EmbeddedChannel channel = EmbeddedChannel.builder().ticker(clock).build();
   private final SplittableRandom random = new SplittableRandom(SEED);
   private final InjectedDelay delay =
@@ -34,7 +34,7 @@ final class DelayedMutationsTest {
   private final List<Due> handedOver = new ArrayList<>();
   private final List<Long> errorsNanos = new ArrayList<>();
   private final DelayedMutations mutations =
-      new DelayedMutations(channel.eventLoop(), () -> clock.nowNanos, delay, due, this::takeAll);
+      new DelayedMutations(channel.eventLoop(), () -> clock.nowNanos, delay, due, this::drainDue);
   private long version;
   private int calls;
 
@@ -134,7 +134,7 @@ final class DelayedMutationsTest {
     }
   }
 
-  private void takeAll() {
+  private void drainDue() {
     calls++;
     long handedOverNanos = clock.nowNanos;
     for (Due next : due) {
@@ -145,7 +145,7 @@ final class DelayedMutationsTest {
   }
 
   /** Time advances each time the loop reads it, or else the loop would spin for ever. */
-  private static final class LookedAt implements Ticker {
+  private static final class AutoAdvancingTicker implements Ticker {
     private long nowNanos;
 
     @Override
@@ -155,7 +155,7 @@ final class DelayedMutationsTest {
 
     @Override
     public long nanoTime() {
-      nowNanos += LOOK_NANOS;
+      nowNanos += CLOCK_READ_NANOS;
       return nowNanos;
     }
 

@@ -24,23 +24,23 @@ final class PlainResponseDecoderTest {
 
   private final EmbeddedChannel channel = new EmbeddedChannel(new PlainResponseDecoder(100));
 
-  /** The answers that come out, each as its status and body. */
-  private List<String> answers() {
-    List<String> answers = new ArrayList<>();
+  /** The decoded responses, each as its status and body. */
+  private List<String> responses() {
+    List<String> responses = new ArrayList<>();
     for (Object read = channel.readInbound(); read != null; read = channel.readInbound()) {
-      if (read instanceof LinkResponse answer) {
-        assertThat(answer.keepAlive()).isTrue();
-        answers.add(answer.status() + text(answer.body()));
-        answer.body().release();
+      if (read instanceof LinkResponse plain) {
+        assertThat(plain.keepAlive()).isTrue();
+        responses.add(plain.status() + text(plain.body()));
+        plain.body().release();
       } else {
         FullHttpResponse response = (FullHttpResponse) read;
         boolean failed = response.decoderResult().isFailure();
-        answers.add(
+        responses.add(
             "stock " + (failed ? "failed" : response.status().code() + text(response.content())));
         response.release();
       }
     }
-    return answers;
+    return responses;
   }
 
   private static String text(ByteBuf body) {
@@ -52,26 +52,26 @@ final class PlainResponseDecoderTest {
   }
 
   @Test
-  void plainAnswersAreReadHoweverTheyAreSplit() {
+  void plainResponsesAreReadHoweverTheyAreSplit() {
     String both = PLAIN + REFUSAL;
     for (int cut = 0; cut <= both.length(); cut++) {
       receive(both.substring(0, cut));
       receive(both.substring(cut));
-      assertThat(answers()).as("cut at %s", cut).containsExactly("200 hello", "409");
+      assertThat(responses()).as("cut at %s", cut).containsExactly("200 hello", "409");
     }
     both.chars().forEach(each -> receive(String.valueOf((char) each)));
-    assertThat(answers()).containsExactly("200 hello", "409");
+    assertThat(responses()).containsExactly("200 hello", "409");
   }
 
   @Test
-  void unusualAnswerAndAllLaterOnesGoToTheStockDecoder() {
+  void unusualResponseAndAllLaterOnesGoToTheStockDecoder() {
     String all = PLAIN + CHUNKED + PLAIN;
     for (int cut = 0; cut <= all.length(); cut++) {
       EmbeddedChannel fresh = new EmbeddedChannel(new PlainResponseDecoder(100));
       fresh.writeInbound(Unpooled.copiedBuffer(all.substring(0, cut), StandardCharsets.US_ASCII));
       fresh.writeInbound(Unpooled.copiedBuffer(all.substring(cut), StandardCharsets.US_ASCII));
       fresh.inboundMessages().forEach(read -> channel.inboundMessages().add(read));
-      assertThat(answers())
+      assertThat(responses())
           .as("cut at %s", cut)
           .containsExactly("200 hello", "stock 200 hello", "stock 200 hello");
     }
@@ -85,9 +85,9 @@ final class PlainResponseDecoderTest {
         "HTTP/1.1 200 OK\r\ncontent-length : 2\r\n\r\nok",
         "HTTP/1.1 200 OK\r\na: b\r\n c\r\ncontent-length: 2\r\n\r\nok",
       })
-  void unusualAnswerIsReadByTheStockDecoder(String answer) {
-    receive(answer);
-    assertThat(answers()).containsExactly("stock 200 ok");
+  void unusualResponseIsReadByTheStockDecoder(String response) {
+    receive(response);
+    assertThat(responses()).containsExactly("stock 200 ok");
   }
 
   @ParameterizedTest
@@ -100,13 +100,13 @@ final class PlainResponseDecoderTest {
         "HTTP/1.1 200 OK\ncontent-length: 2\n\nok",
         "SSH-2.0-OpenSSH_9.2p1 Debian\r\n\r\n",
       })
-  void invalidAnswerIsNotAccepted(String answer) {
+  void invalidResponseIsNotAccepted(String response) {
     try {
-      receive(answer);
+      receive(response);
     } catch (RuntimeException refused) {
       assertThat(refused).isNotNull();
     }
-    assertThat(answers()).doesNotContain("200 ok", "stock 200 ok");
+    assertThat(responses()).doesNotContain("200 ok", "stock 200 ok");
     assertThat(channel.pipeline().get(PlainResponseDecoder.class)).isNull();
   }
 

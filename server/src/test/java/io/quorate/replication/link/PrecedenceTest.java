@@ -11,7 +11,7 @@ final class PrecedenceTest {
 
   private static final long NOT_WAITING = Long.MAX_VALUE;
 
-  /** A lane as the test says it is. */
+  /** A lane whose state the test sets. */
   private static final class Lane implements Precedence.Lane {
     private long newestVersion = 7;
     private long waitsSinceNanos = NOT_WAITING;
@@ -27,31 +27,31 @@ final class PrecedenceTest {
     }
   }
 
-  private final Precedence precedence = new Precedence();
+  private final Precedence priority = new Precedence();
   private final Lane first = new Lane();
   private final Lane second = new Lane();
   private final Lane third = new Lane();
 
   @BeforeEach
   void addLanes() {
-    Stream.of(first, second, third).forEach(precedence::putLast);
+    Stream.of(first, second, third).forEach(priority::putLast);
   }
 
   private List<Lane> needed(int quorum) {
     return Stream.of(first, second, third)
-        .filter(lane -> precedence.isNeeded(lane, quorum))
+        .filter(lane -> priority.isNeeded(lane, quorum))
         .toList();
   }
 
   @Test
-  void threeUnconfirmedWritesAreACrowdForAWhile() {
+  void threeUnconfirmedWritesCountAsLoadForAWhile() {
     long now = System.nanoTime();
-    precedence.note(2, now);
-    assertThat(precedence.isCrowded(now)).isFalse();
-    precedence.note(3, now);
-    precedence.note(1, now + 1_000_000);
-    assertThat(precedence.isCrowded(now + 1_000_000)).isTrue();
-    assertThat(precedence.isCrowded(now + 2_000_000)).isFalse();
+    priority.note(2, now);
+    assertThat(priority.isCrowded(now)).isFalse();
+    priority.note(3, now);
+    priority.note(1, now + 1_000_000);
+    assertThat(priority.isCrowded(now + 1_000_000)).isTrue();
+    assertThat(priority.isCrowded(now + 2_000_000)).isFalse();
   }
 
   @Test
@@ -70,23 +70,23 @@ final class PrecedenceTest {
 
   @Test
   void lostFollowerComesLast() {
-    precedence.putLast(first);
+    priority.putLast(first);
     assertThat(needed(1)).containsExactly(second);
     assertThat(needed(2)).containsExactly(second, third);
   }
 
   @Test
-  void laneThatAnswersALaterBatchFirstOvertakes() {
+  void laneThatRespondsToALaterBatchFirstOvertakes() {
     first.waitsSinceNanos = 100;
-    precedence.answered(third, 200);
+    priority.answered(third, 200);
     assertThat(needed(1)).containsExactly(third);
     assertThat(needed(2)).containsExactly(second, third);
   }
 
   @Test
-  void laneThatWaitsForALaterBatchKeepsItsPlace() {
+  void laneThatWaitsForALaterBatchKeepsItsPosition() {
     first.waitsSinceNanos = 300;
-    precedence.answered(third, 200);
+    priority.answered(third, 200);
     assertThat(needed(1)).containsExactly(first);
   }
 }

@@ -11,7 +11,7 @@ final class RoundTripsTest {
   private final RoundTrips roundTrips = new RoundTrips();
 
   @Test
-  void summaryIsZeroBeforeTheFirstAnswer() {
+  void summaryIsZeroBeforeTheFirstResponse() {
     assertThat(roundTrips.summary()).isEqualTo(new RoundTrip(0, 0, 0, 0, 0));
   }
 

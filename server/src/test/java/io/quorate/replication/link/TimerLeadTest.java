@@ -73,7 +73,7 @@ final class TimerLeadTest {
   }
 
   @Test
-  void spinningStaysWithinItsShareOfAProcessor() {
+  void spinningStaysWithinItsShareOfCpuTime() {
     fire(1_000, SECOND);
     long awake = 0;
     for (long start = now; now - start < 10 * SECOND; now += 100 * MICRO) {
