@@ -45,7 +45,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Makes the certificates of closed clusters. -->
+      <!-- Issues the certificates of secured clusters. -->
       <groupId>io.netty</groupId>
       <artifactId>netty-pkitesting</artifactId>
       <scope>test</scope>
@@ -82,7 +82,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Checks the answers of nodes against openapi.yaml. -->
+      <!-- Validates the responses of nodes against openapi.yaml. -->
       <groupId>io.vertx</groupId>
       <artifactId>vertx-openapi</artifactId>
       <scope>test</scope>
@@ -152,7 +152,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- log4j-api has no provider here. Unless this one is set, it complains before using it. -->
+            <!-- log4j-api has no provider here. Naming the fallback explicitly avoids a warning. -->
             <log4j2.loggerContextFactory>org.apache.logging.log4j.simple.SimpleLoggerContextFactory</log4j2.loggerContextFactory>
           </systemPropertyVariables>
         </configuration>

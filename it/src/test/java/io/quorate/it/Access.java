@@ -6,46 +6,43 @@ import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.Map;
 
-/**
- * How the clusters of this run are reached: by anybody, or, with {@code -Dquorate.access=closed},
- * with TLS everywhere, certificates of the nodes and tokens of clients.
- */
+/** The security mode of this test run. Clusters are unauthenticated by default. With {@code -Dquorate.access=closed} they are secured with TLS, node certificates and client tokens. */
 final class Access {
 
-  /** Where containers have the files. */
+  /** The directory of the credential files inside a container. */
   static final String PLACE = "/access";
 
-  /** Where this machine has them; each process of the tests makes its own. */
+  /** The directory of the credential files on the host, one per test JVM. */
   static final Path FILES =
       Path.of("target", "access", "" + ProcessHandle.current().pid()).toAbsolutePath();
 
-  private static final boolean CLOSED = isClosed(System.getProperty("quorate.access", "open"));
+  private static final boolean SECURED = parseSecured(System.getProperty("quorate.access", "open"));
 
-  /** Made on first use. */
-  private static final class Made {
+  /** Holder that generates the credentials on first use. */
+  private static final class Generated {
     static final Certificates CERTIFICATES = new Certificates();
-    static final Visitor VISITOR = new Visitor(CERTIFICATES.pem(), Secrets.newToken());
+    static final Visitor ADMIN = new Visitor(CERTIFICATES.pem(), Secrets.newToken());
 
     static {
       CERTIFICATES.issue(FILES);
-      Certificates.write(FILES.resolve("token"), VISITOR.token());
+      Certificates.write(FILES.resolve("token"), ADMIN.token());
       Certificates.write(FILES.resolve("ca.pem"), CERTIFICATES.pem());
       Certificates.write(
-          FILES.resolve("auth"), "test " + Secrets.hashed(VISITOR.token()) + " admin\n");
+          FILES.resolve("auth"), "test " + Secrets.hashed(ADMIN.token()) + " admin\n");
     }
 
-    private static Map<String, String> variables(String place) {
+    private static Map<String, String> variables(String directory) {
       return Map.of(
-          "TLS_CERT", place + "/cert.pem",
-          "TLS_KEY", place + "/key.pem",
-          "TLS_CA", place + "/ca.pem",
-          "AUTH_FILE", place + "/auth");
+          "TLS_CERT", directory + "/cert.pem",
+          "TLS_KEY", directory + "/key.pem",
+          "TLS_CA", directory + "/ca.pem",
+          "AUTH_FILE", directory + "/auth");
     }
   }
 
   private Access() {}
 
-  private static boolean isClosed(String text) {
+  private static boolean parseSecured(String text) {
     return switch (text) {
       case "open" -> false;
       case "closed" -> true;
@@ -56,43 +53,43 @@ final class Access {
   }
 
   static boolean isClosed() {
-    return CLOSED;
+    return SECURED;
   }
 
-  /** How the URLs of nodes begin. */
+  /** The scheme of node URLs. */
   static String scheme() {
-    return CLOSED ? "https://" : "http://";
+    return SECURED ? "https://" : "http://";
   }
 
   /**
-   * Variables of every node.
+   * The security variables of every node.
    *
-   * @param place where it has the files
+   * @param directory where the node finds the credential files
    */
-  static Map<String, String> variables(String place) {
-    return CLOSED ? Made.variables(place) : Map.of();
+  static Map<String, String> variables(String directory) {
+    return SECURED ? Generated.variables(directory) : Map.of();
   }
 
-  /** One who may do everything. */
+  /** Credentials that permit every request. */
   static Visitor visitor() {
-    return CLOSED ? Made.VISITOR : Visitor.STRANGER;
+    return SECURED ? Generated.ADMIN : Visitor.STRANGER;
   }
 
-  /** Variables with which commands and examples reach the nodes. */
+  /** The variables that give CLI commands and client examples access to the nodes. */
   static Map<String, String> forCommands() {
-    return CLOSED
+    return SECURED
         ? Map.of(
             "QUORATE_CA", FILES.resolve("ca.pem").toString(),
             "QUORATE_TOKEN_FILE", FILES.resolve("token").toString())
         : Map.of();
   }
 
-  /** A client of all nodes. */
+  /** An HTTP client that trusts the certificates of all nodes. */
   static HttpClient.Builder client() {
     return visitor().client();
   }
 
-  /** A request that all nodes take. */
+  /** A request that every node authorizes. */
   static HttpRequest.Builder request(String url) {
     return visitor().request(url);
   }

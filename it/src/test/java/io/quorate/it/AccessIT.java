@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Clusters that are closed: who gets in, and how one becomes closed. */
+/** Secured clusters: authentication, enabling security on a running cluster, and rotating credentials. */
 @Tag("soak")
 final class AccessIT {
 
@@ -49,30 +49,30 @@ final class AccessIT {
   }
 
   /**
-   * Of a node that takes this test's token.
+   * The variables of a node that accepts this test's token.
    *
-   * @param certified directory with its certificate and the CA
+   * @param certificateDir the directory with the node's certificate and the CA
    */
-  private Map<String, String> variables(Path certified, String tls) {
+  private Map<String, String> variables(Path certificateDir, String tls) {
     return Map.of(
         "TLS", tls,
-        "TLS_CERT", certified.resolve("cert.pem").toString(),
-        "TLS_KEY", certified.resolve("key.pem").toString(),
-        "TLS_CA", certified.resolve("ca.pem").toString(),
+        "TLS_CERT", certificateDir.resolve("cert.pem").toString(),
+        "TLS_KEY", certificateDir.resolve("key.pem").toString(),
+        "TLS_CA", certificateDir.resolve("ca.pem").toString(),
         "AUTH_FILE", files().resolve("clients").toString());
   }
 
-  private static NodeClient encrypted(NodeHandle node, Visitor visitor) {
-    return new NodeClient("https://" + node.id(), visitor);
+  private static NodeClient encrypted(NodeHandle node, Visitor credentials) {
+    return new NodeClient("https://" + node.id(), credentials);
   }
 
-  private static NodeClient plain(NodeHandle node, Visitor visitor) {
-    return new NodeClient("http://" + node.id(), visitor);
+  private static NodeClient plain(NodeHandle node, Visitor credentials) {
+    return new NodeClient("http://" + node.id(), credentials);
   }
 
   private static List<String> states(NodeClient leader) {
     List<String> states = new ArrayList<>();
-    leader.status().path("followers").forEach(seen -> states.add(seen.path("state").asText()));
+    leader.status().path("followers").forEach(follower -> states.add(follower.path("state").asText()));
     return states;
   }
 
@@ -86,7 +86,7 @@ final class AccessIT {
         ClusterClient.of(clients), WriteLoad.Shape.of("key-", 100, 2, 1), new History());
   }
 
-  private static void end(WriteLoad load) {
+  private static void finishWithoutFailures(WriteLoad load) {
     load.awaitConfirmed(100);
     load.stop();
     assertThat(load.failures()).isEmpty();
@@ -94,20 +94,20 @@ final class AccessIT {
   }
 
   @Test
-  void clusterIsClosedAndChangesItsCredentialsWhileClientsWrite() {
+  void clusterIsSecuredAndRotatesItsCredentialsWhileClientsWrite() {
     ProcessCluster cluster =
         nodes.processes(ClusterPlan.withDisks(2).everywhere("WRITE_TIMEOUT_MS", "5000"));
     List<ProcessNode> all =
-        List.of(cluster.follower(1), cluster.follower(2), cluster.leader()); // which leads, is last
-    Visitor strange = new Visitor("", token); // an open node does not look at tokens
+        List.of(cluster.follower(1), cluster.follower(2), cluster.leader()); // the leader is last
+    Visitor plaintext = new Visitor("", token); // an unauthenticated node ignores tokens
 
-    WriteLoad before = load(clients(all, "http://", strange));
-    restart(all, "optional", plain(cluster.leader(), strange));
+    WriteLoad before = load(clients(all, "http://", plaintext));
+    restart(all, "optional", plain(cluster.leader(), plaintext));
     WriteLoad during = load(clients(all, "https://", admin));
-    end(before);
+    finishWithoutFailures(before);
     List<ProcessNode> again = List.of(all.get(1), all.get(2), all.get(0)); // the first leads now
     restart(again, "required", encrypted(all.get(0), admin));
-    end(during);
+    finishWithoutFailures(during);
     assertThat(plain(all.get(0), admin).request("/v1/status").status()).isEqualTo(426);
 
     Certificates next = new Certificates();
@@ -118,26 +118,26 @@ final class AccessIT {
     change(all, () -> Certificates.write(files().resolve("ca.pem"), both.issuers()));
     change(all, () -> next.issue(files()));
     change(all, () -> allow(token, newToken));
-    WriteLoad young = load(clients(all, "https://", renewed));
-    end(old);
+    WriteLoad renewedLoad = load(clients(all, "https://", renewed));
+    finishWithoutFailures(old);
     change(all, () -> Certificates.write(files().resolve("ca.pem"), next.pem()));
     change(all, () -> allow(newToken));
     restart(List.of(all.get(2)), "required", encrypted(all.get(1), renewed));
-    end(young);
+    finishWithoutFailures(renewedLoad);
 
     assertThat(encrypted(all.get(1), both).request("/v1/status").status()).isEqualTo(401);
     JsonNode proof = encrypted(all.get(1), renewed).convergence("20s");
     assertThat(proof.path("converged").toString()).isEqualTo("true");
   }
 
-  private static List<NodeClient> clients(List<ProcessNode> nodes, String scheme, Visitor visitor) {
-    return nodes.stream().map(node -> new NodeClient(scheme + node.id(), visitor)).toList();
+  private static List<NodeClient> clients(List<ProcessNode> nodes, String scheme, Visitor credentials) {
+    return nodes.stream().map(node -> new NodeClient(scheme + node.id(), credentials)).toList();
   }
 
   /**
    * Restarts the nodes with TLS, one by one.
    *
-   * @param leader the last of the nodes, or one that is none of them; the first takes over from it
+   * @param leader either the last of the nodes, which then hands over to the first, or a node that is not in the list
    */
   private void restart(List<ProcessNode> nodes, String tls, NodeClient leader) {
     NodeClient leading = leader;
@@ -170,8 +170,8 @@ final class AccessIT {
     return node.printedSinceStart().lines().filter(line -> line.contains("in force")).count();
   }
 
-  private ProcessNode start(String name, Path certified, String... variables) {
-    Map<String, String> all = new LinkedHashMap<>(variables(certified, "required"));
+  private ProcessNode start(String name, Path certificateDir, String... variables) {
+    Map<String, String> all = new LinkedHashMap<>(variables(certificateDir, "required"));
     for (int i = 0; i < variables.length; i += 2) {
       all.put(variables[i], variables[i + 1]);
     }
@@ -180,11 +180,11 @@ final class AccessIT {
 
   @Test
   @Tag("smoke")
-  void nodeWithoutACertificateOfTheClusterIsNeitherFollowedNorLed() {
-    Path strange = nodes.directory().resolve("strange");
+  void nodeWithAForeignCertificateCanNeitherLeadNorFollow() {
+    Path foreign = nodes.directory().resolve("strange");
     Certificates others = new Certificates();
-    others.issue(strange);
-    Certificates.write(strange.resolve("ca.pem"), others.pem());
+    others.issue(foreign);
+    Certificates.write(foreign.resolve("ca.pem"), others.pem());
     ProcessNode known = start("known", files());
     ProcessNode changed = start("changed", files());
     String followers = known.url() + "," + changed.url();
@@ -193,7 +193,7 @@ final class AccessIT {
     awaitStreaming(client);
 
     changed.kill();
-    changed.tell(variables(strange, "required"));
+    changed.tell(variables(foreign, "required"));
     changed.start();
     Eventually.asserted(
         () ->
@@ -204,7 +204,7 @@ final class AccessIT {
     assertThat(client.put("key", "value", "w=2").status()).isEqualTo(503);
 
     assertCannotLead(
-        start("usurper", strange, "ROLE", "leader", "FOLLOWER_URLS", known.url()),
+        start("usurper", foreign, "ROLE", "leader", "FOLLOWER_URLS", known.url()),
         new Visitor(others.pem(), token));
     String plainUrl = "http://" + known.id();
     assertCannotLead(
@@ -214,8 +214,8 @@ final class AccessIT {
     assertThat(client.put("key", "still", "w=1").status()).isEqualTo(200);
   }
 
-  private static void assertCannotLead(ProcessNode node, Visitor visitor) {
-    NodeClient client = new NodeClient(node.url(), visitor);
+  private static void assertCannotLead(ProcessNode node, Visitor credentials) {
+    NodeClient client = new NodeClient(node.url(), credentials);
     Eventually.asserted(
         () ->
             assertThat(client.status().path("followers").path(0).path("problem").asText())
@@ -225,7 +225,7 @@ final class AccessIT {
   }
 
   @Test
-  void curlAndCommandsShowATokenAndTrustTheAuthority() throws Exception {
+  void curlAndCommandsSendATokenAndTrustTheCa() throws Exception {
     ProcessNode follower = start("follower", files());
     ProcessNode leader =
         start("leader", files(), "ROLE", "leader", "FOLLOWER_URLS", follower.url());
@@ -251,7 +251,7 @@ final class AccessIT {
     assertThat(leader.printed()).doesNotContain(token);
   }
 
-  /** Sends {@code value} on standard input. Returns what it prints. */
+  /** Sends {@code value} on standard input. Returns the output of curl. */
   private static String curl(String... arguments) throws IOException, InterruptedException {
     List<String> command = Stream.concat(Stream.of("curl", "-s"), Stream.of(arguments)).toList();
     Process curl = Command.start(new ProcessBuilder(command));

@@ -20,7 +20,7 @@ final class AlertsIT {
     assumeTrue(
         Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
             .anyMatch(folder -> Path.of(folder, PROMTOOL).toFile().canExecute()),
-        "there is no promtool here");
+        "promtool is not installed");
     Process promtool =
         Command.start(
             new ProcessBuilder(PROMTOOL, "test", "rules", RULES.toString())

@@ -31,18 +31,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 
-/**
- * An OpenAPI description, and a check of exchanges against it. A library does the checking. It
- * ignores header fields, query parameters and bodies that the description does not mention. An
- * empty body counts as none, and media types are compared as they are spelled.
- */
+/** An OpenAPI description that validates exchanges with the Vert.x validator. The validator ignores headers, query parameters and bodies that the description does not mention, treats an empty body as absent, and compares media types literally. */
 final class ApiDescription {
 
-  /** With these answers the request itself may violate the description. */
-  private static final Set<Integer> WRONG_REQUEST = Set.of(400, 413, 414);
+  /** With these statuses the request itself may violate the description. */
+  private static final Set<Integer> INVALID_REQUEST = Set.of(400, 413, 414);
 
   /**
-   * A request and the expected status of its answer.
+   * A request and the expected status of its response.
    *
    * @param target path and query
    */
@@ -64,7 +60,7 @@ final class ApiDescription {
     this.responses = ResponseValidator.create(vertx, contract);
   }
 
-  /** Throws {@link CompletionException} if OpenAPI's own schema does not accept it. */
+  /** Throws {@link CompletionException} if OpenAPI's own schema rejects the description. */
   static ApiDescription of(Vertx vertx, String yaml) {
     try {
       Path file = Files.createTempFile("openapi", ".yaml");
@@ -112,7 +108,7 @@ final class ApiDescription {
     if (operation == null) {
       return List.of(exchange + "\n  there is no such operation");
     }
-    List<String> faults = new ArrayList<>();
+    List<String> violations = new ArrayList<>();
     Response described = operation.getResponse(exchange.answer().status());
     Map<String, String> headers = new LinkedHashMap<>();
     if (described != null) {
@@ -129,26 +125,26 @@ final class ApiDescription {
     }
     ValidatableResponse response = exchange.response(headers);
     failureOf(responses.validate(response, operation.getOperationId()))
-        .ifPresent(fault -> faults.add(exchange + "\n  " + fault));
-    if (!WRONG_REQUEST.contains(exchange.answer().status())) {
+        .ifPresent(violation -> violations.add(exchange + "\n  " + violation));
+    if (!INVALID_REQUEST.contains(exchange.answer().status())) {
       failureOf(requests.validate(exchange.request(), operation.getOperationId()))
-          .ifPresent(fault -> faults.add(exchange + "\n  its request: " + fault));
+          .ifPresent(violation -> violations.add(exchange + "\n  its request: " + violation));
     }
-    return faults;
+    return violations;
   }
 
   private static Optional<String> failureOf(Future<?> validation) {
     try {
       await(validation);
       return Optional.empty();
-    } catch (CompletionException fault) {
-      return Optional.of(String.valueOf(fault.getCause()));
+    } catch (CompletionException violation) {
+      return Optional.of(String.valueOf(violation.getCause()));
     }
   }
 
   /** Lists the body examples that violate the description's own schemas. */
   List<String> faultsOfBodyExamples() {
-    List<String> faults = new ArrayList<>();
+    List<String> violations = new ArrayList<>();
     for (Operation operation : contract.operations()) {
       for (String status : statuses(operation)) {
         Response response = operation.getResponse(Integer.parseInt(status));
@@ -156,16 +152,16 @@ final class ApiDescription {
             .getContent()
             .forEach(
                 (type, content) ->
-                    faultOf(content)
+                    violationOf(content)
                         .ifPresent(
-                            fault ->
-                                faults.add(operation.getOperationId() + " " + status + fault)));
+                            violation ->
+                                violations.add(operation.getOperationId() + " " + status + violation)));
       }
     }
-    return faults;
+    return violations;
   }
 
-  private Optional<String> faultOf(MediaType content) {
+  private Optional<String> violationOf(MediaType content) {
     Object example = content.getOpenAPIModel().getValue("example");
     if (example == null) {
       return Optional.empty();
@@ -177,22 +173,22 @@ final class ApiDescription {
         : Optional.of(": " + Json.encode(example) + ": " + found.toJson());
   }
 
-  /** Skips names that begin with an underscore, because the checker added them. */
+  /** Skips names that begin with an underscore, because the validator adds them. */
   private static List<String> statuses(Operation operation) {
     return operation.getOpenAPIModel().getJsonObject("responses").fieldNames().stream()
         .filter(status -> !status.startsWith("_"))
         .toList();
   }
 
-  /** Method, path and status of every answer that it describes. */
+  /** Method, path and status of every described response. */
   Set<String> answers() {
-    Set<String> answers = new TreeSet<>();
+    Set<String> described = new TreeSet<>();
     for (Operation operation : contract.operations()) {
       for (String status : statuses(operation)) {
-        answers.add(operation.getHttpMethod() + " " + operation.getOpenAPIPath() + " " + status);
+        described.add(operation.getHttpMethod() + " " + operation.getOpenAPIPath() + " " + status);
       }
     }
-    return answers;
+    return described;
   }
 
   /** All examples, in the order of the description. */

@@ -31,29 +31,29 @@ final class BackupIT {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", KEYS, 4, 1);
     History history = new History();
-    Path ofTheLeader = nodes.directory().resolve("leader.snapshot");
-    Path ofAFollower = nodes.directory().resolve("follower.snapshot");
+    Path leaderSnapshot = nodes.directory().resolve("leader.snapshot");
+    Path followerSnapshot = nodes.directory().resolve("follower.snapshot");
     try (WriteLoad load = WriteLoad.start(cluster.leader().client(), shape, history)) {
       load.awaitConfirmed(500);
-      cluster.leader().client().snapshot(ofTheLeader);
+      cluster.leader().client().snapshot(leaderSnapshot);
       load.awaitConfirmed(100);
-      cluster.follower(1).client().snapshot(ofAFollower);
+      cluster.follower(1).client().snapshot(followerSnapshot);
       load.awaitConfirmed(100);
       load.stop();
     }
     cluster.nodes().parallelStream().forEach(NodeHandle::kill);
-    assertThat(verify(ofTheLeader).exitStatus()).isZero();
-    assertThat(verify(ofAFollower).exitStatus()).isZero();
-    assertDamageIsFound(ofAFollower);
+    assertThat(verify(leaderSnapshot).exitStatus()).isZero();
+    assertThat(verify(followerSnapshot).exitStatus()).isZero();
+    assertDamageIsFound(followerSnapshot);
 
-    Cluster restored = restoreCluster(ofTheLeader);
+    Cluster restored = restoreCluster(leaderSnapshot);
 
     Replicas.assertConverged(restored);
-    Map<String, Optional<Held>> shown = readAllKeys(restored.leader());
-    Replicas.assertShow(restored, shown);
-    assertThat(shown).isEqualTo(stateAt(newest(shown), history));
+    Map<String, Optional<Held>> contents = readAllKeys(restored.leader());
+    Replicas.assertShow(restored, contents);
+    assertThat(contents).isEqualTo(stateAt(newest(contents), history));
     assertThat(restored.leader().client().put("key-1", "goes on", "w=2").epoch())
-        .isGreaterThan(newest(shown).epoch());
+        .isGreaterThan(newest(contents).epoch());
   }
 
   /** Writes overtake one another on their way to a follower, so its data usually has gaps. */
@@ -64,22 +64,22 @@ final class BackupIT {
     Cluster cluster = nodes.processes(delayed);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", KEYS, 4, 1);
     History history = new History();
-    Path ofAFollower = nodes.directory().resolve("follower.snapshot");
+    Path followerSnapshot = nodes.directory().resolve("follower.snapshot");
     try (WriteLoad load = WriteLoad.start(cluster.leader().client(), shape, history)) {
       load.awaitConfirmed(500);
-      cluster.follower(2).client().snapshot(ofAFollower);
+      cluster.follower(2).client().snapshot(followerSnapshot);
       load.awaitConfirmed(100);
       load.stop();
     }
     cluster.nodes().parallelStream().forEach(NodeHandle::kill);
-    assertThat(verify(ofAFollower).exitStatus()).isZero();
+    assertThat(verify(followerSnapshot).exitStatus()).isZero();
 
-    Cluster restored = restoreCluster(ofAFollower);
+    Cluster restored = restoreCluster(followerSnapshot);
 
     Replicas.assertConverged(restored);
-    Map<String, Optional<Held>> shown = readAllKeys(restored.leader());
-    Replicas.assertShow(restored, shown);
-    assertThat(shown).isEqualTo(stateAt(newest(shown), history));
+    Map<String, Optional<Held>> contents = readAllKeys(restored.leader());
+    Replicas.assertShow(restored, contents);
+    assertThat(contents).isEqualTo(stateAt(newest(contents), history));
   }
 
   private static JarRun verify(Path path) throws IOException, InterruptedException {
@@ -117,18 +117,18 @@ final class BackupIT {
   }
 
   private static Map<String, Optional<Held>> readAllKeys(NodeHandle node) {
-    Map<String, Optional<Held>> shown = new TreeMap<>();
+    Map<String, Optional<Held>> contents = new TreeMap<>();
     for (int key = 0; key < KEYS; key++) {
       Optional<Held> held = node.client().get("key-" + key, "consistency=local");
       if (held.isPresent()) {
-        shown.put("key-" + key, held);
+        contents.put("key-" + key, held);
       }
     }
-    return shown;
+    return contents;
   }
 
-  private static Revision newest(Map<String, Optional<Held>> shown) {
-    return shown.values().stream()
+  private static Revision newest(Map<String, Optional<Held>> contents) {
+    return contents.values().stream()
         .flatMap(Optional::stream)
         .map(Held::revision)
         .max(Comparator.naturalOrder())
@@ -143,9 +143,9 @@ final class BackupIT {
         .sorted(Comparator.comparing((Operation write) -> Objects.requireNonNull(write.revision())))
         .forEach(
             write -> {
-              Revision token = Objects.requireNonNull(write.revision());
+              Revision revision = Objects.requireNonNull(write.revision());
               String value = Objects.requireNonNull(write.value());
-              state.put(write.key(), Optional.of(new Held(value, token.epoch(), token.version())));
+              state.put(write.key(), Optional.of(new Held(value, revision.epoch(), revision.version())));
             });
     return state;
   }

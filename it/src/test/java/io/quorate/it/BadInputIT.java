@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A node and the load generator answer bad input with one line and an exit status. */
+/** A node and the load generator reject bad input with one line and an exit status. */
 final class BadInputIT {
 
   @ParameterizedTest
@@ -29,8 +29,8 @@ final class BadInputIT {
         "WRITE_TIMEOUT_MS | soon | 1 to 3600000",
         "TEST_DOOR | perhaps | true or false"
       })
-  void invalidVariableIsReportedInOneLineWithItsValueAndWhatItTakes(
-      String variable, String got, String takes) throws Exception {
+  void invalidVariableIsReportedInOneLineWithItsValueAndTheValidOnes(
+      String variable, String got, String valid) throws Exception {
     Map<String, String> variables = new HashMap<>();
     variables.put("ROLE", "leader");
     variables.put("PORT", "0");
@@ -42,7 +42,7 @@ final class BadInputIT {
     JarRun run = JarRun.of(Jars.SERVER, variables);
 
     assertOneLine(run, 2);
-    assertThat(run.err()).startsWith(variable + ":").contains(got, takes);
+    assertThat(run.err()).startsWith(variable + ":").contains(got, valid);
   }
 
   @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Batches are atomic: all of their writes are there, or none. */
+/** Batches are atomic: either all of their writes are applied, or none. */
 @Tag("soak")
 final class BatchIT {
 
@@ -39,17 +39,17 @@ final class BatchIT {
                 .with("WRITE_QUORUM", "1")
                 .with("MAX_DELAY_MS", "5"));
     assertThat(cluster.leader().client().putTogether(pair(0), "w=2").status()).isEqualTo(200);
-    AtomicBoolean over = new AtomicBoolean();
+    AtomicBoolean done = new AtomicBoolean();
     List<CompletableFuture<Integer>> readers =
         Stream.of(cluster.leader(), cluster.follower(1))
-            .map(node -> CompletableFuture.supplyAsync(() -> readUntil(over, node.client())))
+            .map(node -> CompletableFuture.supplyAsync(() -> readUntil(done, node.client())))
             .toList();
     try {
       for (int number = 1; number <= BATCHES; number++) {
         assertThat(cluster.leader().client().putTogether(pair(number), "").status()).isEqualTo(200);
       }
     } finally {
-      over.set(true);
+      done.set(true);
     }
     List<Integer> reads = readers.stream().map(CompletableFuture::join).toList();
     System.out.println(reads + " reads during " + BATCHES + " batches");
@@ -62,12 +62,12 @@ final class BatchIT {
   }
 
   /** The key that is read second must be of the same batch or a later one. */
-  private static int readUntil(AtomicBoolean over, NodeClient node) {
+  private static int readUntil(AtomicBoolean done, NodeClient node) {
     int reads = 0;
-    for (; !over.get(); reads++) {
-      boolean forth = reads % 2 == 0;
-      int earlier = number(node, forth ? "pair/a" : "pair/z");
-      int later = number(node, forth ? "pair/z" : "pair/a");
+    for (; !done.get(); reads++) {
+      boolean ascending = reads % 2 == 0;
+      int earlier = number(node, ascending ? "pair/a" : "pair/z");
+      int later = number(node, ascending ? "pair/z" : "pair/a");
       assertThat(later).as("of %s", node.url()).isGreaterThanOrEqualTo(earlier);
       JsonNode keys = node.request("/v1/kv?prefix=pair/").json().path("keys");
       assertThat(keys).as("of %s", node.url()).hasSize(2);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The packaged bench, limited to what is quick and needs no other tool. */
-@Isolated("it measures")
+@Isolated("measures performance")
 final class BenchIT {
   @TempDir private Path directory;
 

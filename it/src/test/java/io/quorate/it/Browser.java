@@ -25,10 +25,7 @@ import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.opentest4j.TestAbortedException;
 
-/**
- * This machine's Chromium, without a window. Its tests are skipped where there is none, unless
- * {@code -Dit.browser=required}.
- */
+/** A headless Chromium. Tests that use it are skipped if Chromium is not installed, unless {@code -Dit.browser=required}. */
 final class Browser implements BeforeEachCallback, AfterEachCallback {
 
   private static final List<String> PROGRAMS =
@@ -39,8 +36,8 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
   @Override
   public void beforeEach(ExtensionContext context) {
     Optional<File> browser = PROGRAMS.stream().flatMap(name -> onPath(name).stream()).findFirst();
-    Optional<File> remote = onPath("chromedriver");
-    if (browser.isEmpty() || remote.isEmpty()) {
+    Optional<File> chromedriver = onPath("chromedriver");
+    if (browser.isEmpty() || chromedriver.isEmpty()) {
       String missing = "no chromium and chromedriver on PATH";
       if (System.getProperty("it.browser", "").equals("required")) {
         throw new AssertionError("-Dit.browser=required, but " + missing);
@@ -53,19 +50,19 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
         "--headless=new",
         "--disable-gpu",
         "--no-first-run",
-        // It would look for its maker's servers.
+        // Keeps the browser from contacting its vendor's servers.
         "--disable-background-networking",
         "--disable-component-update",
         "--disable-sync");
     if (System.getProperty("user.name", "").equals("root")) {
-      options.addArguments("--no-sandbox"); // it does not start otherwise
+      options.addArguments("--no-sandbox"); // required when running as root
     }
-    options.setAcceptInsecureCerts(true); // those of a test
+    options.setAcceptInsecureCerts(true); // issued by the test CA
     options.setCapability("goog:loggingPrefs", Map.of("browser", "SEVERE"));
     driver =
         new ChromeDriver(
             new ChromeDriverService.Builder()
-                .usingDriverExecutable(remote.get())
+                .usingDriverExecutable(chromedriver.get())
                 .usingAnyFreePort()
                 .build(),
             options);
@@ -105,7 +102,7 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
   }
 
   /**
-   * Saves a picture of the whole page at this width.
+   * Saves a screenshot of the full page at this width.
    *
    * @param colours {@code light} or {@code dark}
    */
@@ -116,19 +113,19 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
             Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", colours))));
     driver().manage().window().setSize(new Dimension(width, 900));
     JavascriptExecutor page = driver();
-    Object over = page.executeScript("return document.documentElement.scrollWidth - innerWidth");
-    assertThat(String.valueOf(over)).as("pixels beyond a width of %d", width).matches("0|-\\d+");
+    Object overflow = page.executeScript("return document.documentElement.scrollWidth - innerWidth");
+    assertThat(String.valueOf(overflow)).as("pixels beyond a width of %d", width).matches("0|-\\d+");
     Object height = page.executeScript("return document.documentElement.scrollHeight");
     driver().manage().window().setSize(new Dimension(width, Integer.parseInt("" + height) + 150));
     Files.createDirectories(file.toAbsolutePath().getParent());
     Files.write(file, driver().getScreenshotAs(OutputType.BYTES));
   }
 
-  /** What the page's scripts complained of. */
+  /** The errors that the page's scripts logged to the console. */
   Stream<String> complaints() {
     return driver().manage().logs().get("browser").getAll().stream()
         .map(Object::toString)
-        .filter(line -> !line.contains("Failed to load resource")); // while nobody leads
+        .filter(line -> !line.contains("Failed to load resource")); // expected while there is no leader
   }
 
   @Override

@@ -10,10 +10,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.IntStream;
 
-/** A CA of a test, and the certificates that it issues for all names that nodes have here. */
+/** A test CA. Its certificates are valid for every node name that the tests use. */
 final class Certificates {
 
-  private static final int MOST_FOLLOWERS = 9;
+  private static final int MAX_FOLLOWERS = 9;
 
   private final X509Bundle ca;
 
@@ -26,7 +26,7 @@ final class Certificates {
               .setIsCertificateAuthority(true)
               .buildSelfSigned();
     } catch (Exception failed) {
-      throw new AssertionError("no CA", failed);
+      throw new AssertionError("cannot create the test CA", failed);
     }
   }
 
@@ -46,20 +46,20 @@ final class Certificates {
               .addSanDnsName("leader")
               .addExtendedKeyUsageServerAuth()
               .addExtendedKeyUsageClientAuth();
-      IntStream.rangeClosed(1, MOST_FOLLOWERS)
+      IntStream.rangeClosed(1, MAX_FOLLOWERS)
           .forEach(follower -> builder.addSanDnsName("follower-" + follower));
-      // The builder takes no wildcard.
-      IntStream.rangeClosed(0, MOST_FOLLOWERS)
+      // The builder does not support wildcards.
+      IntStream.rangeClosed(0, MAX_FOLLOWERS)
           .forEach(pod -> builder.addSanDnsName("quorate-" + pod + ".quorate-nodes"));
       X509Bundle node = builder.buildIssuedBy(ca);
       write(directory.resolve("key.pem"), node.getPrivateKeyPEM());
       write(directory.resolve("cert.pem"), node.getCertificatePEM());
     } catch (Exception failed) {
-      throw new AssertionError("no certificate", failed);
+      throw new AssertionError("cannot issue a certificate", failed);
     }
   }
 
-  /** Replaces a file as a whole. The users of containers may read it. */
+  /** Replaces a file atomically. The file is world-readable, so that container users can read it. */
   static void write(Path file, String text) {
     try {
       Files.createDirectories(file.toAbsolutePath().getParent());

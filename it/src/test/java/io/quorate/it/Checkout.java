@@ -10,10 +10,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/**
- * The launcher in a small checkout of its own. A stand-in for Java prints its arguments, and one
- * for Maven makes the jar as soon as {@link #holdingBack} is gone.
- */
+/** A minimal checkout that contains the launcher. A fake {@code java} prints its arguments, and a fake {@code mvnw} creates the jar once {@link #holdingBack} no longer exists. */
 final class Checkout {
 
   private static final Path LAUNCHER = Path.of("..", "quorate");
@@ -59,7 +56,7 @@ final class Checkout {
     return target().resolve("server.jar");
   }
 
-  /** While this file exists, no build ends. */
+  /** While this file exists, builds block. */
   Path holdingBack() {
     return root.resolve("held-back");
   }
@@ -78,23 +75,23 @@ final class Checkout {
   /** A running command. */
   record Running(Process process, Path printed) {
 
-    /** What it has printed so far to both streams. */
+    /** The stdout and stderr of the command so far. */
     String soFar() throws IOException {
       return Files.readString(printed);
     }
 
-    /** Waits until it ends. Returns its status and all that it printed. */
+    /** Waits for the command to exit, and returns its status and output. */
     Ended end() throws IOException, InterruptedException {
       boolean ended = process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS);
       Launcher.killTree(process);
       if (!ended) {
-        throw new AssertionError("it has not ended; it printed\n" + soFar());
+        throw new AssertionError("the command did not exit in time; its output:\n" + soFar());
       }
       return new Ended(process.exitValue(), soFar());
     }
   }
 
-  /** How a command ended. */
+  /** The exit status and output of a command. */
   record Ended(int status, String printed) {}
 
   /**
@@ -114,7 +111,7 @@ final class Checkout {
     return new Running(process, printed);
   }
 
-  /** Like {@link #start}, and waits until the command ends. */
+  /** Like {@link #start}, and waits until the command exits. */
   Ended run(Path folder, Map<String, String> variables, String... command)
       throws IOException, InterruptedException {
     return start(folder, variables, List.of(command)).end();

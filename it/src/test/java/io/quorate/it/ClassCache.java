@@ -9,43 +9,39 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Java options that make a node start fast: a simple collector and compiler, and a cache of loaded
- * classes. The cache is made once for each jar, in the same way as for the image. Without bash
- * there is none.
- */
+/** JVM options for a fast node startup: the serial collector, C1 only, and a class cache. The cache is built once per jar, in the same way as for the image, and only if bash is available. */
 final class ClassCache {
 
   private static final Path TRAIN = Path.of("..", "docker", "train");
   private static final List<String> PLAIN = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
-  /** Made on first use. */
-  private static final class Made {
-    static final List<String> OPTIONS = make();
+  /** Holder that builds the cache on first use. */
+  private static final class Cached {
+    static final List<String> OPTIONS = buildOptions();
   }
 
   private ClassCache() {}
 
   /** Options for a node of this jar. Only the jar just built has a cache. */
   static List<String> options(Path jar) {
-    return jar.equals(Jars.SERVER) ? Made.OPTIONS : PLAIN;
+    return jar.equals(Jars.SERVER) ? Cached.OPTIONS : PLAIN;
   }
 
-  private static List<String> make() {
+  private static List<String> buildOptions() {
     List<String> options = new ArrayList<>(PLAIN);
     try {
       Path target = Files.createDirectories(Path.of("target").toAbsolutePath());
-      long changed = Files.getLastModifiedTime(Jars.SERVER).toMillis();
-      options.add(train(target.resolve("nodes-" + changed + ".cache")));
+      long modifiedMillis = Files.getLastModifiedTime(Jars.SERVER).toMillis();
+      options.add(train(target.resolve("nodes-" + modifiedMillis + ".cache")));
     } catch (IOException | UncheckedIOException none) {
-      System.out.println("nodes start without a cache of classes: " + none.getMessage());
+      System.out.println("nodes start without a class cache: " + none.getMessage());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
     return List.copyOf(options);
   }
 
-  /** Makes the cache file. Returns the option that has Java use it. */
+  /** Builds the cache file, and returns the JVM option that enables it. */
   private static String train(Path cache) throws IOException, InterruptedException {
     Path optionFile = cache.resolveSibling(cache.getFileName() + ".option");
     if (!Files.exists(optionFile)) {

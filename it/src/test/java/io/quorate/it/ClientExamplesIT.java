@@ -30,7 +30,7 @@ final class ClientExamplesIT {
 
   @Test
   void pythonExampleRuns() throws Exception {
-    assumeTrue(hasPython(), "there is no python3 here");
+    assumeTrue(hasPython(), "python3 is not installed");
     check(List.of("python3", EXAMPLES.resolve("client.py").toString()));
   }
 
@@ -42,9 +42,9 @@ final class ClientExamplesIT {
     for (String file : List.of("Client.java", "client.py")) {
       Files.readString(EXAMPLES.resolve(file)).lines().map(String::strip).forEach(run::add);
     }
-    List<String> shown =
+    List<String> quoted =
         section.lines().filter(line -> line.startsWith("    ")).map(String::strip).toList();
-    assertThat(shown).hasSizeGreaterThan(20).isSubsetOf(run);
+    assertThat(quoted).hasSizeGreaterThan(20).isSubsetOf(run);
   }
 
   private static boolean hasPython() throws InterruptedException {

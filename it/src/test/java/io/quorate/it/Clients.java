@@ -5,11 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.loadgen.history.History;
 import java.util.List;
 
-/**
- * Clients of a cluster of three or more followers that run throughout a fault. Some write with
- * quorums that stay reachable, one writes with the quorum of all, and each node is read all the
- * time.
- */
+/** A workload that runs throughout a fault in a cluster of three or more followers. Some clients write with quorums that stay reachable, one writes with {@code w=all}, and every node is read continuously. */
 final class Clients implements AutoCloseable {
 
   private static final int KEYS = 40;
@@ -17,8 +13,8 @@ final class Clients implements AutoCloseable {
 
   private final Cluster cluster;
   private final History history = new History();
-  private final WriteLoad within;
-  private final WriteLoad byAll;
+  private final WriteLoad reachableWrites;
+  private final WriteLoad fullQuorumWrites;
   private final Readers readers;
 
   private Clients(Cluster cluster, List<Integer> quorums) {
@@ -30,15 +26,11 @@ final class Clients implements AutoCloseable {
     WriteLoad.Shape all =
         WriteLoad.Shape.of("key-", KEYS, 1, cluster.followers().size()).withDeletes(DELETE_PERCENT);
     readers = Readers.start(cluster, some, history);
-    within = WriteLoad.start(leader, some, history);
-    byAll = WriteLoad.start(leader, all, history);
+    reachableWrites = WriteLoad.start(leader, some, history);
+    fullQuorumWrites = WriteLoad.start(leader, all, history);
   }
 
-  /**
-   * The write timeout is shorter than the time after which the leader notices that a follower is
-   * gone, so that writes by all fail in both ways. It is long enough for the other writes, even on
-   * a busy machine.
-   */
+  /** A plan whose write timeout is shorter than the link timeout, so that {@code w=all} writes fail both as {@code unconfirmed} and as {@code not_applied}. The write timeout is long enough for the other writes, even on a busy machine. */
   static ClusterPlan plan(int followers) {
     return ClusterPlan.of(followers)
         .with("WRITE_TIMEOUT_MS", "1500")
@@ -52,38 +44,34 @@ final class Clients implements AutoCloseable {
     return new Clients(cluster, List.of(quorums));
   }
 
-  /** Waits until so many more writes with reachable quorums are confirmed. */
+  /** Waits for {@code more} further confirmed writes with reachable quorums. */
   void awaitConfirmed(int more) {
-    within.awaitConfirmed(more);
+    reachableWrites.awaitConfirmed(more);
   }
 
-  /** Waits until so many more writes by all followers are confirmed. */
+  /** Waits for {@code more} further confirmed {@code w=all} writes. */
   void awaitConfirmedByAll(int more) {
-    byAll.awaitConfirmed(more);
+    fullQuorumWrites.awaitConfirmed(more);
   }
 
-  /** Waits until so many more local reads of this node were answered. */
+  /** Waits until the node has served {@code more} further local reads. */
   void awaitReads(NodeHandle node, int more) {
     readers.awaitReads(node, more);
   }
 
-  /** Waits until a write by all followers has failed with this outcome. */
+  /** Waits until a {@code w=all} write has failed with this outcome. */
   void awaitFailureByAll(String outcome) {
     Eventually.asserted(
-        () -> assertThat(byAll.failures()).extracting(Written::outcome).contains(outcome));
+        () -> assertThat(fullQuorumWrites.failures()).extracting(Written::outcome).contains(outcome));
   }
 
-  /**
-   * Stops all clients, once the fault is healed. Checks that no write with a reachable quorum
-   * failed, that writes by all failed only as {@code not_applied} or {@code unconfirmed}, that all
-   * nodes hold the same, and that everything the clients saw keeps the promises.
-   */
+  /** Stops all clients after the fault has healed. Asserts that no write with a reachable quorum failed, that {@code w=all} writes failed only as {@code not_applied} or {@code unconfirmed}, that the nodes have converged, and that the history satisfies the consistency guarantees. */
   void stopAndCheck() {
-    within.stop();
-    byAll.stop();
+    reachableWrites.stop();
+    fullQuorumWrites.stop();
     readers.stop();
-    assertThat(within.failures()).isEmpty();
-    assertThat(byAll.failures())
+    assertThat(reachableWrites.failures()).isEmpty();
+    assertThat(fullQuorumWrites.failures())
         .extracting(Written::outcome)
         .isSubsetOf("not_applied", "unconfirmed");
     Replicas.assertConverged(cluster);
@@ -92,8 +80,8 @@ final class Clients implements AutoCloseable {
 
   @Override
   public void close() {
-    within.close();
-    byAll.close();
+    reachableWrites.close();
+    fullQuorumWrites.close();
     readers.close();
   }
 }

@@ -34,9 +34,7 @@ interface Cluster {
     return new LedBy(node, others);
   }
 
-  /**
-   * Waits until a node says that it leads and serves. Of two, takes the one with the newer epoch.
-   */
+  /** Waits until a node reports that it is the leader and is ready. If two do, picks the one with the higher epoch. */
   default Cluster awaitLeader() {
     NodeHandle found =
         Eventually.present(
@@ -57,17 +55,17 @@ interface Cluster {
     return ledBy(Leading.awaitSettled(nodes(), Eventually.LIMIT));
   }
 
-  /** How the leader sees one follower. */
+  /** The follower's entry in the leader's status. */
   default JsonNode seenByLeader(NodeHandle follower) {
-    for (JsonNode seen : leader().client().status().path("followers")) {
-      if (seen.path("url").asText().equals(follower.url())) {
-        return seen;
+    for (JsonNode entry : leader().client().status().path("followers")) {
+      if (entry.path("url").asText().equals(follower.url())) {
+        return entry;
       }
     }
-    throw new AssertionError("the leader's status does not name " + follower.url());
+    throw new AssertionError("the leader's status does not list " + follower.url());
   }
 
-  /** Waits until the leader sees the follower in this state. */
+  /** Waits until the leader reports the follower in this state. */
   default void awaitState(NodeHandle follower, String state) {
     Eventually.asserted(
         () ->
@@ -82,7 +80,7 @@ interface Cluster {
     awaitReady();
   }
 
-  /** Waits until all nodes may be read: followers know that they have caught up. */
+  /** Waits until all nodes are ready, which for a follower means that it has caught up. */
   default void awaitReady() {
     Eventually.asserted(
         () ->

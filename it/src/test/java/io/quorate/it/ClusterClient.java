@@ -5,26 +5,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * A client that knows all nodes, but not which one leads. It follows redirects and stays with the
- * node that they lead to. After a 503 or no answer, it sends its next write to the next node. It
- * never repeats a write that a node may have accepted.
- */
+/** A client that knows all nodes, but not which one is the leader. The client follows redirects and remembers their target. After a 503 or no response, it sends its next write to the next node. It never retries a write that a node may have accepted. */
 final class ClusterClient implements Writable {
 
-  private static final int MOST_REDIRECTS = 5;
+  private static final int MAX_REDIRECTS = 5;
 
   private final List<NodeClient> nodes;
 
-  /** Which of the nodes was asked last. */
-  private volatile int number;
+  /** The round-robin position in {@code nodes}. */
+  private volatile int index;
 
   /** Where the next write goes first. */
-  private volatile NodeClient asked;
+  private volatile NodeClient target;
 
   private ClusterClient(List<NodeClient> nodes) {
     this.nodes = nodes;
-    this.asked = nodes.get(0);
+    this.target = nodes.get(0);
   }
 
   static ClusterClient of(Cluster cluster) {
@@ -46,32 +42,32 @@ final class ClusterClient implements Writable {
   }
 
   private Written write(Function<NodeClient, Written> attempt) {
-    NodeClient node = asked;
+    NodeClient node = target;
     try {
-      for (int redirects = 0; redirects < MOST_REDIRECTS; redirects++) {
-        Written answer = attempt.apply(node);
-        if (answer.status() != 307) {
-          if (answer.status() == 503) {
-            askAnother(node);
+      for (int redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
+        Written response = attempt.apply(node);
+        if (response.status() != 307) {
+          if (response.status() == 503) {
+            failOver(node);
           }
-          return answer;
+          return response;
         }
-        node = node.at(baseOf(answer.location()));
-        asked = node;
+        node = node.at(baseOf(response.location()));
+        target = node;
       }
-    } catch (UncheckedIOException unanswered) {
-      askAnother(node);
-      throw unanswered;
+    } catch (UncheckedIOException noResponse) {
+      failOver(node);
+      throw noResponse;
     }
-    askAnother(node);
+    failOver(node);
     return Written.unsent();
   }
 
   /** Moves on to the next node, unless another thread has already done so. */
-  private synchronized void askAnother(NodeClient silent) {
-    if (asked.url().equals(silent.url())) {
-      number = (number + 1) % nodes.size();
-      asked = nodes.get(number);
+  private synchronized void failOver(NodeClient failed) {
+    if (target.url().equals(failed.url())) {
+      index = (index + 1) % nodes.size();
+      target = nodes.get(index);
     }
   }
 
@@ -85,7 +81,7 @@ final class ClusterClient implements Writable {
 
   @Override
   public String url() {
-    return asked.url();
+    return target.url();
   }
 
   @Override

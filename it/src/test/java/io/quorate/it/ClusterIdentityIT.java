@@ -74,12 +74,12 @@ final class ClusterIdentityIT {
 
   @Test
   void allNodesMoveToNewAddresses() {
-    List<ProcessNode> before = startListed("before");
-    Cluster led = Leading.promote(cluster(before).awaitSettled(), before.get(1)).awaitSettled();
-    assertThat(led.leader().client().put("key", "value", "w=2").status()).isEqualTo(200);
+    List<ProcessNode> before = startWithClusterUrls("before");
+    Cluster current = Leading.promote(cluster(before).awaitSettled(), before.get(1)).awaitSettled();
+    assertThat(current.leader().client().put("key", "value", "w=2").status()).isEqualTo(200);
     before.forEach(ProcessNode::kill);
 
-    Cluster moved = cluster(startListed("after")).awaitSettled();
+    Cluster moved = cluster(startWithClusterUrls("after")).awaitSettled();
 
     assertThat(moved.leader().client().get("key", "").map(Held::value)).contains("value");
     assertThat(Leading.isUnclean(moved.leader())).isFalse();
@@ -126,7 +126,7 @@ final class ClusterIdentityIT {
 
   @Test
   void leaderReportsTwoNodesWithOneNodeId() {
-    List<ProcessNode> all = listed("node");
+    List<ProcessNode> all = nodesWithClusterUrls("node");
     all.get(1).tell(Map.of("NODE_ID", "twin"));
     all.get(2).tell(Map.of("NODE_ID", "twin"));
     all.forEach(ProcessNode::start);
@@ -139,7 +139,7 @@ final class ClusterIdentityIT {
 
   @Test
   void nodesOfANewClusterReportWrongLists() {
-    List<ProcessNode> all = listed("node");
+    List<ProcessNode> all = nodesWithClusterUrls("node");
     all.get(1).tell(Map.of("CLUSTER_URLS", urls(all.subList(0, 2))));
     all.get(2).tell(Map.of("CLUSTER_URLS", urls(all.subList(0, 2))));
 
@@ -159,7 +159,7 @@ final class ClusterIdentityIT {
   }
 
   /** Three nodes at new addresses, with one CLUSTER_URLS and the same disks at each call. */
-  private List<ProcessNode> listed(String name) {
+  private List<ProcessNode> nodesWithClusterUrls(String name) {
     List<ProcessNode> all =
         IntStream.range(0, 3)
             .mapToObj(
@@ -173,8 +173,8 @@ final class ClusterIdentityIT {
     return all;
   }
 
-  private List<ProcessNode> startListed(String name) {
-    List<ProcessNode> all = listed(name);
+  private List<ProcessNode> startWithClusterUrls(String name) {
+    List<ProcessNode> all = nodesWithClusterUrls(name);
     all.forEach(ProcessNode::start);
     return all;
   }

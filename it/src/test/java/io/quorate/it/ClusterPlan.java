@@ -13,7 +13,7 @@ import java.util.Map;
  * @param nodeVariables variables of every node, whichever leads
  * @param unstartedFollowers URLs of further followers that are never started
  * @param heapMegabytes maximum heap of each node
- * @param disks whether each node has a disk, which outlives its process
+ * @param disks whether each node has a disk, that survives restarts
  */
 record ClusterPlan(
     int followers,
@@ -29,10 +29,7 @@ record ClusterPlan(
     return new ClusterPlan(followers, Map.of(), Map.of(), List.of(), HEAP_MEGABYTES, false);
   }
 
-  /**
-   * Nodes with a disk each, so that any of them may become the leader. A leader soon notices that a
-   * node is gone, and its lease is short. Nodes wait for a promotion, unless {@link #electing}.
-   */
+  /** A plan in which every node has a disk and can therefore become the leader. The link timeout and the lease are short. Failover is manual, unless {@link #electing} is called. */
   static ClusterPlan withDisks(int followers) {
     return new ClusterPlan(followers, Map.of(), Map.of(), List.of(), HEAP_MEGABYTES, true)
         .everywhere("LINK_TIMEOUT_MS", "1000")
@@ -42,24 +39,21 @@ record ClusterPlan(
         .with("WRITE_QUORUM", "1");
   }
 
-  /**
-   * The same, and the nodes elect a new leader by themselves. Their lease is longer, or a busy
-   * machine would cause elections that no test asked for.
-   */
+  /** A copy with automatic failover. The lease is longer, to avoid spurious elections on a busy machine. */
   ClusterPlan electing() {
     return everywhere("FAILOVER", "")
         .everywhere("LEASE_MS", "2000")
         .everywhere("LINK_TIMEOUT_MS", "2000");
   }
 
-  /** The same, with a variable of the leader. */
+  /** A copy that sets a variable on the leader. */
   ClusterPlan with(String variable, String value) {
     Map<String, String> variables = with(leaderVariables, variable, value);
     return new ClusterPlan(
         followers, variables, nodeVariables, unstartedFollowers, heapMegabytes, disks);
   }
 
-  /** The same, with a variable of every node. */
+  /** A copy that sets a variable on every node. */
   ClusterPlan everywhere(String variable, String value) {
     Map<String, String> variables = with(nodeVariables, variable, value);
     return new ClusterPlan(
@@ -73,7 +67,7 @@ record ClusterPlan(
     return more;
   }
 
-  /** The same, with one more follower that the leader is configured with and nobody starts. */
+  /** A copy with one more follower that is in the leader's configuration but is never started. */
   ClusterPlan withUnstartedFollower(String url) {
     List<String> urls = new ArrayList<>(unstartedFollowers);
     urls.add(url);
@@ -93,7 +87,7 @@ record ClusterPlan(
   /**
    * All variables of the leader, except its address and its disk.
    *
-   * @param followerUrls of those that are started
+   * @param followerUrls the URLs of the followers that are started
    */
   Map<String, String> variablesOfLeader(List<String> followerUrls) {
     List<String> urls = new ArrayList<>(followerUrls);

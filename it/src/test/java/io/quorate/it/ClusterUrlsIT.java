@@ -15,55 +15,55 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Nodes that all have the same settings, as an engine starts them. */
+/** Nodes that all have the same settings, as an orchestrator starts them. */
 @Tag("soak")
 final class ClusterUrlsIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
-  /** Each is stopped in turn, whoever leads. */
+  /** Each round stops the current leader. */
   @Test
   void equallyConfiguredNodesStartInAnyOrderAndHandOverWhenTheyStop() {
-    Cluster cluster = alike(3);
+    Cluster cluster = identicalNodes(3);
     List<NodeHandle> order = new ArrayList<>(cluster.nodes());
     long seed = System.nanoTime();
     Collections.shuffle(order, new Random(seed));
     System.out.println(
         "seed of the order: " + seed + ": " + order.stream().map(NodeHandle::name).toList());
     order.forEach(NodeHandle::start);
-    Cluster led = cluster.awaitSettled();
-    assertThat(led.leader()).isSameAs(cluster.leader());
+    Cluster current = cluster.awaitSettled();
+    assertThat(current.leader()).isSameAs(cluster.leader());
 
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 20, 2, 1);
     History history = new History();
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history)) {
       for (int round = 0; round < 2; round++) {
         load.awaitConfirmed(30);
-        NodeHandle stopped = led.leader();
+        NodeHandle stopped = current.leader();
         stopped.askToStop();
         assertThat(stopped.awaitExit()).isZero();
         assertThat(cluster.awaitLeader().leader()).isNotSameAs(stopped);
         load.awaitConfirmed(30);
         stopped.start();
-        led = cluster.awaitSettled();
-        assertThat(led.leader()).isNotSameAs(stopped);
+        current = cluster.awaitSettled();
+        assertThat(current.leader()).isNotSameAs(stopped);
       }
       load.stop();
       assertThat(load.failures()).isEmpty();
     }
-    Replicas.assertConverged(led);
-    Histories.assertHolds(led, history);
+    Replicas.assertConverged(current);
+    Histories.assertHolds(current, history);
   }
 
   /** Nodes with CLUSTER_URLS, none of them started. */
-  private Cluster alike(int count) {
+  private Cluster identicalNodes(int count) {
     ClusterPlan plan = patient(count - 1).everywhere("WRITE_QUORUM", "1");
-    List<ProcessNode> alike =
+    List<ProcessNode> identicalNodes =
         IntStream.rangeClosed(1, count)
             .mapToObj(number -> nodes.unstarted("node-" + number, plan))
             .toList();
-    String urls = alike.stream().map(ProcessNode::url).collect(Collectors.joining(","));
-    alike.forEach(node -> node.tell(Map.of("NODE_URL", node.url(), "CLUSTER_URLS", urls)));
-    return new LedBy(alike.get(0), List.copyOf(alike.subList(1, count)));
+    String urls = identicalNodes.stream().map(ProcessNode::url).collect(Collectors.joining(","));
+    identicalNodes.forEach(node -> node.tell(Map.of("NODE_URL", node.url(), "CLUSTER_URLS", urls)));
+    return new LedBy(identicalNodes.get(0), List.copyOf(identicalNodes.subList(1, count)));
   }
 }

@@ -19,21 +19,21 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 final class ClusterWithoutLeaderIT {
   /** What a test does with the running cluster and the lines that it prints. */
-  private interface Steps {
+  private interface Scenario {
     void run(Process cluster, BufferedReader lines) throws Exception;
   }
 
   @Test
   @Timeout(120)
   void printedCommandPromotesAFollower() throws Exception {
-    with(
+    withCluster(
         List.of("--port=0"),
         (cluster, lines) -> {
-          lineWith("failover    manual", lines);
-          lineWith("Ctrl-C", lines);
+          awaitLine("failover    manual", lines);
+          awaitLine("Ctrl-C", lines);
           killLeader(cluster);
-          lineWith("nobody takes writes now", lines);
-          String command = lineWith("/v1/promote", lines).strip();
+          awaitLine("nobody takes writes now", lines);
+          String command = awaitLine("/v1/promote", lines).strip();
 
           Process typed = new ProcessBuilder(List.of("sh", "-c", command + " --fail")).start();
 
@@ -47,18 +47,18 @@ final class ClusterWithoutLeaderIT {
   @Test
   @Timeout(120)
   void clusterWithDisksReportsTheElectedLeader(@TempDir Path data) throws Exception {
-    with(
+    withCluster(
         List.of("--port=" + FreePorts.decade() + "0", "--data-dir=" + data.resolve("nodes")),
         (cluster, lines) -> {
-          lineWith("failover    automatic", lines);
-          lineWith("Ctrl-C", lines);
+          awaitLine("failover    automatic", lines);
+          awaitLine("Ctrl-C", lines);
           killLeader(cluster);
-          lineWith("the other nodes are electing a new leader", lines);
-          lineWith(" leads; ", lines);
+          awaitLine("the other nodes are electing a new leader", lines);
+          awaitLine(" leads; ", lines);
         });
   }
 
-  private static void with(List<String> flags, Steps steps) throws Exception {
+  private static void withCluster(List<String> flags, Scenario scenario) throws Exception {
     List<String> command =
         new ArrayList<>(
             List.of(Jars.java(), "-jar", Jars.LOADGEN.toString(), "cluster", "--followers=2"));
@@ -68,7 +68,7 @@ final class ClusterWithoutLeaderIT {
     try (BufferedReader lines =
         new BufferedReader(
             new InputStreamReader(cluster.getInputStream(), StandardCharsets.UTF_8))) {
-      steps.run(cluster, lines);
+      scenario.run(cluster, lines);
     } finally {
       cluster.destroy();
       cluster.waitFor();
@@ -84,7 +84,7 @@ final class ClusterWithoutLeaderIT {
         .destroyForcibly();
   }
 
-  private static String lineWith(String part, BufferedReader lines) throws Exception {
+  private static String awaitLine(String part, BufferedReader lines) throws Exception {
     String line = lines.readLine();
     while (line != null && !line.contains(part)) {
       line = lines.readLine();

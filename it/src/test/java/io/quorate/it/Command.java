@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** How a command ended, and what it printed. */
+/** The exit status and output of a command. */
 record Command(int status, String printed) {
 
   /** Killed when this JVM exits: a paused node would not notice that its standard input closed. */
@@ -22,14 +22,14 @@ record Command(int status, String printed) {
             new Thread(() -> RUNNING.forEach(Launcher::killTree), "left-over-processes"));
   }
 
-  /** Runs a command that must succeed, and returns what it printed. Its errors are shown. */
+  /** Runs a command that must succeed, and returns its stdout. Its stderr is inherited. */
   static String output(ProcessBuilder command) {
-    Command ended = run(command.redirectError(Redirect.INHERIT));
-    assertThat(ended.status()).as("status of %s", command.command()).isZero();
-    return ended.printed();
+    Command result = run(command.redirectError(Redirect.INHERIT));
+    assertThat(result.status()).as("status of %s", command.command()).isZero();
+    return result.printed();
   }
 
-  /** Whether there is such a program, and it succeeds. */
+  /** Whether the program exists and exits with status 0. */
   static boolean succeeds(ProcessBuilder command) {
     try {
       return run(command.redirectError(Redirect.DISCARD)).status() == 0;
@@ -38,7 +38,7 @@ record Command(int status, String printed) {
     }
   }
 
-  /** Runs a command to its end. */
+  /** Runs a command to completion. */
   static Command run(ProcessBuilder command) {
     Process process = start(command);
     try {
@@ -54,7 +54,7 @@ record Command(int status, String printed) {
     }
   }
 
-  /** Starts a command that ends with this process at the latest. */
+  /** Starts a command that is killed when this JVM exits. */
   static Process start(ProcessBuilder command) {
     try {
       Process process = command.start();

@@ -10,7 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The parts of the compose files for engines and systems that no test runs on. */
+/** Checks the parts of the compose files that matter only on engines and systems where no test runs. */
 final class ComposeFileTest {
 
   private static String read(String name) throws IOException {
@@ -50,7 +50,7 @@ final class ComposeFileTest {
     }
   }
 
-  /** Otherwise containers on Fedora and Red Hat may not read them, whatever their modes. */
+  /** Without the labels, containers on Fedora and Red Hat cannot read the files, whatever their modes. */
   @Test
   void hostFilesAreMountedWithSelinuxLabels() throws Exception {
     for (String file : List.of("docker-compose.yml", "docker-compose.closed.yml")) {

@@ -49,7 +49,7 @@ final class ComposeIT {
   private static final int FOLLOWERS = 5;
   private static final int WRITES = 200;
 
-  /** Six nodes start at once, and the engine looks at each only every ten seconds. */
+  /** Six nodes start at once, and the engine checks the health of each only every ten seconds. */
   private static final Duration START_LIMIT = Duration.ofMinutes(2);
 
   /** A user other than the engine's, who owns the files if this test may change their owner. */
@@ -133,7 +133,7 @@ final class ComposeIT {
     return Objects.requireNonNull(project);
   }
 
-  /** The node on the first port, which takes all requests, although another may lead by now. */
+  /** The node on the first port, which accepts all requests, although another may lead by now. */
   private NodeClient leader() {
     return node(0);
   }
@@ -143,7 +143,7 @@ final class ComposeIT {
   }
 
   /** The number of the node that leads. */
-  private int leading() {
+  private int leaderNumber() {
     return IntStream.rangeClosed(0, FOLLOWERS)
         .filter(number -> node(number).status().path("role").asText().equals("leader"))
         .findFirst()
@@ -158,7 +158,7 @@ final class ComposeIT {
     assertThat(status.path("write_quorum").asInt()).isEqualTo(4);
     assertThat(status.path("min_delay_ms").asDouble()).isEqualTo(0.1);
     assertThat(status.path("max_delay_ms").asDouble()).isEqualTo(1.0);
-    assertThat(node(leading()).status().path("followers")).hasSize(FOLLOWERS);
+    assertThat(node(leaderNumber()).status().path("followers")).hasSize(FOLLOWERS);
     for (int number = 0; number <= FOLLOWERS; number++) {
       assertThat(node(number).status().path("transport").asText()).isEqualTo("epoll");
     }
@@ -168,26 +168,26 @@ final class ComposeIT {
   @Test
   @Order(2)
   void followersRedirectToAnAddressThatTheHostCanReach() {
-    int leading = leading();
-    int following = leading == 1 ? 2 : 1;
+    int leaderNumber = leaderNumber();
+    int followerNumber = leaderNumber == 1 ? 2 : 1;
 
-    Response redirect = node(following).request("/v1/kv/key?consistency=confirmed");
+    Response redirect = node(followerNumber).request("/v1/kv/key?consistency=confirmed");
 
     assertThat(redirect.status()).isEqualTo(307);
-    assertThat(redirect.header("Location")).startsWith(project().url(leading) + "/v1/kv/key");
+    assertThat(redirect.header("Location")).startsWith(project().url(leaderNumber) + "/v1/kv/key");
   }
 
   @Test
   @Order(2)
   @Tag("soak")
-  void closedClusterTakesOnlyWhomItKnows() {
-    assumeTrue(Access.isClosed(), "this one is open");
+  void securedClusterAcceptsOnlyKnownClients() {
+    assumeTrue(Access.isClosed(), "this run is unauthenticated");
     NodeClient owner = project().client(1);
     Visitor unknown = new Visitor(owner.visitor().issuers(), "");
     assertThat(new NodeClient(project().url(1), unknown).request("/v1/status").status()).isEqualTo(401);
-    String made = project().compose("run", "--rm", "credentials", "token", "reader", "read");
+    String created = project().compose("run", "--rm", "credentials", "token", "reader", "read");
     String token =
-        made.lines().filter(line -> line.startsWith("quorate_")).findFirst().orElseThrow();
+        created.lines().filter(line -> line.startsWith("quorate_")).findFirst().orElseThrow();
     NodeClient reader = new NodeClient(project().url(1), new Visitor(unknown.issuers(), token));
     Eventually.asserted(
         () -> assertThat(reader.read("key", "consistency=local").status()).isEqualTo(200));
@@ -196,7 +196,7 @@ final class ComposeIT {
 
   @Test
   @Order(3)
-  void nodesShareOneImageAndRunWithMinimalRights() {
+  void nodesShareOneImageAndRunWithMinimalPrivileges() {
     project()
         .containers()
         .forEach(
@@ -221,7 +221,7 @@ final class ComposeIT {
     Path out = project().directory().resolve("out");
     List<Path> reports;
     try (Stream<Path> files = Files.list(out)) {
-      reports = files.filter(made -> Files.exists(made.resolve("sweep.json"))).toList();
+      reports = files.filter(created -> Files.exists(created.resolve("sweep.json"))).toList();
     }
     assertThat(reports).hasSize(1);
     JsonNode sweep = new ObjectMapper().readTree(reports.get(0).resolve("sweep.json").toFile());
@@ -263,16 +263,16 @@ final class ComposeIT {
     return version.group(1);
   }
 
-  /** The tests after this one begin with another leader than the first. */
+  /** The later tests start with a leader other than the initial one. */
   @Test
   @Order(6)
-  void firstPortTakesAllRequestsWhoeverLeads() {
-    int next = leading() == 2 ? 3 : 2;
+  void firstPortAcceptsAllRequestsWhicheverNodeLeads() {
+    int next = leaderNumber() == 2 ? 3 : 2;
 
     Response moved = leader().switchover("follower-" + next + ":808" + next, "");
 
     assertThat(moved.status()).as("%s", moved).isEqualTo(200);
-    assertThat(leading()).isEqualTo(next);
+    assertThat(leaderNumber()).isEqualTo(next);
     assertThat(leader().put("key", "value", "w=4").status()).isEqualTo(200);
   }
 
@@ -310,7 +310,7 @@ final class ComposeIT {
 
   @Test
   @Order(9)
-  void recreatedClusterKeepsItsDataAndTakesANewQuorum() {
+  void recreatedClusterKeepsItsDataAndAppliesANewQuorum() {
     project().compose("down");
     project().tell("WRITE_QUORUM", "2");
     project().compose("up", "--detach");

@@ -22,11 +22,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/**
- * The shipped compose file, with the one that closes the cluster if this run is closed, in a copy
- * of the sources as they are after cloning. It is run by the commands that a user types, with
- * ports, a project name and an image tag of its own.
- */
+/** The shipped compose file in a copy of the sources that resembles a fresh clone. A secured run adds the override file that secures the cluster. The project is driven by the commands that a user types, and has its own ports, project name and image tag. */
 final class ComposeProject implements AutoCloseable {
 
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
@@ -38,18 +34,18 @@ final class ComposeProject implements AutoCloseable {
   /** The label that the Dockerfile gives each of its stages. */
   private static final String STAGE_LABEL = "io.quorate.stage";
 
-  /** A build that downloads everything takes a good part of this time. */
+  /** A build that downloads everything needs much of this time. */
   private static final long LIMIT_SECONDS = 1_400;
 
   /** Variables that a shell may have set for another cluster. */
-  private static final List<String> NOT_PASSED_ON =
+  private static final List<String> NOT_INHERITED =
       List.of("WRITE_QUORUM", "MIN_DELAY_MS", "MAX_DELAY_MS", "QUORATE_PORTS", "REVISION");
 
   private final Path directory;
   private final List<String> compose;
   private final Map<String, String> variables = new HashMap<>();
   private final String ports = FreePorts.decade();
-  private final Instant begun = Instant.now();
+  private final Instant startedAt = Instant.now();
 
   /**
    * Copies the sources.
@@ -62,42 +58,40 @@ final class ComposeProject implements AutoCloseable {
     copySources();
   }
 
-  /**
-   * The command for Compose here: the plugin of docker, or the older program. Empty without both.
-   */
+  /** The Compose command: the Docker plugin or the standalone program. Empty if neither is installed. */
   static Optional<List<String>> command() {
     return Stream.of(List.of("docker", "compose"), List.of("docker-compose"))
-        .filter(ComposeProject::isThere)
+        .filter(ComposeProject::isInstalled)
         .findFirst();
   }
 
-  private static boolean isThere(List<String> command) {
+  private static boolean isInstalled(List<String> command) {
     List<String> version = new ArrayList<>(command);
     version.add("version");
     return Command.succeeds(new ProcessBuilder(version));
   }
 
-  /** Sets a variable of the environment for all later commands. */
+  /** Sets an environment variable for all later commands. */
   void tell(String variable, String value) {
     variables.put(variable, value);
   }
 
-  /** How a command ended, and what it printed to both streams. */
+  /** The exit status of a command, and its stdout and stderr. */
   record Ended(int status, String printed) {}
 
   private void copySources() {
     try {
-      Files.walkFileTree(ROOT, new CopyOfAClone(directory));
+      Files.walkFileTree(ROOT, new SourceCopier(directory));
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
   }
 
-  private static final class CopyOfAClone extends SimpleFileVisitor<Path> {
+  private static final class SourceCopier extends SimpleFileVisitor<Path> {
 
     private final Path into;
 
-    CopyOfAClone(Path into) {
+    SourceCopier(Path into) {
       this.into = into;
     }
 
@@ -122,14 +116,14 @@ final class ComposeProject implements AutoCloseable {
   }
 
   /**
-   * Runs {@code docker compose ARGUMENTS}, which must end with status 0. Returns what it printed.
+   * Runs {@code docker compose ARGUMENTS}, which must exit with status 0. Returns its output.
    */
   String compose(String... arguments) {
-    Ended ended = run(arguments);
-    assertThat(ended.status())
-        .as("%s %s%n%s", String.join(" ", compose), List.of(arguments), ended.printed())
+    Ended result = run(arguments);
+    assertThat(result.status())
+        .as("%s %s%n%s", String.join(" ", compose), List.of(arguments), result.printed())
         .isZero();
-    return ended.printed();
+    return result.printed();
   }
 
   private Ended run(String... arguments) {
@@ -147,7 +141,7 @@ final class ComposeProject implements AutoCloseable {
             .redirectOutput(printed.toFile());
     Map<String, String> environment = builder.environment();
     environment.keySet().removeIf(name -> name.startsWith("COMPOSE_"));
-    NOT_PASSED_ON.forEach(environment::remove);
+    NOT_INHERITED.forEach(environment::remove);
     environment.put("DOCKER_HOST", Engine.host());
     environment.put("QUORATE_TAG", Engine.COMPOSE_TAG);
     environment.put("QUORATE_PORTS", ports);
@@ -156,7 +150,7 @@ final class ComposeProject implements AutoCloseable {
     try {
       child = Command.start(builder);
       if (!child.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
-        throw new AssertionError(command + " has not ended:\n" + Files.readString(printed));
+        throw new AssertionError(command + " did not exit in time:\n" + Files.readString(printed));
       }
       return new Ended(child.exitValue(), Files.readString(printed));
     } catch (IOException cannotRun) {
@@ -185,7 +179,7 @@ final class ComposeProject implements AutoCloseable {
     return Access.scheme() + "127.0.0.1:" + ports + lastDigit;
   }
 
-  /** A client of this node that shows what the cluster has made for the owner of the checkout. */
+  /** A client of this node, with the credentials that the cluster generated for the owner of the checkout. */
   NodeClient client(int lastDigit) {
     Path access = directory.resolve("out/access");
     try {
@@ -214,13 +208,12 @@ final class ComposeProject implements AutoCloseable {
                 containers.put(
                     container.getLabels().get(SERVICE_LABEL),
                     Engine.client().inspectContainerCmd(container.getId()).exec()));
-    containers.remove(CREDENTIALS); // it has ended
+    containers.remove(CREDENTIALS); // a one-shot container that has exited
     return containers;
   }
 
   /**
-   * Removes containers, network and images, including those that the older builder leaves of
-   * stages.
+   * Removes containers, network and images, including the stage images that the legacy builder leaves behind.
    */
   @Override
   public void close() {
@@ -233,7 +226,7 @@ final class ComposeProject implements AutoCloseable {
         .exec()
         .stream()
         .filter(image -> !image.getLabels().containsKey(Engine.LABEL))
-        .filter(image -> Instant.ofEpochSecond(image.getCreated() + 1).isAfter(begun))
+        .filter(image -> Instant.ofEpochSecond(image.getCreated() + 1).isAfter(startedAt))
         .map(Image::getId)
         .forEach(Engine::removeImage);
   }

@@ -32,8 +32,8 @@ final class ConcurrentWritesIT {
         WriteLoad.Shape.of("key-", KEYS, 32, 0, 1, 2, 3, 4, 5).withWrites(WRITES).withDeletes(20);
     History history = new History();
     // The first writes also wait for the handshakes of all clients.
-    Writer patient = new Writer(cluster.leader().client(), Eventually.LIMIT, history);
-    try (WriteLoad load = WriteLoad.start(patient, shape);
+    Writer writer = new Writer(cluster.leader().client(), Eventually.LIMIT, history);
+    try (WriteLoad load = WriteLoad.start(writer, shape);
         Readers readers = Readers.start(cluster, shape, history)) {
       load.awaitEnd();
       readers.stop();

@@ -55,7 +55,7 @@ final class ConditionalWritesIT {
     Replicas.assertConverged(cluster);
   }
 
-  /** Returns how often it tried. */
+  /** Returns the number of attempts. */
   private int increment(NodeHandle node, int times) throws IOException, InterruptedException {
     String counter = node.url() + "/v1/kv/counter?consistency=confirmed";
     int tries = 0;
@@ -95,10 +95,10 @@ final class ConditionalWritesIT {
             ClusterPlan.withDisks(2).with("MIN_DELAY_MS", "20").with("MAX_DELAY_MS", "40"));
     for (int number = 0; number < 30; number++) {
       Written written = cluster.leader().client().put("key", "value " + number, "w=0");
-      String token = written.epoch() + "." + written.version();
+      String revision = written.epoch() + "." + written.version();
       for (NodeHandle node : cluster.nodes()) {
         assertThat(
-                node.client().get("key", "consistency=local&min_version=" + token).map(Held::value))
+                node.client().get("key", "consistency=local&min_version=" + revision).map(Held::value))
             .as(node.name())
             .contains("value " + number);
       }

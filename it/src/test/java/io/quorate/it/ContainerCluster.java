@@ -6,10 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * A cluster of containers. Its followers are spread over one or more inside networks, and the
- * leader is on all of them. Cut off from one, it reaches only the followers on the others.
- */
+/** A cluster of containers. The followers are spread over one or more peer networks, and the leader is on all of them. Disconnecting the leader from one network partitions it from the followers on that network. */
 final class ContainerCluster implements Cluster {
 
   private static final int FIRST_PORT = 8080;
@@ -20,63 +17,63 @@ final class ContainerCluster implements Cluster {
   private final ContainerNode leader;
   private final List<ContainerNode> followers;
 
-  private final List<EngineNetwork> insides;
+  private final List<EngineNetwork> peerNetworks;
 
   private ContainerCluster(
-      ContainerNode leader, List<ContainerNode> followers, List<EngineNetwork> insides) {
+      ContainerNode leader, List<ContainerNode> followers, List<EngineNetwork> peerNetworks) {
     this.leader = leader;
     this.followers = List.copyOf(followers);
-    this.insides = List.copyOf(insides);
+    this.peerNetworks = List.copyOf(peerNetworks);
   }
 
   /**
    * Creates the cluster without starting any node.
    *
-   * @param outside carries the published ports
-   * @param insides carry the traffic between nodes
+   * @param clientNetwork the network of the published ports
+   * @param peerNetworks the networks for traffic between nodes
    * @param logs directory for the log of each node
-   * @param volumes makes a volume for each node that has a disk
-   * @param made called with each node
+   * @param volumes creates a volume for each node that has a disk
+   * @param onCreated called with each node
    */
   static ContainerCluster make(
       ClusterPlan plan,
-      EngineNetwork outside,
-      List<EngineNetwork> insides,
+      EngineNetwork clientNetwork,
+      List<EngineNetwork> peerNetworks,
       Path logs,
       Supplier<EngineVolume> volumes,
-      Consumer<NodeHandle> made) {
+      Consumer<NodeHandle> onCreated) {
     List<ContainerNode> followers = new ArrayList<>();
     for (int number = 1; number <= plan.followers(); number++) {
-      List<EngineNetwork> itsInside =
-          List.of(insides.get((number - 1) * insides.size() / plan.followers()));
-      followers.add(follower(number, plan, outside, itsInside, logs, volumes));
+      List<EngineNetwork> ownNetworks =
+          List.of(peerNetworks.get((number - 1) * peerNetworks.size() / plan.followers()));
+      followers.add(follower(number, plan, clientNetwork, ownNetworks, logs, volumes));
     }
     List<String> urls = followers.stream().map(ContainerNode::url).toList();
-    ContainerPlace place =
-        new ContainerPlace("leader", FIRST_PORT, FreePorts.next(), outside, insides);
+    ContainerPlace endpoint =
+        new ContainerPlace("leader", FIRST_PORT, FreePorts.next(), clientNetwork, peerNetworks);
     ContainerNode leader =
         new ContainerNode(
-            place,
+            endpoint,
             plan.variablesOfLeader(urls),
             plan.heapMegabytes() * MEMORY_PER_HEAP,
             logs.resolve("leader.log"),
             plan.disks() ? volumes.get() : null);
-    made.accept(leader);
-    followers.forEach(made);
-    return new ContainerCluster(leader, followers, insides);
+    onCreated.accept(leader);
+    followers.forEach(onCreated);
+    return new ContainerCluster(leader, followers, peerNetworks);
   }
 
   /** Creates one follower without starting it. */
   private static ContainerNode follower(
       int number,
       ClusterPlan plan,
-      EngineNetwork outside,
-      List<EngineNetwork> insides,
+      EngineNetwork clientNetwork,
+      List<EngineNetwork> peerNetworks,
       Path logs,
       Supplier<EngineVolume> volumes) {
     String name = "follower-" + number;
     return new ContainerNode(
-        new ContainerPlace(name, FIRST_PORT + number, FreePorts.next(), outside, insides),
+        new ContainerPlace(name, FIRST_PORT + number, FreePorts.next(), clientNetwork, peerNetworks),
         plan.variablesOfFollower(),
         plan.heapMegabytes() * MEMORY_PER_HEAP,
         logs.resolve(name + ".log"),
@@ -88,9 +85,9 @@ final class ContainerCluster implements Cluster {
     nodes().parallelStream().forEach(NodeHandle::start);
   }
 
-  /** The networks that carry the traffic between nodes. */
+  /** The networks for traffic between nodes. */
   List<EngineNetwork> insides() {
-    return insides;
+    return peerNetworks;
   }
 
   @Override

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Nodes are killed, paused and cut off at random under load, and nobody promotes one. {@code
+ * Nodes are killed, paused and cut off at random under load, and no operator promotes a node. {@code
  * -Dquorate.rounds} sets the number of faults, {@code -Dquorate.seed} repeats the random choices.
  */
 @OnContainers
@@ -25,12 +25,12 @@ final class ContainerFailoverIT {
   private static final int ROUNDS = Integer.getInteger("quorate.rounds", 20);
   private static final int WRITES_BEFORE = 50;
 
-  /** More than the clients can have under way: at least one of them was sent after the fault. */
+  /** More than the clients can have in flight, so at least one of these writes was sent after the fault. */
   private static final int WRITES_AFTER = 5;
 
   private static final int CLIENTS = 4;
 
-  /** Long enough for an election, or too short for one. */
+  /** Faults last a random time up to this, so some outlast an election and some do not. */
   private static final long LONGEST_FAULT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private enum Fault {
@@ -38,19 +38,19 @@ final class ContainerFailoverIT {
     PAUSE,
     CUT;
 
-    void begin(ContainerNode node, EngineNetwork inside) {
+    void inject(ContainerNode node, EngineNetwork peerNetwork) {
       switch (this) {
         case KILL -> node.kill();
         case PAUSE -> node.pause();
-        case CUT -> node.leave(inside);
+        case CUT -> node.leave(peerNetwork);
       }
     }
 
-    void end(ContainerNode node, EngineNetwork inside) {
+    void heal(ContainerNode node, EngineNetwork peerNetwork) {
       switch (this) {
         case KILL -> node.start();
         case PAUSE -> node.resume();
-        case CUT -> node.join(inside);
+        case CUT -> node.join(peerNetwork);
       }
     }
   }
@@ -74,7 +74,7 @@ final class ContainerFailoverIT {
         new WriteLoad.Shape("key-", 100, CLIENTS, Long.MAX_VALUE, List.of(1, 1, 2), 10, seed);
     History history = new History();
     List<Long> recoveries = new ArrayList<>();
-    Cluster led = cluster;
+    Cluster current = cluster;
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history);
         Readers readers = Readers.ofAnyLeader(cluster, shape, history)) {
       for (int round = 1; round <= ROUNDS; round++) {
@@ -82,35 +82,35 @@ final class ContainerFailoverIT {
         Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
         boolean leads = random.nextInt(3) > 0;
         ContainerNode victim =
-            (ContainerNode) (leads ? led.leader() : led.follower(1 + random.nextInt(2)));
-        EngineNetwork inside = cluster.insides().get(0);
-        long begun = System.nanoTime();
-        fault.begin(victim, inside);
+            (ContainerNode) (leads ? current.leader() : current.follower(1 + random.nextInt(2)));
+        EngineNetwork peerNetwork = cluster.insides().get(0);
+        long startNanos = System.nanoTime();
+        fault.inject(victim, peerNetwork);
         if (fault == Fault.KILL) {
           load.awaitConfirmed(WRITES_AFTER);
           if (leads) {
-            recoveries.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
+            recoveries.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
           }
         } else {
           LockSupport.parkNanos(random.nextLong(LONGEST_FAULT_NANOS));
         }
-        fault.end(victim, inside);
-        led = led.awaitSettled();
+        fault.heal(victim, peerNetwork);
+        current = current.awaitSettled();
         System.out.printf(
             Locale.ROOT,
             "round %d: %s of %s, epoch %d by %s%n",
             round,
             fault,
             victim.name(),
-            Leading.epochOf(led.leader()),
-            led.leader().name());
+            Leading.epochOf(current.leader()),
+            current.leader().name());
       }
       load.stop();
       readers.stop();
     }
     Collections.sort(recoveries);
     System.out.println("ms until the next writes after each kill of a leader: " + recoveries);
-    Replicas.assertConverged(led);
-    Histories.assertHolds(led, history);
+    Replicas.assertConverged(current);
+    Histories.assertHolds(current, history);
   }
 }

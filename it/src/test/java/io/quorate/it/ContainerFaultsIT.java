@@ -29,10 +29,10 @@ final class ContainerFaultsIT {
       clients.awaitConfirmed(200);
 
       Timed.run(
-          "two restarted empty had caught up after",
+          "two followers restarted empty and caught up after",
           () -> {
             killed.parallelStream().forEach(NodeHandle::start);
-            awaitBack(cluster, killed);
+            awaitStreaming(cluster, killed);
           });
 
       clients.awaitConfirmedByAll(20);
@@ -58,10 +58,10 @@ final class ContainerFaultsIT {
       clients.awaitConfirmed(200);
 
       Timed.run(
-          "two that were resumed had caught up after",
+          "two resumed followers caught up after",
           () -> {
             paused.forEach(NodeHandle::resume);
-            awaitBack(cluster, paused);
+            awaitStreaming(cluster, paused);
           });
 
       clients.awaitConfirmedByAll(20);
@@ -100,11 +100,11 @@ final class ContainerFaultsIT {
 
   private static void awaitLost(Cluster cluster, List<ContainerNode> followers) {
     Timed.run(
-        "the leader noticed that two are gone",
+        "the leader detected two lost followers after",
         () -> followers.forEach(follower -> cluster.awaitState(follower, "probing")));
   }
 
-  private static void awaitBack(Cluster cluster, List<ContainerNode> followers) {
+  private static void awaitStreaming(Cluster cluster, List<ContainerNode> followers) {
     followers.forEach(follower -> cluster.awaitState(follower, "streaming"));
   }
 

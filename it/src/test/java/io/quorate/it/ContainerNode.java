@@ -20,14 +20,13 @@ import org.testcontainers.containers.GenericContainer;
 
 /**
  * A node that runs in a container, with an address of its own on one or more networks. Each start
- * creates a new container, under the same name and published at the same port. It gets the volume
- * of the one before, or an empty disk if the node has no volume.
+ * creates a new container, under the same name and published at the same port. The new container gets the previous one's volume, or an empty disk if the node has no volume.
  */
 final class ContainerNode implements NodeHandle {
 
   private static final int EXIT_LIMIT_SECONDS = 20;
 
-  private final ContainerPlace place;
+  private final ContainerPlace endpoint;
   private final Map<String, String> variables;
   private final long memoryBytes;
   private final Path log;
@@ -38,21 +37,21 @@ final class ContainerNode implements NodeHandle {
   /** The current or latest container. */
   private @Nullable GenericContainer<?> container;
 
-  /** Whether the log is of this node, and not left by an earlier test run. */
-  private boolean logBegun;
+  /** Whether this node has written the log file. Otherwise the file may be left over from an earlier run. */
+  private boolean logCreated;
 
   /**
-   * @param variables its variables, except its address
-   * @param log gets the output of each container once that has ended
-   * @param volume kept by all its containers
+   * @param variables the node's variables, except its address
+   * @param log receives the output of each container when the container is removed
+   * @param volume shared by the node's successive containers
    */
   ContainerNode(
-      ContainerPlace place,
+      ContainerPlace endpoint,
       Map<String, String> variables,
       long memoryBytes,
       Path log,
       @Nullable EngineVolume volume) {
-    this.place = place;
+    this.endpoint = endpoint;
     this.variables = Map.copyOf(variables);
     this.memoryBytes = memoryBytes;
     this.log = log;
@@ -62,14 +61,14 @@ final class ContainerNode implements NodeHandle {
   @Override
   public void start() {
     discard();
-    GenericContainer<?> next = place.container();
+    GenericContainer<?> next = endpoint.container();
     next.withEnv("TEST_DOOR", "true")
         .withEnv(Access.variables(Access.PLACE))
         .withEnv(variables)
         .withLabels(Engine.LABELS)
         .withCreateContainerCmdModifier(
             create -> {
-              Hardening.apply(create, place.port(), place.hostPort(), memoryBytes);
+              Hardening.apply(create, endpoint.port(), endpoint.hostPort(), memoryBytes);
               Hardening.mount(create, volume == null ? null : volume.name());
             });
     if (volume != null) {
@@ -89,7 +88,7 @@ final class ContainerNode implements NodeHandle {
         () -> {
           ContainerState state = inspect().getState();
           if (!Boolean.TRUE.equals(state.getRunning())) {
-            throw new IllegalStateException(name() + " ended at its start:\n" + printed());
+            throw new IllegalStateException(name() + " exited during startup:\n" + printed());
           }
           assertThat(client().request("/livez").status()).isEqualTo(200);
         });
@@ -97,17 +96,17 @@ final class ContainerNode implements NodeHandle {
 
   @Override
   public String name() {
-    return place.name();
+    return endpoint.name();
   }
 
   @Override
   public String url() {
-    return place.url();
+    return endpoint.url();
   }
 
   @Override
   public NodeClient client() {
-    return new NodeClient(place.clientUrl());
+    return new NodeClient(endpoint.clientUrl());
   }
 
   @Override
@@ -121,7 +120,7 @@ final class ContainerNode implements NodeHandle {
     Engine.client().killContainerCmd(containerId()).withSignal("TERM").exec();
   }
 
-  /** Stops it like {@code docker stop}: asks, and kills it if that takes too long. */
+  /** Stops the node like {@code docker stop}: SIGTERM, then SIGKILL after the timeout. */
   void stop(int seconds) {
     Engine.client().stopContainerCmd(containerId()).withTimeout(seconds).exec();
   }
@@ -147,7 +146,7 @@ final class ContainerNode implements NodeHandle {
   @Override
   public void wipe() {
     discard();
-    Objects.requireNonNull(volume, "it has no volume").wipe();
+    Objects.requireNonNull(volume, "the node has no volume").wipe();
   }
 
   @Override
@@ -160,7 +159,7 @@ final class ContainerNode implements NodeHandle {
     return Engine.client().inspectContainerCmd(containerId()).exec();
   }
 
-  /** Runs a command inside it. */
+  /** Runs a command in the container. */
   ExecResult run(String... command) {
     try {
       return startedContainer().execInContainer(command);
@@ -177,19 +176,19 @@ final class ContainerNode implements NodeHandle {
     return startedContainer().getContainerId();
   }
 
-  /** Cuts it off from this network. It stays on the others, and reachable at its published port. */
-  void leave(EngineNetwork inside) {
-    inside.disconnect(containerId());
+  /** Disconnects the node from this network. Its other networks and its published port keep working. */
+  void leave(EngineNetwork network) {
+    network.disconnect(containerId());
   }
 
-  /** Reconnects it after {@link #leave}, at an address that the engine picks. */
-  void join(EngineNetwork inside) {
-    inside.connect(containerId(), name());
+  /** Reconnects the node after {@link #leave}, at an address that the engine picks. */
+  void join(EngineNetwork network) {
+    network.connect(containerId(), name());
   }
 
-  /** Reconnects it after {@link #leave}, at this address. */
-  void joinAt(String address, EngineNetwork inside) {
-    inside.connectAt(address, containerId(), name());
+  /** Reconnects the node after {@link #leave}, at this address. */
+  void joinAt(String address, EngineNetwork network) {
+    network.connectAt(address, containerId(), name());
   }
 
   private GenericContainer<?> startedContainer() {
@@ -202,7 +201,7 @@ final class ContainerNode implements NodeHandle {
   @Override
   public String printed() {
     try {
-      String earlier = logBegun ? Files.readString(log, StandardCharsets.UTF_8) : "";
+      String earlier = logCreated ? Files.readString(log, StandardCharsets.UTF_8) : "";
       return container == null ? earlier : earlier + container.getLogs();
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
@@ -226,8 +225,8 @@ final class ContainerNode implements NodeHandle {
           last.getLogs(),
           StandardCharsets.UTF_8,
           StandardOpenOption.CREATE,
-          logBegun ? StandardOpenOption.APPEND : StandardOpenOption.TRUNCATE_EXISTING);
-      logBegun = true;
+          logCreated ? StandardOpenOption.APPEND : StandardOpenOption.TRUNCATE_EXISTING);
+      logCreated = true;
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     } finally {

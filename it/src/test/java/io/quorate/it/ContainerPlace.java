@@ -6,46 +6,46 @@ import org.testcontainers.containers.GenericContainer;
 /**
  * The name, ports and networks of a node in a container.
  *
- * @param port that it listens on
- * @param hostPort where that is published
- * @param outside carries the published port
- * @param insides where other nodes reach it by its name
+ * @param port the port that the node listens on
+ * @param hostPort the host port at which {@code port} is published
+ * @param outside the network of the published port
+ * @param insides the networks on which peers reach the node by name
  */
 record ContainerPlace(
     String name, int port, int hostPort, EngineNetwork outside, List<EngineNetwork> insides) {
 
   /** A container of the node's image, with these ports and networks once it is started. */
   GenericContainer<?> container() {
-    return new Placed(this)
+    return new MultiNetworkContainer(this)
         .withEnv("PORT", Integer.toString(port))
         .withEnv("NODE_ID", name + ":" + port)
         .withEnv("ADVERTISE_URL", clientUrl())
         .withNetworkMode(outside.id());
   }
 
-  /** Where other nodes reach it. */
+  /** The URL at which peers reach the node. */
   String url() {
     return Access.scheme() + name + ":" + port;
   }
 
-  /** Where it is reached from this machine. */
+  /** The URL at which the host reaches the node. */
   String clientUrl() {
     return Access.scheme() + "127.0.0.1:" + hostPort;
   }
 
-  /** Joins its inside networks before it starts: the engine takes only one network at creation. */
-  private static final class Placed extends GenericContainer<Placed> {
+  /** A container that joins its peer networks before it starts. The engine accepts only one network at creation. */
+  private static final class MultiNetworkContainer extends GenericContainer<MultiNetworkContainer> {
 
-    private final ContainerPlace place;
+    private final ContainerPlace endpoint;
 
-    Placed(ContainerPlace place) {
+    MultiNetworkContainer(ContainerPlace endpoint) {
       super(NodeImage.name());
-      this.place = place;
+      this.endpoint = endpoint;
     }
 
     @Override
     protected void containerIsCreated(String id) {
-      place.insides().forEach(network -> network.connect(id, place.name()));
+      endpoint.insides().forEach(network -> network.connect(id, endpoint.name()));
     }
   }
 }

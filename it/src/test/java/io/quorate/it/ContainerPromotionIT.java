@@ -26,53 +26,53 @@ final class ContainerPromotionIT {
         Readers readers = Readers.ofAnyLeader(cluster, shape, history)) {
       load.awaitConfirmed(200);
       old.kill();
-      Cluster led = Leading.promote(cluster, cluster.follower(2));
+      Cluster current = Leading.promote(cluster, cluster.follower(2));
       load.awaitConfirmed(100);
       old.start();
-      led.awaitStreaming();
+      current.awaitStreaming();
       load.awaitConfirmed(100);
       load.stop();
       readers.stop();
 
       assertThat(old.containerId()).isNotEqualTo(container);
       assertThat(Leading.isLeader(old)).isFalse();
-      assertThat(Leading.isUnclean(led.leader())).isFalse();
-      Replicas.assertConverged(led);
-      Histories.assertHolds(led, history);
+      assertThat(Leading.isUnclean(current.leader())).isFalse();
+      Replicas.assertConverged(current);
+      Histories.assertHolds(current, history);
     }
   }
 
   @Test
   void isolatedLeaderStopsServingWithinItsLeaseAndLaterFollowsItsSuccessor() {
     ContainerCluster cluster = nodes.containers(ClusterPlan.withDisks(2), 1);
-    EngineNetwork inside = cluster.insides().get(0);
+    EngineNetwork peerNetwork = cluster.insides().get(0);
     ContainerNode old = cluster.leader();
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 60, 4, 1, 2).withDeletes(20);
     History history = new History();
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history);
         Readers readers = Readers.ofAnyLeader(cluster, shape, history)) {
       load.awaitConfirmed(200);
-      old.leave(inside);
+      old.leave(peerNetwork);
       Timed.run("confirmed reads stopped after", () -> awaitNoConfirmedReads(old));
-      Cluster led = Leading.promote(cluster, cluster.follower(1));
+      Cluster current = Leading.promote(cluster, cluster.follower(1));
       assertThat(new Writer(old.client(), history).put("key-1", "cut off", "w=1").status())
           .isIn(503, 504);
       load.awaitConfirmed(100);
       assertThat(old.client().read("key-2", "consistency=confirmed").status()).isIn(503, 307);
       assertThat(old.client().read("key-2", "consistency=local").status()).isIn(200, 404);
 
-      old.join(inside);
+      old.join(peerNetwork);
 
-      Timed.run("the old leader followed after", led::awaitStreaming);
+      Timed.run("the old leader followed after", current::awaitStreaming);
       assertThat(Leading.isLeader(old)).isFalse();
       Written redirected = old.client().put("key-1", "redirected", "w=1");
       assertThat(redirected.status()).isEqualTo(307);
-      assertThat(redirected.location()).startsWith(led.leader().client().url());
+      assertThat(redirected.location()).startsWith(current.leader().client().url());
       load.awaitConfirmed(100);
       load.stop();
       readers.stop();
-      Replicas.assertConverged(led);
-      Histories.assertHolds(led, history);
+      Replicas.assertConverged(current);
+      Histories.assertHolds(current, history);
     }
   }
 
@@ -94,10 +94,10 @@ final class ContainerPromotionIT {
       load.stop();
     }
     cluster.nodes().parallelStream().forEach(NodeHandle::start);
-    Cluster led = cluster.awaitLeader();
-    led.awaitStreaming();
-    assertThat(led.leader()).isSameAs(cluster.leader());
-    Replicas.assertConverged(led);
-    Histories.assertHolds(led, history);
+    Cluster current = cluster.awaitLeader();
+    current.awaitStreaming();
+    assertThat(current.leader()).isSameAs(cluster.leader());
+    Replicas.assertConverged(current);
+    Histories.assertHolds(current, history);
   }
 }

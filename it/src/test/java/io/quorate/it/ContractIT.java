@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The contract of the HTTP API: one test for each of its rows, named after it, with plain requests
+ * The contract of the HTTP API: one test per rule, named after the rule, with plain requests
  * to one leader and two followers. Faults, delay and crashes have tests of their own.
  */
 @Tag("smoke")
@@ -44,7 +44,7 @@ final class ContractIT {
   }
 
   @AfterAll
-  static void end() {
+  static void stopCluster() {
     SHARED.forEach(NodeHandle::discard);
   }
 
@@ -56,7 +56,7 @@ final class ContractIT {
     assertThat(json.path("key").asText()).isEqualTo("row");
     assertThat(json.path("acks").asInt()).isGreaterThanOrEqualTo(2);
     assertThat(json.path("required").asInt()).isEqualTo(2);
-    assertThat(written.header("ETag")).isEqualTo('"' + token(json) + '"');
+    assertThat(written.header("ETag")).isEqualTo('"' + revision(json) + '"');
   }
 
   @Test
@@ -72,16 +72,16 @@ final class ContractIT {
 
   @Test
   void getReturnsAValueAsBytesOrJson() {
-    String token = token(put(KEY, "värde").json());
+    String revision = revision(put(KEY, "värde").json());
     Response bytes = send(leader(), "GET", KEY, "");
     assertThat(bytes.text()).isEqualTo("värde");
-    assertThat(bytes.header("ETag")).isEqualTo('"' + token + '"');
+    assertThat(bytes.header("ETag")).isEqualTo('"' + revision + '"');
     assertThat(bytes.header("Content-Type")).isEqualTo("application/octet-stream");
     assertThat(bytes.header("X-Content-Type-Options")).isEqualTo("nosniff");
     JsonNode json = send(leader(), "GET", KEY, "", "Accept", "application/json").json();
     assertThat(json.path("key").asText()).isEqualTo("row");
     assertThat(json.path("value").asText()).isEqualTo("värde");
-    assertThat(token(json)).isEqualTo(token);
+    assertThat(revision(json)).isEqualTo(revision);
   }
 
   @Test
@@ -96,10 +96,10 @@ final class ContractIT {
 
   @Test
   void headReturnsHeadersWithoutABody() {
-    String token = token(put(KEY, "value").json());
+    String revision = revision(put(KEY, "value").json());
     Response head = send(leader(), "HEAD", KEY, "");
     assertThat(head.status()).isEqualTo(200);
-    assertThat(head.header("ETag")).isEqualTo('"' + token + '"');
+    assertThat(head.header("ETag")).isEqualTo('"' + revision + '"');
     assertThat(head.header("Content-Length")).isEqualTo("5");
     assertThat(head.text()).isEmpty();
   }
@@ -181,7 +181,7 @@ final class ContractIT {
   }
 
   @Test
-  void watchAtAFollowerShowsAValueAndItsExpiry() {
+  void watchAtAFollowerReportsAValueAndItsExpiry() {
     try (Watcher watcher = new Watcher(List.of(cluster.follower(1)), cluster.follower(1))) {
       assertThat(put("/v1/kv/key-expiring?ttl=100ms", "value").status()).isEqualTo(200);
       Eventually.asserted(
@@ -206,11 +206,11 @@ final class ContractIT {
 
   @Test
   void followerRedirectsConfirmedReadsToTheLeader() {
-    String token = token(put(KEY, "value").json());
+    String revision = revision(put(KEY, "value").json());
     Response moved = send(follower(), "GET", KEY + "?consistency=confirmed", "");
     assertThat(moved.status()).isEqualTo(307);
     assertThat(moved.header("Location")).isEqualTo(leader() + KEY + "?consistency=confirmed");
-    String local = KEY + "?consistency=local&min_version=" + token;
+    String local = KEY + "?consistency=local&min_version=" + revision;
     assertThat(send(follower(), "GET", local, "").text()).isEqualTo("value");
     assertThat(send(leader(), "GET", KEY + "?consistency=some", "").status()).isEqualTo(400);
   }
@@ -218,9 +218,9 @@ final class ContractIT {
   @Test
   void minVersionMakesOwnWritesReadableOnAnyNode() {
     for (int write = 0; write < 20; write++) {
-      String token = token(put(KEY + "?w=0", "value " + write).json());
+      String revision = revision(put(KEY + "?w=0", "value " + write).json());
       for (String node : List.of(leader(), follower())) {
-        Response read = send(node, "GET", KEY + "?min_version=" + token, "");
+        Response read = send(node, "GET", KEY + "?min_version=" + revision, "");
         assertThat(read.text()).isEqualTo("value " + write);
       }
     }
@@ -256,7 +256,7 @@ final class ContractIT {
     assertThat(problem.path("outcome").asText()).isEqualTo("unconfirmed");
     assertThat(problem.path("acked").asInt()).isEqualTo(1);
     assertThat(problem.path("required").asInt()).isEqualTo(2);
-    assertThat(late.header("Location")).isEqualTo("/v1/writes/" + token(problem));
+    assertThat(late.header("Location")).isEqualTo("/v1/writes/" + revision(problem));
     JsonNode status = json(leader, "/v1/status");
     assertThat(status.path("held_back_by").path("version")).isEqualTo(problem.path("version"));
     JsonNode report = json(leader, late.header("Location"));
@@ -305,11 +305,11 @@ final class ContractIT {
   @Test
   void writeReportExistsOnlyForAKnownWrite() {
     assertThat(send(leader(), "GET", "/v1/writes/1.999999", "").status()).isEqualTo(404);
-    String token = token(put(KEY, "value").json());
-    JsonNode report = json(leader(), "/v1/writes/" + token);
+    String revision = revision(put(KEY, "value").json());
+    JsonNode report = json(leader(), "/v1/writes/" + revision);
     assertThat(report.path("key").asText()).isEqualTo("row");
     assertThat(report.path("confirmed").asBoolean()).isTrue();
-    assertThat(token(report)).isEqualTo(token);
+    assertThat(revision(report)).isEqualTo(revision);
   }
 
   @Test
@@ -372,7 +372,7 @@ final class ContractIT {
   }
 
   @Test
-  void configIsPatchedWholeOrNotAtAll() {
+  void configIsPatchedAtomically() {
     JsonNode before = json(leader(), "/v1/config");
     assertThat(List.of("write_quorum", "min_delay_ms", "max_delay_ms", "write_timeout_ms"))
         .allMatch(before::has);
@@ -417,9 +417,9 @@ final class ContractIT {
   }
 
   private JsonNode json(String node, String path) {
-    Response answer = send(node, "GET", path, "");
-    assertThat(answer.status()).as(path).isEqualTo(200);
-    return answer.json();
+    Response response = send(node, "GET", path, "");
+    assertThat(response.status()).as(path).isEqualTo(200);
+    return response.json();
   }
 
   private Response send(String node, String method, String path, String body, String... headers) {
@@ -434,21 +434,21 @@ final class ContractIT {
   private Response exchange(HttpRequest.Builder request) {
     try {
       return new Response(http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray()));
-    } catch (IOException unanswered) {
-      throw new AssertionError(request.build() + " is not answered", unanswered);
+    } catch (IOException noResponse) {
+      throw new AssertionError(request.build() + " got no response", noResponse);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new AssertionError(interrupted);
     }
   }
 
-  private static void assertRefused(Response answer, int status) {
-    assertThat(answer.status()).as(answer.text()).isEqualTo(status);
-    assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
-    assertThat(answer.json().path("outcome").asText()).isEqualTo("not_applied");
+  private static void assertRefused(Response response, int status) {
+    assertThat(response.status()).as(response.text()).isEqualTo(status);
+    assertThat(response.header("Content-Type")).isEqualTo("application/problem+json");
+    assertThat(response.json().path("outcome").asText()).isEqualTo("not_applied");
   }
 
-  private static String token(JsonNode json) {
+  private static String revision(JsonNode json) {
     return json.path("epoch").asLong() + "." + json.path("version").asLong();
   }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the convergence check says of replicas that differ. */
+/** What the convergence check reports for replicas that differ. */
 @Tag("tls")
 @Tag("soak")
 final class ConvergenceIT {
@@ -35,19 +35,19 @@ final class ConvergenceIT {
     altered.client().alter(ALTERED, what);
     assertThat(altered.client().get(ALTERED, "")).isPresent().get().isNotEqualTo(before);
 
-    JsonNode found = cluster.leader().client().convergence("5s");
+    JsonNode result = cluster.leader().client().convergence("5s");
 
-    assertThat(found.path("converged").toString()).as("%s", found).isEqualTo("false");
-    assertThat(found.path("reason").asText()).isNotEmpty();
-    assertThat(found.path("differences")).as("%s", found).hasSize(1);
-    assertThat(found.path("differences").path(0).path("key").asText()).isEqualTo(ALTERED);
-    JsonNode versions = found.path("differences").path(0).path("versions");
+    assertThat(result.path("converged").toString()).as("%s", result).isEqualTo("false");
+    assertThat(result.path("reason").asText()).isNotEmpty();
+    assertThat(result.path("differences")).as("%s", result).hasSize(1);
+    assertThat(result.path("differences").path(0).path("key").asText()).isEqualTo(ALTERED);
+    JsonNode versions = result.path("differences").path(0).path("versions");
     assertThat(versions.path(cluster.leader().id()).asText())
         .isEqualTo(before.epoch() + "." + before.version());
     assertThat(versions.path(altered.id()).asText())
         .isEqualTo(before.epoch() + "." + (before.version() + (what.equals("version") ? 1 : 0)));
-    assertThat(equal(found, cluster.follower(1))).isEqualTo("true");
-    assertThat(equal(found, altered)).isEqualTo("false");
+    assertThat(equal(result, cluster.follower(1))).isEqualTo("true");
+    assertThat(equal(result, altered)).isEqualTo("false");
     assertThatThrownBy(() -> Histories.assertHolds(cluster, history))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(Promise.WRITTEN + ": ")
@@ -64,11 +64,11 @@ final class ConvergenceIT {
     NodeHandle killed = cluster.follower(1);
     killed.kill();
 
-    JsonNode found = cluster.leader().client().convergence("300ms");
+    JsonNode result = cluster.leader().client().convergence("300ms");
 
-    assertThat(found.path("converged").toString()).as("%s", found).isEqualTo("null");
-    assertThat(found.path("reason").asText()).contains(killed.id());
-    assertThat(equal(found, killed)).isEqualTo("null");
+    assertThat(result.path("converged").toString()).as("%s", result).isEqualTo("null");
+    assertThat(result.path("reason").asText()).contains(killed.id());
+    assertThat(equal(result, killed)).isEqualTo("null");
     Histories.assertHolds(List.of(cluster.leader(), cluster.follower(2)), history);
   }
 
@@ -82,12 +82,12 @@ final class ConvergenceIT {
     return cluster;
   }
 
-  private static String equal(JsonNode found, NodeHandle follower) {
-    for (JsonNode compared : found.path("followers")) {
+  private static String equal(JsonNode result, NodeHandle follower) {
+    for (JsonNode compared : result.path("followers")) {
       if (compared.path("id").asText().equals(follower.id())) {
         return compared.path("equal").toString();
       }
     }
-    throw new AssertionError(follower.name() + " is not named in " + found);
+    throw new AssertionError(follower.name() + " is not named in " + result);
   }
 }

@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Kills nodes at random moments under load, round after round, and restarts each with what its disk
- * holds. Every 20 rounds a new cluster begins. {@code -Dquorate.rounds} sets the number of rounds.
+ * Kills nodes at random moments under load, round after round, and restarts each from its disk. Every 20 rounds a new cluster begins. {@code -Dquorate.rounds} sets the number of rounds.
  * {@code -Dquorate.seed} repeats the random choices: the fsync setting, who is killed, after how
  * many writes, and what is written.
  */
@@ -22,8 +21,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class CrashRoundsIT {
 
   private static final int ROUNDS = Integer.getInteger("quorate.rounds", 20);
-  private static final int ROUNDS_UNTIL_CHECKED = 5;
-  private static final int ROUNDS_OF_A_HISTORY = 20;
+  private static final int ROUNDS_PER_CHECK = 5;
+  private static final int ROUNDS_PER_HISTORY = 20;
   private static final int KEYS = 150;
   private static final int CLIENTS = 4;
   private static final int DELETE_PERCENT = 10;
@@ -34,9 +33,9 @@ final class CrashRoundsIT {
   /** With any of these a killed process loses nothing that it wrote: only a machine crash can. */
   private static final List<String> FSYNCS = List.of("always", "always", "interval:50ms", "never");
 
-  private static final int MOST_WRITES_BEFORE = 300;
+  private static final int MAX_WRITES_BEFORE = 300;
   private static final int WRITES_AFTER = 20;
-  private static final long LONGEST_START_NANOS = 600_000_000;
+  private static final long MAX_START_NANOS = 600_000_000;
 
   /** Who is killed in a round. */
   private enum Victims {
@@ -46,22 +45,22 @@ final class CrashRoundsIT {
     FOLLOWERS,
     LEADER,
     /** The leader, which restarts only once another node leads. */
-    LEADER_FOR_GOOD,
-    /** The same, and it loses its disk. */
+    LEADER_REPLACED,
+    /** The same, and the old leader also loses its disk. */
     LEADER_AND_DISK,
     LEADER_AND_FOLLOWER,
     ALL,
     /** All nodes, and once more while they restart. */
     ALL_TWICE;
 
-    List<NodeHandle> of(Cluster led, SplittableRandom random) {
-      NodeHandle one = led.follower(1 + random.nextInt(led.followers().size()));
+    List<NodeHandle> of(Cluster current, SplittableRandom random) {
+      NodeHandle one = current.follower(1 + random.nextInt(current.followers().size()));
       return switch (this) {
         case FOLLOWER, FOLLOWER_AND_DISK -> List.of(one);
-        case FOLLOWERS -> led.followers();
-        case LEADER, LEADER_FOR_GOOD, LEADER_AND_DISK -> List.of(led.leader());
-        case LEADER_AND_FOLLOWER -> List.of(led.leader(), one);
-        case ALL, ALL_TWICE -> led.nodes();
+        case FOLLOWERS -> current.followers();
+        case LEADER, LEADER_REPLACED, LEADER_AND_DISK -> List.of(current.leader());
+        case LEADER_AND_FOLLOWER -> List.of(current.leader(), one);
+        case ALL, ALL_TWICE -> current.nodes();
       };
     }
 
@@ -70,7 +69,7 @@ final class CrashRoundsIT {
     }
 
     boolean isReplaced() {
-      return this == LEADER_FOR_GOOD || this == LEADER_AND_DISK;
+      return this == LEADER_REPLACED || this == LEADER_AND_DISK;
     }
   }
 
@@ -79,29 +78,29 @@ final class CrashRoundsIT {
   private final long seed = Long.getLong("quorate.seed", System.nanoTime());
   private int confirmed;
   private int kills;
-  private int leaderships;
+  private int leaderChanges;
 
   @Test
   @Timeout(value = 40, unit = TimeUnit.MINUTES)
   void clusterKeepsEveryConfirmedWriteWhicheverNodesAreKilled() {
     System.out.println("seed of the rounds: " + seed + " (-Dquorate.seed), rounds: " + ROUNDS);
     SplittableRandom random = new SplittableRandom(seed);
-    long begun = System.nanoTime();
-    for (int first = 1; first <= ROUNDS; first += ROUNDS_OF_A_HISTORY) {
-      int last = Math.min(ROUNDS, first + ROUNDS_OF_A_HISTORY - 1);
+    long startNanos = System.nanoTime();
+    for (int first = 1; first <= ROUNDS; first += ROUNDS_PER_HISTORY) {
+      int last = Math.min(ROUNDS, first + ROUNDS_PER_HISTORY - 1);
       String fsync = FSYNCS.get(random.nextInt(FSYNCS.size()));
       System.out.println("FSYNC=" + fsync + " from round " + first);
       Cluster cluster = cluster("from-round-" + first, fsync);
       rounds(first, last, cluster, random);
       cluster.nodes().parallelStream().forEach(NodeHandle::kill);
     }
-    long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun);
+    long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
     System.out.printf(
         Locale.ROOT,
-        "%d rounds: %d kills, %d leaderships, %d writes confirmed, %d s%n",
+        "%d rounds: %d kills, %d leader changes, %d writes confirmed, %d s%n",
         ROUNDS,
         kills,
-        leaderships,
+        leaderChanges,
         confirmed,
         seconds);
   }
@@ -119,58 +118,58 @@ final class CrashRoundsIT {
 
   private void rounds(int first, int last, Cluster cluster, SplittableRandom random) {
     History history = new History();
-    Cluster led = cluster;
+    Cluster current = cluster;
     WriteLoad.Shape keys = shape(first, random);
     try (Readers readers = Readers.ofAnyLeader(cluster, keys, history)) {
       for (int number = first; number <= last; number++) {
         Victims victims = Victims.values()[random.nextInt(Victims.values().length)];
-        led = round(number, victims, led, random, history);
-        Replicas.assertConverged(led);
-        if (number % ROUNDS_UNTIL_CHECKED == 0 || number == last) {
-          Histories.assertHolds(led, history);
+        current = round(number, victims, current, random, history);
+        Replicas.assertConverged(current);
+        if (number % ROUNDS_PER_CHECK == 0 || number == last) {
+          Histories.assertHolds(current, history);
         }
       }
       readers.stop();
     }
-    Histories.assertHolds(led, history);
+    Histories.assertHolds(current, history);
   }
 
   private WriteLoad.Shape shape(int round, SplittableRandom random) {
-    String prefix = "history-" + (round - 1) / ROUNDS_OF_A_HISTORY + "-";
+    String prefix = "history-" + (round - 1) / ROUNDS_PER_HISTORY + "-";
     return new WriteLoad.Shape(
         prefix, KEYS, CLIENTS, Long.MAX_VALUE, QUORUMS, DELETE_PERCENT, random.nextLong());
   }
 
   private Cluster round(
-      int number, Victims victims, Cluster led, SplittableRandom random, History history) {
-    long begun = System.nanoTime();
+      int number, Victims victims, Cluster current, SplittableRandom random, History history) {
+    long startNanos = System.nanoTime();
     WriteLoad.Shape shape = shape(number, random);
-    int before = 1 + random.nextInt(MOST_WRITES_BEFORE);
-    List<NodeHandle> killed = victims.of(led, random);
-    long startNanos = random.nextLong(LONGEST_START_NANOS);
+    int before = 1 + random.nextInt(MAX_WRITES_BEFORE);
+    List<NodeHandle> killed = victims.of(current, random);
+    long killDelayNanos = random.nextLong(MAX_START_NANOS);
     Cluster next;
-    try (WriteLoad load = WriteLoad.start(ClusterClient.of(led), shape, history)) {
+    try (WriteLoad load = WriteLoad.start(ClusterClient.of(current), shape, history)) {
       load.awaitConfirmed(before);
       killAtOnce(killed);
       if (victims.losesDisk()) {
         killed.forEach(NodeHandle::wipe);
       }
       if (victims.isReplaced()) {
-        Leading.promote(led, led.follower(1));
+        Leading.promote(current, current.follower(1));
       }
       if (victims == Victims.ALL_TWICE) {
         killed.forEach(node -> ((ProcessNode) node).spawn());
-        LockSupport.parkNanos(startNanos);
+        LockSupport.parkNanos(killDelayNanos);
         killAtOnce(killed);
       }
       killed.parallelStream().forEach(NodeHandle::start);
-      next = led.awaitLeader();
+      next = current.awaitLeader();
       load.awaitConfirmed(WRITES_AFTER);
       load.stop();
       confirmed += load.versions().size();
     }
     next.awaitStreaming();
-    leaderships += next.leader() == led.leader() ? 0 : 1;
+    leaderChanges += next.leader() == current.leader() ? 0 : 1;
     System.out.printf(
         Locale.ROOT,
         "round %d: %s killed after %d writes, epoch %d by %s, %d ms%n",
@@ -179,7 +178,7 @@ final class CrashRoundsIT {
         before,
         Leading.epochOf(next.leader()),
         next.leader().name(),
-        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
+        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
     return next;
   }
 

@@ -21,7 +21,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to a node and its answer, in the form that the OpenAPI checker takes.
+ * A request to a node and the response, in the form that the OpenAPI validator expects.
  *
  * @param target path and query as they were sent
  * @param headers of the request
@@ -44,13 +44,13 @@ record DescribedExchange(
 
   static DescribedExchange with(
       NodeHandle node,
-      Visitor visitor,
+      Visitor credentials,
       String method,
       String target,
       Map<String, String> headers,
       byte[] body) {
     HttpRequest.Builder request =
-        visitor
+        credentials
             .request(node.url() + target)
             .timeout(LIMIT)
             .method(
@@ -61,11 +61,11 @@ record DescribedExchange(
       HttpResponse<byte[]> response = HTTP.send(request.build(), BodyHandlers.ofByteArray());
       return new DescribedExchange(
           method, target, headers, Buffer.buffer(body), new Response(response));
-    } catch (IOException unanswered) {
-      throw new UncheckedIOException(method + " " + target, unanswered);
+    } catch (IOException noResponse) {
+      throw new UncheckedIOException(method + " " + target, noResponse);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted while " + node.name() + " was to answer", interrupted);
+      throw new AssertionError("interrupted while waiting for " + node.name(), interrupted);
     }
   }
 
@@ -114,7 +114,7 @@ record DescribedExchange(
   }
 
   /**
-   * A value may have any type. The checker does not resolve type ranges, so it gets the range
+   * A value may have any type. The validator does not resolve media ranges, so it is given the range
    * itself.
    */
   private @Nullable String bodyType() {
@@ -126,7 +126,7 @@ record DescribedExchange(
   }
 
   /**
-   * @param described the answer's header fields that the description names, in its spelling
+   * @param described the response headers that the description lists, spelled as they are there
    */
   ValidatableResponse response(Map<String, String> described) {
     String type = answer.header("Content-Type").split(";", 2)[0];

@@ -10,10 +10,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A node's DATA_DIR, kept while the node is not running. Tests do not look into its format. */
+/** A node's DATA_DIR, kept while the node is not running. Tests do not parse its format. */
 record DiskDirectory(Path path) {
 
-  /** Deletes it with all its contents. The node must not be running. */
+  /** Deletes the directory with all its contents. The node must not be running. */
   void wipe() {
     for (Path path : walk(Comparator.reverseOrder())) {
       try {
@@ -24,7 +24,7 @@ record DiskDirectory(Path path) {
     }
   }
 
-  /** Moves it away, and leaves nothing in its place. Returns the new path. */
+  /** Renames the directory, so that the node finds none. Returns the new path. */
   Path moveAway() {
     try {
       return Files.move(path, path.resolveSibling(path.getFileName() + "-moved-away"));
@@ -38,12 +38,12 @@ record DiskDirectory(Path path) {
 
   /** Flips one bit in the middle of this text, which must occur exactly once. */
   Place damage(String text) {
-    Place place = onlyPlaceOf(text);
+    Place location = locate(text);
     try {
-      byte[] bytes = Files.readAllBytes(place.file());
-      bytes[place.first() + text.length() / 2] ^= 4;
-      Files.write(place.file(), bytes);
-      return place;
+      byte[] bytes = Files.readAllBytes(location.file());
+      bytes[location.first() + text.length() / 2] ^= 4;
+      Files.write(location.file(), bytes);
+      return location;
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
@@ -53,31 +53,31 @@ record DiskDirectory(Path path) {
    * Zeroes the file that holds this text from there to its end, so that the last writes are lost.
    */
   Place tear(String text) {
-    Place place = onlyPlaceOf(text);
+    Place location = locate(text);
     try {
-      byte[] bytes = Files.readAllBytes(place.file());
-      Arrays.fill(bytes, place.first(), bytes.length, (byte) 0);
-      Files.write(place.file(), bytes);
-      return place;
+      byte[] bytes = Files.readAllBytes(location.file());
+      Arrays.fill(bytes, location.first(), bytes.length, (byte) 0);
+      Files.write(location.file(), bytes);
+      return location;
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
   }
 
-  private Place onlyPlaceOf(String text) {
-    List<Place> places =
+  private Place locate(String text) {
+    List<Place> locations =
         walk(Comparator.naturalOrder()).stream()
             .filter(Files::isRegularFile)
-            .map(file -> new Place(file, firstOf(text, file)))
-            .filter(place -> place.first() >= 0)
+            .map(file -> new Place(file, offsetOf(text, file)))
+            .filter(location -> location.first() >= 0)
             .toList();
-    if (places.size() != 1) {
-      throw new AssertionError("'" + text + "' stands in " + places + " of " + path);
+    if (locations.size() != 1) {
+      throw new AssertionError("'" + text + "' must occur in exactly one file, but occurs in " + locations + " of " + path);
     }
-    return places.get(0);
+    return locations.get(0);
   }
 
-  private static int firstOf(String text, Path file) {
+  private static int offsetOf(String text, Path file) {
     try {
       return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).indexOf(text);
     } catch (IOException failed) {

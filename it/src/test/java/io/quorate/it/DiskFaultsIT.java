@@ -18,10 +18,10 @@ final class DiskFaultsIT {
 
   private static final int DISK_MEGABYTES = 40;
 
-  /** They fill more than two segments, but not the disk. */
+  /** Enough writes to fill more than two segments, but not the disk. */
   private static final int WRITES = 200;
 
-  private static final int DISK_FAILED = 4;
+  private static final int DISK_FAILURE_STATUS = 4;
   private static final String BIG = "x".repeat(50_000);
 
   @RegisterExtension private final Nodes nodes = new Nodes();
@@ -33,7 +33,7 @@ final class DiskFaultsIT {
   }
 
   @Test
-  void leaderWithAFullDiskRefusesWritesButServesReadsUntilThereIsRoom() {
+  void leaderWithAFullDiskRefusesWritesButServesReadsUntilSpaceIsFreed() {
     try (SmallDisk disk = smallDiskOf("leader")) {
       ProcessCluster cluster = nodes.processes(smallSegments());
       NodeClient leader = cluster.leader().client();
@@ -52,7 +52,7 @@ final class DiskFaultsIT {
       assertThat(status.path("confirmed_version")).isEqualTo(status.path("last_version"));
 
       disk.makeRoom();
-      Eventually.asserted(() -> assertThat(leader.put("room", BIG, "w=2").status()).isEqualTo(200));
+      Eventually.asserted(() -> assertThat(leader.put("probe", BIG, "w=2").status()).isEqualTo(200));
       assertThat(writer.put("key", "after", "w=2").status()).isEqualTo(200);
       Replicas.assertConverged(cluster);
       Histories.assertHolds(cluster, history);
@@ -61,7 +61,7 @@ final class DiskFaultsIT {
   }
 
   @Test
-  void followerWithAFullDiskDelaysNobodyAndCatchesUpOnceThereIsRoom() {
+  void followerWithAFullDiskDelaysNobodyAndCatchesUpOnceSpaceIsFreed() {
     try (SmallDisk disk = smallDiskOf("follower-2")) {
       ProcessCluster cluster = nodes.processes(smallSegments());
       ProcessNode full = cluster.follower(2);
@@ -72,8 +72,8 @@ final class DiskFaultsIT {
       disk.fill();
 
       for (int number = 0; number < WRITES; number++) {
-        Written answer = writer.put("big-" + number % 20, BIG + number, "w=1");
-        assertThat(answer.status()).isEqualTo(200);
+        Written response = writer.put("big-" + number % 20, BIG + number, "w=1");
+        assertThat(response.status()).isEqualTo(200);
       }
 
       int last = WRITES - 1;
@@ -85,7 +85,7 @@ final class DiskFaultsIT {
       disk.makeRoom();
       cluster.awaitState(full, "streaming");
       Eventually.asserted(
-          () -> assertThat(leader.put("room", "again", "w=2").status()).isEqualTo(200));
+          () -> assertThat(leader.put("probe", "again", "w=2").status()).isEqualTo(200));
       Replicas.assertConverged(cluster);
       Histories.assertHolds(cluster, history);
       full.kill();
@@ -94,21 +94,21 @@ final class DiskFaultsIT {
 
   @Test
   @SuppressWarnings("try") // the disk is not used in the block: writes fail while it is open
-  void leaderUnableToWriteItsLogServesReadsAndPersistsAllOnceThereIsRoom() {
+  void leaderUnableToWriteItsLogServesReadsAndPersistsAllOnceSpaceIsFreed() {
     ProcessCluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     NodeClient leader = cluster.leader().client();
     History history = new History();
     Writer writer = new Writer(leader, history);
     assertThat(writer.put("key", "before", "w=2").status()).isEqualTo(200);
-    Path complaints = nodes.directory().resolve("strace.log");
+    Path straceLog = nodes.directory().resolve("strace.log");
 
-    try (FailingDisk disk = FailingDisk.full(cluster.leader().processId(), complaints)) {
+    try (FailingDisk disk = FailingDisk.full(cluster.leader().processId(), straceLog)) {
       assertThat(writer.put("other", "told", "w=2&timeout=500ms").status()).isIn(503, 504);
-      Eventually.asserted(() -> assertThat(leader.put("room", "", "w=2").status()).isEqualTo(507));
+      Eventually.asserted(() -> assertThat(leader.put("probe", "", "w=2").status()).isEqualTo(507));
       assertThat(leader.get("key", "consistency=confirmed").map(Held::value)).contains("before");
     }
 
-    Eventually.asserted(() -> assertThat(leader.put("room", "", "w=2").status()).isEqualTo(200));
+    Eventually.asserted(() -> assertThat(leader.put("probe", "", "w=2").status()).isEqualTo(200));
     assertThat(writer.put("key", "after", "w=2").status()).isEqualTo(200);
     assertThat(cluster.leader().isRunning()).isTrue();
     Replicas.assertConverged(cluster);
@@ -117,17 +117,17 @@ final class DiskFaultsIT {
 
   @Test
   @SuppressWarnings("try") // the disk is not used in the block: writes fail while it is open
-  void singleNodeStartedOnAFullDiskServesReadsAndLeadsOnceThereIsRoom() {
+  void singleNodeStartedOnAFullDiskServesReadsAndLeadsOnceSpaceIsFreed() {
     ProcessCluster cluster = nodes.processes(ClusterPlan.withDisks(0).with("WRITE_QUORUM", "0"));
     ProcessNode alone = cluster.leader();
     assertThat(alone.client().put("key", "before", "w=0").status()).isEqualTo(200);
-    alone.askToStop(); // no kill, which may come before the log has a write with w=0
+    alone.askToStop(); // a kill could precede the logging of the w=0 write
     alone.awaitExit();
     alone.spawn();
     alone.pause();
-    Path complaints = nodes.directory().resolve("strace.log");
+    Path straceLog = nodes.directory().resolve("strace.log");
 
-    try (FailingDisk disk = FailingDisk.full(alone.processId(), complaints)) {
+    try (FailingDisk disk = FailingDisk.full(alone.processId(), straceLog)) {
       alone.resume();
       alone.awaitListening();
       Eventually.asserted(
@@ -149,39 +149,39 @@ final class DiskFaultsIT {
 
   private static Written writeUntilRefused(Writer writer) {
     for (int number = 0; number < WRITES; number++) {
-      Written answer = writer.put("big-" + number % 20, BIG + number, "w=2");
-      if (answer.status() != 200) {
-        return answer;
+      Written response = writer.put("big-" + number % 20, BIG + number, "w=2");
+      if (response.status() != 200) {
+        return response;
       }
     }
     throw new AssertionError(WRITES + " writes fit on a full disk");
   }
 
-  /** A failed force must never count as a success later, so the node stops answering and exits. */
+  /** A failed fsync must never be treated as successful later, so the node stops responding and exits. */
   @ParameterizedTest
   @ValueSource(strings = {"leader", "follower-1"})
-  @SuppressWarnings("try") // the disk is not used in the block: forces fail while it is open
-  void nodeExitsWhenAForceFailsAndAcknowledgedWritesSurvive(String name) {
+  @SuppressWarnings("try") // the disk is not used in the block: fsync fails while it is open
+  void nodeExitsWhenFsyncFailsAndAcknowledgedWritesSurvive(String name) {
     ProcessCluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     ProcessNode failing = name.equals("leader") ? cluster.leader() : cluster.follower(1);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2);
     History history = new History();
-    Path complaints = nodes.directory().resolve("strace.log");
+    Path straceLog = nodes.directory().resolve("strace.log");
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history);
         Readers readers = Readers.ofAnyLeader(cluster, shape, history)) {
       load.awaitConfirmed(100);
-      try (FailingDisk disk = FailingDisk.broken(failing.processId(), complaints)) {
-        assertThat(failing.awaitExit()).isEqualTo(DISK_FAILED);
+      try (FailingDisk disk = FailingDisk.broken(failing.processId(), straceLog)) {
+        assertThat(failing.awaitExit()).isEqualTo(DISK_FAILURE_STATUS);
       }
       assertThat(failing.printed()).contains(failing.disk().path().toString());
-      Cluster led = failing == cluster.leader() ? promoteFirstFollower(cluster) : cluster;
+      Cluster current = failing == cluster.leader() ? promoteFirstFollower(cluster) : cluster;
       load.awaitConfirmed(100);
       failing.start();
-      led.awaitStreaming();
+      current.awaitStreaming();
       load.stop();
       readers.stop();
-      Replicas.assertConverged(led);
-      Histories.assertHolds(led, history);
+      Replicas.assertConverged(current);
+      Histories.assertHolds(current, history);
     }
   }
 
@@ -200,22 +200,22 @@ final class DiskFaultsIT {
     }
     for (ProcessNode damaged : List.of(cluster.follower(1), cluster.leader())) {
       damaged.kill();
-      DiskDirectory.Place place = damaged.disk().damage("the value with number 15.");
+      DiskDirectory.Place location = damaged.disk().damage("the value with number 15.");
 
       damaged.spawn();
 
       assertThat(damaged.awaitExit()).isEqualTo(1);
-      String complaint = damaged.printedSinceStart();
-      assertThat(complaint).contains(place.file().getFileName().toString());
-      assertThat(complaint).containsPattern("byte [0-9]+");
-      assertThat(complaint).contains("move", damaged.disk().path().toString());
+      String output = damaged.printedSinceStart();
+      assertThat(output).contains(location.file().getFileName().toString());
+      assertThat(output).containsPattern("byte [0-9]+");
+      assertThat(output).contains("move", damaged.disk().path().toString());
       Path movedAway = damaged.disk().moveAway();
       damaged.start();
-      Cluster led = cluster.awaitLeader();
-      assertThat(led.leader()).isSameAs(cluster.leader());
-      led.awaitStreaming();
-      Replicas.assertConverged(led);
-      Histories.assertHolds(led, history);
+      Cluster current = cluster.awaitLeader();
+      assertThat(current.leader()).isSameAs(cluster.leader());
+      current.awaitStreaming();
+      Replicas.assertConverged(current);
+      Histories.assertHolds(current, history);
       new DiskDirectory(movedAway).wipe();
     }
   }

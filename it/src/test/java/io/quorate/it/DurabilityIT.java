@@ -10,13 +10,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a node says it may lose, in its log at the start and in its status. */
+/** A node reports what it may lose, in its startup log and in its status. */
 final class DurabilityIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @Test
-  void nodeWithoutADiskSaysThatItKeepsNothing() {
+  void nodeWithoutADiskReportsThatItPersistsNothing() {
     ProcessNode node = nodes.process("follower", Map.of("ROLE", "follower"));
     JsonNode durability = node.client().status().path("durability");
     assertThat(durability.path("data_dir").asBoolean(true)).as("%s", durability).isFalse();
@@ -27,7 +27,7 @@ final class DurabilityIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"always", "interval:50ms", "never"})
-  void nodeWithADiskSaysWhatAPowerFailureMayLose(String fsync) {
+  void nodeWithADiskReportsWhatAPowerFailureMayLose(String fsync) {
     Map<String, String> variables = new HashMap<>(Map.of("ROLE", "follower"));
     variables.put("FSYNC", fsync);
     DiskDirectory disk = new DiskDirectory(nodes.directory().resolve("follower.disk"));

@@ -30,7 +30,7 @@ final class Engine {
 
   static final String LABEL = "io.quorate.it";
 
-  /** Names this run, so that two runs on one engine do not remove each other's objects. */
+  /** Identifies this run, so that two runs on one engine do not remove each other's objects. */
   static final String RUN =
       System.getProperty(
           "it.run", HexFormat.of().toHexDigits(new SplittableRandom().nextLong(), 12));
@@ -47,50 +47,47 @@ final class Engine {
   /** The labels of everything that this run creates. */
   static final Map<String, String> LABELS = Map.of(LABEL, RUN);
 
-  private static final ReentrantReadWriteLock ENDING = new ReentrantReadWriteLock();
-  private static final long END_SECONDS = 10;
+  private static final ReentrantReadWriteLock SHUTDOWN_LOCK = new ReentrantReadWriteLock();
+  private static final long SHUTDOWN_SECONDS = 10;
   private static final int CONNECT_MILLIS = 5_000;
-  private static volatile boolean ended;
+  private static volatile boolean shuttingDown;
 
-  /** Looked for once, on first use. */
-  private static final class Found {
-    static final Optional<String> ABSENCE = look();
+  /** Holder that probes for the engine on first use. */
+  private static final class Probe {
+    static final Optional<String> ABSENCE = probe();
   }
 
   private Engine() {}
 
-  /** Why there is no engine, in one line; empty if there is one. */
+  /** The reason why no engine is available, in one line; empty if one is. */
   static Optional<String> absence() {
-    return Found.ABSENCE;
+    return Probe.ABSENCE;
   }
 
-  private static Optional<String> look() {
-    String wanted = System.getenv("DOCKER_HOST");
+  private static Optional<String> probe() {
+    String dockerHost = System.getenv("DOCKER_HOST");
     DockerClientFactory factory = DockerClientFactory.instance();
-    Optional<String> answering = Optional.empty();
+    Optional<String> responding = Optional.empty();
     try {
-      if (isListening(wanted) && factory.isDockerAvailable()) {
-        answering = Optional.of(host());
+      if (isListening(dockerHost) && factory.isDockerAvailable()) {
+        responding = Optional.of(host());
       }
     } catch (RuntimeException unusable) {
       return Optional.of("Testcontainers cannot use the engine: " + unusable.getMessage());
     }
-    Optional<String> absence = absence(wanted, answering);
-    if (absence.isEmpty()) {
-      Runtime.getRuntime().addShutdownHook(new Thread(Engine::end, "left-over-containers"));
+    Optional<String> unavailable = absence(dockerHost, responding);
+    if (unavailable.isEmpty()) {
+      Runtime.getRuntime().addShutdownHook(new Thread(Engine::shutDown, "left-over-containers"));
     }
-    return absence;
+    return unavailable;
   }
 
-  /**
-   * Whether anything listens at a TCP address. If nothing does, Testcontainers would go on to
-   * another engine, and may take minutes before it starts with that.
-   */
-  private static boolean isListening(@Nullable String wanted) {
-    if (wanted == null || !wanted.startsWith("tcp://")) {
+  /** Whether anything listens at a TCP address. If nothing does, Testcontainers falls back to another engine, which can take minutes. */
+  private static boolean isListening(@Nullable String dockerHost) {
+    if (dockerHost == null || !dockerHost.startsWith("tcp://")) {
       return true;
     }
-    URI address = URI.create(wanted);
+    URI address = URI.create(dockerHost);
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(address.getHost(), address.getPort()), CONNECT_MILLIS);
       return true;
@@ -100,20 +97,19 @@ final class Engine {
   }
 
   /**
-   * Why there is no engine; empty if there is one. One that answers at another address than
-   * DOCKER_HOST is not the intended one.
+   * The reason why no engine is available; empty if one is. If DOCKER_HOST is set, an engine at another address is ignored.
    *
-   * @param wanted DOCKER_HOST
-   * @param answering address at which an engine answers
+   * @param dockerHost DOCKER_HOST
+   * @param responding the address at which an engine responds
    */
-  static Optional<String> absence(@Nullable String wanted, Optional<String> answering) {
-    boolean named = wanted != null && !wanted.isBlank();
-    if (answering.isPresent() && (!named || answering.get().equals(wanted))) {
+  static Optional<String> absence(@Nullable String dockerHost, Optional<String> responding) {
+    boolean named = dockerHost != null && !dockerHost.isBlank();
+    if (responding.isPresent() && (!named || responding.get().equals(dockerHost))) {
       return Optional.empty();
     }
     return Optional.of(
-        "no container engine answers"
-            + (named ? " at DOCKER_HOST=" + wanted : " and DOCKER_HOST names none"));
+        "no container engine responds"
+            + (named ? " at DOCKER_HOST=" + dockerHost : " and DOCKER_HOST is not set"));
   }
 
   static DockerClient client() {
@@ -121,33 +117,33 @@ final class Engine {
   }
 
   /**
-   * Creates something that carries {@link #LABELS}.
+   * Creates an engine object labelled with {@link #LABELS}.
    *
    * @throws IllegalStateException once this JVM shuts down, even if a test still runs
    */
-  static <T> T make(Supplier<T> making) {
-    ENDING.readLock().lock();
+  static <T> T make(Supplier<T> factory) {
+    SHUTDOWN_LOCK.readLock().lock();
     try {
-      if (ended) {
+      if (shuttingDown) {
         throw new IllegalStateException("the run was interrupted");
       }
-      return making.get();
+      return factory.get();
     } finally {
-      ENDING.readLock().unlock();
+      SHUTDOWN_LOCK.readLock().unlock();
     }
   }
 
   /** Stops further creation, and removes what was created. */
-  private static void end() {
+  private static void shutDown() {
     boolean idle = false;
     try {
-      idle = ENDING.writeLock().tryLock(END_SECONDS, TimeUnit.SECONDS);
+      idle = SHUTDOWN_LOCK.writeLock().tryLock(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
-    ended = true;
+    shuttingDown = true;
     if (idle) {
-      ENDING.writeLock().unlock();
+      SHUTDOWN_LOCK.writeLock().unlock();
     }
     removeAllOfThisRun();
   }
@@ -198,7 +194,7 @@ final class Engine {
     try {
       client().removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec();
     } catch (NotFoundException | ConflictException goneOrGoing) {
-      // gone, as wanted
+      // Already removed.
     }
   }
 
@@ -206,7 +202,7 @@ final class Engine {
     try {
       client().removeNetworkCmd(id).exec();
     } catch (NotFoundException gone) {
-      // gone, as wanted
+      // Already removed.
     }
   }
 
@@ -214,7 +210,7 @@ final class Engine {
     try {
       client().removeImageCmd(id).withForce(true).exec();
     } catch (NotFoundException goneWithAnother) {
-      // gone, as wanted
+      // Already removed.
     }
   }
 }

@@ -13,14 +13,14 @@ final class EngineIT {
   private static final String SOCKET = "unix:///var/run/docker.sock";
 
   @Test
-  void engineAtAnotherAddressThanDockerHostDoesNotCount() {
+  void engineAtAnotherAddressThanDockerHostIsIgnored() {
     assertThat(Engine.absence("tcp://127.0.0.1:1", Optional.of(SOCKET)))
-        .contains("no container engine answers at DOCKER_HOST=tcp://127.0.0.1:1");
+        .contains("no container engine responds at DOCKER_HOST=tcp://127.0.0.1:1");
     assertThat(Engine.absence(SOCKET, Optional.of(SOCKET))).isEmpty();
     assertThat(Engine.absence(null, Optional.of(SOCKET))).isEmpty();
     assertThat(Engine.absence("", Optional.of(SOCKET))).isEmpty();
     assertThat(Engine.absence(null, Optional.empty()))
-        .contains("no container engine answers and DOCKER_HOST names none");
+        .contains("no container engine responds and DOCKER_HOST is not set");
   }
 
   @Test

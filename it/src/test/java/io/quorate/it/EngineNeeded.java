@@ -9,13 +9,10 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.TestAbortedException;
 
-/**
- * Skips tests on containers if there is no engine, and says so in one line. With {@code
- * -Dit.docker=required} the first class of them fails with that line.
- */
+/** Skips container tests if there is no engine, and prints the reason once. With {@code -Dit.docker=required}, the first such test class fails instead. */
 final class EngineNeeded implements ExecutionCondition, BeforeAllCallback {
 
-  private static final AtomicBoolean TOLD = new AtomicBoolean();
+  private static final AtomicBoolean REPORTED = new AtomicBoolean();
 
   /** What to do with a test. */
   enum Verdict {
@@ -27,19 +24,19 @@ final class EngineNeeded implements ExecutionCondition, BeforeAllCallback {
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
     boolean required = isRequired();
-    Optional<String> absence = Engine.absence();
-    boolean beginsOnlyInItsMethods =
+    Optional<String> unavailable = Engine.absence();
+    boolean decidedPerMethod =
         context.getTestMethod().isEmpty()
             && context.getTestInstanceLifecycle().orElse(Lifecycle.PER_METHOD)
                 == Lifecycle.PER_METHOD;
-    if (beginsOnlyInItsMethods || absence.isEmpty()) {
-      return ConditionEvaluationResult.enabled("nothing that it needs is missing");
+    if (decidedPerMethod || unavailable.isEmpty()) {
+      return ConditionEvaluationResult.enabled("no precondition is missing");
     }
-    return switch (verdict(absence, required)) {
+    return switch (verdict(unavailable, required)) {
       case RUN, FAIL -> ConditionEvaluationResult.enabled("an engine is required");
       case SKIP -> {
-        String line = "tests on containers are skipped: " + absence.get();
-        if (TOLD.compareAndSet(false, true)) {
+        String line = "tests on containers are skipped: " + unavailable.get();
+        if (REPORTED.compareAndSet(false, true)) {
           System.out.println(line);
         }
         yield ConditionEvaluationResult.disabled(line);
@@ -49,10 +46,10 @@ final class EngineNeeded implements ExecutionCondition, BeforeAllCallback {
 
   @Override
   public void beforeAll(ExtensionContext context) {
-    Optional<String> absence = Engine.absence();
-    if (verdict(absence, isRequired()) == Verdict.FAIL) {
-      String line = "-Dit.docker=required, but " + absence.orElseThrow();
-      if (TOLD.compareAndSet(false, true)) {
+    Optional<String> unavailable = Engine.absence();
+    if (verdict(unavailable, isRequired()) == Verdict.FAIL) {
+      String line = "-Dit.docker=required, but " + unavailable.orElseThrow();
+      if (REPORTED.compareAndSet(false, true)) {
         AssertionError failure = new AssertionError(line);
         failure.setStackTrace(new StackTraceElement[0]);
         throw failure;
@@ -66,7 +63,7 @@ final class EngineNeeded implements ExecutionCondition, BeforeAllCallback {
   }
 
   /**
-   * @throws IllegalArgumentException naming the values that it takes
+   * @throws IllegalArgumentException if the value is invalid; the message lists the valid ones
    */
   static boolean isRequired(String text) {
     return switch (text) {
@@ -78,8 +75,8 @@ final class EngineNeeded implements ExecutionCondition, BeforeAllCallback {
     };
   }
 
-  static Verdict verdict(Optional<String> absence, boolean required) {
-    if (absence.isEmpty()) {
+  static Verdict verdict(Optional<String> unavailable, boolean required) {
+    if (unavailable.isEmpty()) {
       return Verdict.RUN;
     }
     return required ? Verdict.FAIL : Verdict.SKIP;

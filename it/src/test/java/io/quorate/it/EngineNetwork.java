@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A network of the engine, made for one cluster. */
+/** A container network that belongs to one cluster. */
 final class EngineNetwork {
 
   private static final AtomicInteger NUMBER = new AtomicInteger();
@@ -22,21 +22,17 @@ final class EngineNetwork {
     this.subnet = subnetOf(id);
   }
 
-  /** Creates a network that carries the published ports. No node has a name on it. */
+  /** Creates the network of the published ports. Nodes have no DNS names on this network. */
   static EngineNetwork outside() {
     return new EngineNetwork(create(false, null));
   }
 
-  /**
-   * Creates a network that carries the traffic between nodes and reaches nothing else. Its subnet
-   * is configured, because only then may a node be given a fixed address. The engine picks that
-   * subnet, for a network that is removed again.
-   */
+  /** Creates an internal network for traffic between nodes. Fixed addresses require an explicit subnet, so a throwaway network is created first, to have the engine pick a free subnet. */
   static EngineNetwork inside() {
     for (int attempt = 1; ; attempt++) {
-      String drawn = create(true, null);
-      String subnet = subnetOf(drawn);
-      Engine.removeNetwork(drawn);
+      String throwaway = create(true, null);
+      String subnet = subnetOf(throwaway);
+      Engine.removeNetwork(throwaway);
       try {
         return new EngineNetwork(create(true, subnet));
       } catch (DockerException takenMeanwhile) {
@@ -70,7 +66,7 @@ final class EngineNetwork {
         .getConfig()
         .stream()
         .map(Network.Ipam.Config::getSubnet)
-        .filter(drawn -> drawn.indexOf('.') > 0)
+        .filter(cidr -> cidr.indexOf('.') > 0)
         .findFirst()
         .orElseThrow();
   }
@@ -112,7 +108,7 @@ final class EngineNetwork {
 
   /** The address of the container on this network. */
   String addressOf(String container) {
-    return Objects.requireNonNull(endpoint(container), "it is not connected").getIpAddress();
+    return Objects.requireNonNull(endpoint(container), "the container is not connected").getIpAddress();
   }
 
   private @Nullable ContainerNetwork endpoint(String container) {
@@ -128,7 +124,7 @@ final class EngineNetwork {
         .orElse(null);
   }
 
-  /** An address near the end of the subnet. The engine hands out addresses from the lowest up. */
+  /** An address near the end of the subnet. The engine assigns addresses from the lowest up. */
   String addressFromTheEnd(int number) {
     int slash = subnet.indexOf('/');
     long first = 0;

@@ -9,7 +9,7 @@ final class EngineVolume {
 
   private static final AtomicInteger NUMBER = new AtomicInteger();
 
-  /** Where the image lets a node write. */
+  /** The only directory of the image in which a node may write. */
   static final String PLACE = "/var/lib/quorate";
 
   private final String name;
@@ -34,13 +34,13 @@ final class EngineVolume {
     return name;
   }
 
-  /** Creates it again, empty. No container may be using it. */
+  /** Recreates the volume empty. No container may be using it. */
   void wipe() {
     Engine.client().removeVolumeCmd(name).exec();
     create();
   }
 
-  /** Removes it, once the last container with it is gone. */
+  /** Removes the volume. No container may be using it. */
   void remove() {
     remove(name);
   }
@@ -49,7 +49,7 @@ final class EngineVolume {
     try {
       Engine.client().removeVolumeCmd(name).exec();
     } catch (NotFoundException | ConflictException goneOrStillUsed) {
-      // gone is what was wanted; .ci/leftovers finds a volume that is still used
+      // Already removed, or still in use. .ci/leftovers reports the latter.
     }
   }
 }

@@ -11,33 +11,33 @@ import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for conditions, each for a bounded time. A node that does not answer is asked again. */
+/** Polls conditions, each for a bounded time. An I/O failure, such as a node that does not respond, is retried. */
 final class Eventually {
 
   static final Duration LIMIT = Duration.ofSeconds(30);
   private static final Duration POLL = Duration.ofMillis(20);
-  private static final Duration RARE_POLL = Duration.ofMillis(500);
+  private static final Duration SLOW_POLL = Duration.ofMillis(500);
 
   private Eventually() {}
 
   static void asserted(ThrowingRunnable assertion) {
-    patiently().untilAsserted(assertion);
+    polling().untilAsserted(assertion);
   }
 
-  /** The same, for what may take longer than nodes do. */
+  /** The same with a custom time limit, for slow operations. */
   static void asserted(Duration limit, ThrowingRunnable assertion) {
-    patiently().atMost(limit).pollInterval(RARE_POLL).untilAsserted(assertion);
+    polling().atMost(limit).pollInterval(SLOW_POLL).untilAsserted(assertion);
   }
 
-  /** Waits until the supplier returns something, and returns that. */
+  /** Waits until the supplier returns a non-null value, and returns that value. */
   static <T> T present(String what, Supplier<@Nullable T> supplier) {
     return present(LIMIT, what, supplier);
   }
 
-  /** The same, for what may take longer than nodes do. */
+  /** The same with a custom time limit, for slow operations. */
   static <T> T present(Duration limit, String what, Supplier<@Nullable T> supplier) {
     AtomicReference<@Nullable T> found = new AtomicReference<>();
-    patiently()
+    polling()
         .atMost(limit)
         .alias(what)
         .until(
@@ -48,7 +48,7 @@ final class Eventually {
     return Objects.requireNonNull(found.get());
   }
 
-  private static ConditionFactory patiently() {
+  private static ConditionFactory polling() {
     return await()
         .atMost(LIMIT)
         .pollDelay(Duration.ZERO)

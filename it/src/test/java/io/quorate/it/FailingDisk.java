@@ -6,10 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.opentest4j.TestAbortedException;
 
-/**
- * Makes the file operations of a running process fail. strace does it from outside the process. If
- * it is missing or may not attach, the test is skipped.
- */
+/** Injects failures into the file operations of a running process, using strace. The test is skipped if strace is missing or may not attach. */
 final class FailingDisk implements AutoCloseable {
 
   private final Process strace;
@@ -19,25 +16,24 @@ final class FailingDisk implements AutoCloseable {
   }
 
   /**
-   * Every force fails with EIO, as on a broken disk.
+   * Every fsync fails with EIO, as on a broken disk.
    *
-   * @param complaints file for what strace has to say
+   * @param straceLog receives the output of strace
    */
-  static FailingDisk broken(long processId, Path complaints) {
-    return of(processId, "fsync,fdatasync", "EIO", complaints);
+  static FailingDisk broken(long processId, Path straceLog) {
+    return of(processId, "fsync,fdatasync", "EIO", straceLog);
   }
 
   /**
-   * Every positioned write fails with ENOSPC, even within the full size of a file, as on a full
-   * file system that copies on write.
+   * Every positioned write fails with ENOSPC, even inside a preallocated file, as on a full copy-on-write file system.
    *
-   * @param complaints file for what strace has to say
+   * @param straceLog receives the output of strace
    */
-  static FailingDisk full(long processId, Path complaints) {
-    return of(processId, "pwrite64", "ENOSPC", complaints);
+  static FailingDisk full(long processId, Path straceLog) {
+    return of(processId, "pwrite64", "ENOSPC", straceLog);
   }
 
-  private static FailingDisk of(long processId, String calls, String error, Path complaints) {
+  private static FailingDisk of(long processId, String calls, String error, Path straceLog) {
     ProcessBuilder builder =
         new ProcessBuilder(
                 "strace",
@@ -47,7 +43,7 @@ final class FailingDisk implements AutoCloseable {
                 "--output=/dev/null",
                 "--attach=" + processId)
             .redirectErrorStream(true)
-            .redirectOutput(complaints.toFile());
+            .redirectOutput(straceLog.toFile());
     Process strace;
     try {
       strace = Command.start(builder);
@@ -57,17 +53,17 @@ final class FailingDisk implements AutoCloseable {
     Eventually.present(
         "strace attaches",
         () -> {
-          String said = read(complaints);
-          return said.contains("attached") || !strace.isAlive() ? said : null;
+          String output = read(straceLog);
+          return output.contains("attached") || !strace.isAlive() ? output : null;
         });
     if (!strace.isAlive()) {
-      throw skipped("strace may not attach: " + read(complaints).strip());
+      throw skipped("strace may not attach: " + read(straceLog).strip());
     }
     return new FailingDisk(strace);
   }
 
   private static TestAbortedException skipped(String why) {
-    String line = "a disk that fails is not tried: " + why;
+    String line = "the failing-disk test is skipped: " + why;
     System.out.println(line);
     return new TestAbortedException(line);
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("soak")
 final class FailoverIT {
 
-  /** Of {@link ClusterPlan#electing}. */
+  /** The lease of {@link ClusterPlan#electing}. */
   private static final long LEASE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   @RegisterExtension private final Nodes nodes = new Nodes();
@@ -30,19 +30,19 @@ final class FailoverIT {
 
     first.kill();
 
-    Cluster led = cluster.awaitLeader();
-    assertThat(led.leader()).isNotEqualTo(first);
-    assertThat(Leading.isUnclean(led.leader())).isFalse();
-    NodeClient leader = led.leader().client();
+    Cluster current = cluster.awaitLeader();
+    assertThat(current.leader()).isNotEqualTo(first);
+    assertThat(Leading.isUnclean(current.leader())).isFalse();
+    NodeClient leader = current.leader().client();
     assertThat(leader.get("key", "consistency=confirmed").map(Held::value)).contains("before");
     assertThat(leader.put("key", "after", "w=2").status()).isEqualTo(200);
     first.start();
-    led.awaitStreaming();
-    Replicas.assertConverged(led);
+    current.awaitStreaming();
+    Replicas.assertConverged(current);
   }
 
   @Test
-  void settingsOfTheFirstLeaderAreTakenOverWhenItRestarts() {
+  void currentLeaderAdoptsTheSettingsOfTheConfiguredLeaderWhenThatRestarts() {
     Cluster cluster =
         nodes.processes(ClusterPlan.withDisks(3).electing().with("MAX_DELAY_MS", "2"));
     NodeHandle first = cluster.leader();
@@ -61,34 +61,34 @@ final class FailoverIT {
         });
   }
 
-  /** What a node has learned from its leader outlives its process. */
+  /** The configuration that a node received from its leader survives a restart. */
   @Test
   void restartedNodesStillElectTheirLeader() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2).electing());
     cluster.awaitStreaming();
     cluster.nodes().forEach(NodeHandle::kill);
     cluster.followers().forEach(NodeHandle::start);
-    Cluster led = cluster.awaitLeader();
-    assertThat(led.leader().client().put("key", "value", "w=1").status()).isEqualTo(200);
+    Cluster current = cluster.awaitLeader();
+    assertThat(current.leader().client().put("key", "value", "w=1").status()).isEqualTo(200);
   }
 
   @Test
-  void leaderThatLostItsDiskLearnsHowItsClusterReplacesLeaders() {
+  void leaderThatLostItsDiskRecoversTheFailoverModeOfItsCluster() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2).electing());
     NodeHandle emptied = cluster.leader();
     assertThat(emptied.client().put("key", "value", "w=2").status()).isEqualTo(200);
     emptied.kill();
     emptied.wipe();
     emptied.start();
-    Cluster led = cluster.awaitSettled();
-    assertThat(led.nodes())
+    Cluster current = cluster.awaitSettled();
+    assertThat(current.nodes())
         .allSatisfy(
             node ->
                 Eventually.asserted(
                     () ->
                         assertThat(Leading.status(node).path("failover").asText())
                             .isEqualTo("automatic")));
-    assertThat(led.leader().client().get("key", "").map(Held::value)).contains("value");
+    assertThat(current.leader().client().get("key", "").map(Held::value)).contains("value");
   }
 
   @Test
@@ -99,7 +99,7 @@ final class FailoverIT {
             node -> assertThat(Leading.status(node).path("failover").asText()).isEqualTo("manual"));
   }
 
-  /** Silence is measured by the monotonic clock. */
+  /** The election timeout uses the monotonic clock. */
   @Test
   void leaderStaysWhenItsWallClockJumps() {
     SetWallClock clock = SetWallClock.make(nodes.directory());

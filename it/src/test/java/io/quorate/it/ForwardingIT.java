@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Any node takes any request, so clients need not follow redirects. */
+/** Any node accepts any request, so clients need not follow redirects. */
 @Tag("soak")
 final class ForwardingIT {
 
@@ -19,33 +19,33 @@ final class ForwardingIT {
     return ClusterPlan.withDisks(2).electing().everywhere("FOLLOWER_WRITES", "forward");
   }
 
-  /** Each client has a node of its own, of which one leads at first, and follows no redirect. */
+  /** Each client uses a fixed node and follows no redirects. One of these nodes is the initial leader. */
   @Test
   void noRequestFailsAtAnyNodeDuringSwitchovers() {
-    Cluster led = nodes.processes(plan().everywhere("WRITE_TIMEOUT_MS", "5000"));
+    Cluster current = nodes.processes(plan().everywhere("WRITE_TIMEOUT_MS", "5000"));
     History history = new History();
     List<WriteLoad> loads = new ArrayList<>();
     try {
-      for (NodeHandle node : led.nodes()) {
+      for (NodeHandle node : current.nodes()) {
         WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 3, 1, 2).withDeletes(10);
         loads.add(WriteLoad.start(node.client(), shape, history));
       }
       for (int round = 0; round < 6; round++) {
         loads.forEach(load -> load.awaitConfirmed(50));
-        NodeHandle next = led.follower(1 + round % 2);
-        NodeHandle asked = led.nodes().get(round % 3); // it may not be the leader
-        Response moved = asked.client().switchover(next.id(), "timeout=10s");
+        NodeHandle next = current.follower(1 + round % 2);
+        NodeHandle recipient = current.nodes().get(round % 3); // not necessarily the leader
+        Response moved = recipient.client().switchover(next.id(), "timeout=10s");
         assertThat(moved.status()).as("%s", moved).isEqualTo(200);
-        led = led.ledBy(next);
-        led.awaitStreaming();
+        current = current.ledBy(next);
+        current.awaitStreaming();
       }
       loads.forEach(WriteLoad::stop);
       assertThat(loads).flatMap(WriteLoad::failures).isEmpty();
     } finally {
       loads.forEach(WriteLoad::close);
     }
-    Replicas.assertConverged(led);
-    Histories.assertHolds(led, history);
+    Replicas.assertConverged(current);
+    Histories.assertHolds(current, history);
   }
 
   @Test
@@ -58,9 +58,9 @@ final class ForwardingIT {
     assertThat(read.status()).as("%s", read).isEqualTo(200);
 
     first.start();
-    Cluster led = cluster.awaitSettled();
-    led.leader().kill();
-    Written written = led.follower(1).client().put("key", "after", "w=1&timeout=20s");
+    Cluster current = cluster.awaitSettled();
+    current.leader().kill();
+    Written written = current.follower(1).client().put("key", "after", "w=1&timeout=20s");
     assertThat(written.status()).as("%s", written).isEqualTo(200);
   }
 }

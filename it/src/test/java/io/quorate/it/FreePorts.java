@@ -9,11 +9,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
-/**
- * Ports of 127.0.0.1 that a node keeps while it is not running. They are below the range that Linux
- * uses for outgoing connections: one of those could otherwise take the port before the node
- * restarts.
- */
+/** Allocates loopback ports that stay free while their node is down. The ports are below the ephemeral range of Linux, so an outgoing connection cannot occupy one before the node restarts. */
 final class FreePorts {
 
   private static final int LOWEST = 20_000;
@@ -32,10 +28,10 @@ final class FreePorts {
         return port;
       }
     }
-    throw new AssertionError("no port is free in " + ATTEMPTS + " drawn from " + LOWEST + " on");
+    throw new AssertionError("no free port from " + LOWEST + " up after " + ATTEMPTS + " attempts");
   }
 
-  /** Finds ten free ports in a row. Returns all but their last digit. */
+  /** Finds ten consecutive free ports, and returns their common prefix: all digits but the last. */
   static String decade() {
     SplittableRandom random = new SplittableRandom();
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {

@@ -13,19 +13,18 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Talks to a follower as its leader does, byte by byte: a second implementation of the replication
- * format.
+ * Sends replication messages to a follower as a leader would. This is an independent implementation of the wire format.
  *
  * <pre>
  *  hello    u8 6 | i64 epoch | i64 leadership id | i64 incarnation | i64 boot | i64 base | u8 flags | i64 last | i64 confirmed
- *           | i64 tombstone floor | i64 receipt floor | i32 least quorum | i64 lease ns | text id | text url
- *           | i32 write quorum | i64 min delay ns | i64 max delay ns | u16 which of the nodes
+ *           | i64 tombstone floor | i64 receipt floor | i32 min quorum | i64 lease ns | text id | text url
+ *           | i32 write quorum | i64 min delay ns | i64 max delay ns | u16 node index
  *           | u16 count | text node url ...
  *  append   u8 6 | i64 epoch | i64 leadership id | i64 incarnation | i64 boot | i64 confirmed
  *           | i64 tombstone floor | i32 count | mutation ...
  *  mutation i64 epoch | i64 version | u16 key length | i32 value length, -1: delete | key | value
  *  reply    u8 6 | u8 verdict | i64 incarnation | i64 boot | i64 epoch | i64 leadership id
- *           | i64 epoch granted | i64 its leadership id | i64 applied | i64 last | u8 flags
+ *           | i64 voted epoch | i64 voted leadership id | i64 applied | i64 last | u8 flags
  *           | i64 lease left ns | i64 attempt | i32 next chunk | i32 count
  *           | range acknowledged ... | text id
  *  range    i64 first version | i64 last version
@@ -38,7 +37,7 @@ final class HandWrittenLink {
   static final int OTHER_PROCESS = 1;
   static final int OTHER_LEADERSHIP = 2;
 
-  /** By which followers know it as a node of their cluster. */
+  /** The cluster token with which the fake leader authenticates to followers. */
   static final String TOKEN = "hand-written-link";
 
   private static final int FORMAT = 6;
@@ -68,12 +67,12 @@ final class HandWrittenLink {
         new NodeClient(follower.client().url(), new Visitor(Access.visitor().issuers(), TOKEN));
   }
 
-  /** Asks who the follower is and whom it follows, and changes nothing. */
+  /** Fetches the follower's identity and current leadership, without changing either. */
   Reply ask() {
     return heartbeat(0, 0, 0, 0);
   }
 
-  /** Begins to lead the follower, as a leader that holds nothing yet. */
+  /** Becomes the follower's leader, with an empty log. */
   Reply heartbeat(long epoch, long leadershipId) {
     Reply known = ask();
     return heartbeat(epoch, leadershipId, known.incarnation(), known.boot());
@@ -106,7 +105,7 @@ final class HandWrittenLink {
         });
   }
 
-  /** Appends as the leadership, and to the process, that {@code known} names. */
+  /** Sends an append with the leadership and the follower process that {@code known} identifies. */
   Reply append(Reply known, Mutation... mutations) {
     return post(
         "append",
@@ -146,13 +145,13 @@ final class HandWrittenLink {
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       out.writeByte(FORMAT);
       body.write(out);
-      Response answer = follower.post("/v1/replication/" + request, bytes.toByteArray());
-      if (answer.status() != 200 && answer.status() != 409) {
-        throw new AssertionError(request + " was answered " + answer);
+      Response response = follower.post("/v1/replication/" + request, bytes.toByteArray());
+      if (response.status() != 200 && response.status() != 409) {
+        throw new AssertionError(request + " got the unexpected response " + response);
       }
-      return read(new DataInputStream(new ByteArrayInputStream(answer.bytes())));
+      return read(new DataInputStream(new ByteArrayInputStream(response.bytes())));
     } catch (IOException notAReply) {
-      throw new UncheckedIOException("the answer to " + request, notAReply);
+      throw new UncheckedIOException("malformed reply to " + request, notAReply);
     }
   }
 

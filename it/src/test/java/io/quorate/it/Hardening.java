@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The restrictions of a container as in docker-compose.yml, and its port, on 127.0.0.1 only. */
+/** Applies the container restrictions of docker-compose.yml, and publishes the port on 127.0.0.1 only. */
 final class Hardening {
 
   private static final long PROCESSES = 200;
@@ -41,10 +41,7 @@ final class Hardening {
         .withMemorySwap(memoryBytes);
   }
 
-  /**
-   * Mounts a volume at the only place of the image where a node may write, and the files of a
-   * closed cluster.
-   */
+  /** Mounts the volume at the image's only writable directory and, in a secured run, the credential files. */
   static void mount(CreateContainerCmd create, @Nullable String volume) {
     List<Bind> binds = new ArrayList<>();
     if (volume != null) {

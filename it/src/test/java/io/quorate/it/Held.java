@@ -7,15 +7,15 @@ import java.util.Optional;
 /** The value of a key on a node, and the epoch and version of its write. */
 record Held(String value, long epoch, long version) {
 
-  /** The value in an answer; empty if that is 404. Any other status but 200 is an error. */
-  static Optional<Held> of(Response answer) {
-    if (answer.status() == 404) {
+  /** The value in a response; empty for 404. Any status other than 200 and 404 is an error. */
+  static Optional<Held> of(Response response) {
+    if (response.status() == 404) {
       return Optional.empty();
     }
-    if (answer.status() != 200) {
-      throw new AssertionError("no read is answered so: " + answer);
+    if (response.status() != 200) {
+      throw new AssertionError("unexpected response to a read: " + response);
     }
-    JsonNode json = answer.json();
+    JsonNode json = response.json();
     return Optional.of(
         new Held(
             json.path("value").asText(),

@@ -13,13 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Checks what clients saw of a cluster, and what its nodes hold in the end, against its promises.
- */
+/** Checks a client history and the final state of the nodes against the consistency guarantees. */
 final class Histories {
 
   private static final Duration LIMIT = Duration.ofSeconds(30);
-  private static final int SHOWN_VIOLATIONS = 10;
+  private static final int MAX_REPORTED_VIOLATIONS = 10;
 
   private Histories() {}
 
@@ -41,7 +39,7 @@ final class Histories {
     if (!violations.isEmpty()) {
       throw new AssertionError(
           violations.stream()
-              .limit(SHOWN_VIOLATIONS)
+              .limit(MAX_REPORTED_VIOLATIONS)
               .map(Violation::toString)
               .collect(
                   Collectors.joining(
@@ -60,7 +58,7 @@ final class Histories {
       reads.add(
           reader
               .read(key, Kind.FINAL_READ, incarnation)
-              .orElseThrow(() -> new AssertionError(node.name() + " does not show " + key)));
+              .orElseThrow(() -> new AssertionError(node.name() + " did not serve a read of " + key)));
     }
     return reads;
   }

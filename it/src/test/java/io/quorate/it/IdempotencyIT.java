@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Requests that are repeated are carried out once, whatever happened in between. */
+/** Retried requests are applied once, whatever happened in between. */
 @Tag("soak")
 final class IdempotencyIT {
 
@@ -40,9 +40,9 @@ final class IdempotencyIT {
     Response first = cluster.leader().client().put("key", "value", "w=1", "order-2");
     assertThat(first.status()).isEqualTo(200);
     cluster.leader().kill();
-    Cluster led = Leading.promote(cluster, cluster.follower(1));
-    NodeClient next = led.leader().client();
-    long epoch = Leading.epochOf(led.leader());
+    Cluster current = Leading.promote(cluster, cluster.follower(1));
+    NodeClient next = current.leader().client();
+    long epoch = Leading.epochOf(current.leader());
 
     Response again = next.put("key", "value", "w=1", "order-2");
 
@@ -57,7 +57,7 @@ final class IdempotencyIT {
     assertThat(next.get("key", "").map(Held::value)).contains("value");
   }
 
-  /** The next leader has only one of its two followers . */
+  /** The next leader has only one of its two followers. */
   @Test
   void retryGetsTheFirstResultAlthoughItsQuorumIsOutOfReach() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));

@@ -73,7 +73,7 @@ final class ImageIT {
     ContainerNode node = cluster.follower(1);
     Timed.run("a node was ready after", node::start);
     Timed.run(
-        "it was healthy after",
+        "the node was healthy after",
         () ->
             Eventually.asserted(
                 () ->

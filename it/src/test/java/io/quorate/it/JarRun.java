@@ -22,9 +22,9 @@ record JarRun(int exitStatus, String out, String err) {
   private static final Duration LIMIT = Duration.ofSeconds(100);
 
   /**
-   * Runs the jar without JVM options. If it has not ended after a bounded time, kills it and fails.
+   * Runs the jar without JVM options. Kills the process and fails if it does not exit in time.
    *
-   * @param variables all variables of Quorate in its environment
+   * @param variables the Quorate variables of the process
    */
   static JarRun of(Path jar, Map<String, String> variables, String... arguments)
       throws IOException, InterruptedException {
@@ -50,21 +50,21 @@ record JarRun(int exitStatus, String out, String err) {
       ProcessBuilder builder =
           Jars.builder(command, variables).redirectOutput(out.toFile()).redirectError(err.toFile());
       Process child = Command.start(builder);
-      boolean ended = child.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      boolean exited = child.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS);
       child.destroyForcibly().waitFor();
       String printed = Files.readString(out);
-      String complained = Files.readString(err);
-      assertThat(ended)
-          .as("%s ends within %s; it printed%n%s%n%s", jar, LIMIT, printed, complained)
+      String errors = Files.readString(err);
+      assertThat(exited)
+          .as("%s exits within %s; its output:%n%s%n%s", jar, LIMIT, printed, errors)
           .isTrue();
-      return new JarRun(child.exitValue(), printed, complained);
+      return new JarRun(child.exitValue(), printed, errors);
     } finally {
       Files.delete(out);
       Files.delete(err);
     }
   }
 
-  /** All that it printed. */
+  /** Standard output followed by standard error. */
   String printed() {
     return out + err;
   }

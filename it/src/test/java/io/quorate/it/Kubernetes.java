@@ -13,10 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A namespace of its own in the cluster that KUBECONFIG names, with the shipped manifests. It is
- * driven by the commands that a user types, and deleted in the end.
- */
+/** A temporary namespace with the shipped manifests, in the cluster that KUBECONFIG points to. The namespace is driven by the kubectl commands that a user types, and deleted on close. */
 final class Kubernetes implements AutoCloseable {
 
   /** The label by which a drain finds only the pods of this run. */
@@ -26,16 +23,16 @@ final class Kubernetes implements AutoCloseable {
   private static final String KUBECTL = "kubectl";
   private static final String NAMESPACE = "quorate-it-" + Engine.RUN;
 
-  /** How long to wait for pods, which may have to fetch their image first. */
+  /** How long to wait for pods, which may have to pull their image first. */
   static final Duration PATIENCE = Duration.ofMinutes(10);
 
-  /** The same for a command. */
+  /** The same limit as a kubectl flag. */
   static final String TIMEOUT = "--timeout=" + PATIENCE.toSeconds() + "s";
 
   private final Path files;
 
   /**
-   * Makes the namespace.
+   * Creates the namespace.
    *
    * @param files an empty directory
    */
@@ -44,24 +41,24 @@ final class Kubernetes implements AutoCloseable {
     run("create", "namespace", NAMESPACE);
   }
 
-  /** Why there is no cluster, in one line; empty if there is one. */
+  /** The reason why no cluster is available, in one line; empty if one is. */
   static Optional<String> absence() {
-    String named = System.getenv("KUBECONFIG");
-    if (named == null || named.isBlank()) {
-      return Optional.of("KUBECONFIG names no cluster");
+    String kubeconfig = System.getenv("KUBECONFIG");
+    if (kubeconfig == null || kubeconfig.isBlank()) {
+      return Optional.of("KUBECONFIG is not set");
     }
     try {
-      ProcessBuilder question = command("get", "--raw", "/readyz", "--request-timeout=10s");
-      return Command.run(question.redirectError(Redirect.DISCARD)).status() == 0
+      ProcessBuilder probe = command("get", "--raw", "/readyz", "--request-timeout=10s");
+      return Command.run(probe.redirectError(Redirect.DISCARD)).status() == 0
           ? Optional.empty()
-          : Optional.of("no cluster answers at KUBECONFIG=" + named);
+          : Optional.of("no cluster responds at KUBECONFIG=" + kubeconfig);
     } catch (UncheckedIOException missing) {
-      return Optional.of("there is no " + KUBECTL + " here");
+      return Optional.of(KUBECTL + " is not installed");
     }
   }
 
   /**
-   * Applies the manifests, closed if this run is closed.
+   * Applies the manifests, secured if this run is secured.
    *
    * @param image of the nodes
    */
@@ -76,30 +73,30 @@ final class Kubernetes implements AutoCloseable {
         }
       }
       if (Access.isClosed()) {
-        close(files.resolve("kustomization.yaml"));
+        secure(files.resolve("kustomization.yaml"));
       }
       String all =
           run("kustomize", files.toString()).replace("image: quorate:latest", "image: " + image);
-      Path applied = Files.writeString(files.resolve("all.yaml"), forThisRelease(all));
+      Path applied = Files.writeString(files.resolve("all.yaml"), forClusterVersion(all));
       run("apply", "--filename", applied.toString());
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
   }
 
-  /** Does what the file says about closed nodes, and makes the secrets that they need. */
-  private void close(Path kustomization) throws IOException {
-    String open = Files.readString(kustomization);
-    String closed = open.replace("# components:", "components:");
-    assertThat(closed).isNotEqualTo(open);
-    Files.writeString(kustomization, closed);
-    Map<String, String> made = Access.variables(Access.FILES.toString());
+  /** Enables the kustomization's component that secures the nodes, and creates the secrets that it needs. */
+  private void secure(Path kustomization) throws IOException {
+    String original = Files.readString(kustomization);
+    String secured = original.replace("# components:", "components:");
+    assertThat(secured).isNotEqualTo(original);
+    Files.writeString(kustomization, secured);
+    Map<String, String> variables = Access.variables(Access.FILES.toString());
     secret(
         "quorate-certificate",
-        "tls.crt=" + made.get("TLS_CERT"),
-        "tls.key=" + made.get("TLS_KEY"),
-        "ca.crt=" + made.get("TLS_CA"));
-    secret("quorate-clients", "clients=" + made.get("AUTH_FILE"));
+        "tls.crt=" + variables.get("TLS_CERT"),
+        "tls.key=" + variables.get("TLS_KEY"),
+        "ca.crt=" + variables.get("TLS_CA"));
+    secret("quorate-clients", "clients=" + variables.get("AUTH_FILE"));
   }
 
   private void secret(String name, String... files) {
@@ -110,10 +107,10 @@ final class Kubernetes implements AutoCloseable {
     run(arguments.toArray(String[]::new));
   }
 
-  /** Kubernetes before 1.21 knows disruption budgets by an older name. */
-  private String forThisRelease(String manifests) {
-    boolean isKnown = run("api-versions").lines().anyMatch("policy/v1"::equals);
-    return isKnown
+  /** Kubernetes before 1.21 has disruption budgets only in {@code policy/v1beta1}. */
+  private String forClusterVersion(String manifests) {
+    boolean hasPolicyV1 = run("api-versions").lines().anyMatch("policy/v1"::equals);
+    return hasPolicyV1
         ? manifests
         : manifests.replace("apiVersion: policy/v1\n", "apiVersion: policy/v1beta1\n");
   }
@@ -123,7 +120,7 @@ final class Kubernetes implements AutoCloseable {
     run("rollout", "status", "statefulset/quorate", TIMEOUT);
   }
 
-  /** Waits for this pod itself: the controller may still count the one before it as ready. */
+  /** Waits for this pod itself: the controller may still report its predecessor as ready. */
   void awaitReady(Pod pod) {
     await("pod/" + pod.name(), ".status.containerStatuses[0].ready", "true");
   }
@@ -137,7 +134,7 @@ final class Kubernetes implements AutoCloseable {
     await("pod/" + pod.name(), ".status.containerStatuses[0].started", "true");
   }
 
-  /** Waits until the scheduler has found a machine for this pod, or that there is none. */
+  /** Waits until the scheduler has either scheduled this pod or found it unschedulable. */
   void awaitScheduler(Pod pod) {
     await(
         "pod/" + pod.name(),
@@ -146,7 +143,7 @@ final class Kubernetes implements AutoCloseable {
         "False");
   }
 
-  /** Waits until the disruption budget lets so many pods be evicted. */
+  /** Waits until the disruption budget allows this many evictions. */
   void awaitBudget(int pods) {
     await("poddisruptionbudget/quorate", ".status.disruptionsAllowed", Integer.toString(pods));
   }
@@ -166,7 +163,7 @@ final class Kubernetes implements AutoCloseable {
     return field("pod/" + pod.name(), ".spec.nodeName");
   }
 
-  /** What tells the pod's volume from any that it had before. */
+  /** The UID of the pod's volume claim, which differs from that of any earlier claim. */
   String volumeOf(Pod pod) {
     return field(pod.claim(), ".metadata.uid");
   }
@@ -177,21 +174,20 @@ final class Kubernetes implements AutoCloseable {
   }
 
   /**
-   * Runs kubectl in the namespace, which must succeed. Returns what it printed; its errors go to
-   * those of this process.
+   * Runs kubectl in the namespace, which must succeed. Returns its stdout; its stderr is inherited.
    */
   String run(String... arguments) {
     return Command.output(command(arguments));
   }
 
-  /** A command of kubectl in the namespace, to be started. */
+  /** Builds a kubectl command for the namespace. */
   static ProcessBuilder command(String... arguments) {
     List<String> command = new ArrayList<>(List.of(KUBECTL, "--namespace", NAMESPACE));
     command.addAll(List.of(arguments));
     return new ProcessBuilder(command);
   }
 
-  /** Deletes the namespace with all that is in it. */
+  /** Deletes the namespace and its contents. */
   @Override
   public void close() {
     run("delete", "namespace", NAMESPACE, "--wait=false");

@@ -16,37 +16,36 @@ import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
 /**
- * The shipped manifests in the cluster that KUBECONFIG names, which needs five machines. The test
- * makes a namespace of its own, and drains a machine of the pods in it.
+ * The shipped manifests in the cluster that KUBECONFIG points to, which needs five machines. The test creates its own namespace, and drains only that namespace's pods from a machine.
  */
 @Tag("tls")
 @Tag("soak")
 final class KubernetesIT {
 
-  /** An image of a node that the machines have or can fetch. */
+  /** An image of a node that the machines have or can pull. */
   private static final String IMAGE = System.getProperty("quorate.image", "quorate:latest");
 
   /** The image to which the nodes are updated. */
   private static final String NEXT_IMAGE = System.getProperty("quorate.image.next", IMAGE);
 
-  private static final int FIRST_NODES = 3;
-  private static final int MOST_NODES = 5;
+  private static final int INITIAL_NODES = 3;
+  private static final int MAX_NODES = 5;
   private static final int CLIENTS = 2;
 
   private final History history = new History();
 
   @Test
   @Timeout(value = 60, unit = TimeUnit.MINUTES)
-  void clusterLosesNoConfirmedWriteWhateverBecomesOfItsPods(@TempDir Path files) {
-    Optional<String> absence = Kubernetes.absence();
-    if (absence.isPresent()) {
-      System.out.println("the test on Kubernetes is skipped: " + absence.get());
-      throw new TestAbortedException(absence.get());
+  void clusterLosesNoConfirmedWriteWhateverHappensToItsPods(@TempDir Path files) {
+    Optional<String> unavailable = Kubernetes.absence();
+    if (unavailable.isPresent()) {
+      System.out.println("the test on Kubernetes is skipped: " + unavailable.get());
+      throw new TestAbortedException(unavailable.get());
     }
     try (Kubernetes kubernetes = new Kubernetes(files)) {
       kubernetes.apply(IMAGE);
       Timed.run("applied until ready", kubernetes::awaitReady);
-      List<Pod> first = IntStream.range(0, FIRST_NODES).mapToObj(Pod::of).toList();
+      List<Pod> first = IntStream.range(0, INITIAL_NODES).mapToObj(Pod::of).toList();
       try {
         changeUnderLoad(kubernetes, first);
       } finally {
@@ -69,7 +68,7 @@ final class KubernetesIT {
       steps.take("the leader's pod killed", () -> kill(kubernetes, awaitSettled(first)));
       steps.take("the leader's machine drained", () -> drain(kubernetes, awaitSettled(first)));
       steps.take("image rolled", () -> update(kubernetes));
-      // It begins a new cluster, unless the others tell it of theirs.
+      // The first node would bootstrap a new cluster unless its peers reported the existing one.
       steps.take("the first node's volume lost", () -> loseVolume(kubernetes, first.get(0)));
       steps.take("the leader's volume lost", () -> loseVolume(kubernetes, awaitSettled(first)));
       load.stop();
@@ -81,14 +80,14 @@ final class KubernetesIT {
   }
 
   /** Waits until a pod can connect to the service for clients, by its name. */
-  private static void awaitService(Kubernetes kubernetes, Pod asking) {
+  private static void awaitService(Kubernetes kubernetes, Pod client) {
     Eventually.asserted(
         Kubernetes.PATIENCE,
-        () -> kubernetes.run("exec", asking.name(), "--", "bash", "-c", "</dev/tcp/quorate/8080"));
+        () -> kubernetes.run("exec", client.name(), "--", "bash", "-c", "</dev/tcp/quorate/8080"));
   }
 
   private void scale(Kubernetes kubernetes, List<Pod> first, Steps steps, WriteLoad.Shape shape) {
-    List<Pod> more = IntStream.range(FIRST_NODES, MOST_NODES).mapToObj(Pod::of).toList();
+    List<Pod> more = IntStream.range(INITIAL_NODES, MAX_NODES).mapToObj(Pod::of).toList();
     List<Pod> all = Stream.concat(first.stream(), more.stream()).toList();
     try (Readers readers = Readers.ofAnyLeader(more, shape, history)) {
       steps.take("scaled to five", () -> scaleUp(kubernetes, all));
@@ -101,11 +100,11 @@ final class KubernetesIT {
   }
 
   private static void scaleUp(Kubernetes kubernetes, List<Pod> pods) {
-    kubernetes.scale(MOST_NODES);
-    for (Pod added : pods.subList(FIRST_NODES, MOST_NODES)) {
+    kubernetes.scale(MAX_NODES);
+    for (Pod added : pods.subList(INITIAL_NODES, MAX_NODES)) {
       kubernetes.awaitStarted(added);
       kubernetes.awaitBudget(0);
-      // It is refused while the leader has not heard from the new node.
+      // The change is rejected until the new node has responded to the leader.
       Eventually.asserted(Kubernetes.PATIENCE, () -> change(pods.get(0), "add=" + added.url()));
     }
     kubernetes.awaitReady();
@@ -116,20 +115,20 @@ final class KubernetesIT {
 
   private static void scaleDown(Kubernetes kubernetes, List<Pod> pods) {
     Pod leader = awaitSettled(pods);
-    List<Pod> removed = pods.subList(FIRST_NODES, MOST_NODES);
+    List<Pod> removed = pods.subList(INITIAL_NODES, MAX_NODES);
     if (removed.contains(leader)) {
       Response moved = leader.client().switchover(pods.get(0).url(), "");
       assertThat(moved.status()).as("%s", moved).isEqualTo(200);
     }
     removed.forEach(pod -> change(pods.get(0), "remove=" + pod.url()));
-    kubernetes.scale(FIRST_NODES);
+    kubernetes.scale(INITIAL_NODES);
     removed.forEach(kubernetes::awaitGone);
     kubernetes.awaitReady();
-    awaitSettled(pods.subList(0, FIRST_NODES));
+    awaitSettled(pods.subList(0, INITIAL_NODES));
   }
 
-  private static void change(Pod asked, String members) {
-    Response changed = asked.client().post("/v1/members?timeout=25s&" + members, new byte[0]);
+  private static void change(Pod recipient, String members) {
+    Response changed = recipient.client().post("/v1/members?timeout=25s&" + members, new byte[0]);
     assertThat(changed.status()).as("%s: %s", members, changed).isEqualTo(200);
   }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Writes that reach a follower late, twice or from the wrong leader, sent by hand. */
+/** Writes that reach a follower late, twice or from the wrong leader, sent by a fake leader. */
 @Tag("tls")
 final class LateWriteIT {
 
@@ -26,11 +26,11 @@ final class LateWriteIT {
     NodeClient leader = cluster.leader().client();
     Written older = leader.put("key", "older", "w=2");
     Written newer = leader.put("key", "newer", "w=2");
-    HandWrittenLink link = new HandWrittenLink(follower);
-    Reply known = link.ask();
+    HandWrittenLink fakeLeader = new HandWrittenLink(follower);
+    Reply known = fakeLeader.ask();
     assertThat(known.lastVersion()).isEqualTo(newer.version());
 
-    Reply reply = link.append(known, new Mutation(older.epoch(), older.version(), "key", "late"));
+    Reply reply = fakeLeader.append(known, new Mutation(older.epoch(), older.version(), "key", "late"));
 
     assertThat(reply.verdict()).isEqualTo(HandWrittenLink.ACCEPTED);
     assertThat(reply.acknowledged()).containsExactly(older.version());
@@ -42,35 +42,35 @@ final class LateWriteIT {
   @Test
   void followerAcknowledgesButSkipsOvertakenWrites() {
     NodeHandle follower = nodes.follower();
-    HandWrittenLink link = new HandWrittenLink(follower);
-    Reply led = link.heartbeat(EPOCH, LEADERSHIP_ID);
-    assertThat(led.verdict()).isEqualTo(HandWrittenLink.ACCEPTED);
+    HandWrittenLink fakeLeader = new HandWrittenLink(follower);
+    Reply state = fakeLeader.heartbeat(EPOCH, LEADERSHIP_ID);
+    assertThat(state.verdict()).isEqualTo(HandWrittenLink.ACCEPTED);
 
-    link.append(led, put(3, "key", "third"));
+    fakeLeader.append(state, put(3, "key", "third"));
     assertThat(follower.client().get("key", "")).contains(new Held("third", EPOCH, 3));
-    Reply late = link.append(led, put(2, "key", "second"));
+    Reply late = fakeLeader.append(state, put(2, "key", "second"));
     assertThat(late.acknowledged()).containsExactly(2L);
     assertThat(late.appliedVersion()).isZero();
     assertThat(follower.client().get("key", "")).contains(new Held("third", EPOCH, 3));
-    Reply twice = link.append(led, put(1, "other", "first"), put(3, "key", "third twice"));
+    Reply twice = fakeLeader.append(state, put(1, "other", "first"), put(3, "key", "third twice"));
     assertThat(twice.acknowledged()).containsExactly(1L, 3L);
     assertThat(twice.appliedVersion()).isEqualTo(3);
     assertThat(follower.client().get("key", "")).contains(new Held("third", EPOCH, 3));
-    link.append(led, put(4, "key", "fourth"));
+    fakeLeader.append(state, put(4, "key", "fourth"));
     assertThat(follower.client().get("key", "")).contains(new Held("fourth", EPOCH, 4));
   }
 
   @Test
   void latePutDoesNotRestoreADeletedKey() {
     NodeHandle follower = nodes.follower();
-    HandWrittenLink link = new HandWrittenLink(follower);
-    Reply led = link.heartbeat(EPOCH, LEADERSHIP_ID);
-    link.append(led, put(1, "key", "first"));
+    HandWrittenLink fakeLeader = new HandWrittenLink(follower);
+    Reply state = fakeLeader.heartbeat(EPOCH, LEADERSHIP_ID);
+    fakeLeader.append(state, put(1, "key", "first"));
     assertThat(follower.client().get("key", "")).isPresent();
 
-    link.append(led, new Mutation(EPOCH, 3, "key", null));
+    fakeLeader.append(state, new Mutation(EPOCH, 3, "key", null));
     assertThat(follower.client().get("key", "")).isEmpty();
-    Reply late = link.append(led, put(2, "key", "late"));
+    Reply late = fakeLeader.append(state, put(2, "key", "late"));
 
     assertThat(late.acknowledged()).containsExactly(2L);
     assertThat(late.appliedVersion()).isEqualTo(3);
@@ -80,37 +80,37 @@ final class LateWriteIT {
   @Test
   void followerRefusesWritesOfAnotherLeadershipOrForAnotherProcess() {
     NodeHandle follower = nodes.follower();
-    HandWrittenLink link = new HandWrittenLink(follower);
-    Reply led = link.heartbeat(EPOCH, LEADERSHIP_ID);
-    link.append(led, put(1, "key", "first"));
+    HandWrittenLink fakeLeader = new HandWrittenLink(follower);
+    Reply state = fakeLeader.heartbeat(EPOCH, LEADERSHIP_ID);
+    fakeLeader.append(state, put(1, "key", "first"));
 
     for (Reply sender :
         new Reply[] {
-          withLeadership(led, EPOCH - 1, LEADERSHIP_ID),
-          withLeadership(led, EPOCH, LEADERSHIP_ID + 1)
+          withLeadership(state, EPOCH - 1, LEADERSHIP_ID),
+          withLeadership(state, EPOCH, LEADERSHIP_ID + 1)
         }) {
-      Reply refusal = link.append(sender, put(2, "key", "of another"));
+      Reply refusal = fakeLeader.append(sender, put(2, "key", "of another"));
       assertThat(refusal.verdict()).isEqualTo(HandWrittenLink.OTHER_LEADERSHIP);
       assertThat(refusal.epoch()).isEqualTo(EPOCH);
     }
     Reply otherBoot =
         new Reply(
-            0, led.incarnation(), led.boot() + 1, EPOCH, LEADERSHIP_ID, 0, 0, led.acknowledged());
-    assertThat(link.append(otherBoot, put(2, "key", "for another")).verdict())
+            0, state.incarnation(), state.boot() + 1, EPOCH, LEADERSHIP_ID, 0, 0, state.acknowledged());
+    assertThat(fakeLeader.append(otherBoot, put(2, "key", "for another")).verdict())
         .isEqualTo(HandWrittenLink.OTHER_PROCESS);
     assertThat(follower.client().get("key", "")).contains(new Held("first", EPOCH, 1));
   }
 
-  private static Reply withLeadership(Reply led, long epoch, long leadershipId) {
+  private static Reply withLeadership(Reply state, long epoch, long leadershipId) {
     return new Reply(
-        led.verdict(),
-        led.incarnation(),
-        led.boot(),
+        state.verdict(),
+        state.incarnation(),
+        state.boot(),
         epoch,
         leadershipId,
-        led.appliedVersion(),
-        led.lastVersion(),
-        led.acknowledged());
+        state.appliedVersion(),
+        state.lastVersion(),
+        state.acknowledged());
   }
 
   private static Mutation put(long version, String key, String value) {

@@ -42,10 +42,10 @@ final class LauncherIT {
     return new Checkout(scratch.toRealPath().resolve(folder), scratch.resolve("java"));
   }
 
-  /** Asserts that it built in its own folder, and ran what it built. */
-  private static void assertRan(Checkout checkout, Ended ended) {
-    assertThat(ended.printed()).endsWith("-jar\n" + checkout.jar() + "\nverify\nnone\n");
-    assertThat(ended.status()).isZero();
+  /** Asserts that the launcher built the jar in its own folder, and ran that jar. */
+  private static void assertRan(Checkout checkout, Ended result) {
+    assertThat(result.printed()).endsWith("-jar\n" + checkout.jar() + "\nverify\nnone\n");
+    assertThat(result.status()).isZero();
     assertThat(checkout.jar()).hasContent("made");
   }
 
@@ -85,9 +85,9 @@ final class LauncherIT {
   @ValueSource(strings = {"12:30", "back\\slash"})
   void launcherRefusesFolderNamesThatJavaOrMavenMisread(String name) throws Exception {
     Checkout odd = checkoutIn(name);
-    Ended ended = odd.run(odd.root(), Map.of(), "./quorate", "verify", "none");
-    assertThat(ended.status()).isEqualTo(2);
-    assertThat(ended.printed().lines())
+    Ended result = odd.run(odd.root(), Map.of(), "./quorate", "verify", "none");
+    assertThat(result.status()).isEqualTo(2);
+    assertThat(result.printed().lines())
         .singleElement()
         .asString()
         .contains(name, "colon", "backslash");
@@ -107,17 +107,17 @@ final class LauncherIT {
     Files.createDirectories(odd.target());
     Files.copy(Jars.SERVER, odd.jar(), StandardCopyOption.REPLACE_EXISTING);
     Map<String, String> plain = Map.of("LC_ALL", "C", "JAVA_HOME", System.getProperty("java.home"));
-    Ended ended = odd.run(odd.root(), plain, "./quorate", "verify", "none");
-    assertThat(ended.printed()).contains("takes a data directory or a snapshot file");
+    Ended result = odd.run(odd.root(), plain, "./quorate", "verify", "none");
+    assertThat(result.printed()).contains("takes a data directory or a snapshot file");
   }
 
   @Test
-  void launcherKnowsTheCommandForMembers() throws Exception {
+  void launcherSupportsTheMembersCommand() throws Exception {
     Files.createDirectories(checkout.target());
     Files.copy(Jars.SERVER, checkout.jar(), StandardCopyOption.REPLACE_EXISTING);
     Map<String, String> java = Map.of("JAVA_HOME", System.getProperty("java.home"));
-    Ended ended = checkout.run(checkout.root(), java, "./quorate", "members", "--help");
-    assertThat(ended.printed()).contains("--remove");
+    Ended result = checkout.run(checkout.root(), java, "./quorate", "members", "--help");
+    assertThat(result.printed()).contains("--remove");
   }
 
   @Test
@@ -144,7 +144,7 @@ final class LauncherIT {
   }
 
   @Test
-  void launcherRunsABuildOfAnotherUserOrSaysThatItCannotBuild() throws Exception {
+  void launcherRunsABuildOfAnotherUserOrReportsThatItCannotBuild() throws Exception {
     Files.createDirectories(checkout.target());
     checkout.protect();
     Ended unbuilt = runAsAnotherUser();
@@ -160,9 +160,7 @@ final class LauncherIT {
     assertRan(checkout, runAsAnotherUser());
   }
 
-  /**
-   * Runs it as a user who may not write there. Root may write everywhere, and so changes its user.
-   */
+  /** Runs the launcher as a user without write access. Root may write anywhere, and therefore switches to another user. */
   private Ended runAsAnotherUser() throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     if (Integer.valueOf(0).equals(Files.getAttribute(scratch, "unix:uid"))) {

@@ -83,7 +83,7 @@ final class LeaderRestartIT {
   }
 
   @Test
-  void followerWithAnUnresolvableNameCountsAsUnreachable() {
+  void followerWithAnUnresolvableNameIsTreatedAsUnreachable() {
     String unresolvable = Access.scheme() + "follower-without-address.invalid:8080";
     Cluster cluster =
         nodes.processes(

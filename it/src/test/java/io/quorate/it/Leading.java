@@ -9,14 +9,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** What nodes say about their leadership, and their promotion. */
+/** Queries the leadership status of nodes, and promotes them. */
 final class Leading {
 
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
   private Leading() {}
 
-  /** Whether the node says that it leads and is ready. False if it does not answer. */
+  /** Whether the node reports that it is the leader and is ready. False if the node does not respond. */
   static boolean serves(NodeAddress node) {
     NodeClient client = node.client().within(LIMIT);
     try {
@@ -24,23 +24,23 @@ final class Leading {
       return status.status() == 200
           && status.json().path("role").asText().equals("leader")
           && client.readiness().status() == 200;
-    } catch (UncheckedIOException unanswered) {
+    } catch (UncheckedIOException noResponse) {
       return false;
     }
   }
 
-  /** Whether the node leads, and streams to all followers. False if it does not answer. */
+  /** Whether the node leads, and streams to all followers. False if the node does not respond. */
   static boolean streamsToAll(NodeAddress node) {
     try {
       List<String> states = new ArrayList<>();
-      status(node).path("followers").forEach(seen -> states.add(seen.path("state").asText()));
+      status(node).path("followers").forEach(follower -> states.add(follower.path("state").asText()));
       return !states.isEmpty() && states.stream().allMatch("streaming"::equals);
-    } catch (UncheckedIOException unanswered) {
+    } catch (UncheckedIOException noResponse) {
       return false;
     }
   }
 
-  /** Waits until one of these nodes leads, and streams to the others and no more. Returns it. */
+  /** Waits until one of these nodes leads, and streams to exactly the others. Returns that leader. */
   static <N extends NodeAddress> N awaitSettled(List<N> nodes, Duration limit) {
     return Eventually.present(
         limit,
@@ -61,12 +61,12 @@ final class Leading {
   static boolean isUnclean(NodeAddress node) {
     JsonNode unclean = status(node).path("unclean");
     if (!unclean.isBoolean()) {
-      throw new AssertionError(node.name() + " does not say whether it is unclean: " + unclean);
+      throw new AssertionError(node.name() + " reports no boolean for unclean: " + unclean);
     }
     return unclean.asBoolean();
   }
 
-  /** The cluster's ID as the node shows it; empty if it has none yet. */
+  /** The cluster's ID as the node reports it; empty if the node has none yet. */
   static String clusterId(NodeAddress node) {
     return status(node).path("cluster_id").asText("");
   }
@@ -75,20 +75,17 @@ final class Leading {
     return status(node).path("epoch").asLong();
   }
 
-  /**
-   * Promotes the node, which must succeed. Returns the cluster led by it. Like an operator, it
-   * retries while the refusal names a voter that is running but has not responded yet.
-   */
+  /** Promotes the node, which must succeed, and returns the cluster with that node as its leader. Like an operator, retries while the rejection names a voter that is running but has not responded yet. */
   static Cluster promote(Cluster cluster, NodeHandle node) {
-    Response answer =
+    Response result =
         Eventually.present(
             "responses of the voters to " + node.name(),
             () -> {
               Response response = node.client().promote("timeout=20s");
               return response.text().contains("has not answered yet") ? null : response;
             });
-    assertThat(answer.status()).as("promotion of %s: %s", node.name(), answer).isEqualTo(200);
-    assertThat(answer.json().path("id").asText()).isEqualTo(node.id());
+    assertThat(result.status()).as("promotion of %s: %s", node.name(), result).isEqualTo(200);
+    assertThat(result.json().path("id").asText()).isEqualTo(node.id());
     return cluster.ledBy(node);
   }
 

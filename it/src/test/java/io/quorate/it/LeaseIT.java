@@ -12,9 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * LEASE_MS is the same on all nodes. A lower value counts only once the older leases have expired.
- */
+/** LEASE_MS must be the same on all nodes. A lower value takes effect only once the older leases have expired. */
 @Tag("soak")
 final class LeaseIT {
 
@@ -26,7 +24,7 @@ final class LeaseIT {
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @Test
-  void followerRestartedWithAShorterLeaseIsNotCountedAndHonorsTheLongerOne() {
+  void followerRestartedWithAShorterLeaseIsExcludedFromQuorumsAndHonorsTheLongerOne() {
     ClusterPlan plan = ClusterPlan.withDisks(2).everywhere(LEASE, "" + ENDLESS_MILLIS);
     ProcessCluster cluster = nodes.processes(plan);
     NodeClient leader = cluster.leader().client();
@@ -47,7 +45,7 @@ final class LeaseIT {
     assertThat(leader.put("key", "by one", "w=1").status()).isEqualTo(200);
     assertThat(leader.put("key", "by none more", "w=2&timeout=300ms").status()).isIn(503, 504);
 
-    // Killed before the longer lease has expired, it still owes that lease.
+    // Killed before the longer lease has expired, the follower must still honor that lease.
     shorter.kill();
     shorter.start();
     assertThat(shorter.printedSinceStart())

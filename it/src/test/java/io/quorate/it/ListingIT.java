@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Lists of keys, page by page, from real nodes. */
+/** Paginated key listings from real nodes. */
 @Tag("soak")
 final class ListingIT {
 
-  private static final int STAYING = 300;
+  private static final int STABLE_KEYS = 300;
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
@@ -28,7 +28,7 @@ final class ListingIT {
   void convergedNodesListTheSameKeys() {
     Cluster cluster = nodes.processes(ClusterPlan.of(2));
     Map<String, String> expected = fill(cluster.leader().client());
-    for (int i = 0; i < STAYING; i += 2) {
+    for (int i = 0; i < STABLE_KEYS; i += 2) {
       assertThat(cluster.leader().client().delete("stays/" + i, "w=1").status()).isEqualTo(200);
       expected.remove("stays/" + i);
     }
@@ -51,7 +51,7 @@ final class ListingIT {
   }
 
   @Test
-  void listingShowsUntouchedKeysExactlyOnceDuringWrites() {
+  void listingReturnsUntouchedKeysExactlyOnceDuringWrites() {
     Cluster cluster = nodes.processes(ClusterPlan.of(2));
     NodeClient leader = cluster.leader().client();
     Map<String, String> stays = fill(leader);
@@ -60,7 +60,7 @@ final class ListingIT {
     System.out.println("seed of the pages' sizes: " + seed);
     SplittableRandom random = new SplittableRandom(seed);
     WriteLoad.Shape others =
-        new WriteLoad.Shape("stays/1", 2 * STAYING, 2, Long.MAX_VALUE, List.of(1), 40, seed);
+        new WriteLoad.Shape("stays/1", 2 * STABLE_KEYS, 2, Long.MAX_VALUE, List.of(1), 40, seed);
     History history = new History();
     try (WriteLoad load = WriteLoad.start(leader, others, history)) {
       for (int round = 0; round < 30; round++) {
@@ -99,36 +99,36 @@ final class ListingIT {
     assertUnavailable(cluster.leader().client().request("/v1/kv?consistency=local"), "");
   }
 
-  private static void assertUnavailable(Response answer, String why) {
-    assertThat(answer.status()).as("%s", answer).isEqualTo(503);
-    assertThat(answer.header("Retry-After")).isEqualTo("1");
-    assertThat(answer.detail()).contains(why);
+  private static void assertUnavailable(Response response, String why) {
+    assertThat(response.status()).as("%s", response).isEqualTo(503);
+    assertThat(response.header("Retry-After")).isEqualTo("1");
+    assertThat(response.detail()).contains(why);
   }
 
-  /** Writes the keys. Returns the token of each. */
+  /** Writes the keys. Returns the revision of each. */
   private static Map<String, String> fill(NodeClient leader) {
-    Map<String, String> tokens = new TreeMap<>();
-    for (int i = 0; i < STAYING; i++) {
+    Map<String, String> revisions = new TreeMap<>();
+    for (int i = 0; i < STABLE_KEYS; i++) {
       Written written = leader.put("stays/" + i, "value " + i, "w=1");
       assertThat(written.status()).isEqualTo(200);
-      tokens.put("stays/" + i, written.revision());
+      revisions.put("stays/" + i, written.revision());
     }
-    return tokens;
+    return revisions;
   }
 
   private static void assertListed(NodeClient client, String query, Map<String, String> expected) {
     assertThat(listAllPages(client, query)).as(query).isEqualTo(expected);
   }
 
-  /** Reads page after page, with each key once and in order. Returns the token of each key. */
+  /** Reads page after page, with each key once and in order. Returns the revision of each key. */
   private static Map<String, String> listAllPages(NodeClient client, String query) {
     Map<String, String> listed = new LinkedHashMap<>();
     String after = "";
     String last = "";
     while (true) {
-      Response answer = client.request("/v1/kv?" + query + "&after=" + after);
-      assertThat(answer.status()).as("%s", answer).isEqualTo(200);
-      JsonNode page = answer.json();
+      Response response = client.request("/v1/kv?" + query + "&after=" + after);
+      assertThat(response.status()).as("%s", response).isEqualTo(200);
+      JsonNode page = response.json();
       for (JsonNode one : page.path("keys")) {
         String key = one.path("key").asText();
         assertThat(key).as("all keys are ASCII").isGreaterThan(last);

@@ -8,15 +8,14 @@ import java.util.Locale;
 /**
  * A machine of a {@link Swarm} with its Docker engine, and the node that may run there.
  *
- * @param files where the engine has its data and its socket
+ * @param files the directory of the engine's data and its socket
  */
 record Machine(String name, String address, Path files, Namespaces inside) implements NodeAddress {
 
   private static final int PORT = 8080;
 
   /**
-   * Starts the engine, once the machine has its network device. It needs the sysfs of its own
-   * network, with the control groups in it, and must not see the files of another engine.
+   * Starts the engine, once the machine has its network device. The engine needs the sysfs of its own network namespace, with cgroups mounted, and must not see the files of another engine.
    */
   void start() {
     inside.run(
@@ -42,12 +41,12 @@ record Machine(String name, String address, Path files, Namespaces inside) imple
             files));
   }
 
-  /** Runs a command of Docker that must succeed, and returns what it printed. */
+  /** Runs a Docker command that must succeed, and returns its output. */
   String docker(String... arguments) {
     return Command.output(command(arguments)).strip();
   }
 
-  /** A command of Docker for this engine. */
+  /** Builds a Docker command for this engine. */
   ProcessBuilder command(String... arguments) {
     List<String> command = new ArrayList<>(List.of("docker", "--host=unix://" + files + "/socket"));
     command.addAll(List.of(arguments));

@@ -7,17 +7,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Changes the nodes of a cluster, and looks at them. */
+/** Changes and inspects the membership of a cluster. */
 final class Members {
 
   private static final String TIMEOUT = "&timeout=20s";
 
   private Members() {}
 
-  /**
-   * Nodes that elect their leader. They are patient, because a change of the nodes needs answers
-   * from most of them within the link timeout, even on a busy machine.
-   */
+  /** A plan with automatic failover and long timeouts. A membership change needs responses from a majority within the link timeout, even on a busy machine. */
   static ClusterPlan patient(int followers) {
     return ClusterPlan.withDisks(followers)
         .electing()
@@ -27,17 +24,17 @@ final class Members {
   }
 
   static void change(NodeHandle leader, String query) {
-    Response answer = leader.client().changeMembers(query + TIMEOUT);
-    System.out.println("nodes changed: " + answer);
-    assertThat(answer.status()).as("%s: %s", query, answer).isEqualTo(200);
-    assertThat(answer.json().path("epoch").asLong()).isEqualTo(Leading.epochOf(leader));
+    Response response = leader.client().changeMembers(query + TIMEOUT);
+    System.out.println("membership changed: " + response);
+    assertThat(response.status()).as("%s: %s", query, response).isEqualTo(200);
+    assertThat(response.json().path("epoch").asLong()).isEqualTo(Leading.epochOf(leader));
   }
 
-  /** Asserts that the leader has these followers and no other, in its status and its list. */
+  /** Asserts that the leader has these followers and no other, in both its status and its member list. */
   static void assertFollowers(NodeHandle leader, NodeHandle... followers) {
     List<String> urls = Arrays.stream(followers).map(NodeHandle::url).toList();
     assertThat(Leading.status(leader).path("followers"))
-        .extracting(seen -> seen.path("url").asText())
+        .extracting(follower -> follower.path("url").asText())
         .containsExactlyInAnyOrderElementsOf(urls);
     List<String> members = new ArrayList<>(List.of("leader " + leader.url()));
     urls.forEach(url -> members.add("follower " + url));
@@ -53,9 +50,7 @@ final class Members {
     return members;
   }
 
-  /**
-   * Stores much data. The injected delay holds up each part of it, of which the others have all.
-   */
+  /** Makes a new learner slow to catch up: stores 16 MiB, which the existing nodes receive, and then injects a delay that holds up every chunk. */
   static void slowDownLearning(NodeHandle leader) {
     for (int key = 0; key < 16; key++) {
       String value = "x".repeat(1 << 20);

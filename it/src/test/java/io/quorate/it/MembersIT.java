@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Nodes come and go while their cluster serves. */
+/** Membership changes in a cluster that keeps serving. */
 @Tag("tls")
 @Tag("soak")
 final class MembersIT {
@@ -27,9 +27,9 @@ final class MembersIT {
     ClusterPlan plan = patient(2);
     Cluster old = nodes.processes(plan);
     NodeHandle leader = old.leader();
-    NodeHandle comes = nodes.newcomer(plan);
-    NodeHandle replaces = nodes.newcomer(plan);
-    Cluster all = new LedBy(leader, List.of(old.follower(1), old.follower(2), comes, replaces));
+    NodeHandle added = nodes.newcomer(plan);
+    NodeHandle replacement = nodes.newcomer(plan);
+    Cluster all = new LedBy(leader, List.of(old.follower(1), old.follower(2), added, replacement));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 50, 2, 1, 2).withDeletes(20);
     History history = new History();
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(all), shape, history);
@@ -37,40 +37,40 @@ final class MembersIT {
       load.awaitConfirmed(30);
       old.followers().forEach(follower -> readers.awaitReads(follower, 10));
 
-      change(leader, "add=" + comes.url());
-      assertFollowers(leader, old.follower(1), old.follower(2), comes);
+      change(leader, "add=" + added.url());
+      assertFollowers(leader, old.follower(1), old.follower(2), added);
       load.awaitConfirmed(30);
       change(leader, "remove=" + old.follower(1).id());
-      assertFollowers(leader, old.follower(2), comes);
+      assertFollowers(leader, old.follower(2), added);
       load.awaitConfirmed(30);
-      change(leader, "add=" + replaces.url() + "&remove=" + old.follower(2).url());
-      assertFollowers(leader, comes, replaces);
+      change(leader, "add=" + replacement.url() + "&remove=" + old.follower(2).url());
+      assertFollowers(leader, added, replacement);
       load.awaitConfirmed(30);
 
-      List.of(comes, replaces).forEach(follower -> readers.awaitReads(follower, 10));
+      List.of(added, replacement).forEach(follower -> readers.awaitReads(follower, 10));
       load.stop();
       readers.stop();
       assertThat(load.failures()).isEmpty();
     }
-    Cluster renewed = new LedBy(leader, List.of(comes, replaces));
+    Cluster renewed = new LedBy(leader, List.of(added, replacement));
     renewed.awaitStreaming();
     Replicas.assertConverged(renewed);
 
     leader.kill();
-    Cluster led = renewed.awaitLeader();
-    Writer writer = new Writer(led.leader().client(), history);
+    Cluster current = renewed.awaitLeader();
+    Writer writer = new Writer(current.leader().client(), history);
     assertThat(writer.put("key-1", "by one of the new", "w=1").status()).isEqualTo(200);
     leader.start();
-    led.awaitStreaming();
+    current.awaitStreaming();
     Written byAll = writer.put("key-1", "by all", "w=all");
     assertThat(byAll.status()).isEqualTo(200);
     assertThat(byAll.acknowledged()).isEqualTo(2);
-    Replicas.assertConverged(led);
-    Histories.assertHolds(led, history);
+    Replicas.assertConverged(current);
+    Histories.assertHolds(current, history);
     old.followers().forEach(MembersIT::awaitRemoved);
   }
 
-  /** Waits until the node says that it was removed. From then on it serves nothing. */
+  /** Waits until the node reports that it was removed, and asserts that it serves nothing. */
   private static void awaitRemoved(NodeHandle node) {
     NodeClient client = node.client();
     Eventually.asserted(() -> assertThat(client.readiness().detail()).contains(REMOVED));
@@ -88,9 +88,9 @@ final class MembersIT {
     assertThat(promoted.detail()).contains(REMOVED);
   }
 
-  /** A paused node draws the change out, because the leader waits a while for its answer. */
+  /** A paused node prolongs the change, because the leader waits a while for its response. */
   @Test
-  void leaderStaysTheLeaderToItsClientsAndKeepsItsSettingsWhileTheNodesChange() {
+  void leaderKeepsServingAndKeepsItsSettingsDuringAMembershipChange() {
     Cluster cluster = nodes.processes(patient(2));
     NodeClient leader = cluster.leader().client();
     String own = "{\"" + cluster.follower(2).id() + "\":{\"min_delay_ms\":1,\"max_delay_ms\":2}}";
@@ -116,14 +116,14 @@ final class MembersIT {
   void defaultQuorumStaysAMajorityWhenTheFirstNodeRestarts() {
     ClusterPlan plan = patient(3).with("WRITE_QUORUM", "majority");
     Cluster first = nodes.processes(plan);
-    NodeHandle comes = nodes.newcomer(plan);
-    change(first.leader(), "add=" + comes.url());
+    NodeHandle added = nodes.newcomer(plan);
+    change(first.leader(), "add=" + added.url());
     Cluster grown =
         new LedBy(
             first.leader(),
-            List.of(first.follower(1), first.follower(2), first.follower(3), comes));
+            List.of(first.follower(1), first.follower(2), first.follower(3), added));
     grown.awaitStreaming();
-    assertThat(first.leader().client().switchover(comes.url(), "").status()).isEqualTo(200);
+    assertThat(first.leader().client().switchover(added.url(), "").status()).isEqualTo(200);
     grown.awaitSettled();
 
     first.leader().kill();
@@ -131,18 +131,18 @@ final class MembersIT {
 
     Eventually.asserted(
         () -> assertThat(first.leader().printed()).contains("takes over this node"));
-    assertThat(Leading.status(comes).path("write_quorum").asInt()).isEqualTo(3);
+    assertThat(Leading.status(added).path("write_quorum").asInt()).isEqualTo(3);
   }
 
   @Test
-  void defaultQuorumDoesNotFallBelowTheLeastOne() {
+  void defaultQuorumDoesNotFallBelowTheMinimum() {
     Cluster cluster =
         nodes.processes(patient(4).everywhere("MIN_WRITE_QUORUM", "3").with("WRITE_QUORUM", "3"));
     change(cluster.leader(), "remove=" + cluster.follower(4).id());
     assertThat(cluster.leader().client().put("key", "value", "").acknowledged()).isEqualTo(3);
   }
 
-  /** Slow followers are still on their way into the epoch when the first change is answered. */
+  /** The slow followers have not yet entered the new epoch when the first change completes. */
   @Test
   void nextChangeMayFollowAtOnce() {
     Cluster cluster = nodes.processes(patient(4));
@@ -155,38 +155,38 @@ final class MembersIT {
     change(cluster.leader(), "remove=" + cluster.follower(3).id());
   }
 
-  /** One of them is away when it is removed, and comes back when no leader knows it any more. */
+  /** One node is down when it is removed, and restarts under a leader that has never known it. */
   @Test
   void removedNodesStayOutsideAfterARestartAndDisturbNobody() {
     Cluster cluster = nodes.processes(patient(3));
     NodeHandle leader = cluster.leader();
-    NodeHandle told = cluster.follower(1);
-    NodeHandle away = cluster.follower(2);
+    NodeHandle notified = cluster.follower(1);
+    NodeHandle offline = cluster.follower(2);
     NodeHandle next = cluster.follower(3);
     assertThat(leader.client().put("key-1", "kept", "w=3").status()).isEqualTo(200);
-    change(leader, "remove=" + told.id());
-    awaitRemoved(told);
-    away.kill();
-    cluster.awaitState(away, "probing");
-    change(leader, "remove=" + away.id());
+    change(leader, "remove=" + notified.id());
+    awaitRemoved(notified);
+    offline.kill();
+    cluster.awaitState(offline, "probing");
+    change(leader, "remove=" + offline.id());
     assertThat(leader.client().switchover(next.id(), "timeout=10s").status()).isEqualTo(200);
-    Cluster left = new LedBy(next, List.of(leader));
-    left.awaitStreaming();
+    Cluster remaining = new LedBy(next, List.of(leader));
+    remaining.awaitStreaming();
     long epoch = Leading.epochOf(next);
 
-    told.kill();
-    List.of(told, away).forEach(NodeHandle::start);
+    notified.kill();
+    List.of(notified, offline).forEach(NodeHandle::start);
 
-    List.of(told, away).forEach(MembersIT::awaitRemoved);
+    List.of(notified, offline).forEach(MembersIT::awaitRemoved);
     assertThat(next.client().put("key-1", "by those who stay", "w=all").status()).isEqualTo(200);
     assertThat(Leading.epochOf(next)).isEqualTo(epoch);
     assertFollowers(next, leader);
 
-    told.kill();
-    told.wipe();
-    told.start();
-    change(next, "add=" + told.url());
-    Cluster rejoined = new LedBy(next, List.of(leader, told));
+    notified.kill();
+    notified.wipe();
+    notified.start();
+    change(next, "add=" + notified.url());
+    Cluster rejoined = new LedBy(next, List.of(leader, notified));
     rejoined.awaitStreaming();
     Replicas.assertConverged(rejoined);
   }

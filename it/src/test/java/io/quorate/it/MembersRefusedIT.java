@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Changes of the nodes that cannot be made, or not finished, leave the cluster as it was. */
+/** Membership changes that are rejected or cannot complete leave the cluster unchanged. */
 @Tag("soak")
 final class MembersRefusedIT {
 
@@ -35,34 +35,34 @@ final class MembersRefusedIT {
     assertThat(command.printed().lines()).singleElement().asString().contains("MIN_WRITE_QUORUM");
   }
 
-  private static void assertRefused(NodeHandle leader, String query, int status, String why) {
+  private static void assertRefused(NodeHandle leader, String query, int status, String reason) {
     Response refused = leader.client().changeMembers(query);
     assertThat(refused.status()).as("%s: %s", query, refused).isEqualTo(status);
     assertThat(refused.json().path("outcome").asText()).isEqualTo("not_applied");
-    assertThat(refused.detail().lines()).singleElement().asString().contains(why);
+    assertThat(refused.detail().lines()).singleElement().asString().contains(reason);
   }
 
   @Test
-  void nodesOfAClusterInMemoryStay() {
+  void inMemoryClusterRejectsMembershipChanges() {
     Cluster cluster = nodes.processes(ClusterPlan.of(2));
     assertRefused(cluster.leader(), "remove=" + cluster.follower(1).id(), 409, "DATA_DIR");
     assertFollowers(cluster.leader(), cluster.follower(1), cluster.follower(2));
   }
 
   @Test
-  void nodeThatDoesNotAnswerOrIsThereUnderAnotherNameIsNotAdded() {
+  void unreachableNodeOrAliasOfAMemberIsNotAdded() {
     ClusterPlan plan = patient(1);
     Cluster cluster = nodes.processes(plan);
-    NodeHandle silent = nodes.unstarted("silent", plan);
-    assertRefused(cluster.leader(), "add=" + silent.url() + "&timeout=2s", 409, silent.id());
-    String twin = cluster.follower(1).url().replace("127.0.0.1", "localhost");
-    assertRefused(cluster.leader(), "add=" + twin, 409, "under another name");
+    NodeHandle unreachable = nodes.unstarted("silent", plan);
+    assertRefused(cluster.leader(), "add=" + unreachable.url() + "&timeout=2s", 409, unreachable.id());
+    String alias = cluster.follower(1).url().replace("127.0.0.1", "localhost");
+    assertRefused(cluster.leader(), "add=" + alias, 409, "under another name");
     assertFollowers(cluster.leader(), cluster.follower(1));
     assertThat(cluster.leader().client().put("key", "value", "w=all").status()).isEqualTo(200);
   }
 
   @Test
-  void nodeThatDoesNotCatchUpOnlyLearnsAndCanBeTakenBack() {
+  void nodeThatDoesNotCatchUpStaysALearnerAndCanBeRemoved() {
     ClusterPlan plan = patient(1);
     Cluster cluster = nodes.processes(plan);
     NodeHandle leader = cluster.leader();

@@ -10,13 +10,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("soak")
 final class MinWriteQuorumIT {
 
-  private static final String FLOOR = "MIN_WRITE_QUORUM";
+  private static final String MIN_QUORUM = "MIN_WRITE_QUORUM";
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @Test
-  void leaderRefusesWritesBelowTheFloorAndADataDirectoryKeepsItsFloor() {
-    ClusterPlan plan = ClusterPlan.withDisks(2).everywhere(FLOOR, "2").with("WRITE_QUORUM", "2");
+  void leaderRefusesWritesBelowTheMinimumAndADataDirectoryKeepsItsMinimum() {
+    ClusterPlan plan = ClusterPlan.withDisks(2).everywhere(MIN_QUORUM, "2").with("WRITE_QUORUM", "2");
     ProcessCluster cluster = nodes.processes(plan);
     NodeClient leader = cluster.leader().client();
     assertThat(leader.status().path("min_write_quorum").asInt()).isEqualTo(2);
@@ -31,10 +31,10 @@ final class MinWriteQuorumIT {
     follower.kill();
     ProcessNode other =
         nodes.unstarted(
-            "other-floor", plan.everywhere(FLOOR, "1").variablesOfFollower(), follower.disk());
+            "other-floor", plan.everywhere(MIN_QUORUM, "1").variablesOfFollower(), follower.disk());
     other.spawn();
     assertThat(other.awaitExit()).isIn(1, 2);
-    assertThat(other.printed().lines().filter(line -> line.contains(FLOOR)))
+    assertThat(other.printed().lines().filter(line -> line.contains(MIN_QUORUM)))
         .as(other.printed())
         .singleElement()
         .asString()
@@ -45,8 +45,8 @@ final class MinWriteQuorumIT {
   }
 
   @Test
-  void leaderWithAFloorOfTwoServesOnlyOnceBothFollowersEnterItsEpoch() {
-    ClusterPlan plan = ClusterPlan.withDisks(2).everywhere(FLOOR, "2").with("WRITE_QUORUM", "2");
+  void leaderWithAMinimumOfTwoServesOnlyOnceBothFollowersEnterItsEpoch() {
+    ClusterPlan plan = ClusterPlan.withDisks(2).everywhere(MIN_QUORUM, "2").with("WRITE_QUORUM", "2");
     ProcessCluster cluster = nodes.processes(plan);
     NodeClient leader = cluster.leader().client();
     assertThat(leader.put("key", "by both", "").status()).isEqualTo(200);
@@ -54,7 +54,7 @@ final class MinWriteQuorumIT {
     cluster.leader().start();
     cluster.follower(1).start();
 
-    // It has the grants that it needs, but only one follower entered its epoch: too few to confirm.
+    // The leader has enough votes, but one follower in its epoch is too few to confirm a write.
     Written refused = leader.put("key", "by one", "w=2");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.outcome()).isEqualTo("not_applied");

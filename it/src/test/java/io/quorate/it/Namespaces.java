@@ -8,26 +8,23 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A network, mounts, processes and a host name of their own. They have no name on this machine and
- * no route out of it, and all that is in them ends when this process does.
- */
+/** A set of anonymous Linux namespaces: network, mount, PID and UTS. They have no route out of this machine, and their processes exit when this JVM does. */
 final class Namespaces implements AutoCloseable {
 
-  private static final long END_SECONDS = 60;
+  private static final long EXIT_SECONDS = 60;
 
-  /** The first process in them. It runs what comes on its standard input. */
+  /** The init process of the namespaces: a shell that runs what it reads from standard input. */
   private final Process shell;
 
   /**
-   * @param log gets the errors of all that runs in them
+   * @param log receives the stderr of all processes in the namespaces
    */
   Namespaces(Path log) {
     shell = Command.start(command("sh").redirectError(log.toFile()));
     run("ip link set lo up");
   }
 
-  /** Whether this user may make them. */
+  /** Whether this user may create namespaces. */
   static boolean arePossible() {
     return Command.succeeds(command("true"));
   }
@@ -37,12 +34,12 @@ final class Namespaces implements AutoCloseable {
         "unshare", "--net", "--uts", "--pid", "--mount-proc", "--kill-child", program);
   }
 
-  /** By which {@code ip} knows the network. */
+  /** The PID by which {@code ip} identifies the network namespace. */
   long id() {
     return shell.pid();
   }
 
-  /** Runs lines of a shell in them, each of which must succeed. */
+  /** Runs a shell script in the namespaces. Every line must succeed. */
   void run(String script) {
     try {
       shell
@@ -59,9 +56,9 @@ final class Namespaces implements AutoCloseable {
   public void close() {
     try {
       shell.getOutputStream().close();
-      shell.waitFor(END_SECONDS, TimeUnit.SECONDS);
+      shell.waitFor(EXIT_SECONDS, TimeUnit.SECONDS);
     } catch (IOException ended) {
-      // as wanted
+      // The shell has already exited.
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } finally {

@@ -17,70 +17,70 @@ final class NetworkFaultsIT {
   @Test
   @Tag("soak")
   void followerReconnectedAtItsOldAddressCatchesUp() {
-    disconnectAndRejoinAt((inside, address) -> address);
+    disconnectAndRejoinAt((peerNetwork, address) -> address);
   }
 
   @Test
   void followerReconnectedAtANewAddressIsFoundByNameAndCatchesUp() {
     disconnectAndRejoinAt(
-        (inside, address) -> {
-          String other = inside.addressFromTheEnd(7);
+        (peerNetwork, address) -> {
+          String other = peerNetwork.addressFromTheEnd(7);
           assertThat(other).isNotEqualTo(address);
           return other;
         });
   }
 
   /**
-   * @param choice picks the address to come back at, given the old one
+   * @param choice picks the address to reconnect at, given the old one
    */
   private void disconnectAndRejoinAt(BiFunction<EngineNetwork, String, String> choice) {
     ContainerCluster cluster = nodes.containers(Clients.plan(3), 1);
-    EngineNetwork inside = cluster.insides().get(0);
+    EngineNetwork peerNetwork = cluster.insides().get(0);
     ContainerNode cut = cluster.follower(2);
-    String address = choice.apply(inside, inside.addressOf(cut.containerId()));
+    String address = choice.apply(peerNetwork, peerNetwork.addressOf(cut.containerId()));
     try (Clients clients = Clients.start(cluster, 0, 1, 2)) {
       clients.awaitConfirmed(200);
       cutOff(cluster, clients, cut);
 
-      cut.joinAt(address, inside);
+      cut.joinAt(address, peerNetwork);
 
-      assertThat(inside.addressOf(cut.containerId())).isEqualTo(address);
-      awaitBack(cluster, clients, cut);
+      assertThat(peerNetwork.addressOf(cut.containerId())).isEqualTo(address);
+      awaitRecovery(cluster, clients, cut);
       clients.stopAndCheck();
     }
   }
 
-  /** They swap first after the leader has noticed that both are gone, then before it can notice. */
+  /** The followers swap first after the leader has noticed that both are gone, then before it can notice. */
   @Test
   @Tag("soak")
   void followersThatSwapAddressesKeepTheirIdentitiesAndCatchUp() {
     ContainerCluster cluster = nodes.containers(Clients.plan(3), 1);
-    EngineNetwork inside = cluster.insides().get(0);
+    EngineNetwork peerNetwork = cluster.insides().get(0);
     ContainerNode one = cluster.follower(1);
     ContainerNode other = cluster.follower(2);
-    String addressOfOne = inside.addressOf(one.containerId());
-    String addressOfOther = inside.addressOf(other.containerId());
+    String addressOfOne = peerNetwork.addressOf(one.containerId());
+    String addressOfOther = peerNetwork.addressOf(other.containerId());
     try (Clients clients = Clients.start(cluster, 0, 1)) {
       clients.awaitConfirmed(200);
-      one.leave(inside);
-      other.leave(inside);
+      one.leave(peerNetwork);
+      other.leave(peerNetwork);
       cluster.awaitState(one, "probing");
       cluster.awaitState(other, "probing");
       clients.awaitConfirmed(200);
 
-      one.joinAt(addressOfOther, inside);
-      other.joinAt(addressOfOne, inside);
+      one.joinAt(addressOfOther, peerNetwork);
+      other.joinAt(addressOfOne, peerNetwork);
 
-      assertThat(inside.addressOf(one.containerId())).isEqualTo(addressOfOther);
-      assertThat(inside.addressOf(other.containerId())).isEqualTo(addressOfOne);
-      awaitBack(cluster, clients, one, other);
-      one.leave(inside);
-      other.leave(inside);
-      one.joinAt(addressOfOne, inside);
-      other.joinAt(addressOfOther, inside);
-      assertThat(inside.addressOf(one.containerId())).isEqualTo(addressOfOne);
-      assertThat(inside.addressOf(other.containerId())).isEqualTo(addressOfOther);
-      awaitBack(cluster, clients, one, other);
+      assertThat(peerNetwork.addressOf(one.containerId())).isEqualTo(addressOfOther);
+      assertThat(peerNetwork.addressOf(other.containerId())).isEqualTo(addressOfOne);
+      awaitRecovery(cluster, clients, one, other);
+      one.leave(peerNetwork);
+      other.leave(peerNetwork);
+      one.joinAt(addressOfOne, peerNetwork);
+      other.joinAt(addressOfOther, peerNetwork);
+      assertThat(peerNetwork.addressOf(one.containerId())).isEqualTo(addressOfOne);
+      assertThat(peerNetwork.addressOf(other.containerId())).isEqualTo(addressOfOther);
+      awaitRecovery(cluster, clients, one, other);
       clients.stopAndCheck();
     }
   }
@@ -88,12 +88,12 @@ final class NetworkFaultsIT {
   @Test
   void leaderCutOffFromTwoOfFiveFollowersConfirmsByThreeButNotByFour() {
     ContainerCluster cluster = nodes.containers(Clients.plan(5), 2);
-    EngineNetwork beyond = cluster.insides().get(1);
+    EngineNetwork farNetwork = cluster.insides().get(1);
     List<ContainerNode> cut = List.of(cluster.follower(4), cluster.follower(5));
     NodeClient leader = cluster.leader().client();
     try (Clients clients = Clients.start(cluster, 1, 2, 3)) {
       clients.awaitConfirmed(200);
-      cluster.leader().leave(beyond);
+      cluster.leader().leave(farNetwork);
 
       Written four = leader.put("four", "before the leader knows", "w=4&timeout=1s");
       assertThat(four.outcome()).isEqualTo("unconfirmed");
@@ -110,9 +110,9 @@ final class NetworkFaultsIT {
       assertThat(canConnect(cluster.follower(4), cluster.follower(5))).isTrue();
       assertThat(canConnect(cluster.leader(), cluster.follower(4))).isFalse();
 
-      cluster.leader().join(beyond);
+      cluster.leader().join(farNetwork);
 
-      awaitBack(cluster, clients, cut.toArray(ContainerNode[]::new));
+      awaitRecovery(cluster, clients, cut.toArray(ContainerNode[]::new));
       assertThat(leader.put("four", "by four again", "w=4").status()).isEqualTo(200);
       clients.stopAndCheck();
     }
@@ -123,14 +123,11 @@ final class NetworkFaultsIT {
     return from.run("timeout", "2", "bash", "-c", "exec 3<>/dev/tcp/" + address).getExitCode() == 0;
   }
 
-  /**
-   * Cuts it off. Waits until the leader has noticed, writes by all have failed in both ways, and
-   * clients have still read from the follower.
-   */
+  /** Disconnects the follower. Waits until the leader has detected that, {@code w=all} writes have failed with both outcomes, and the follower has still served local reads. */
   private static void cutOff(ContainerCluster cluster, Clients clients, ContainerNode follower) {
-    EngineNetwork inside = cluster.insides().get(0);
-    follower.leave(inside);
-    assertThat(inside.isConnected(follower.containerId())).isFalse();
+    EngineNetwork peerNetwork = cluster.insides().get(0);
+    follower.leave(peerNetwork);
+    assertThat(peerNetwork.isConnected(follower.containerId())).isFalse();
     Timed.run("the leader noticed after", () -> cluster.awaitState(follower, "probing"));
     clients.awaitFailureByAll("unconfirmed");
     clients.awaitFailureByAll("not_applied");
@@ -138,7 +135,7 @@ final class NetworkFaultsIT {
     clients.awaitReads(follower, 20);
   }
 
-  private static void awaitBack(
+  private static void awaitRecovery(
       ContainerCluster cluster, Clients clients, ContainerNode... followers) {
     Timed.run(
         "the leader streamed again after",

@@ -1,11 +1,11 @@
 package io.quorate.it;
 
-/** Where one node of a cluster is reached, by the others and by a test. */
+/** The addresses of one node, for its peers and for tests. */
 interface NodeAddress {
 
   String name();
 
-  /** Where the cluster's other nodes reach it. It stays the same after a restart. */
+  /** The URL at which peers reach the node. The URL is stable across restarts. */
   String url();
 
   /** A client on this machine, which may use another address than the other nodes do. */

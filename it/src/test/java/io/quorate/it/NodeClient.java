@@ -20,47 +20,47 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A client of one node. Throws {@link UncheckedIOException} if the node does not answer. */
+/** A client of one node. Throws {@link UncheckedIOException} if the node does not respond. */
 final class NodeClient implements Writable {
 
-  /** One for all clients that ask as the same visitor. */
+  /** One shared HTTP client per set of credentials. */
   private static final Map<Visitor, HttpClient> HTTP = new ConcurrentHashMap<>();
 
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
-  /** As long as a node gives a TLS handshake. */
+  /** Matches the nodes' TLS handshake timeout. */
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
 
   private final String url;
   private final Duration limit;
-  private final Visitor visitor;
+  private final Visitor credentials;
 
   NodeClient(String url) {
     this(url, Access.visitor());
   }
 
-  NodeClient(String url, Visitor visitor) {
-    this(url, LIMIT, visitor);
+  NodeClient(String url, Visitor credentials) {
+    this(url, LIMIT, credentials);
   }
 
-  private NodeClient(String url, Duration limit, Visitor visitor) {
+  private NodeClient(String url, Duration limit, Visitor credentials) {
     this.url = url;
     this.limit = limit;
-    this.visitor = visitor;
+    this.credentials = credentials;
   }
 
   @Override
   public NodeClient within(Duration limit) {
-    return new NodeClient(url, limit, visitor);
+    return new NodeClient(url, limit, credentials);
   }
 
   Visitor visitor() {
-    return visitor;
+    return credentials;
   }
 
   /** The same client, for another node. */
   NodeClient at(String url) {
-    return new NodeClient(url, limit, visitor);
+    return new NodeClient(url, limit, credentials);
   }
 
   @Override
@@ -78,7 +78,7 @@ final class NodeClient implements Writable {
     return Written.of(send("DELETE", keyPath(key, query), BodyPublishers.noBody()));
   }
 
-  /** A put with an idempotency key, so that it may be repeated. */
+  /** A put with an idempotency key, so that it can be retried. */
   Response put(String key, String value, String query, String idempotencyKey) {
     return send(
         "PUT",
@@ -93,7 +93,7 @@ final class NodeClient implements Writable {
     return send("PUT", keyPath(key, query), BodyPublishers.ofString(value), "If-Match", entityTag);
   }
 
-  /** Puts all of these, or none. */
+  /** Puts these values in one atomic batch. */
   Response putTogether(Map<String, String> values, String query) {
     ArrayNode items = JsonNodeFactory.instance.arrayNode();
     values.forEach(
@@ -110,7 +110,7 @@ final class NodeClient implements Writable {
     return Held.of(read(key, query));
   }
 
-  /** The same, with whatever answer comes. */
+  /** Reads a key and returns the raw response, whatever its status. */
   Response read(String key, String query) {
     return send("GET", keyPath(key, query), BodyPublishers.noBody());
   }
@@ -123,14 +123,14 @@ final class NodeClient implements Writable {
     return ok("GET", "/v1/status");
   }
 
-  /** Has the leader wait until its followers have caught up, for at most {@code timeout}. */
+  /** Runs the leader's convergence check, which waits at most {@code timeout} for followers to catch up. */
   JsonNode convergence(String timeout) {
     return ok("GET", "/v1/convergence?timeout=" + timeout);
   }
 
-  /** What the leader remembers of a write, or 404. */
-  Response write(String token) {
-    return request("/v1/writes/" + token);
+  /** The leader's report on the write with this revision, or 404. */
+  Response write(String revision) {
+    return request("/v1/writes/" + revision);
   }
 
   /** Promotes the node. */
@@ -138,7 +138,7 @@ final class NodeClient implements Writable {
     return post("/v1/promote?" + query, new byte[0]);
   }
 
-  /** Has the node hand over its leadership. */
+  /** Requests a leadership transfer to another node. */
   Response switchover(String to, String query) {
     String target = URLEncoder.encode(to, StandardCharsets.UTF_8);
     return post("/v1/switchover?to=" + target + "&" + query, new byte[0]);
@@ -150,7 +150,7 @@ final class NodeClient implements Writable {
   }
 
   /**
-   * Has nodes come and go.
+   * Requests a membership change.
    *
    * @param query such as {@code add=http://host:8080&remove=host:8081}
    */
@@ -160,10 +160,10 @@ final class NodeClient implements Writable {
 
   /** Writes a snapshot of all the node's data to this file. */
   void snapshot(Path file) {
-    HttpRequest request = visitor.request(url + "/v1/snapshot").build();
+    HttpRequest request = credentials.request(url + "/v1/snapshot").build();
     int status = exchange(request, BodyHandlers.ofFile(file)).statusCode();
     if (status != 200) {
-      throw new AssertionError("a snapshot of " + url + " is answered " + status);
+      throw new AssertionError("a snapshot of " + url + " failed with status " + status);
     }
   }
 
@@ -172,7 +172,7 @@ final class NodeClient implements Writable {
   }
 
   /**
-   * Alters a key on this node alone, behind replication's back.
+   * Alters a key on this node only, bypassing replication.
    *
    * @param what {@code byte} or {@code version}
    */
@@ -194,16 +194,16 @@ final class NodeClient implements Writable {
   }
 
   private JsonNode ok(String method, String path) {
-    Response answer = send(method, path, BodyPublishers.noBody());
-    if (answer.status() != 200) {
-      throw new AssertionError(method + " " + path + " of " + url + ": " + answer);
+    Response response = send(method, path, BodyPublishers.noBody());
+    if (response.status() != 200) {
+      throw new AssertionError(method + " " + path + " of " + url + ": " + response);
     }
-    return answer.json();
+    return response.json();
   }
 
   private Response send(String method, String path, BodyPublisher body, String... headers) {
     HttpRequest.Builder request =
-        visitor
+        credentials
             .request(url + path)
             .timeout(limit)
             .header("Accept", "application/json")
@@ -217,13 +217,13 @@ final class NodeClient implements Writable {
   private <T> HttpResponse<T> exchange(HttpRequest request, BodyHandler<T> body) {
     try {
       return HTTP.computeIfAbsent(
-              visitor, one -> one.client().connectTimeout(CONNECT_LIMIT).build())
+              credentials, one -> one.client().connectTimeout(CONNECT_LIMIT).build())
           .send(request, body);
-    } catch (IOException unanswered) {
-      throw new UncheckedIOException(request + " of " + url, unanswered);
+    } catch (IOException noResponse) {
+      throw new UncheckedIOException(request + " of " + url, noResponse);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted while " + url + " was to answer", interrupted);
+      throw new AssertionError("interrupted while waiting for " + url, interrupted);
     }
   }
 }

@@ -20,8 +20,8 @@ final class NodeImage {
   private static final Pattern STAGE = Pattern.compile("(?i)FROM\\s+\\S.*");
   private static final Pattern BUILD_STAGE = Pattern.compile("(?i)FROM\\s+\\S+\\s+AS\\s+build\\s*");
 
-  /** Built on first use. */
-  private static final class Made {
+  /** Holder that builds the image on first use. */
+  private static final class Built {
     static final String NAME = build();
   }
 
@@ -29,7 +29,7 @@ final class NodeImage {
 
   /** The name of the image, which is built on first use. */
   static String name() {
-    return Made.NAME;
+    return Built.NAME;
   }
 
   private static String build() {

@@ -15,14 +15,10 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/**
- * Starts nodes for one test, as processes or containers, and ends them after it. Their logs are in
- * {@code target/nodes}, one directory per test. If the test fails, the end of each log is printed,
- * and the disks of processes are kept.
- */
+/** A JUnit extension that starts nodes for one test, as processes or containers, and destroys them afterwards. Logs go to {@code target/nodes}, one directory per test. If the test fails, the tail of each log is printed, and the disks of processes are kept. */
 final class Nodes implements BeforeEachCallback, AfterEachCallback {
 
-  private static final int SHOWN_LINES = 40;
+  private static final int TAIL_LINES = 40;
 
   private final List<NodeHandle> started = new ArrayList<>();
   private final List<EngineNetwork> networks = new ArrayList<>();
@@ -44,21 +40,21 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
   /**
    * A cluster of containers whose leader streams to every follower that was started.
    *
-   * @param insides number of networks that the followers are spread over
+   * @param peerNetworks number of networks that the followers are spread over
    */
-  ContainerCluster containers(ClusterPlan plan, int insides) {
-    ContainerCluster cluster = unstarted(plan, insides);
+  ContainerCluster containers(ClusterPlan plan, int peerNetworks) {
+    ContainerCluster cluster = unstarted(plan, peerNetworks);
     cluster.start();
     cluster.awaitStreaming();
     return cluster;
   }
 
   /** A cluster of containers that the test starts itself, in its own order. */
-  ContainerCluster unstarted(ClusterPlan plan, int insides) {
-    EngineNetwork outside = network(EngineNetwork::outside);
-    List<EngineNetwork> made =
-        IntStream.range(0, insides).mapToObj(inside -> network(EngineNetwork::inside)).toList();
-    return ContainerCluster.make(plan, outside, made, logs, this::volume, started::add);
+  ContainerCluster unstarted(ClusterPlan plan, int peerNetworks) {
+    EngineNetwork clientNetwork = network(EngineNetwork::outside);
+    List<EngineNetwork> created =
+        IntStream.range(0, peerNetworks).mapToObj(index -> network(EngineNetwork::inside)).toList();
+    return ContainerCluster.make(plan, clientNetwork, created, logs, this::volume, started::add);
   }
 
   private EngineVolume volume() {
@@ -67,13 +63,13 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
     return volume;
   }
 
-  private EngineNetwork network(Supplier<EngineNetwork> making) {
-    EngineNetwork network = making.get();
+  private EngineNetwork network(Supplier<EngineNetwork> factory) {
+    EngineNetwork network = factory.get();
     networks.add(network);
     return network;
   }
 
-  /** A running follower that has no leader yet, and knows one by {@link HandWrittenLink#TOKEN}. */
+  /** A running follower that has no leader yet, and authenticates leaders by {@link HandWrittenLink#TOKEN}. */
   NodeHandle follower() {
     ClusterPlan plan = ClusterPlan.of(1).everywhere("CLUSTER_TOKEN", HandWrittenLink.TOKEN);
     return process("follower", plan.variablesOfFollower());
@@ -95,15 +91,13 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
     return node;
   }
 
-  /** The same, with a disk of its own. It is in no cluster until another node makes contact. */
+  /** The same, with a disk of its own. The node belongs to no cluster until another node makes contact. */
   ProcessNode unstarted(String name, ClusterPlan plan) {
     DiskDirectory disk = new DiskDirectory(logs.resolve(name + ".disk").toAbsolutePath());
     return unstarted(name, plan.nodeVariables(), disk);
   }
 
-  /**
-   * One more running node with a disk, which the cluster of this test reaches and does not know.
-   */
+  /** Starts one more node with a disk. The test's cluster can reach the node, which is not yet a member. */
   NodeHandle newcomer(ClusterPlan plan) {
     NodeHandle node = unstarted("follower-" + started.size(), plan);
     node.start();
@@ -142,7 +136,7 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
       volumes.forEach(EngineVolume::remove);
     } finally {
       if (context.getExecutionException().isPresent()) {
-        started.forEach(Nodes::showEndOfLog);
+        started.forEach(Nodes::printLogTail);
       } else {
         started.forEach(Nodes::dropDisk);
       }
@@ -158,11 +152,11 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
     }
   }
 
-  private static void showEndOfLog(NodeHandle node) {
+  private static void printLogTail(NodeHandle node) {
     List<String> lines = node.printed().lines().toList();
     System.out.println("---- " + node.name());
     lines
-        .subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size())
+        .subList(Math.max(0, lines.size() - TAIL_LINES), lines.size())
         .forEach(System.out::println);
   }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Nodes answer as described in the openapi.yaml that they serve. */
+/** Nodes respond as described in the openapi.yaml that they serve. */
 final class OpenApiIT {
 
   private static final String DESCRIPTION = "/openapi.yaml";
@@ -25,14 +25,14 @@ final class OpenApiIT {
   private static final String BATCH = "/v1/batch";
   private static final byte[] NOTHING = new byte[0];
 
-  /** Of requests that need one. */
+  /** The bodies of the requests that need one, by path. */
   private static final Map<String, String> BODIES =
       Map.of(BATCH, "[{\"op\":\"delete\",\"key\":\"key\"}]", "/v1/config", "{}");
 
-  /** Described answers that no client can provoke at will. */
+  /** Described responses that no client can provoke at will. */
   private static final Set<String> NOT_PROVOKED =
       Set.of(
-          // a delete gets it only when the disk is full
+          // a delete gets this status only when the disk is full
           "DELETE /v1/kv/{key} 507",
           // more than sixteen digests at once, of large stores
           "GET /v1/digest 503",
@@ -51,12 +51,12 @@ final class OpenApiIT {
           "HEAD /livez 503",
           // a promotion that times out at just that moment
           "POST /v1/promote 503",
-          // only nodes of the first release refuse HTTP/1.0 there
+          // only nodes of release b189245 refuse HTTP/1.0 there
           "GET /v1/snapshot 505",
           "HEAD /v1/snapshot 505",
           "GET /v1/watch 505",
           "HEAD /v1/watch 505",
-          // the answer has no end: WatchIT
+          // the response is an endless stream: WatchIT
           "GET /v1/watch 200",
           // likewise: PageIT
           "GET /v1/figures 200",
@@ -69,18 +69,18 @@ final class OpenApiIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
-  /** Method, path and status of each answer. */
+  /** Method, path and status of each response. */
   private final Set<String> seen = new TreeSet<>();
 
-  private final List<String> faults = new ArrayList<>();
+  private final List<String> violations = new ArrayList<>();
 
   @AfterAll
-  static void closeChecker() {
+  static void closeValidator() {
     VERTX.close().toCompletionStage().toCompletableFuture().join();
   }
 
   @Test
-  void everyAnswerMatchesItsDescription() {
+  void everyResponseMatchesItsDescription() {
     ProcessCluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     ApiDescription described = descriptionOf(cluster.leader());
     assertThat(cluster.follower(1).client().request(DESCRIPTION).bytes())
@@ -94,11 +94,11 @@ final class OpenApiIT {
     provokePendingWrites(described);
     provokeRefusals(described);
 
-    assertThat(faults).isEmpty();
+    assertThat(violations).isEmpty();
     Set<String> unseen = described.answers();
     unseen.removeAll(seen);
     assertThat(unseen).as("described, and never seen").isEqualTo(new TreeSet<>(NOT_PROVOKED));
-    System.out.println(seen.size() + " described answers seen");
+    System.out.println(seen.size() + " described responses seen");
   }
 
   private static ApiDescription descriptionOf(NodeHandle node) {
@@ -152,7 +152,7 @@ final class OpenApiIT {
   /** A follower that no leader ever contacted. */
   private void provokeLoneFollower(ApiDescription described) {
     NodeHandle alone = nodes.process("alone", Map.of("ROLE", "follower"));
-    List<String> leadersAlone =
+    List<String> needLeader =
         List.of(
             KEY,
             "/v1/kv",
@@ -164,7 +164,7 @@ final class OpenApiIT {
             "/v1/snapshot",
             "/readyz");
     for (String method : List.of("GET", "HEAD")) {
-      for (String path : leadersAlone) {
+      for (String path : needLeader) {
         expect(described, alone, method, path, NOTHING, 503);
       }
       for (String path : List.of("/v1/status", "/v1/digest", "/livez", "/metrics")) {
@@ -182,7 +182,7 @@ final class OpenApiIT {
     expect(described, DescribedExchange.with(alone, "PATCH", "/v1/config", json, patch), 503);
   }
 
-  /** A leader with little room, whose follower gets each write a minute later. */
+  /** A leader with little capacity, whose follower gets each write a minute later. */
   private void provokePendingWrites(ApiDescription described) {
     ProcessCluster cluster =
         nodes.processes(
@@ -216,18 +216,18 @@ final class OpenApiIT {
     expect(described, batch(leader, "?w=1&timeout=1ms", "value"), 429);
   }
 
-  /** A node that knows its clients refuses strangers, and those with too small a role. */
+  /** A secured node rejects anonymous clients, and clients whose role is insufficient. */
   private void provokeRefusals(ApiDescription described) {
     String token = Secrets.newToken();
     Path clients = nodes.directory().resolve("clients");
     Certificates.write(clients, "one " + Secrets.hashed(token) + " metrics\n");
-    NodeHandle closed =
+    NodeHandle secured =
         nodes.process(
             "closed", Map.of("AUTH_FILE", clients.toString(), "CLUSTER_TOKEN", Secrets.newToken()));
-    for (String answer : described.answers()) {
-      String[] parts = answer.split(" ", 3);
+    for (String response : described.answers()) {
+      String[] parts = response.split(" ", 3);
       if (parts[2].equals("401") || parts[2].equals("403")) {
-        Visitor visitor = parts[2].equals("401") ? Visitor.STRANGER : new Visitor("", token);
+        Visitor credentials = parts[2].equals("401") ? Visitor.STRANGER : new Visitor("", token);
         String path = parts[1].replace("{key}", "key").replace("{token}", "1.1");
         String target = path.equals("/v1/switchover") ? path + "?to=nobody:1" : path;
         byte[] body = BODIES.getOrDefault(path, "").getBytes(StandardCharsets.US_ASCII);
@@ -235,7 +235,7 @@ final class OpenApiIT {
             body.length == 0 ? Map.of() : Map.of("Content-Type", "application/json");
         expect(
             described,
-            DescribedExchange.with(closed, visitor, parts[0], target, json, body),
+            DescribedExchange.with(secured, credentials, parts[0], target, json, body),
             Integer.parseInt(parts[2]));
       }
     }
@@ -251,7 +251,7 @@ final class OpenApiIT {
         item.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Sends the request for one key after another, until it is answered with this status. */
+  /** Sends the request for one key after another, until the response has this status. */
   private void untilStatus(
       ApiDescription described,
       NodeHandle node,
@@ -267,7 +267,7 @@ final class OpenApiIT {
         return;
       }
     }
-    throw new AssertionError(method + " was never answered " + status);
+    throw new AssertionError(method + " never got status " + status);
   }
 
   private void expect(
@@ -287,11 +287,11 @@ final class OpenApiIT {
 
   private void check(ApiDescription described, DescribedExchange exchange) {
     seen.add(exchange.what());
-    faults.addAll(described.faultsOf(exchange));
+    violations.addAll(described.faultsOf(exchange));
   }
 
   @Test
-  void checkerFindsWrongDescriptions() {
+  void validatorFindsWrongDescriptions() {
     NodeHandle leader = nodes.processes(ClusterPlan.of(0)).leader();
     String right = leader.client().request(DESCRIPTION).text();
     DescribedExchange put =
@@ -343,7 +343,7 @@ final class OpenApiIT {
         "name: w\n      in: query\n",
         "name: quorum\n      in: query\n      required: true\n");
     assertFound("parameter w", put, right, "[0-9]+|majority|all", "[1-9]|majority|all");
-    for (String broken : List.of("answers:\n", "[]\n")) {
+    for (String broken : List.of("replies:\n", "[]\n")) {
       assertThatThrownBy(() -> ApiDescription.of(VERTX, right.replace("responses:\n", broken)))
           .as(broken)
           .isInstanceOf(CompletionException.class);

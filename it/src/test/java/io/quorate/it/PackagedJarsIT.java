@@ -103,11 +103,11 @@ final class PackagedJarsIT {
   private String transportOfANodeSetTo(String transport) {
     ProcessNode node =
         nodes.process("follower", Map.of("ROLE", "follower", "TRANSPORT", transport));
-    String taken = node.client().status().path("transport").asText();
+    String actual = node.client().status().path("transport").asText();
     node.askToStop();
     assertThat(node.awaitExit()).isZero();
     assertThat(node.printed()).contains("listening on").doesNotContain("WARNING");
-    return taken;
+    return actual;
   }
 
   /** Netty has epoll for Linux on these processors. */

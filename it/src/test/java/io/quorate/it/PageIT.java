@@ -26,7 +26,7 @@ import org.openqa.selenium.Keys;
 /** A browser on the page of a node, and on that of a playground. */
 final class PageIT {
 
-  private static final Path PICTURES = Path.of("target", "pictures");
+  private static final Path SCREENSHOTS = Path.of("target", "pictures");
   private static final Pattern URL = Pattern.compile("http://\\S+");
   private static final Pattern LEADER = Pattern.compile("127\\.0\\.0\\.1:(\\d+) leads");
   private static final Pattern CONFIRMED = Pattern.compile("of ([\\d,]+) confirmed writes, 0 are");
@@ -49,43 +49,43 @@ final class PageIT {
     NodeHandle leader = cluster.leader();
 
     String page = cluster.follower(1).client().url() + "/";
-    if (Access.isClosed()) { // as if its user had typed a name and the token
+    if (Access.isClosed()) { // as if the user had typed a name and the token
       browser.open(page.replace("://", "://test:" + Access.visitor().token() + "@"));
     }
     browser.open(page);
 
-    shows("#summary", leader.id() + " leads, and all 3 followers have its writes");
+    awaitText("#summary", leader.id() + " leads, and all 3 followers have its writes");
     browser.click("#settings input[type=checkbox]");
-    shows("#journey-text", "It waits for 2 of 3");
-    shows("#cost-text", "writes of the last seconds");
+    awaitText("#journey-text", "It waits for 2 of 3");
+    awaitText("#cost-text", "writes of the last seconds");
 
     browser.type("#settings input[type=range]", Keys.ARROW_RIGHT);
     Eventually.asserted(
         () -> assertThat(Leading.status(leader).path("write_quorum").asInt()).isEqualTo(3));
-    shows("#journey-text", "It waits for 3 of 3");
+    awaitText("#journey-text", "It waits for 3 of 3");
 
     browser.type("#keys input[aria-label=Key]", "<b>key</b>");
     browser.type("#keys textarea", "from the page");
     browser.click("#keys button.main");
-    shows("#keys .answer", "Confirmed by 3 followers");
+    awaitText("#keys .answer", "Confirmed by 3 followers");
     assertThat(leader.client().get("<b>key</b>", "").map(Held::value)).contains("from the page");
 
     for (int width : new int[] {500, 820, 1440}) {
-      browser.picture(PICTURES.resolve("page-" + width + "-light.png"), width, "light");
-      browser.picture(PICTURES.resolve("page-" + width + "-dark.png"), width, "dark");
+      browser.picture(SCREENSHOTS.resolve("page-" + width + "-light.png"), width, "light");
+      browser.picture(SCREENSHOTS.resolve("page-" + width + "-dark.png"), width, "dark");
     }
     browser.click("#leadership li button");
-    shows("#summary", cluster.follower(1).id() + " leads");
+    awaitText("#summary", cluster.follower(1).id() + " leads");
     assertThat(browser.complaints()).isEmpty();
   }
 
-  private void shows(String selector, String text) {
+  private void awaitText(String selector, String text) {
     Eventually.asserted(() -> assertThat(browser.text(selector)).contains(text));
   }
 
   @Test
   @Timeout(240)
-  void refereeFindsNothingWhenTheLeaderOfAPlaygroundIsKilled(@TempDir Path directory)
+  void checkerFindsNoViolationWhenTheLeaderOfAPlaygroundIsKilled(@TempDir Path directory)
       throws Exception {
     List<String> command =
         new ArrayList<>(List.of(Jars.java(), "-jar", Jars.LOADGEN.toString(), "play"));
@@ -122,7 +122,7 @@ final class PageIT {
     Eventually.asserted(() -> assertThat(leader()).isNotEqualTo(first));
     long before = confirmed();
     Eventually.asserted(() -> assertThat(confirmed()).isGreaterThan(before + 50));
-    browser.picture(PICTURES.resolve("play-1440-light.png"), 1440, "light");
+    browser.picture(SCREENSHOTS.resolve("play-1440-light.png"), 1440, "light");
     assertThat(browser.complaints()).isEmpty();
 
     Path saved = directory.resolve("session.html");
@@ -146,7 +146,7 @@ final class PageIT {
     return Integer.parseInt(browser.text(".nodes strong").replaceAll(".*:", ""));
   }
 
-  /** How many writes the referee knows to be confirmed; fails if one is lost. */
+  /** How many writes the checker knows to be confirmed; fails if one is lost. */
   private long confirmed() {
     Matcher verdict = CONFIRMED.matcher(browser.text("#verdict"));
     assertThat(verdict.find()).as(browser.text("#verdict")).isTrue();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class PausedLeaderIT {
 
   private static final int READS = 20;
-  private static final int UNANSWERED = 0;
+  private static final int NO_RESPONSE = 0;
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
@@ -27,61 +27,61 @@ final class PausedLeaderIT {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     NodeHandle old = cluster.leader();
     History history = new History();
-    Writer toTheOld = new Writer(old.client(), history);
-    assertThat(toTheOld.put("key", "of the old", "w=2").status()).isEqualTo(200);
+    Writer oldWriter = new Writer(old.client(), history);
+    assertThat(oldWriter.put("key", "of the old", "w=2").status()).isEqualTo(200);
     // Assigned a version before the leader is paused, and confirmed by nobody.
     cluster.followers().forEach(NodeHandle::pause);
     CompletableFuture<Written> waiting =
-        CompletableFuture.supplyAsync(() -> toTheOld.put("waiting", "waiting", "w=2&timeout=7s"));
+        CompletableFuture.supplyAsync(() -> oldWriter.put("waiting", "waiting", "w=2&timeout=7s"));
     Eventually.asserted(
         () -> assertThat(old.client().status().path("last_version").asLong()).isEqualTo(2));
     old.pause();
     cluster.followers().forEach(NodeHandle::resume);
-    // Sent while it is paused: it receives them only once it resumes.
+    // Sent during the pause, so the old leader receives these reads only once it resumes.
     List<CompletableFuture<Response>> reads = new ArrayList<>();
     for (int count = 0; count < READS; count++) {
-      reads.add(askInBackground(() -> old.client().read("key", "consistency=confirmed")));
+      reads.add(sendAsync(() -> old.client().read("key", "consistency=confirmed")));
     }
     CompletableFuture<Written> late =
-        CompletableFuture.supplyAsync(() -> toTheOld.put("key", "late", "w=1"));
+        CompletableFuture.supplyAsync(() -> oldWriter.put("key", "late", "w=1"));
 
-    Cluster led = Leading.promote(cluster, cluster.follower(1));
-    Writer toTheNew = new Writer(led.leader().client(), history);
-    assertThat(toTheNew.put("key", "of the new", "w=1").status()).isEqualTo(200);
+    Cluster current = Leading.promote(cluster, cluster.follower(1));
+    Writer newWriter = new Writer(current.leader().client(), history);
+    assertThat(newWriter.put("key", "of the new", "w=1").status()).isEqualTo(200);
     old.resume();
 
     for (CompletableFuture<Response> read : reads) {
-      assertThat(statusOf(read)).isIn(UNANSWERED, 307, 503);
+      assertThat(statusOf(read)).isIn(NO_RESPONSE, 307, 503);
     }
-    assertThat(statusOf(askInBackground(() -> old.client().read("key", "consistency=confirmed"))))
-        .isIn(UNANSWERED, 307, 503);
+    assertThat(statusOf(sendAsync(() -> old.client().read("key", "consistency=confirmed"))))
+        .isIn(NO_RESPONSE, 307, 503);
     assertThat(waiting.get(10, TimeUnit.SECONDS))
-        .satisfies(answer -> assertThat(answer.status()).isIn(UNANSWERED, 503))
-        .satisfies(answer -> assertThat(answer.outcome()).isEqualTo("unknown"));
+        .satisfies(response -> assertThat(response.status()).isIn(NO_RESPONSE, 503))
+        .satisfies(response -> assertThat(response.outcome()).isEqualTo("unknown"));
     assertThat(late.get(10, TimeUnit.SECONDS).status()).isNotEqualTo(200);
-    led.awaitStreaming();
+    current.awaitStreaming();
     Eventually.asserted(() -> assertThat(Leading.isLeader(old)).isFalse());
-    Written redirected = toTheOld.put("key", "redirected", "w=1");
+    Written redirected = oldWriter.put("key", "redirected", "w=1");
     assertThat(redirected.status()).isEqualTo(307);
-    assertThat(redirected.location()).startsWith(led.leader().url());
-    Replicas.assertConverged(led);
-    Histories.assertHolds(led, history);
+    assertThat(redirected.location()).startsWith(current.leader().url());
+    Replicas.assertConverged(current);
+    Histories.assertHolds(current, history);
   }
 
-  private static CompletableFuture<Response> askInBackground(Supplier<Response> question) {
-    return CompletableFuture.supplyAsync(question);
+  private static CompletableFuture<Response> sendAsync(Supplier<Response> request) {
+    return CompletableFuture.supplyAsync(request);
   }
 
-  private static int statusOf(CompletableFuture<Response> asked) throws Exception {
+  private static int statusOf(CompletableFuture<Response> pending) throws Exception {
     try {
-      return asked.get(20, TimeUnit.SECONDS).status();
+      return pending.get(20, TimeUnit.SECONDS).status();
     } catch (java.util.concurrent.ExecutionException failed) {
       assertThat(failed).hasCauseInstanceOf(UncheckedIOException.class);
-      return UNANSWERED;
+      return NO_RESPONSE;
     }
   }
 
-  /** If its followers stop answering, a leader stops serving confirmed reads within its lease. */
+  /** If its followers stop responding, a leader stops serving confirmed reads within its lease. */
   @Test
   void leaderWithoutRepliesStopsConfirmedReadsButStillServesLocalOnes() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
@@ -89,13 +89,13 @@ final class PausedLeaderIT {
     assertThat(leader.put("key", "value", "w=2").status()).isEqualTo(200);
     assertThat(leader.status().path("lease_ms").asInt()).isEqualTo(500);
     assertThat(leader.read("key", "consistency=confirmed").status()).isEqualTo(200);
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     cluster.followers().forEach(NodeHandle::pause);
 
     Eventually.asserted(
         () -> assertThat(leader.read("key", "consistency=confirmed").status()).isEqualTo(503));
     System.out.println(
-        "confirmed reads stopped after " + (System.nanoTime() - begun) / 1_000_000 + " ms");
+        "confirmed reads stopped after " + (System.nanoTime() - startNanos) / 1_000_000 + " ms");
     assertThat(leader.read("key", "consistency=local").status()).isEqualTo(200);
     assertThat(leader.status().path("lease_left_ms").asInt()).isNotPositive();
 

@@ -1,21 +1,21 @@
 package io.quorate.it;
 
 /**
- * A pod of the stateful set, and the next one of the same name.
+ * A pod of the stateful set, including its replacements under the same name.
  *
- * @param port of this machine, which leads to it
+ * @param port the local port that is forwarded to the pod
  */
 record Pod(String name, PortForward port) implements NodeAddress, AutoCloseable {
 
   private static final int NODE_PORT = 8080;
 
-  /** The pod with this number, which need not be there yet. */
+  /** The pod with this number, which need not exist yet. */
   static Pod of(int number) {
     String name = "quorate-" + number;
     return new Pod(name, new PortForward(name, NODE_PORT));
   }
 
-  /** The claim to its volume, as kubectl takes it. */
+  /** The pod's volume claim, as a kubectl resource name. */
   String claim() {
     return "persistentvolumeclaim/data-" + name;
   }

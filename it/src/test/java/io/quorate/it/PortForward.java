@@ -8,10 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A port of this machine that leads to a pod, and then to the next one of the same name. Works with
- * any cluster: kubectl carries the connections, and is started again whenever it ends or complains.
- */
+/** A local port that is forwarded to a pod and to its replacements. Uses {@code kubectl port-forward}, which works with any cluster, and restarts kubectl whenever it exits or reports an error. */
 final class PortForward implements AutoCloseable {
 
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -22,16 +19,16 @@ final class PortForward implements AutoCloseable {
   private boolean closed;
 
   /**
-   * @param pod which need not be there yet
-   * @param podPort where it listens
+   * @param pod the pod's name; the pod need not exist yet
+   * @param podPort the port that the pod listens on
    */
   PortForward(String pod, int podPort) {
     command =
         Kubernetes.command("port-forward", "pod/" + pod, port + ":" + podPort)
             .redirectOutput(Redirect.DISCARD);
-    Thread keeper = new Thread(this::keep, "port-forward-" + pod);
-    keeper.setDaemon(true);
-    keeper.start();
+    Thread supervisor = new Thread(this::supervise, "port-forward-" + pod);
+    supervisor.setDaemon(true);
+    supervisor.start();
   }
 
   /** The port of 127.0.0.1. */
@@ -39,13 +36,13 @@ final class PortForward implements AutoCloseable {
     return port;
   }
 
-  private void keep() {
+  private void supervise() {
     for (Process kubectl = next(); kubectl != null; kubectl = next()) {
-      try (BufferedReader complaints = kubectl.errorReader()) {
-        // The first one says that there is no such pod, or no longer the one that there was.
-        complaints.readLine();
+      try (BufferedReader errors = kubectl.errorReader()) {
+        // The first error means that the pod does not exist or has been replaced.
+        errors.readLine();
       } catch (IOException ended) {
-        // The next one takes over.
+        // The loop starts a new kubectl.
       }
       Launcher.killTree(kubectl);
       LockSupport.parkNanos(PAUSE_NANOS);

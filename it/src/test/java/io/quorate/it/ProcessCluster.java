@@ -22,7 +22,7 @@ final class ProcessCluster implements Cluster {
    * Starts the nodes and waits until all listen.
    *
    * @param logs directory for the log of each node, and for its disk if it has one
-   * @param started called with each node before it starts, so that it is ended in all cases
+   * @param started called with each node before it starts, so that the node is always cleaned up
    */
   static ProcessCluster start(ClusterPlan plan, Path logs, Consumer<ProcessNode> started) {
     List<ProcessNode> followers = new ArrayList<>();

@@ -41,9 +41,9 @@ final class ProcessNode implements NodeHandle {
   private String url = Access.scheme() + "127.0.0.1:" + FreePorts.next();
 
   /**
-   * @param variables its variables, except its address; it keeps its port after a restart
-   * @param log gets the output of all its processes
-   * @param disk kept by all its processes
+   * @param variables the node's variables, except its address; the port is stable across restarts
+   * @param log receives the output of the node's successive processes
+   * @param disk shared by the node's successive processes
    */
   ProcessNode(
       String name,
@@ -58,12 +58,12 @@ final class ProcessNode implements NodeHandle {
     this.disk = disk;
   }
 
-  /** Runs it from another jar than the one just built, from its next start on. */
+  /** Selects the jar for subsequent starts. */
   void runFrom(Path newJar) {
     jar = newJar;
   }
 
-  /** Adds or changes variables, from its next start on. */
+  /** Adds or changes variables for subsequent starts. */
   void tell(Map<String, String> changed) {
     variables.putAll(changed);
   }
@@ -74,7 +74,7 @@ final class ProcessNode implements NodeHandle {
     awaitListening();
   }
 
-  /** Starts the process, on the port that it had, and does not wait. */
+  /** Starts the process, on the node's fixed port, and does not wait. */
   void spawn() {
     Map<String, String> settings = new LinkedHashMap<>();
     settings.put("BIND_ADDRESS", "127.0.0.1");
@@ -115,7 +115,7 @@ final class ProcessNode implements NodeHandle {
                 return listening.group(1);
               }
               if (!startedProcess().isAlive()) {
-                throw new AssertionError(name + " ended at its start:\n" + printed());
+                throw new AssertionError(name + " exited during startup:\n" + printed());
               }
               return null;
             });
@@ -162,7 +162,7 @@ final class ProcessNode implements NodeHandle {
     ProcessSignals.send("TERM", startedProcess());
   }
 
-  /** Closes its standard input. */
+  /** Closes the node's standard input. */
   void closeStandardInput() {
     try {
       startedProcess().getOutputStream().close();
@@ -174,7 +174,7 @@ final class ProcessNode implements NodeHandle {
   @Override
   public int awaitExit() {
     if (!Launcher.awaitExit(startedProcess(), EXIT_LIMIT)) {
-      throw new AssertionError(name + " has not ended after " + EXIT_LIMIT.toSeconds() + " s");
+      throw new AssertionError(name + " has not exited after " + EXIT_LIMIT.toSeconds() + " s");
     }
     return startedProcess().exitValue();
   }
@@ -205,7 +205,7 @@ final class ProcessNode implements NodeHandle {
     return disk != null;
   }
 
-  /** Its disk, which all its processes share. */
+  /** The node's disk, which its successive processes share. */
   DiskDirectory disk() {
     if (disk == null) {
       throw new IllegalStateException(name + " has no disk");

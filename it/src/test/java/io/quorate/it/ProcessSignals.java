@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Signals to a process, and its state after them. */
+/** Sends signals to a process, and waits for them to take effect. */
 final class ProcessSignals {
 
   private ProcessSignals() {}
@@ -31,7 +31,7 @@ final class ProcessSignals {
   }
 
   /**
-   * Stops the process. Returns once none of its threads runs: some go on for a while after the
+   * Stops the process. Returns once none of its threads runs: some keep running for a while after the
    * signal.
    */
   static void stop(String name, Process process) {

@@ -26,46 +26,46 @@ final class PromotionIT {
     NodeHandle old = cluster.leader();
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);
     History history = new History();
-    Cluster led;
+    Cluster current;
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history);
         Readers readers = Readers.ofAnyLeader(cluster, shape, history)) {
       load.awaitConfirmed(300);
       old.kill();
-      led = Leading.promote(cluster, cluster.follower(2));
+      current = Leading.promote(cluster, cluster.follower(2));
       load.awaitConfirmed(100);
       old.start();
-      led.awaitStreaming();
+      current.awaitStreaming();
       load.awaitConfirmed(100);
       readers.awaitReads(old, 20);
       load.stop();
       readers.stop();
     }
     assertThat(Leading.isLeader(old)).isFalse();
-    assertThat(Leading.isUnclean(led.leader())).isFalse();
-    Response refused = led.leader().client().promote(TIMEOUT);
+    assertThat(Leading.isUnclean(current.leader())).isFalse();
+    Response refused = current.leader().client().promote(TIMEOUT);
     assertThat(refused.status()).isEqualTo(409);
     assertThat(refused.detail()).contains("leads");
-    for (NodeHandle follower : led.followers()) {
+    for (NodeHandle follower : current.followers()) {
       Written redirected = follower.client().put("key-1", "to a follower", "w=1");
       assertThat(redirected.status()).as(follower.name()).isEqualTo(307);
-      assertThat(redirected.location()).startsWith(led.leader().url() + "/v1/kv/key-1");
+      assertThat(redirected.location()).startsWith(current.leader().url() + "/v1/kv/key-1");
     }
-    Replicas.assertConverged(led);
-    Histories.assertHolds(led, history);
+    Replicas.assertConverged(current);
+    Histories.assertHolds(current, history);
 
-    assertPersistedRolesOutrankConfiguredOnes(led, old);
-    Histories.assertHolds(led, history);
+    assertPersistedRolesOutrankConfiguredOnes(current, old);
+    Histories.assertHolds(current, history);
   }
 
   /**
    * After a restart the node with ROLE=leader follows, and one with ROLE=follower leads by itself.
    */
-  private static void assertPersistedRolesOutrankConfiguredOnes(Cluster led, NodeHandle old) {
-    long epoch = Leading.epochOf(led.leader());
-    led.nodes().parallelStream().forEach(NodeHandle::kill);
-    led.nodes().parallelStream().forEach(NodeHandle::start);
-    Cluster again = led.awaitLeader();
-    assertThat(again.leader()).isSameAs(led.leader()).isNotSameAs(old);
+  private static void assertPersistedRolesOutrankConfiguredOnes(Cluster current, NodeHandle old) {
+    long epoch = Leading.epochOf(current.leader());
+    current.nodes().parallelStream().forEach(NodeHandle::kill);
+    current.nodes().parallelStream().forEach(NodeHandle::start);
+    Cluster again = current.awaitLeader();
+    assertThat(again.leader()).isSameAs(current.leader()).isNotSameAs(old);
     assertThat(Leading.epochOf(again.leader())).isGreaterThan(epoch);
     again.awaitStreaming();
     Replicas.assertConverged(again);
@@ -83,12 +83,12 @@ final class PromotionIT {
     old.kill();
     cluster.followers().parallelStream().forEach(NodeHandle::start);
 
-    Cluster led = Leading.promote(cluster, cluster.follower(1));
+    Cluster current = Leading.promote(cluster, cluster.follower(1));
     old.start();
-    led.awaitStreaming();
+    current.awaitStreaming();
 
-    Replicas.assertConverged(led);
-    for (NodeHandle node : led.nodes()) {
+    Replicas.assertConverged(current);
+    for (NodeHandle node : current.nodes()) {
       assertThat(node.client().get("alone", "consistency=local")).isEmpty();
       assertThat(node.client().get("both", "consistency=local").map(Held::value))
           .as(node.name())
@@ -121,14 +121,14 @@ final class PromotionIT {
     assertThat(Leading.isUnclean(promoted)).isTrue();
     assertThat(promoted.client().put("key", "by the forced leader", "w=1").status()).isEqualTo(200);
     gone.parallelStream().forEach(NodeHandle::start);
-    Cluster led = cluster.ledBy(promoted);
-    led.awaitStreaming();
+    Cluster current = cluster.ledBy(promoted);
+    current.awaitStreaming();
     promoted.kill();
     promoted.start();
     assertThat(cluster.awaitLeader().leader()).isSameAs(promoted);
-    led.awaitStreaming();
-    assertThat(led.nodes()).allMatch(Leading::isUnclean);
-    Replicas.assertConverged(led);
+    current.awaitStreaming();
+    assertThat(current.nodes()).allMatch(Leading::isUnclean);
+    Replicas.assertConverged(current);
   }
 
   /** Checks that the history checker finds what a forced promotion can lose. */
@@ -152,10 +152,10 @@ final class PromotionIT {
     assertThat(forced.status()).as("%s", forced).isEqualTo(200);
     assertThat(forced.json().path("unclean").asBoolean()).isTrue();
     cluster.leader().start();
-    Cluster led = cluster.ledBy(behind);
-    led.awaitStreaming();
-    Replicas.assertConverged(led);
-    assertThatThrownBy(() -> Histories.assertHolds(led, history))
+    Cluster current = cluster.ledBy(behind);
+    current.awaitStreaming();
+    Replicas.assertConverged(current);
+    assertThatThrownBy(() -> Histories.assertHolds(current, history))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(Promise.KEPT + ": a confirmed write is lost")
         .hasMessageContaining("of the other");
@@ -174,34 +174,34 @@ final class PromotionIT {
           cluster.followers().stream()
               .map(node -> CompletableFuture.supplyAsync(() -> node.client().promote(TIMEOUT)))
               .toList();
-      List<Response> answers = promotions.stream().map(CompletableFuture::join).toList();
-      System.out.println("two promotions at once: " + answers);
-      assertThat(answers)
-          .filteredOn(answer -> answer.status() == 200)
-          .extracting(answer -> answer.json().path("epoch").asLong())
+      List<Response> responses = promotions.stream().map(CompletableFuture::join).toList();
+      System.out.println("two promotions at once: " + responses);
+      assertThat(responses)
+          .filteredOn(response -> response.status() == 200)
+          .extracting(response -> response.json().path("epoch").asLong())
           .doesNotHaveDuplicates();
-      Cluster led = onlyLeader(cluster, answers);
+      Cluster current = onlyLeader(cluster, responses);
       load.awaitConfirmed(100);
       cluster.leader().start();
-      led.awaitStreaming();
+      current.awaitStreaming();
       load.stop();
       readers.stop();
-      Replicas.assertConverged(led);
-      Histories.assertHolds(led, history);
+      Replicas.assertConverged(current);
+      Histories.assertHolds(current, history);
     }
   }
 
-  /** If both gave way to each other, neither leads, and one is promoted again. */
-  private static Cluster onlyLeader(Cluster cluster, List<Response> answers) {
-    if (answers.stream().noneMatch(answer -> answer.status() == 200)) {
+  /** If the candidates yielded to each other, neither leads, and one is promoted again. */
+  private static Cluster onlyLeader(Cluster cluster, List<Response> responses) {
+    if (responses.stream().noneMatch(response -> response.status() == 200)) {
       assertThat(cluster.followers()).noneMatch(Leading::serves);
       return Leading.promote(cluster, cluster.follower(1));
     }
-    Cluster led = cluster.awaitLeader();
+    Cluster current = cluster.awaitLeader();
     assertThat(cluster.followers().stream().filter(NodeHandle::isRunning))
         .filteredOn(Leading::serves)
         .hasSize(1);
-    return led;
+    return current;
   }
 
   @Test
@@ -212,10 +212,10 @@ final class PromotionIT {
     cluster.leader().kill();
     NodeHandle promoted = cluster.follower(1);
 
-    Response answer = promoted.client().promote("force=true&" + TIMEOUT);
+    Response response = promoted.client().promote("force=true&" + TIMEOUT);
 
-    assertThat(answer.status()).as("%s", answer).isEqualTo(200);
-    assertThat(answer.json().path("unclean").asBoolean()).isTrue();
+    assertThat(response.status()).as("%s", response).isEqualTo(200);
+    assertThat(response.json().path("unclean").asBoolean()).isTrue();
     assertThat(Leading.isUnclean(promoted)).isTrue();
     assertThat(promoted.client().get("key", "consistency=confirmed").map(Held::value))
         .isEqualTo(Optional.of("kept"));

@@ -8,9 +8,7 @@ import io.quorate.loadgen.history.Operation.Outcome;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * A client that reads one node, and returns each read as an operation with the times of a history.
- */
+/** Reads from one node, and returns each read as an operation timed by the history's clock. */
 final class Reader {
 
   private final NodeAddress node;
@@ -18,7 +16,7 @@ final class Reader {
   private final History history;
 
   /**
-   * @param limit time after which the node counts as not answering
+   * @param limit the timeout of each request
    */
   Reader(NodeAddress node, Duration limit, History history) {
     this.node = node;
@@ -26,16 +24,13 @@ final class Reader {
     this.history = history;
   }
 
-  /**
-   * The present incarnation of the node's data, and the epoch that it has entered. While both stay
-   * the same, versions do not go back. Empty if the node does not say, or is between two epochs.
-   */
+  /** The current incarnation of the node's data, and the epoch that the node has entered. While both stay the same, versions never decrease. Empty if the status is unavailable, or if the node has voted for an epoch that it has not entered yet. */
   Optional<String> incarnation() {
-    Response answer = client.request("/v1/status");
-    if (answer.status() != 200) {
+    Response response = client.request("/v1/status");
+    if (response.status() != 200) {
       return Optional.empty();
     }
-    JsonNode status = answer.json();
+    JsonNode status = response.json();
     long epoch = status.path("epoch").asLong();
     return status.path("granted_epoch").asLong() > epoch
         ? Optional.empty()
@@ -46,17 +41,17 @@ final class Reader {
    * Reads once.
    *
    * @param incarnation of the node's data
-   * @return empty if the node did not say what the key holds
+   * @return empty if the node did not serve the read
    */
   Optional<Operation> read(String key, Kind kind, String incarnation) {
     String consistency = kind == Kind.CONFIRMED_READ ? "confirmed" : "local";
     long invokedNanos = history.now();
-    Response answer = client.read(key, "consistency=" + consistency);
+    Response response = client.read(key, "consistency=" + consistency);
     long completedNanos = history.now();
-    if (answer.status() != 200 && answer.status() != 404) {
+    if (response.status() != 200 && response.status() != 404) {
       return Optional.empty();
     }
-    Held held = Held.of(answer).orElse(null);
+    Held held = Held.of(response).orElse(null);
     return Optional.of(
         new Operation(
             invokedNanos,

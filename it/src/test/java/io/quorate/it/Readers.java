@@ -23,19 +23,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
-/**
- * Reads random keys of every node, with one client per node, until stopped, and records what they
- * show: {@code local} reads of each node, and {@code confirmed} reads of those that may lead. A
- * node that does not answer is asked again.
- */
+/** Reads random keys from every node until stopped, with one client per node, and records the results: {@code local} reads from each node, and {@code confirmed} reads from possible leaders. A node that does not respond is retried. */
 final class Readers implements AutoCloseable {
 
   /** How long to wait for a node that is paused or cut off. */
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
-  private static final int KEYS_AT_ONCE = 10;
+  private static final int KEYS_PER_BATCH = 10;
   private static final long PAUSE_NANOS = 50_000_000;
-  private static final long END_LIMIT_SECONDS = 20;
+  private static final long STOP_TIMEOUT_SECONDS = 20;
 
   private final WriteLoad.Shape shape;
   private final History history;
@@ -43,7 +39,7 @@ final class Readers implements AutoCloseable {
   private final List<Future<?>> running = new ArrayList<>();
 
   /** Local reads recorded, by the node's name. */
-  private final Map<String, AtomicInteger> seen = new LinkedHashMap<>();
+  private final Map<String, AtomicInteger> readCounts = new LinkedHashMap<>();
 
   private volatile boolean stopping;
 
@@ -65,7 +61,7 @@ final class Readers implements AutoCloseable {
     return ofAnyLeader(cluster.nodes(), shape, history);
   }
 
-  /** The same, for nodes that may come and go. */
+  /** The same, for nodes that may join or leave the cluster. */
   static Readers ofAnyLeader(
       List<? extends NodeAddress> nodes, WriteLoad.Shape shape, History history) {
     return start(nodes, shape, history, node -> true);
@@ -77,7 +73,7 @@ final class Readers implements AutoCloseable {
       History history,
       Predicate<NodeAddress> mayLead) {
     Readers readers = new Readers(nodes.size(), shape, history);
-    nodes.forEach(node -> readers.seen.put(node.name(), new AtomicInteger()));
+    nodes.forEach(node -> readers.readCounts.put(node.name(), new AtomicInteger()));
     for (NodeAddress node : nodes) {
       boolean leads = mayLead.test(node);
       SplittableRandom random = new SplittableRandom(shape.seed() - 1 - readers.running.size());
@@ -93,23 +89,21 @@ final class Readers implements AutoCloseable {
       last = stopping;
       try {
         batch = next(batch, node, leads, random, last);
-      } catch (UncheckedIOException unanswered) {
-        // Expected of a node that is down, paused or cut off: nothing more was shown.
+      } catch (UncheckedIOException noResponse) {
+        // Expected of a node that is down, paused or cut off: there is nothing to record.
       }
       LockSupport.parkNanos(PAUSE_NANOS);
     } while (!last);
   }
 
-  /** Local reads since the node named this incarnation and epoch. They are not recorded yet. */
+  /** Local reads since the node reported this incarnation and epoch. They are not recorded yet. */
   private record Batch(String incarnation, List<Operation> local) {}
 
   /**
-   * Records local reads only if the node names the same incarnation and epoch before and after
-   * them, however long it takes to answer again. If the two differ, nothing tells which one
-   * answered, and the reads are dropped.
+   * Records local reads only if the node reports the same incarnation and epoch before and after them, however long it is unavailable in between. Otherwise the reads cannot be attributed to an incarnation, and are dropped.
    *
    * @param before the previous reads, which are recorded here or dropped
-   * @param last whether no more is to be read
+   * @param last whether this is the final call, which reads nothing new
    * @return what was read
    */
   private Batch next(
@@ -118,22 +112,22 @@ final class Readers implements AutoCloseable {
     String incarnation = reader.incarnation().orElse("");
     if (incarnation.equals(before.incarnation())) {
       before.local().forEach(history::add);
-      seenOf(node).addAndGet(before.local().size());
+      readCountOf(node).addAndGet(before.local().size());
     }
     before.local().clear();
     Batch batch = new Batch(incarnation, new ArrayList<>());
     if (!incarnation.isEmpty() && !last) {
       try {
         read(batch, reader, leads, random);
-      } catch (UncheckedIOException unanswered) {
-        // Earlier answers still count.
+      } catch (UncheckedIOException noResponse) {
+        // The reads so far remain valid.
       }
     }
     return batch;
   }
 
   private void read(Batch batch, Reader reader, boolean leads, SplittableRandom random) {
-    for (int count = 0; count < KEYS_AT_ONCE && !stopping; count++) {
+    for (int count = 0; count < KEYS_PER_BATCH && !stopping; count++) {
       String key = shape.key(random);
       reader.read(key, Kind.LOCAL_READ, batch.incarnation()).ifPresent(batch.local()::add);
       if (leads) {
@@ -142,13 +136,13 @@ final class Readers implements AutoCloseable {
     }
   }
 
-  private AtomicInteger seenOf(NodeAddress node) {
-    return Objects.requireNonNull(seen.get(node.name()));
+  private AtomicInteger readCountOf(NodeAddress node) {
+    return Objects.requireNonNull(readCounts.get(node.name()));
   }
 
-  /** Waits until the node has answered so many more local reads. */
+  /** Waits until the node has served {@code more} further local reads. */
   void awaitReads(NodeAddress node, int more) {
-    AtomicInteger count = seenOf(node);
+    AtomicInteger count = readCountOf(node);
     int before = count.get();
     Eventually.asserted(
         () ->
@@ -157,20 +151,20 @@ final class Readers implements AutoCloseable {
                 .isGreaterThanOrEqualTo(before + more));
   }
 
-  /** Waits until each client has ended its read. Each node must have answered at least one. */
+  /** Stops the clients after their current reads. Asserts that every node has served at least one read. */
   void stop() {
     stopping = true;
     for (Future<?> client : running) {
       try {
-        client.get(END_LIMIT_SECONDS, TimeUnit.SECONDS);
+        client.get(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
       } catch (ExecutionException | TimeoutException failed) {
-        throw new AssertionError("a reader did not get through", failed);
+        throw new AssertionError("a reader failed or timed out", failed);
       } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
-        throw new AssertionError("interrupted while readers were to end", interrupted);
+        throw new AssertionError("interrupted while waiting for the readers to stop", interrupted);
       }
     }
-    seen.forEach((node, reads) -> assertThat(reads.get()).as("reads of %s", node).isPositive());
+    readCounts.forEach((node, reads) -> assertThat(reads.get()).as("reads of %s", node).isPositive());
   }
 
   @Override

@@ -9,10 +9,7 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/**
- * The servers of the previous releases. If one is missing, tests with them are skipped, and a line
- * says so. They fail where containers are required, as in {@code .ci/run}.
- */
+/** The server jars of releases b189245 and c5182e6. If one is missing, the tests that need them are skipped with a message. With {@code -Dit.docker=required}, as in {@code .ci/run}, those tests fail instead. */
 final class ReleasedJars implements ExecutionCondition {
 
   private static final Path FOLDER =
@@ -24,17 +21,17 @@ final class ReleasedJars implements ExecutionCondition {
 
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-    Optional<String> absence =
+    Optional<String> unavailable =
         Stream.of(Release.values())
             .map(Release::jar)
             .filter(jar -> !Files.isRegularFile(jar))
             .findFirst()
-            .map(jar -> "there is no " + jar + "; -Dquorate.releases names another folder");
-    return switch (EngineNeeded.verdict(absence, EngineNeeded.isRequired())) {
-      case RUN -> ConditionEvaluationResult.enabled("they are there");
-      case FAIL -> throw new AssertionError(absence.orElseThrow());
+            .map(jar -> jar + " does not exist; set -Dquorate.releases to the folder of the released jars");
+    return switch (EngineNeeded.verdict(unavailable, EngineNeeded.isRequired())) {
+      case RUN -> ConditionEvaluationResult.enabled("the released jars exist");
+      case FAIL -> throw new AssertionError(unavailable.orElseThrow());
       case SKIP -> {
-        String line = "tests with the previous releases are skipped: " + absence.orElseThrow();
+        String line = "tests with releases b189245 and c5182e6 are skipped: " + unavailable.orElseThrow();
         System.out.println(line);
         yield ConditionEvaluationResult.disabled(line);
       }

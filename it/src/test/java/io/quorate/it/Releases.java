@@ -32,14 +32,14 @@ final class Releases {
             .electing()
             .everywhere("WRITE_TIMEOUT_MS", "5000")
             .everywhere("BACKLOG_BYTES", "65536");
-    List<NodeHandle> followed = new ArrayList<>();
+    List<NodeHandle> followerNodes = new ArrayList<>();
     for (int number = 1; number <= plan.followers(); number++) {
       ProcessNode node = node(nodes, "follower-" + number, followers, plan.variablesOfFollower());
-      followed.add(node);
+      followerNodes.add(node);
     }
-    List<String> urls = followed.stream().map(NodeHandle::url).toList();
+    List<String> urls = followerNodes.stream().map(NodeHandle::url).toList();
     ProcessNode first = node(nodes, "leader", leader, plan.variablesOfLeader(urls));
-    Cluster cluster = new LedBy(first, followed);
+    Cluster cluster = new LedBy(first, followerNodes);
     cluster.awaitStreaming();
     return cluster;
   }
@@ -67,16 +67,16 @@ final class Releases {
     cluster.awaitStreaming();
   }
 
-  /** Changes all nodes, one after the other. The leader comes last, once it has handed over. */
+  /** Rolls all nodes to that release, one by one. The leader is restarted last, after a switchover. */
   static Cluster changeAll(Cluster cluster, Release release) {
     cluster.followers().forEach(follower -> change(cluster, follower, release));
     NodeHandle last = cluster.leader();
     NodeHandle next = cluster.follower(1);
-    Response handedOver = last.client().switchover(next.id(), "timeout=10s");
-    assertThat(handedOver.status()).as("%s", handedOver).isEqualTo(200);
-    Cluster led = cluster.ledBy(next);
-    led.awaitStreaming();
-    change(led, last, release);
-    return led;
+    Response switchover = last.client().switchover(next.id(), "timeout=10s");
+    assertThat(switchover.status()).as("%s", switchover).isEqualTo(200);
+    Cluster current = cluster.ledBy(next);
+    current.awaitStreaming();
+    change(current, last, release);
+    return current;
   }
 }

@@ -29,39 +29,39 @@ final class ReleasesIT {
     Cluster cluster = Releases.start(nodes, earlier, earlier);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);
     History history = new History();
-    Cluster led;
+    Cluster current;
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history);
         Readers readers = Readers.ofAnyLeader(cluster, shape, history)) {
       load.awaitConfirmed(200);
-      led = Releases.changeAll(cluster, Release.THIS);
+      current = Releases.changeAll(cluster, Release.THIS);
       load.awaitConfirmed(200);
-      assertThat(led.leader().client().status().path("followers"))
+      assertThat(current.leader().client().status().path("followers"))
           .extracting(follower -> follower.path("replication_format").asInt())
           .containsExactly(8, 8);
-      assertThat(led.nodes())
+      assertThat(current.nodes())
           .allSatisfy(
               node ->
                   assertThat(Leading.status(node).path("failover").asText()).isEqualTo(failover));
-      Cluster upgraded = led;
+      Cluster upgraded = current;
       Eventually.asserted(
           () ->
               assertThat(upgraded.nodes())
                   .extracting(Leading::clusterId)
                   .containsOnly(Leading.clusterId(upgraded.leader()))
                   .allMatch(id -> id.matches("[0-9a-f]{16}")));
-      led = Releases.changeAll(led, earlier);
+      current = Releases.changeAll(current, earlier);
       load.awaitConfirmed(200);
       load.stop();
       readers.stop();
     }
-    assertThat(Leading.isUnclean(led.leader())).isFalse();
-    Replicas.assertConverged(led);
-    Histories.assertHolds(led, history);
+    assertThat(Leading.isUnclean(current.leader())).isFalse();
+    Replicas.assertConverged(current);
+    Histories.assertHolds(current, history);
   }
 
-  /** Its nodes store whether they elect their leaders, which the first release does not know. */
+  /** The nodes persist their failover mode, which release b189245 does not know. */
   @Test
-  void clusterMadeByThisReleaseGoesOnWithTheFirstOne() {
+  void clusterCreatedByThisReleaseCanBeDowngradedToB189245() {
     Cluster cluster = Releases.start(nodes, Release.THIS, Release.THIS);
     assertThat(Leading.status(cluster.leader()).path("failover").asText()).isEqualTo("automatic");
     assertThat(cluster.leader().client().put("key", "value", "w=2").status()).isEqualTo(200);
@@ -69,8 +69,8 @@ final class ReleasesIT {
     Response added = cluster.leader().client().changeMembers("add=" + old.url());
     assertThat(added.status()).isEqualTo(409);
     assertThat(added.detail()).contains("is of an earlier release");
-    Cluster led = Releases.changeAll(cluster, Release.B189245);
-    assertThat(led.leader().client().get("key", "").map(Held::value)).contains("value");
+    Cluster current = Releases.changeAll(cluster, Release.B189245);
+    assertThat(current.leader().client().get("key", "").map(Held::value)).contains("value");
   }
 
   @ParameterizedTest
@@ -82,25 +82,25 @@ final class ReleasesIT {
     assertThat(leader.put("ends", "value", "w=2&ttl=1s").status()).isEqualTo(200);
     assertThat(leader.put("gone", "value", "w=2").status()).isEqualTo(200);
     assertThat(leader.delete("gone", "w=2").status()).isEqualTo(200);
-    Map<String, String> together = Map.of("one", "of two", "two", "of two");
-    assertThat(leader.putTogether(together, "w=2").status()).isEqualTo(200);
-    Response marked = leader.put("marked", "value", "w=2", "order-1");
-    assertThat(leader.putIfMatch("marked", "newer", "w=2", marked.header("ETag")).status())
+    Map<String, String> batch = Map.of("one", "of two", "two", "of two");
+    assertThat(leader.putTogether(batch, "w=2").status()).isEqualTo(200);
+    Response idempotent = leader.put("marked", "value", "w=2", "order-1");
+    assertThat(leader.putIfMatch("marked", "newer", "w=2", idempotent.header("ETag")).status())
         .isEqualTo(200);
-    assertThat(leader.putIfMatch("marked", "late", "w=2", marked.header("ETag")).status())
+    assertThat(leader.putIfMatch("marked", "late", "w=2", idempotent.header("ETag")).status())
         .isEqualTo(412);
     Replicas.assertConverged(cluster);
 
     refillAfterDiskLoss(cluster, cluster.follower(2));
-    Cluster led = Leading.promote(cluster, cluster.follower(1));
-    led.awaitStreaming();
-    refillAfterDiskLoss(led, cluster.leader());
+    Cluster current = Leading.promote(cluster, cluster.follower(1));
+    current.awaitStreaming();
+    refillAfterDiskLoss(current, cluster.leader());
 
-    NodeClient next = led.leader().client();
+    NodeClient next = current.leader().client();
     Response again = next.put("marked", "value", "w=2", "order-1");
-    assertThat(again.header("ETag")).isEqualTo(marked.header("ETag"));
+    assertThat(again.header("ETag")).isEqualTo(idempotent.header("ETag"));
     assertThat(again.header("Idempotency-Replayed")).isEqualTo("true");
-    for (NodeHandle node : led.nodes()) {
+    for (NodeHandle node : current.nodes()) {
       Eventually.asserted(
           () -> assertThat(node.client().get("ends", "consistency=local")).isEmpty());
       assertThat(read(node, "lasts").path("expires_at_ms").asLong()).isPositive();
@@ -108,7 +108,7 @@ final class ReleasesIT {
       assertThat(read(node, "two").path("value").asText()).isEqualTo("of two");
       assertThat(node.client().get("gone", "consistency=local")).isEmpty();
     }
-    Replicas.assertConverged(led);
+    Replicas.assertConverged(current);
   }
 
   /** What the node holds of the key, as JSON. */

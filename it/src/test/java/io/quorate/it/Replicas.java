@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Checks that all nodes of a cluster hold the same, as the leader says and as each node shows. */
+/** Asserts that the nodes of a cluster hold the same data, by the leader's convergence check or by reading each node. */
 final class Replicas {
 
   private Replicas() {}
 
-  /** Has the leader prove that all followers hold what it holds. Returns the proof. */
+  /** Asserts that the leader's convergence check succeeds, and returns its result. */
   static JsonNode assertConverged(Cluster cluster) {
     JsonNode proof = cluster.leader().client().convergence("20s");
     assertThat(proof.path("converged").toString()).as("%s", proof).isEqualTo("true");
@@ -26,16 +26,16 @@ final class Replicas {
   }
 
   /**
-   * Asserts that each node shows exactly these values and versions, and nothing for deleted keys.
+   * Asserts that each node returns exactly these values and versions, and nothing for deleted keys.
    */
   static void assertShow(Cluster cluster, Map<String, Optional<Held>> expected) {
     assertThat(expected).isNotEmpty();
     for (NodeHandle node : cluster.nodes()) {
       NodeClient client = node.client();
-      Map<String, Optional<Held>> shown = new TreeMap<>();
-      expected.keySet().forEach(key -> shown.put(key, client.get(key, "")));
-      assertThat(shown)
-          .as("what %s shows", node.name())
+      Map<String, Optional<Held>> actual = new TreeMap<>();
+      expected.keySet().forEach(key -> actual.put(key, client.get(key, "")));
+      assertThat(actual)
+          .as("contents of %s", node.name())
           .containsExactlyInAnyOrderEntriesOf(expected);
     }
   }

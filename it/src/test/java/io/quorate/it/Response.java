@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 
-/** What a node answered. */
+/** A node's HTTP response. */
 record Response(HttpResponse<byte[]> response) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -15,7 +15,7 @@ record Response(HttpResponse<byte[]> response) {
     return response.statusCode();
   }
 
-  /** A header's first value, or an empty text. */
+  /** A header's first value, or the empty string. */
   String header(String name) {
     return response.headers().firstValue(name).orElse("");
   }

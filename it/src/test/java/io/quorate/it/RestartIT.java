@@ -61,16 +61,16 @@ final class RestartIT {
     }
     cluster.nodes().parallelStream().forEach(NodeHandle::start);
 
-    Cluster led = cluster.awaitLeader();
+    Cluster current = cluster.awaitLeader();
 
-    assertThat(led.leader()).isSameAs(cluster.leader());
-    led.awaitStreaming();
-    Replicas.assertConverged(led);
-    Histories.assertHolds(led, history);
-    assertThat(Leading.isUnclean(led.leader())).isFalse();
+    assertThat(current.leader()).isSameAs(cluster.leader());
+    current.awaitStreaming();
+    Replicas.assertConverged(current);
+    Histories.assertHolds(current, history);
+    assertThat(Leading.isUnclean(current.leader())).isFalse();
   }
 
-  /** The leader has lost what only it had, and takes what the followers hold. */
+  /** The leader loses the writes that only it had, and fetches the rest from its followers. */
   @Test
   void leaderWithATornOrEmptyDiskLeadsAgainWithAllConfirmedWrites() {
     ProcessCluster cluster = nodes.processes(ClusterPlan.withDisks(2));
@@ -107,7 +107,7 @@ final class RestartIT {
     return epoch;
   }
 
-  /** Until it hears from a leader, it might show less than it did before. */
+  /** Until a leader contacts the follower, its reads could be older than those it served before the restart. */
   @Test
   void restartedFollowerRefusesLocalReadsUntilItHasCaughtUp() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
@@ -127,22 +127,22 @@ final class RestartIT {
         .contains("value");
   }
 
-  /** Its variables say that it is a follower, and its empty disk says nothing else. */
+  /** The node is configured as a follower, and its empty disk has no record of the promotion. */
   @Test
   void promotedLeaderThatLosesItsDiskWaitsForAnotherLeader() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     assertThat(cluster.leader().client().put("key", "value", "w=2").status()).isEqualTo(200);
     cluster.leader().kill();
     NodeHandle wiped = cluster.follower(1);
-    Cluster led = Leading.promote(cluster, wiped);
+    Cluster current = Leading.promote(cluster, wiped);
     cluster.leader().start();
-    led.awaitStreaming();
+    current.awaitStreaming();
     wiped.kill();
     wiped.wipe();
     wiped.start();
 
     assertThat(wiped.client().put("key", "to nobody", "w=1").status()).isEqualTo(503);
-    for (int asked = 0; asked < 10; asked++) {
+    for (int attempt = 0; attempt < 10; attempt++) {
       assertThat(wiped.client().readiness().detail()).contains("no leader has made contact");
     }
     Cluster again = Leading.promote(cluster, cluster.follower(2));
@@ -151,9 +151,9 @@ final class RestartIT {
     assertThat(wiped.client().get("key", "consistency=local").map(Held::value)).contains("value");
   }
 
-  /** Two of the three nodes have to grant, but one of the two that run has lost its data. */
+  /** A promotion needs votes from two of the three nodes, but one of the two running nodes has lost its data. */
   @Test
-  void followerThatLostItsDiskGrantsNothingUntilItReceivesASnapshot() {
+  void followerThatLostItsDiskDoesNotVoteUntilItReceivesASnapshot() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     NodeHandle wiped = cluster.follower(2);
     Map<String, Optional<Held>> expected = new TreeMap<>();
@@ -175,19 +175,19 @@ final class RestartIT {
     Replicas.assertConverged(cluster);
     Replicas.assertShow(cluster, expected);
     cluster.leader().kill();
-    Cluster led = Leading.promote(cluster, cluster.follower(1));
+    Cluster current = Leading.promote(cluster, cluster.follower(1));
     cluster.leader().start();
-    led.awaitStreaming();
-    Replicas.assertConverged(led);
+    current.awaitStreaming();
+    Replicas.assertConverged(current);
   }
 
   private static void put(
       Cluster cluster, String what, int count, int w, Map<String, Optional<Held>> expected) {
     for (int number = 0; number < count; number++) {
       String value = (what + " " + number + " ").repeat(VALUE_BYTES).substring(0, VALUE_BYTES);
-      Written answer = cluster.leader().client().put("key-" + number, value, "w=" + w);
-      assertThat(answer.status()).isEqualTo(200);
-      expected.put("key-" + number, Optional.of(new Held(value, answer.epoch(), answer.version())));
+      Written response = cluster.leader().client().put("key-" + number, value, "w=" + w);
+      assertThat(response.status()).isEqualTo(200);
+      expected.put("key-" + number, Optional.of(new Held(value, response.epoch(), response.version())));
     }
   }
 

@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.opentest4j.TestAbortedException;
 
-/**
- * Sets the wall clock of the leader's process alone, by a library that the process preloads. The
- * test is skipped without a C compiler, and on other systems than Linux.
- */
+/** Shifts the wall clock of the leader's process only, through a preloaded library. The test is skipped unless it runs on Linux with a C compiler. */
 final class SetWallClock {
 
   private static final String SOURCE = "/wall-clock.c";

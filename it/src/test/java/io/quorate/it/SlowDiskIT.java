@@ -28,12 +28,12 @@ final class SlowDiskIT {
   }
 
   @AfterEach
-  void end() {
+  void stop() {
     node.discard();
   }
 
   @Test
-  void nodeReadingItsDiskIsLiveButNotReadyAndStopsWhenAsked() {
+  void nodeReadingItsDiskIsLiveButNotReadyAndStopsOnSigterm() {
     assertThat(node.client().request("/readyz").status()).isEqualTo(503);
     assertThat(node.printed()).doesNotContain("listening on");
     node.askToStop();

@@ -10,30 +10,30 @@ import org.opentest4j.TestAbortedException;
 /** A small file system in memory. Only root can mount it; for other users the test is skipped. */
 final class SmallDisk implements AutoCloseable {
 
-  private static final int LEFT_BYTES = 4096;
+  private static final int FREE_BYTES = 4096;
 
-  private final Path place;
+  private final Path mountPoint;
 
-  private SmallDisk(Path place) {
-    this.place = place;
+  private SmallDisk(Path mountPoint) {
+    this.mountPoint = mountPoint;
   }
 
   /**
-   * @param place a path that does not exist yet
+   * @param mountPoint a path that does not exist yet
    */
-  static SmallDisk mount(Path place, int megabytes) {
+  static SmallDisk mount(Path mountPoint, int megabytes) {
     try {
-      Files.createDirectory(place);
+      Files.createDirectory(mountPoint);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
     String size = "size=" + megabytes + "m";
-    if (!run("mount", "-t", "tmpfs", "-o", size, "quorate-it", place.toString())) {
-      String line = "a disk that gets full is not tried: no tmpfs can be mounted here";
+    if (!run("mount", "-t", "tmpfs", "-o", size, "quorate-it", mountPoint.toString())) {
+      String line = "the full-disk test is skipped: no tmpfs can be mounted here";
       System.out.println(line);
       throw new TestAbortedException(line);
     }
-    return new SmallDisk(place);
+    return new SmallDisk(mountPoint);
   }
 
   private static boolean run(String... command) {
@@ -43,7 +43,7 @@ final class SmallDisk implements AutoCloseable {
   /** Puts a node's directory on this disk, with a link to it at the usual path. */
   void holds(Path link) {
     try {
-      Path target = Files.createDirectory(place.resolve("node"));
+      Path target = Files.createDirectory(mountPoint.resolve("node"));
       Files.createSymbolicLink(link, target);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
@@ -53,8 +53,8 @@ final class SmallDisk implements AutoCloseable {
   /** Fills the disk, except for one page. */
   void fill() {
     try (RandomAccessFile ballast = new RandomAccessFile(ballast().toFile(), "rw")) {
-      byte[] block = new byte[LEFT_BYTES];
-      while (Files.getFileStore(place).getUsableSpace() > LEFT_BYTES) {
+      byte[] block = new byte[FREE_BYTES];
+      while (Files.getFileStore(mountPoint).getUsableSpace() > FREE_BYTES) {
         ballast.write(block);
       }
     } catch (IOException failed) {
@@ -62,7 +62,7 @@ final class SmallDisk implements AutoCloseable {
     }
   }
 
-  /** Frees the room that {@link #fill} took. */
+  /** Frees the space that {@link #fill} used. */
   void makeRoom() {
     try {
       Files.deleteIfExists(ballast());
@@ -72,14 +72,14 @@ final class SmallDisk implements AutoCloseable {
   }
 
   private Path ballast() {
-    return place.resolve("ballast");
+    return mountPoint.resolve("ballast");
   }
 
-  /** Unmounts the disk, once the last node on it has ended. */
+  /** Unmounts the disk, once the last node on it has exited. */
   @Override
   public void close() {
-    if (!run("umount", place.toString())) {
-      run("umount", "--lazy", place.toString());
+    if (!run("umount", mountPoint.toString())) {
+      run("umount", "--lazy", mountPoint.toString());
     }
   }
 }

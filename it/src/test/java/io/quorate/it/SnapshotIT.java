@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A leader with a backlog of 64 KiB and a store of 50 MB. It keeps few tombstones, so most deletes
+ * A leader with a backlog of 64 KiB and a store of 50 MB. The leader keeps few tombstones, so most deletes
  * are not in the snapshot, but must reach the follower all the same.
  */
 @Tag("tls")
@@ -90,9 +90,9 @@ final class SnapshotIT {
 
   private static void put(
       NodeClient leader, int number, String value, Map<String, Optional<Held>> written) {
-    Written answer = leader.put("big-" + number, value, "w=1");
-    assertThat(answer.status()).isEqualTo(200);
-    written.put("big-" + number, Optional.of(new Held(value, answer.epoch(), answer.version())));
+    Written response = leader.put("big-" + number, value, "w=1");
+    assertThat(response.status()).isEqualTo(200);
+    written.put("big-" + number, Optional.of(new Held(value, response.epoch(), response.version())));
   }
 
   private static String bigValue(String what, int number) {

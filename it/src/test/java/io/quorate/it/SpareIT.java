@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Nodes with SPARE_FOR take the places of lost ones, without an operator. */
+/** Nodes with SPARE_FOR replace lost nodes, without an operator. */
 @Tag("soak")
 final class SpareIT {
 
@@ -21,7 +21,7 @@ final class SpareIT {
 
   @Test
   @Tag("tls")
-  void spareWaitsUntilANodeIsLostAndThenTakesItsPlace() {
+  void spareWaitsUntilANodeIsLostAndThenReplacesIt() {
     ClusterPlan plan = PLAN.everywhere("FOLLOWER_WRITES", "forward");
     Cluster old = nodes.processes(plan);
     NodeHandle spare =
@@ -39,7 +39,7 @@ final class SpareIT {
       long killedNanos = System.nanoTime();
       old.leader().kill();
       renewed.awaitLeader();
-      assertCountsOnceReady(spare, renewed);
+      assertIsVoterOnceReady(spare, renewed);
       assertThat(Duration.ofNanos(System.nanoTime() - killedNanos))
           .as("a node has five leases to restart")
           .isGreaterThan(Duration.ofSeconds(10));
@@ -51,7 +51,7 @@ final class SpareIT {
   }
 
   @Test
-  void nodeThatLeftMoreEpochsAgoThanAreRememberedComesBackWithItsOldData() {
+  void nodeRemovedBeforeTheOldestRememberedEpochRejoinsWithItsOldData() {
     Cluster first = nodes.processes(PLAN);
     NodeHandle leader = first.leader();
     NodeHandle spare = nodes.newcomer(PLAN.everywhere("SPARE_FOR", leader.url()));
@@ -61,8 +61,8 @@ final class SpareIT {
     Eventually.asserted(() -> assertThat(spare.client().readiness().detail()).contains("removed"));
     long forgotten = Leading.epochOf(leader) + EpochState.MOST_ANCESTORS;
     while (Leading.epochOf(leader) <= forgotten) {
-      Cluster led = first.awaitSettled();
-      led.leader().client().switchover(led.follower(1).url(), "");
+      Cluster current = first.awaitSettled();
+      current.leader().client().switchover(current.follower(1).url(), "");
     }
     assertThat(first.awaitSettled().leader().client().delete("key", "w=all").status())
         .isEqualTo(200);
@@ -70,23 +70,23 @@ final class SpareIT {
     first.follower(2).kill();
 
     Cluster renewed = new LedBy(leader, List.of(first.follower(1), spare));
-    assertCountsOnceReady(spare, renewed);
+    assertIsVoterOnceReady(spare, renewed);
     assertThat(spare.client().read("key", "consistency=local").status()).isEqualTo(404);
   }
 
-  /** Otherwise it would hold up all changes, and push a healthy node out when it comes back. */
+  /** Otherwise the lost learner would block all membership changes, and displace a healthy node when it returns. */
   @Test
-  void lostLearnerIsGivenUpByANodeOfTheCluster() {
+  void lostLearnerIsRemovedByASpareThatHasJoined() {
     ClusterPlan plan = Members.patient(1);
     Cluster cluster = nodes.processes(plan);
     NodeHandle leader = cluster.leader();
-    NodeHandle watches = nodes.newcomer(plan.everywhere("SPARE_FOR", leader.url()));
-    Members.change(leader, "add=" + watches.url());
+    NodeHandle spare = nodes.newcomer(plan.everywhere("SPARE_FOR", leader.url()));
+    Members.change(leader, "add=" + spare.url());
     Members.slowDownLearning(leader);
     NodeHandle learner = nodes.newcomer(plan);
     leader
         .client()
-        .changeMembers("add=" + learner.url() + "&remove=" + watches.url() + "&timeout=5s");
+        .changeMembers("add=" + learner.url() + "&remove=" + spare.url() + "&timeout=5s");
     Eventually.asserted(
         () -> assertThat(Members.members(leader)).contains("learner " + learner.url()));
 
@@ -94,12 +94,12 @@ final class SpareIT {
 
     Eventually.asserted(
         Eventually.LIMIT.multipliedBy(2),
-        () -> Members.assertFollowers(leader, cluster.follower(1), watches));
+        () -> Members.assertFollowers(leader, cluster.follower(1), spare));
   }
 
-  /** It may have been removed while it was cut off, and no election would tell it so. */
+  /** The node may have been removed while it was partitioned, and without elections it would never find out. */
   @Test
-  void nodeThatNeverStandsLooksForItsClusterWhenItsLeaderFallsSilent() {
+  void nodeWithManualFailoverPollsItsClusterWhenItsLeaderIsUnreachable() {
     ClusterPlan plan = PLAN.everywhere("FAILOVER", "manual");
     Cluster cluster = nodes.processes(plan);
     NodeHandle leader = cluster.leader();
@@ -113,7 +113,7 @@ final class SpareIT {
         () -> assertThat(spare.printed()).contains("SPARE_FOR: " + leader.url() + ": 503"));
   }
 
-  private static void assertCountsOnceReady(NodeHandle spare, Cluster renewed) {
+  private static void assertIsVoterOnceReady(NodeHandle spare, Cluster renewed) {
     Eventually.asserted(() -> assertThat(spare.client().readiness().status()).isEqualTo(200));
     assertThat(renewed.awaitLeader().leader().client().members())
         .extracting(member -> member.path("url").asText())

@@ -7,25 +7,25 @@ import io.quorate.loadgen.history.Operation.Outcome;
 import java.util.List;
 import java.util.Locale;
 
-/** Does things to a cluster under load, and prints how long each took and disturbed the writes. */
+/** Runs steps against a cluster under load, and prints the duration of each and how long it stalled writes. */
 record Steps(WriteLoad load, History history) {
 
-  /** More than the clients can have under way: at least one of them was sent after the step. */
+  /** More than the clients can have in flight, so at least one of these writes was sent after the step. */
   private static final int WRITES_AFTER = 5;
 
-  /** Takes a step, waits until writes go on, and prints the longest time without one. */
+  /** Runs a step, waits until writes resume, and prints the longest gap between confirmed writes. */
   void take(String name, Runnable step) {
     awaitWrites();
-    long begunNanos = history.now();
+    long startNanos = history.now();
     step.run();
     awaitWrites();
-    long endedNanos = history.now();
-    long pauseNanos = longestPauseNanos(begunNanos);
+    long endNanos = history.now();
+    long pauseNanos = longestPauseNanos(startNanos);
     System.out.printf(
         Locale.ROOT,
         "%s: %.1f s; longest time without a confirmed write: %.1f s%n",
         name,
-        (endedNanos - begunNanos) / 1e9,
+        (endNanos - startNanos) / 1e9,
         pauseNanos / 1e9);
   }
 

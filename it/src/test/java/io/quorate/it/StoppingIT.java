@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** How nodes stop when they are asked to. */
+/** Graceful shutdown of nodes. */
 @Tag("tls")
 final class StoppingIT {
 
@@ -21,14 +21,14 @@ final class StoppingIT {
         nodes.processes(
             ClusterPlan.of(1).with("MIN_DELAY_MS", "1000").with("MAX_DELAY_MS", "1000"));
     NodeClient leader = cluster.leader().client();
-    CompletableFuture<Written> underWay =
+    CompletableFuture<Written> inFlight =
         CompletableFuture.supplyAsync(() -> leader.put("key", "under way", "w=1"));
     Eventually.asserted(
         () -> assertThat(leader.status().path("last_version").asLong()).isEqualTo(1));
 
     cluster.leader().askToStop();
 
-    assertThat(underWay.get(10, TimeUnit.SECONDS).status()).isEqualTo(200);
+    assertThat(inFlight.get(10, TimeUnit.SECONDS).status()).isEqualTo(200);
     assertThat(cluster.leader().awaitExit()).isZero();
     assertThat(cluster.follower(1).client().get("key", "").map(Held::value)).contains("under way");
     cluster.follower(1).askToStop();
@@ -40,16 +40,16 @@ final class StoppingIT {
     Cluster cluster = nodes.processes(ClusterPlan.of(1).with("STOP_TIMEOUT_MS", "200"));
     NodeClient leader = cluster.leader().client();
     cluster.follower(1).pause();
-    CompletableFuture<Written> underWay =
+    CompletableFuture<Written> inFlight =
         CompletableFuture.supplyAsync(() -> leader.put("key", "under way", "w=1&timeout=20s"));
     Eventually.asserted(
         () -> assertThat(leader.status().path("last_version").asLong()).isEqualTo(1));
 
     cluster.leader().askToStop();
 
-    Written answer = underWay.get(10, TimeUnit.SECONDS);
-    assertThat(answer.status()).isEqualTo(503);
-    assertThat(answer.outcome()).isEqualTo("unknown");
+    Written response = inFlight.get(10, TimeUnit.SECONDS);
+    assertThat(response.status()).isEqualTo(503);
+    assertThat(response.outcome()).isEqualTo("unknown");
     assertThat(cluster.leader().awaitExit()).isZero();
   }
 

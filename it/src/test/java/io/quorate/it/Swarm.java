@@ -38,7 +38,7 @@ final class Swarm implements AutoCloseable {
     this.subnet = "10.231." + hub.id() % 256 + ".";
   }
 
-  /** Why there can be none, in one line; empty if there can. */
+  /** The reason why no swarm can run here, in one line; empty if one can. */
   static Optional<String> absence() {
     for (String program : List.of("docker --version", "dockerd --version", "ip -V")) {
       if (!Command.succeeds(new ProcessBuilder(program.split(" ", -1)))) {
@@ -47,10 +47,10 @@ final class Swarm implements AutoCloseable {
     }
     return Namespaces.arePossible()
         ? Optional.empty()
-        : Optional.of("this user may make no namespaces");
+        : Optional.of("this user may not create namespaces");
   }
 
-  /** Starts machines that have this image. All are managers, so any of them can be asked. */
+  /** Starts machines that have this image. All are managers, so any of them accepts swarm commands. */
   List<Machine> start(List<String> names, String image) {
     hub.run("ip link add switch up type bridge");
     String own = "quorate" + hub.id();
@@ -58,11 +58,11 @@ final class Swarm implements AutoCloseable {
     ip("address add " + subnet + "254/24 dev " + own);
     ip("link set " + own + " up");
     for (String name : names) {
-      Namespaces inside = new Namespaces(LOGS.resolve(name + ".log"));
+      Namespaces namespaces = new Namespaces(LOGS.resolve(name + ".log"));
       Machine machine =
-          new Machine(name, subnet + (machines.size() + 1), files.resolve(name), inside);
+          new Machine(name, subnet + (machines.size() + 1), files.resolve(name), namespaces);
       machines.add(machine);
-      plug(name, "eth0 netns " + inside.id());
+      plug(name, "eth0 netns " + namespaces.id());
       machine.start();
     }
     String archive = files.resolve("image.tar").toString();
@@ -91,7 +91,7 @@ final class Swarm implements AutoCloseable {
     Command.output(new ProcessBuilder(("ip " + arguments).split(" ", -1)));
   }
 
-  /** Lets the engine put a node on this machine. */
+  /** Lets Swarm schedule a node on this machine. */
   void label(Machine machine) {
     machine.docker("node", "update", "--label-add", "quorate=yes", machine.name());
   }
@@ -99,7 +99,7 @@ final class Swarm implements AutoCloseable {
   /**
    * Deploys the shipped stack, or updates it. A second file stands in for DNS.
    *
-   * @param first the machines with which the cluster begins
+   * @param first the initial members of the cluster
    */
   void deploy(String image, List<Machine> first) {
     String hosts =
@@ -130,12 +130,12 @@ final class Swarm implements AutoCloseable {
     Command.output(deploy);
   }
 
-  /** From now on the switch drops all from and to this machine, and nobody is told. */
+  /** Makes the switch silently drop all traffic from and to this machine. */
   void cutOff(Machine machine) {
     hub.run("ip link set dev " + machine.name() + " nomaster");
   }
 
-  /** Connects the machine again, and waits until it has ended its node and can take another. */
+  /** Reconnects the machine, and waits until it has stopped its old node and can run a new one. */
   void bringBack(Machine machine) {
     hub.run("ip link set dev " + machine.name() + " master switch");
     ProcessBuilder states =
@@ -148,18 +148,18 @@ final class Swarm implements AutoCloseable {
         });
   }
 
-  /** Keeps what the nodes have printed, and ends the machines. */
+  /** Saves the nodes' logs, and shuts the machines down. */
   @Override
   public void close() {
     try {
-      machines.forEach(Swarm::keepLogs);
+      machines.forEach(Swarm::saveLogs);
     } finally {
       machines.parallelStream().map(Machine::inside).forEach(Namespaces::close);
       hub.close();
     }
   }
 
-  private static void keepLogs(Machine machine) {
+  private static void saveLogs(Machine machine) {
     for (String id : machine.docker("ps", "--all", "--quiet").lines().toList()) {
       Path log = LOGS.resolve(machine.name() + "-" + id + ".log");
       Command.run(

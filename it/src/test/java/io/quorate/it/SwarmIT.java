@@ -18,14 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.opentest4j.TestAbortedException;
 
-/** The shipped stack on three machines and a spare. Nobody tells the nodes anything. */
+/** The shipped stack on three machines and a spare. No operator intervenes. */
 @OnContainers
 @Tag("swarm")
 @Isolated
 @Tag("soak")
 final class SwarmIT {
 
-  /** After this long, a client asks another machine. */
+  /** After this long, a client tries another machine. */
   private static final Duration CLIENT_LIMIT = Duration.ofSeconds(1);
 
   private static final String NEXT_IMAGE = "quorate:next";
@@ -34,11 +34,11 @@ final class SwarmIT {
 
   @Test
   @Timeout(value = 40, unit = TimeUnit.MINUTES)
-  void anyMachineCanVanishAndTheSpareTakesItsPlace(@TempDir Path files) throws IOException {
-    Optional<String> absence = Swarm.absence();
-    if (absence.isPresent()) {
-      System.out.println("the test on Swarm is skipped: " + absence.get());
-      throw new TestAbortedException(absence.get());
+  void anyMachineCanFailAndIsReplacedByTheSpare(@TempDir Path files) throws IOException {
+    Optional<String> unavailable = Swarm.absence();
+    if (unavailable.isPresent()) {
+      System.out.println("the test on Swarm is skipped: " + unavailable.get());
+      throw new TestAbortedException(unavailable.get());
     }
     try (Swarm swarm = new Swarm(files)) {
       List<Machine> all =
@@ -48,7 +48,7 @@ final class SwarmIT {
       swarm.deploy(NodeImage.name(), first);
       Timed.run("deployed until healthy", () -> awaitNodes(first, NodeImage.name()));
       swarm.label(all.get(3));
-      assertOneAddressTakesWrites(all.get(3));
+      assertOneAddressAcceptsWrites(all.get(3));
       changeUnderLoad(swarm, all, first);
 
       List<Machine> nodes = awaitNodes(all, NEXT_IMAGE);
@@ -57,7 +57,7 @@ final class SwarmIT {
       assertThat(leader.read("first", "consistency=confirmed").status()).isEqualTo(200);
       assertThat(nodes).noneMatch(Leading::isUnclean);
       Histories.assertHolds(nodes, history);
-      System.out.println(history.operations().size() + " operations hold");
+      System.out.println(history.operations().size() + " operations checked");
       assertRemovedNodeGetsNoClients(nodes);
     }
   }
@@ -71,9 +71,9 @@ final class SwarmIT {
       load.awaitConfirmed(shape.keys());
       // The first spare is empty. Each later one has the volume of the node that it once was.
       for (Machine lost : first) {
-        List<Machine> left = all.stream().filter(machine -> !machine.equals(lost)).toList();
+        List<Machine> survivors = all.stream().filter(machine -> !machine.equals(lost)).toList();
         List<Machine> nodes = running(all, NodeImage.name());
-        Machine spare = left.stream().filter(one -> !nodes.contains(one)).findAny().orElseThrow();
+        Machine spare = survivors.stream().filter(one -> !nodes.contains(one)).findAny().orElseThrow();
         makeLeader(lost, nodes);
         setAvailability(spare, "pause");
         steps.take(
@@ -83,7 +83,7 @@ final class SwarmIT {
               steps.awaitWrites();
               assertThat(spare.healthyImages()).as("writes resume without the spare").isEmpty();
               setAvailability(spare, "active");
-              awaitNodes(left, NodeImage.name());
+              awaitNodes(survivors, NodeImage.name());
             });
         steps.take(lost.name() + " back as the spare", () -> swarm.bringBack(lost));
       }
@@ -139,8 +139,8 @@ final class SwarmIT {
     awaitNodes(all, NEXT_IMAGE);
   }
 
-  /** A client in the swarm finds three nodes under one name, and each takes its write. */
-  private static void assertOneAddressTakesWrites(Machine machine) {
+  /** A client in the swarm finds three nodes under one name, and each accepts its write. */
+  private static void assertOneAddressAcceptsWrites(Machine machine) {
     String client =
         """
         for address in $(getent ahostsv4 quorate | cut -d ' ' -f 1 | sort -u); do

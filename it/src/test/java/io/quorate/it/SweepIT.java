@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The packaged load generator, from its flags to the proof of convergence. */
-@Isolated("it measures, and a rate is to be reached")
+@Isolated("measures performance and must reach a target rate")
 @Tag("soak")
 final class SweepIT {
 
@@ -189,7 +189,7 @@ final class SweepIT {
     assertThat(sweep.supportsNormalTermination()).isTrue();
     sweep.destroy();
 
-    assertThat(sweep.waitFor(30, TimeUnit.SECONDS)).as("it ends").isTrue();
+    assertThat(sweep.waitFor(30, TimeUnit.SECONDS)).as("the sweep exits").isTrue();
     assertThat(sweep.exitValue()).isNotZero();
     Eventually.asserted(() -> assertThat(children).noneMatch(ProcessHandle::isAlive));
     assertThat(Files.readString(printed)).contains("incomplete: stopped by the user");

@@ -30,9 +30,9 @@ final class SwitchoverIT {
       load.awaitConfirmed(200);
       switchOver(first, second, second.id());
       load.awaitConfirmed(200);
-      Cluster led = cluster.ledBy(second);
-      led.awaitStreaming();
-      for (NodeHandle follower : led.followers()) {
+      Cluster current = cluster.ledBy(second);
+      current.awaitStreaming();
+      for (NodeHandle follower : current.followers()) {
         Written redirected = follower.client().put("key-1", "to a follower", "w=1");
         assertThat(redirected.status()).as(follower.name()).isEqualTo(307);
         assertThat(redirected.location()).startsWith(second.url());
@@ -49,12 +49,12 @@ final class SwitchoverIT {
     Histories.assertHolds(cluster, history);
   }
 
-  private static void switchOver(NodeHandle from, NodeHandle to, String named) {
-    long begunNanos = System.nanoTime();
-    Response answer = from.client().switchover(named, TIMEOUT);
-    long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
-    assertThat(answer.status()).as("%s", answer).isEqualTo(200);
-    JsonNode moved = answer.json();
+  private static void switchOver(NodeHandle from, NodeHandle to, String target) {
+    long startNanos = System.nanoTime();
+    Response response = from.client().switchover(target, TIMEOUT);
+    long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    assertThat(response.status()).as("%s", response).isEqualTo(200);
+    JsonNode moved = response.json();
     System.out.println("switchover under load: " + moved);
     assertThat(moved.path("from").asText()).isEqualTo(from.id());
     assertThat(moved.path("to").asText()).isEqualTo(to.id());
@@ -67,26 +67,26 @@ final class SwitchoverIT {
   /** Each client sends a write at a time to a node, and follows redirects. */
   @Test
   void noWriteFailsDuringSwitchovers() {
-    Cluster led = nodes.processes(ClusterPlan.withDisks(2).everywhere("WRITE_TIMEOUT_MS", "5000"));
+    Cluster current = nodes.processes(ClusterPlan.withDisks(2).everywhere("WRITE_TIMEOUT_MS", "5000"));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 8, 1);
     History history = new History();
-    try (WriteLoad load = WriteLoad.start(ClusterClient.of(led), shape, history)) {
+    try (WriteLoad load = WriteLoad.start(ClusterClient.of(current), shape, history)) {
       for (int round = 0; round < 10; round++) {
         load.awaitConfirmed(100);
-        NodeHandle next = led.follower(1);
-        assertThat(led.leader().client().switchover(next.id(), TIMEOUT).status()).isEqualTo(200);
-        led = led.ledBy(next);
-        led.awaitStreaming();
+        NodeHandle next = current.follower(1);
+        assertThat(current.leader().client().switchover(next.id(), TIMEOUT).status()).isEqualTo(200);
+        current = current.ledBy(next);
+        current.awaitStreaming();
       }
       load.stop();
       assertThat(load.failures()).isEmpty();
     }
-    Histories.assertHolds(led, history);
+    Histories.assertHolds(current, history);
   }
 
   /** The switchover's timeout outlasts the client, so only an immediate refusal reaches it. */
   @Test
-  void switchoverThatTooFewNodesCouldGrantIsRefusedAtOnce() {
+  void switchoverWithTooFewReachableVotersIsRefusedAtOnce() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(4));
     cluster.awaitStreaming();
     for (int down = 3; down <= 4; down++) {
@@ -101,7 +101,7 @@ final class SwitchoverIT {
   }
 
   @Test
-  void leaderRefusesASwitchoverToANodeThatCannotLeadAndGoesOn() {
+  void leaderRefusesASwitchoverToANodeThatCannotLeadAndKeepsServing() {
     Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     NodeClient leader = cluster.leader().client();
     assertThat(leader.put("key", "before", "w=2").status()).isEqualTo(200);

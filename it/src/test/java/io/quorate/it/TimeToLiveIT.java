@@ -24,16 +24,16 @@ final class TimeToLiveIT {
     NodeClient leader = cluster.leader().client();
     assertThat(leader.put("stays", "value", "w=2&ttl=100ms").status()).isEqualTo(200);
     assertThat(leader.put("stays", "newer", "w=2").status()).isEqualTo(200);
-    Written ends = leader.put("ends", "value", "w=2&ttl=300ms");
-    long endsAt = leader.read("ends", "").json().path("expires_at_ms").asLong();
+    Written expiring = leader.put("ends", "value", "w=2&ttl=300ms");
+    long expiresAt = leader.read("ends", "").json().path("expires_at_ms").asLong();
     for (NodeHandle node : cluster.nodes()) {
       awaitExpiry(node, "ends");
-      assertThat(System.currentTimeMillis() + CLOCK_MILLIS).isGreaterThanOrEqualTo(endsAt);
+      assertThat(System.currentTimeMillis() + CLOCK_MILLIS).isGreaterThanOrEqualTo(expiresAt);
     }
 
-    Response delete = leader.write(ends.epoch() + "." + (ends.version() + 1));
+    Response delete = leader.write(expiring.epoch() + "." + (expiring.version() + 1));
     assertThat(delete.json().path("key").asText()).isEqualTo("ends");
-    assertThat(leader.status().path("last_version").asLong()).isEqualTo(ends.version() + 1);
+    assertThat(leader.status().path("last_version").asLong()).isEqualTo(expiring.version() + 1);
     Replicas.assertConverged(cluster);
     for (NodeHandle node : cluster.nodes()) {
       assertThat(node.client().get("stays", "").map(Held::value)).contains("newer");
@@ -46,26 +46,26 @@ final class TimeToLiveIT {
     NodeClient first = cluster.leader().client();
     assertThat(first.put("ends", "value", "w=1&ttl=3s").status()).isEqualTo(200);
     assertThat(first.put("lasts", "value", "w=2&ttl=3600s").status()).isEqualTo(200);
-    long endsAt = expiryOf(first, "ends");
-    long lastsUntil = expiryOf(first, "lasts");
+    long expiresAt = expiryOf(first, "ends");
+    long laterExpiry = expiryOf(first, "lasts");
 
     cluster.leader().kill();
     cluster.leader().start();
     cluster.awaitLeader().awaitStreaming();
-    assertThat(expiryOf(first, "lasts")).isEqualTo(lastsUntil);
+    assertThat(expiryOf(first, "lasts")).isEqualTo(laterExpiry);
     cluster.leader().kill();
-    Cluster led = Leading.promote(cluster, cluster.follower(1));
+    Cluster current = Leading.promote(cluster, cluster.follower(1));
 
-    for (NodeHandle node : led.nodes()) {
+    for (NodeHandle node : current.nodes()) {
       if (node.isRunning()) {
         awaitExpiry(node, "ends");
-        assertThat(System.currentTimeMillis() + CLOCK_MILLIS).isGreaterThanOrEqualTo(endsAt);
-        assertThat(expiryOf(node.client(), "lasts")).isEqualTo(lastsUntil);
+        assertThat(System.currentTimeMillis() + CLOCK_MILLIS).isGreaterThanOrEqualTo(expiresAt);
+        assertThat(expiryOf(node.client(), "lasts")).isEqualTo(laterExpiry);
       }
     }
     cluster.leader().start();
-    led.awaitStreaming();
-    Replicas.assertConverged(led);
+    current.awaitStreaming();
+    Replicas.assertConverged(current);
   }
 
   private static long expiryOf(NodeClient node, String key) {

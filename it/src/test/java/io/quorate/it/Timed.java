@@ -6,8 +6,8 @@ final class Timed {
   private Timed() {}
 
   static void run(String what, Runnable action) {
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     action.run();
-    System.out.println(what + ": " + (System.nanoTime() - begun) / 1_000_000 + " ms");
+    System.out.println(what + ": " + (System.nanoTime() - startNanos) / 1_000_000 + " ms");
   }
 }

@@ -14,10 +14,10 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Who asks a node.
+ * The trust anchors and the bearer token of a client.
  *
- * @param issuers PEM of the CAs that it trusts; empty for those that Java trusts
- * @param token what it shows; empty if it shows none
+ * @param issuers the trusted CAs in PEM; empty for the JVM's default trust store
+ * @param token the bearer token; empty for an anonymous client
  */
 record Visitor(String issuers, String token) {
 
@@ -25,7 +25,7 @@ record Visitor(String issuers, String token) {
 
   HttpClient.Builder client() {
     HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-    return issuers.isEmpty() ? client : client.sslContext(trusting());
+    return issuers.isEmpty() ? client : client.sslContext(sslContext());
   }
 
   HttpRequest.Builder request(String url) {
@@ -33,7 +33,7 @@ record Visitor(String issuers, String token) {
     return token.isEmpty() ? request : request.header("Authorization", "Bearer " + token);
   }
 
-  private SSLContext trusting() {
+  private SSLContext sslContext() {
     try {
       KeyStore trusted = KeyStore.getInstance("PKCS12");
       trusted.load(null, null);
@@ -51,7 +51,7 @@ record Visitor(String issuers, String token) {
       context.init(null, trust.getTrustManagers(), new SecureRandom());
       return context;
     } catch (Exception failed) {
-      throw new AssertionError("no TLS", failed);
+      throw new AssertionError("cannot create a TLS context", failed);
     }
   }
 }

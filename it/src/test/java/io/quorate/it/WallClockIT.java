@@ -16,7 +16,7 @@ final class WallClockIT {
 
   private static final long DAYS = 1_000;
   private static final long LOCK_SECONDS = 6;
-  private static final long LASTS_MILLIS = TimeUnit.DAYS.toMillis(30);
+  private static final long LONG_TTL_MILLIS = TimeUnit.DAYS.toMillis(30);
 
   /** Nodes ignore small differences between their clocks. */
   private static final long CLOCK_ERROR_MILLIS = 1_000;
@@ -33,7 +33,7 @@ final class WallClockIT {
     long writtenMillis = System.currentTimeMillis();
     assertThat(first.put("lasts", "value", "w=2&ttl=2592000s").status()).isEqualTo(200);
     clock.set(0);
-    Eventually.asserted(() -> assertLasts(cluster.leader(), writtenMillis));
+    Eventually.asserted(() -> assertLongTtlIsIntact(cluster.leader(), writtenMillis));
 
     long lockedNanos = System.nanoTime();
     assertThat(first.put("lock", "value", "w=2&ttl=" + LOCK_SECONDS + "s").status()).isEqualTo(200);
@@ -41,25 +41,25 @@ final class WallClockIT {
     cluster.leader().start();
     cluster.awaitLeader().awaitStreaming();
     awaitExpiry(cluster.leader(), lockedNanos);
-    assertLasts(cluster.leader(), writtenMillis);
+    assertLongTtlIsIntact(cluster.leader(), writtenMillis);
 
     lockedNanos = System.nanoTime();
     assertThat(first.put("lock", "value", "w=2&ttl=" + LOCK_SECONDS + "s").status()).isEqualTo(200);
     Leading.promote(cluster, cluster.follower(1));
     awaitExpiry(cluster.follower(1), lockedNanos);
-    assertLasts(cluster.follower(1), writtenMillis);
+    assertLongTtlIsIntact(cluster.follower(1), writtenMillis);
   }
 
   /**
-   * Clients see the time of expiry by the present clock. Delays of the write, and of nodes that
+   * Clients see the time of expiry by the current clock. Delays of the write, and of nodes that
    * pass on the time, shift the expiry by no more than the time since the write began.
    */
-  private static void assertLasts(NodeHandle node, long writtenMillis) {
+  private static void assertLongTtlIsIntact(NodeHandle node, long writtenMillis) {
     JsonNode held = node.client().read("lasts", "consistency=confirmed").json();
     assertThat(held.path("value").asText()).isEqualTo("value");
     long elapsedMillis = System.currentTimeMillis() - writtenMillis;
     assertThat(held.path("expires_at_ms").asLong())
-        .isCloseTo(writtenMillis + LASTS_MILLIS, within(elapsedMillis + CLOCK_ERROR_MILLIS));
+        .isCloseTo(writtenMillis + LONG_TTL_MILLIS, within(elapsedMillis + CLOCK_ERROR_MILLIS));
   }
 
   private static void awaitExpiry(NodeHandle node, long lockedNanos) {

@@ -34,14 +34,14 @@ final class WatchIT {
       load.awaitConfirmed(200);
       watchers.forEach(watcher -> assertThat(watcher.changes()).as(watcher.name()).isZero());
       second.kill();
-      Cluster led = Leading.promote(cluster, third);
+      Cluster current = Leading.promote(cluster, third);
       load.awaitConfirmed(200);
       second.start();
-      led.awaitStreaming();
+      current.awaitStreaming();
       load.awaitConfirmed(100);
       load.stop();
       Operation last = lastOf(history);
-      watchers.forEach(watcher -> watcher.awaitToken(token(last)));
+      watchers.forEach(watcher -> watcher.awaitToken(revision(last)));
       watchers.forEach(watcher -> assertReceived(watcher, history));
       assertThat(atSecond.changes()).isPositive();
     }
@@ -49,7 +49,7 @@ final class WatchIT {
 
   private static Operation lastOf(History history) {
     return confirmed(history).stream()
-        .max((one, other) -> token(one).compareTo(token(other)))
+        .max((one, other) -> revision(one).compareTo(revision(other)))
         .orElseThrow();
   }
 
@@ -59,12 +59,12 @@ final class WatchIT {
         .toList();
   }
 
-  private static Revision token(Operation write) {
-    Revision token = write.revision();
-    if (token == null) {
-      throw new AssertionError(write + " has no token");
+  private static Revision revision(Operation write) {
+    Revision revision = write.revision();
+    if (revision == null) {
+      throw new AssertionError(write + " has no revision");
     }
-    return token;
+    return revision;
   }
 
   /** Asserts that the watcher got every confirmed write once, in order, and as requested. */
@@ -76,7 +76,7 @@ final class WatchIT {
         .as(watcher.name())
         .containsAll(
             confirmed(history).stream()
-                .map(write -> new Watcher.Event(token(write), write.key(), write.value()))
+                .map(write -> new Watcher.Event(revision(write), write.key(), write.value()))
                 .toList());
     assertThat(confirmed(history)).hasSizeGreaterThan(700);
   }

@@ -18,16 +18,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Watches one node. If that watch ends, goes on at the next node after the last id, as browsers do.
- */
+/** Watches one node. When the stream ends, resumes at the next node from the last event id, as browsers do. */
 final class Watcher implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final long PAUSE_NANOS = 20_000_000;
 
   /**
-   * A write as the feed shows it.
+   * A write as the change feed reports it.
    *
    * @param value null for a delete
    */
@@ -36,15 +34,13 @@ final class Watcher implements AutoCloseable {
   private final HttpClient client = Access.client().build();
   private final List<NodeHandle> nodes;
   private final List<Event> events = new CopyOnWriteArrayList<>();
-  private final AtomicInteger changes = new AtomicInteger();
+  private final AtomicInteger reconnects = new AtomicInteger();
   private final Thread thread;
   private final String name;
   private volatile boolean stopping;
-  private volatile @Nullable InputStream open;
+  private volatile @Nullable InputStream stream;
 
-  /**
-   * The last id, after which it goes on; empty before the first. Only the watcher's thread uses it.
-   */
+  /** The event id to resume from; empty before the first event. Only the watcher's thread uses this field. */
   private String lastId = "";
 
   /** Watches from the first write on. */
@@ -63,17 +59,16 @@ final class Watcher implements AutoCloseable {
     return List.copyOf(events);
   }
 
-  /** How often it went on at another node. */
+  /** How often the watcher has reconnected to another node. */
   int changes() {
-    return changes.get();
+    return reconnects.get();
   }
 
-  void awaitToken(Revision token) {
+  void awaitToken(Revision revision) {
     Eventually.present(
-        name + " comes to " + token,
+        name + " reaches " + revision,
         () ->
-            !events.isEmpty() && events.get(events.size() - 1).token().compareTo(token) >= 0
-                ? token
+            !events.isEmpty() && events.get(events.size() - 1).token().compareTo(revision) >= 0 ? revision
                 : null);
   }
 
@@ -81,12 +76,12 @@ final class Watcher implements AutoCloseable {
     for (int node = first; !stopping; node = (node + 1) % nodes.size()) {
       try {
         read(nodes.get(node).client().url());
-      } catch (IOException over) {
+      } catch (IOException disconnected) {
         LockSupport.parkNanos(PAUSE_NANOS);
       } catch (InterruptedException interrupted) {
         return;
       }
-      changes.incrementAndGet();
+      reconnects.incrementAndGet();
     }
   }
 
@@ -95,10 +90,10 @@ final class Watcher implements AutoCloseable {
     if (!lastId.isEmpty()) {
       request.header("Last-Event-ID", lastId);
     }
-    HttpResponse<InputStream> answer = client.send(request.build(), BodyHandlers.ofInputStream());
-    open = answer.body();
+    HttpResponse<InputStream> response = client.send(request.build(), BodyHandlers.ofInputStream());
+    stream = response.body();
     try (BufferedReader lines =
-        new BufferedReader(new InputStreamReader(answer.body(), StandardCharsets.UTF_8))) {
+        new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8))) {
       String kind = "";
       String id = lastId;
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -109,13 +104,13 @@ final class Watcher implements AutoCloseable {
         } else if (line.startsWith("event: ")) {
           kind = line.substring("event: ".length());
         } else if (line.startsWith("data: ") && !kind.equals("cut")) {
-          note(JSON.readTree(line.substring("data: ".length())));
+          addEvent(JSON.readTree(line.substring("data: ".length())));
         }
       }
     }
   }
 
-  private void note(JsonNode write) {
+  private void addEvent(JsonNode write) {
     events.add(
         new Event(
             new Revision(write.path("epoch").asLong(), write.path("version").asLong()),
@@ -127,13 +122,13 @@ final class Watcher implements AutoCloseable {
   public void close() {
     stopping = true;
     thread.interrupt();
-    InputStream reading = open;
+    InputStream reading = stream;
     try {
       if (reading != null) {
         reading.close();
       }
     } catch (IOException ended) {
-      // It is over either way.
+      // The stream is closed either way.
     }
   }
 }

@@ -2,16 +2,16 @@ package io.quorate.it;
 
 import java.time.Duration;
 
-/** A node or a cluster that takes writes. */
+/** A node or a cluster that accepts writes. */
 interface Writable {
 
   Written put(String key, String value, String query);
 
   Written delete(String key, String query);
 
-  /** The URL of the node that is asked at present. */
+  /** The URL of the node that currently receives the writes. */
   String url();
 
-  /** The same, with this time limit for each answer. */
+  /** A copy with this timeout for each request. */
   Writable within(Duration limit);
 }

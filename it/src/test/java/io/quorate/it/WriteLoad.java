@@ -19,22 +19,18 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Clients that write random keys, until they have written enough or are stopped. Each sends its
- * next write as soon as the last was answered. The answers are kept, and recorded in a history.
- * After a failed write a client waits a moment and goes on.
- */
+/** Closed-loop clients that write random keys until they reach the write count or are stopped. The responses are kept, and recorded in a history. After a failed write, a client pauses briefly and continues. */
 final class WriteLoad implements AutoCloseable {
 
-  private static final long END_LIMIT_SECONDS = 100;
+  private static final long FINISH_TIMEOUT_SECONDS = 100;
   private static final long PAUSE_NANOS = 20_000_000;
 
   /**
    * What is written.
    *
    * @param writes of all clients together
-   * @param quorums each write draws one
-   * @param deletePercent how many of a hundred writes are deletes
+   * @param quorums each write picks one at random
+   * @param deletePercent the percentage of writes that are deletes
    * @param seed of keys, quorums and deletes
    */
   record Shape(
@@ -67,14 +63,14 @@ final class WriteLoad implements AutoCloseable {
     }
   }
 
-  /** A write that was answered 200, and what the key holds after it: nothing after a delete. */
-  private record Confirmed(Revision token, Optional<Held> left) {}
+  /** A confirmed write and the key's resulting value, which is empty after a delete. */
+  private record Confirmed(Revision revision, Optional<Held> result) {}
 
   private final Writer leader;
   private final Shape shape;
   private final ExecutorService clients;
   private final List<Future<?>> running = new ArrayList<>();
-  private final AtomicLong begun = new AtomicLong();
+  private final AtomicLong issued = new AtomicLong();
   private final Queue<Long> versions = new ConcurrentLinkedQueue<>();
   private final Queue<Written> failures = new ConcurrentLinkedQueue<>();
   private final Map<String, Confirmed> newest = new ConcurrentHashMap<>();
@@ -101,56 +97,53 @@ final class WriteLoad implements AutoCloseable {
 
   private void write(SplittableRandom random) {
     while (!stopping) {
-      long number = begun.getAndIncrement();
+      long number = issued.getAndIncrement();
       if (number >= shape.writes()) {
         return;
       }
       String key = shape.key(random);
       String query = "w=" + shape.quorums().get(random.nextInt(shape.quorums().size()));
       if (random.nextInt(100) < shape.deletePercent()) {
-        note(key, leader.delete(key, query), Optional.empty());
+        recordResult(key, leader.delete(key, query), Optional.empty());
       } else {
         String value = "write " + number + " of seed " + shape.seed();
-        note(key, leader.put(key, value, query), Optional.of(value));
+        recordResult(key, leader.put(key, value, query), Optional.of(value));
       }
     }
   }
 
-  private void note(String key, Written answer, Optional<String> value) {
-    if (answer.status() != 200) {
-      failures.add(answer);
+  private void recordResult(String key, Written response, Optional<String> value) {
+    if (response.status() != 200) {
+      failures.add(response);
       LockSupport.parkNanos(PAUSE_NANOS);
       return;
     }
-    versions.add(answer.version());
-    Optional<Held> left = value.map(written -> new Held(written, answer.epoch(), answer.version()));
+    versions.add(response.version());
+    Optional<Held> result = value.map(written -> new Held(written, response.epoch(), response.version()));
     newest.merge(
         key,
-        new Confirmed(new Revision(answer.epoch(), answer.version()), left),
-        (known, other) -> known.token().compareTo(other.token()) > 0 ? known : other);
+        new Confirmed(new Revision(response.epoch(), response.version()), result),
+        (known, other) -> known.revision().compareTo(other.revision()) > 0 ? known : other);
   }
 
-  /** The versions of all writes answered 200, in the order of their answers. */
+  /** The versions of all confirmed writes, in the order of their responses. */
   List<Long> versions() {
     return List.copyOf(versions);
   }
 
-  /** All writes that were not answered, or not with 200. */
+  /** All writes that got no response, or a status other than 200. */
   List<Written> failures() {
     return List.copyOf(failures);
   }
 
-  /**
-   * What each written key must hold after the load, if no write failed: the newest that was
-   * answered 200.
-   */
+  /** The expected value of each written key, provided that no write failed: that of its newest confirmed write. */
   Map<String, Optional<Held>> newest() {
-    Map<String, Optional<Held>> left = new ConcurrentHashMap<>();
-    newest.forEach((key, confirmed) -> left.put(key, confirmed.left()));
-    return left;
+    Map<String, Optional<Held>> result = new ConcurrentHashMap<>();
+    newest.forEach((key, confirmed) -> result.put(key, confirmed.result()));
+    return result;
   }
 
-  /** Waits until so many more writes have been answered 200. */
+  /** Waits for {@code more} further confirmed writes. */
   void awaitConfirmed(int more) {
     int before = versions.size();
     Eventually.present(
@@ -158,13 +151,13 @@ final class WriteLoad implements AutoCloseable {
         () -> versions.size() >= before + more ? versions : null);
   }
 
-  /** Waits until all have been written. */
+  /** Waits until all clients have finished. */
   void awaitEnd() {
     for (Future<?> client : running) {
       try {
-        client.get(END_LIMIT_SECONDS, TimeUnit.SECONDS);
+        client.get(FINISH_TIMEOUT_SECONDS, TimeUnit.SECONDS);
       } catch (ExecutionException | TimeoutException failed) {
-        throw new AssertionError("a client did not get through", failed);
+        throw new AssertionError("a client failed or timed out", failed);
       } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
         throw new AssertionError("interrupted under load", interrupted);
@@ -172,7 +165,7 @@ final class WriteLoad implements AutoCloseable {
     }
   }
 
-  /** Waits until each client has ended its write. */
+  /** Stops the clients after their current writes. */
   void stop() {
     stopping = true;
     awaitEnd();

@@ -57,7 +57,7 @@ final class WriteQuorumIT {
     Histories.assertHolds(cluster, history);
   }
 
-  /** {@code /v1/writes} names exactly the three, and each of them shows the write. */
+  /** {@code /v1/writes} lists exactly the three running followers, and each of them returns the write. */
   private static void assertHeldByTheThreeRunningFollowers(Cluster cluster, Written write) {
     JsonNode report = report(cluster.leader().client(), write);
     assertThat(report.path("confirmed").asBoolean()).isFalse();
@@ -79,7 +79,7 @@ final class WriteQuorumIT {
     assertThat(cluster.leader().client().get(KEY, "consistency=local")).isEqualTo(written);
   }
 
-  /** Such a write is assigned no version: it is not applied, and the answer says so. */
+  /** A write with an unreachable quorum gets no version, and the response reports it as not applied. */
   private static void assertRefusedOnceTheLeaderKnows(Cluster cluster, Writer writer) {
     NodeClient leader = cluster.leader().client();
     cluster.awaitState(cluster.follower(2), "probing");

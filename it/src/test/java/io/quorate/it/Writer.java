@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A client that writes, and records how each write went even if no answer comes. */
+/** A client that records the outcome of each write in a history, even if no response arrives. */
 final class Writer {
 
-  /** Longer than a write's own time limit: a node that runs answers within it. */
+  /** Longer than the server's write timeout, so a running node always responds in time. */
   private static final Duration LIMIT = Duration.ofSeconds(8);
 
   private final Writable node;
@@ -23,7 +23,7 @@ final class Writer {
   }
 
   /**
-   * @param limit time after which a write counts as not answered
+   * @param limit the timeout of each request
    */
   Writer(Writable node, Duration limit, History history) {
     this.node = node.within(limit);
@@ -43,24 +43,24 @@ final class Writer {
 
   private Written record(String key, @Nullable String value, Supplier<Written> write) {
     long invokedNanos = history.now();
-    Written answer;
+    Written response;
     try {
-      answer = write.get();
-    } catch (UncheckedIOException unanswered) {
-      boolean sent = !(unanswered.getCause() instanceof ConnectException);
-      answer = sent ? Written.unanswered() : Written.unsent();
+      response = write.get();
+    } catch (UncheckedIOException noResponse) {
+      boolean sent = !(noResponse.getCause() instanceof ConnectException);
+      response = sent ? Written.unanswered() : Written.unsent();
     }
-    Outcome outcome = outcome(answer);
-    boolean assigned = answer.version() > 0 && outcome != Outcome.NOT_APPLIED;
-    Revision token = assigned ? new Revision(answer.epoch(), answer.version()) : null;
-    history.write(invokedNanos, node.url(), key, value, outcome, token);
-    return answer;
+    Outcome outcome = outcome(response);
+    boolean assigned = response.version() > 0 && outcome != Outcome.NOT_APPLIED;
+    Revision revision = assigned ? new Revision(response.epoch(), response.version()) : null;
+    history.write(invokedNanos, node.url(), key, value, outcome, revision);
+    return response;
   }
 
-  private static Outcome outcome(Written answer) {
-    if (answer.status() == 200) {
+  private static Outcome outcome(Written response) {
+    if (response.status() == 200) {
       return Outcome.OK;
     }
-    return answer.outcome().equals("not_applied") ? Outcome.NOT_APPLIED : Outcome.UNKNOWN;
+    return response.outcome().equals("not_applied") ? Outcome.NOT_APPLIED : Outcome.UNKNOWN;
   }
 }

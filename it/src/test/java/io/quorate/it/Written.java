@@ -3,14 +3,14 @@ package io.quorate.it;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /**
- * How a write was answered, if it was.
+ * The result of a write: the node's response, or the lack of one.
  *
- * @param status 0 when no answer came: then nothing else is known either
- * @param version 0 where the answer names none
- * @param epoch 0 where the answer names none
+ * @param status 0 if no response arrived, in which case nothing else is known either
+ * @param version 0 if the response has none
+ * @param epoch 0 if the response has none
  * @param acknowledged number of followers that acknowledged it
  * @param outcome outcome of a failed write; empty for a confirmed one
- * @param location where to ask for the state of a failed write; empty if nowhere
+ * @param location the {@code Location} header: a redirect target or the report on a failed write; empty if absent
  */
 record Written(
     int status,
@@ -34,16 +34,16 @@ record Written(
     return UNANSWERED;
   }
 
-  static Written of(Response answer) {
-    JsonNode json = answer.json();
+  static Written of(Response response) {
+    JsonNode json = response.json();
     return new Written(
-        answer.status(),
+        response.status(),
         json.path("epoch").asLong(),
         json.path("version").asLong(),
-        json.path(answer.status() == 200 ? "acks" : "acked").asInt(),
+        json.path(response.status() == 200 ? "acks" : "acked").asInt(),
         json.path("required").asInt(),
         json.path("outcome").asText(),
-        answer.header("Location"));
+        response.header("Location"));
   }
 
   /** {@code epoch.version}. */

@@ -16,12 +16,12 @@ final class HistoryCheckerCrossCheckTest {
   private static final int HISTORIES = 40_000;
 
   /** More histories than this must be accepted, and more than this refused. */
-  private static final int OFTEN = HISTORIES / 8;
+  private static final int MIN_PER_VERDICT = HISTORIES / 8;
 
   private final long seed = Long.getLong("quorate.seed", System.nanoTime());
   private int accepted;
   private int refused;
-  private int passedOver;
+  private int skipped;
 
   @Test
   void checkersAgreeOnSoundAndDamagedHistories() {
@@ -35,10 +35,10 @@ final class HistoryCheckerCrossCheckTest {
       compare(number, sound, history.operations());
     }
     System.out.println(
-        accepted + " accepted, " + refused + " refused, " + passedOver + " passed over");
-    assertThat(accepted).isGreaterThan(OFTEN);
-    assertThat(refused).isGreaterThan(OFTEN);
-    assertThat(passedOver).isLessThan(HISTORIES / 50);
+        accepted + " accepted, " + refused + " refused, " + skipped + " skipped");
+    assertThat(accepted).isGreaterThan(MIN_PER_VERDICT);
+    assertThat(refused).isGreaterThan(MIN_PER_VERDICT);
+    assertThat(skipped).isLessThan(HISTORIES / 50);
   }
 
   /**
@@ -49,12 +49,12 @@ final class HistoryCheckerCrossCheckTest {
     List<Violation> violations = HistoryChecker.violations(history);
     boolean linearizable = VersionedRegister.isLinearizable(history);
     String description =
-        "seed " + seed + ", history " + number + ": " + shown(history) + "\nfound " + violations;
+        "seed " + seed + ", history " + number + ": " + format(history) + "\nfound " + violations;
     if (sound) {
-      assertThat(linearizable).as("as made, %s", description).isTrue();
+      assertThat(linearizable).as("undamaged, %s", description).isTrue();
     }
-    if (violations.isEmpty() && !linearizable && isDoubtful(history)) {
-      passedOver++;
+    if (violations.isEmpty() && !linearizable && isAmbiguous(history)) {
+      skipped++;
       return;
     }
     assertThat(violations.isEmpty()).as(description).isEqualTo(linearizable);
@@ -65,7 +65,7 @@ final class HistoryCheckerCrossCheckTest {
     }
   }
 
-  private static boolean isDoubtful(List<Operation> history) {
+  private static boolean isAmbiguous(List<Operation> history) {
     return history.stream()
         .anyMatch(
             operation ->
@@ -78,10 +78,10 @@ final class HistoryCheckerCrossCheckTest {
     long epoch = Objects.requireNonNull(write.revision()).epoch();
     return history.stream()
         .map(Operation::revision)
-        .anyMatch(token -> token != null && token.epoch() > epoch);
+        .anyMatch(revision -> revision != null && revision.epoch() > epoch);
   }
 
-  private static String shown(List<Operation> history) {
+  private static String format(List<Operation> history) {
     return history.stream()
         .map(Operation::toString)
         .collect(Collectors.joining("\n  ", "\n  ", ""));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class HistoryCheckerTest {
 
   @Test
-  void readDuringAWriteMayShowTheOldOrTheNewValue() {
+  void readDuringAWriteMayReturnTheOldOrTheNewValue() {
     Sample before =
         new Sample().put(0, 1, "old", 1).put(2, 9, "new", 2).confirmedRead(3, 4, "old", 1);
     assertThat(before.violations()).isEmpty();
@@ -51,7 +51,7 @@ final class HistoryCheckerTest {
   }
 
   @Test
-  void unansweredWriteTakesTheVersionAtWhichItIsRead() {
+  void writeWithoutAResponseGetsTheVersionAtWhichItIsRead() {
     Sample seen =
         new Sample()
             .put(0, 1, "first", 1)
@@ -83,7 +83,7 @@ final class HistoryCheckerTest {
   }
 
   @Test
-  void unansweredDeleteExplainsEmptyReads() {
+  void deleteWithoutAResponseExplainsEmptyReads() {
     Sample deleted =
         new Sample()
             .put(0, 1, "first", 1)
@@ -94,7 +94,7 @@ final class HistoryCheckerTest {
   }
 
   @Test
-  void followerMayShowOldVersionsAndStartOverWithANewIncarnation() {
+  void followerMayReturnOldVersionsAndStartOverWithANewIncarnation() {
     Sample local =
         new Sample()
             .put(0, 1, "first", 1)

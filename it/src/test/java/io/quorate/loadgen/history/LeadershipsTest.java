@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.loadgen.history.Operation.Outcome;
 import org.junit.jupiter.api.Test;
 
-/** Histories over several leaderships: correct ones, and ones with planted faults. */
+/** Histories that span several epochs: correct ones, and ones with planted faults. */
 final class LeadershipsTest {
 
   /** Two confirmed writes under one leader; later operations are under the next. */
@@ -59,7 +59,7 @@ final class LeadershipsTest {
   }
 
   @Test
-  void replacedLeaderMayTakeWritesThatNobodyConfirms() {
+  void replacedLeaderMayAcceptWritesThatNobodyConfirms() {
     Sample late =
         confirmedWritesThenNextEpoch()
             .put(4, 5, "third", 3)
@@ -75,13 +75,13 @@ final class LeadershipsTest {
   @Test
   void checkerFindsAWriteConfirmedByAReplacedLeader() {
     for (long readBegins : new long[] {4, 7}) {
-      Sample shown =
+      Sample observed =
           confirmedWritesThenNextEpoch()
               .put(4, 5, "third", 3)
               .epoch(1)
               .unknown(6, "by the old leader", 3)
               .confirmedRead(readBegins, 8, "by the old leader", 3);
-      assertThat(shown.broken()).as("read from %s on", readBegins).containsExactly(LINEARIZABLE);
+      assertThat(observed.broken()).as("read from %s on", readBegins).containsExactly(LINEARIZABLE);
     }
     Sample confirmed =
         confirmedWritesThenNextEpoch()
@@ -154,7 +154,7 @@ final class LeadershipsTest {
   }
 
   @Test
-  void nodeMayShowAnOlderVersionOnlyAfterEnteringANewEpoch() {
+  void nodeMayReturnAnOlderVersionOnlyAfterEnteringANewEpoch() {
     Sample entered =
         confirmedWritesThenNextEpoch()
             .epoch(1)

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.loadgen.history.Operation.Outcome;
 import org.junit.jupiter.api.Test;
 
-/** Plants each kind of broken promise: the checker must find that one, and no other. */
+/** Plants each kind of violation: the checker must find that one, and no other. */
 final class PlantedFaultsTest {
 
   private static Sample twoWrites() {
@@ -58,9 +58,9 @@ final class PlantedFaultsTest {
   void checkerFindsAnEmptyReadBeforeTheDeleteWasSent() {
     Sample early = new Sample().put(0, 1, "first", 1).confirmedRead(2, 3, null, 0).delete(4, 5, 2);
     assertThat(early.broken()).containsExactly(LINEARIZABLE);
-    Sample earlyUnanswered =
+    Sample earlyWithoutResponse =
         new Sample().put(0, 1, "first", 1).confirmedRead(2, 3, null, 0).unknown(4, null, 0);
-    assertThat(earlyUnanswered.broken()).containsExactly(LINEARIZABLE);
+    assertThat(earlyWithoutResponse.broken()).containsExactly(LINEARIZABLE);
   }
 
   @Test

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class RandomHistory {
 
   private static final long TICKS = 60;
-  private static final long LONGEST_TICKS = 30;
+  private static final long MAX_DURATION_TICKS = 30;
 
   /** Length of a tick. Offsets within it let no two operations begin or end at the same time. */
   private static final long NANOS = 100;
@@ -37,10 +37,10 @@ final class RandomHistory {
 
   private final List<Operation> operations = new ArrayList<>();
 
-  /** What damaged reads may show: nothing, and each write's value at its version. */
-  private final List<Shown> showable = new ArrayList<>(List.of(new Shown(null, null)));
+  /** What damaged reads may return: nothing, and each write's value at its version. */
+  private final List<Observed> observable = new ArrayList<>(List.of(new Observed(null, null)));
 
-  private record Shown(@Nullable String value, @Nullable Revision token) {}
+  private record Observed(@Nullable String value, @Nullable Revision revision) {}
 
   RandomHistory(SplittableRandom random) {
     this.random = random;
@@ -52,10 +52,10 @@ final class RandomHistory {
     planned.sort(Comparator.comparingLong(Planned::moment));
     long epoch = 1;
     long version = 0;
-    Shown held = showable.get(0);
+    Observed current = observable.get(0);
     for (Planned next : planned) {
       if (!next.isWrite()) {
-        operations.add(operation(next, held, Outcome.OK));
+        operations.add(operation(next, current, Outcome.OK));
         continue;
       }
       if (random.nextInt(4) == 0) {
@@ -63,22 +63,22 @@ final class RandomHistory {
         version -= random.nextLong(version + 1);
       }
       version += 1 + random.nextInt(2);
-      Revision token = new Revision(epoch, version);
+      Revision revision = new Revision(epoch, version);
       if (next.to() == Operation.NEVER && epoch > 1 && random.nextInt(3) == 0) {
         operations.add(vanished(next, epoch - 1));
         continue;
       }
-      held = new Shown(next.kind() == Kind.PUT ? "value " + token : null, token);
-      if (held.value() != null) {
-        showable.add(held);
+      current = new Observed(next.kind() == Kind.PUT ? "value " + revision : null, revision);
+      if (current.value() != null) {
+        observable.add(current);
       }
-      operations.add(written(next, held));
+      operations.add(written(next, current));
     }
   }
 
   private Planned plan(int number) {
     long from = random.nextLong(TICKS) * NANOS + 2L * number;
-    long to = from + random.nextLong(LONGEST_TICKS) * NANOS + 1;
+    long to = from + random.nextLong(MAX_DURATION_TICKS) * NANOS + 1;
     int drawn = random.nextInt(10);
     Kind kind = drawn < 4 ? Kind.CONFIRMED_READ : drawn < 8 ? Kind.PUT : Kind.DELETE;
     if (kind != Kind.CONFIRMED_READ && random.nextInt(4) == 0) {
@@ -87,24 +87,24 @@ final class RandomHistory {
     return new Planned(from, to, kind, random.nextLong(from, to + 1));
   }
 
-  /** A write that never ends is answered with its version, or not at all. */
-  private Operation written(Planned planned, Shown held) {
+  /** A write that never completes gets either a response with its version or no response. */
+  private Operation written(Planned planned, Observed current) {
     if (planned.to() != Operation.NEVER) {
-      return operation(planned, held, Outcome.OK);
+      return operation(planned, current, Outcome.OK);
     }
-    Revision token = random.nextBoolean() ? held.token() : null;
-    return operation(planned, new Shown(held.value(), token), Outcome.UNKNOWN);
+    Revision revision = random.nextBoolean() ? current.revision() : null;
+    return operation(planned, new Observed(current.value(), revision), Outcome.UNKNOWN);
   }
 
   /** A write accepted by a leader that has been replaced, and lost with its epoch. */
   private Operation vanished(Planned planned, long epoch) {
-    Revision token = new Revision(epoch, VANISHED + lost++);
-    String value = planned.kind() == Kind.PUT ? "lost " + token : null;
-    return operation(planned, new Shown(value, token), Outcome.UNKNOWN);
+    Revision revision = new Revision(epoch, VANISHED + lost++);
+    String value = planned.kind() == Kind.PUT ? "lost " + revision : null;
+    return operation(planned, new Observed(value, revision), Outcome.UNKNOWN);
   }
 
-  private static Operation operation(Planned planned, Shown shown, Outcome outcome) {
-    boolean shownNothing = planned.kind() == Kind.CONFIRMED_READ && shown.value() == null;
+  private static Operation operation(Planned planned, Observed observed, Outcome outcome) {
+    boolean readNothing = planned.kind() == Kind.CONFIRMED_READ && observed.value() == null;
     return new Operation(
         planned.from(),
         planned.to(),
@@ -112,8 +112,8 @@ final class RandomHistory {
         "a",
         Sample.KEY,
         planned.kind(),
-        shown.value(),
-        shownNothing ? null : shown.token(),
+        observed.value(),
+        readNothing ? null : observed.revision(),
         outcome);
   }
 
@@ -124,17 +124,17 @@ final class RandomHistory {
     if (random.nextBoolean()) {
       operations.set(number, moved(operation));
     } else if (!operation.isWrite()) {
-      Shown shown = showable.get(random.nextInt(showable.size()));
-      operations.set(number, showing(operation, shown));
+      Observed observed = observable.get(random.nextInt(observable.size()));
+      operations.set(number, withObserved(operation, observed));
     } else if (operation.revision() != null) {
       long version = 1L + random.nextInt(2 * operations.size());
       Revision other = new Revision(1 + random.nextInt(3), version);
-      operations.set(number, showing(operation, new Shown(operation.value(), other)));
+      operations.set(number, withObserved(operation, new Observed(operation.value(), other)));
     }
   }
 
   private Operation moved(Operation operation) {
-    long nanos = (random.nextLong(2 * LONGEST_TICKS) - LONGEST_TICKS) * NANOS;
+    long nanos = (random.nextLong(2 * MAX_DURATION_TICKS) - MAX_DURATION_TICKS) * NANOS;
     return new Operation(
         operation.invokedNanos() + nanos,
         operation.completedNanos() == Operation.NEVER
@@ -149,7 +149,7 @@ final class RandomHistory {
         operation.outcome());
   }
 
-  private static Operation showing(Operation operation, Shown shown) {
+  private static Operation withObserved(Operation operation, Observed observed) {
     return new Operation(
         operation.invokedNanos(),
         operation.completedNanos(),
@@ -157,8 +157,8 @@ final class RandomHistory {
         operation.incarnation(),
         operation.key(),
         operation.kind(),
-        shown.value(),
-        shown.token(),
+        observed.value(),
+        observed.revision(),
         operation.outcome());
   }
 

@@ -10,20 +10,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A history written by hand, of one key unless another is named. Operations begin and end at given
- * times.
- */
+/** Builds a history with explicit invocation and completion times. Operations use one key unless another is given. */
 final class Sample {
 
   static final String KEY = "key";
 
   private final List<Operation> operations = new ArrayList<>();
 
-  /** The epoch of the versions named next. */
+  /** The epoch of the operations that are added next. */
   private long epoch = 1;
 
-  /** Versions named from here on are of this epoch. */
+  /** Sets the epoch of the operations that are added next. */
   Sample epoch(long next) {
     epoch = next;
     return this;
@@ -41,7 +38,7 @@ final class Sample {
    * A write that may take effect at any time, or never.
    *
    * @param value null for a delete
-   * @param version 0 if no answer named it
+   * @param version 0 if no response reported one
    */
   Sample unknown(long from, @Nullable String value, long version) {
     return write(from, Operation.NEVER, KEY, value, version, Outcome.UNKNOWN);
@@ -57,7 +54,7 @@ final class Sample {
     return add(from, to, "leader", "a", key, kind, value, version, outcome);
   }
 
-  /** Shows a value at its version; null and 0 for nothing. */
+  /** A read that returns a value at its version; null and 0 if the key is absent. */
   Sample confirmedRead(long from, long to, @Nullable String value, long version) {
     return add(from, to, "leader", "a", KEY, Kind.CONFIRMED_READ, value, version, Outcome.OK);
   }
@@ -81,8 +78,8 @@ final class Sample {
       @Nullable String value,
       long version,
       Outcome outcome) {
-    Revision token = version == 0 ? null : new Revision(epoch, version);
-    operations.add(new Operation(from, to, node, incarnation, key, kind, value, token, outcome));
+    Revision revision = version == 0 ? null : new Revision(epoch, version);
+    operations.add(new Operation(from, to, node, incarnation, key, kind, value, revision, outcome));
     return this;
   }
 
@@ -90,7 +87,7 @@ final class Sample {
     return HistoryChecker.violations(operations);
   }
 
-  /** Which promises are broken. */
+  /** The guarantees that the history violates. */
   Set<Promise> broken() {
     return violations().stream()
         .map(Violation::promise)

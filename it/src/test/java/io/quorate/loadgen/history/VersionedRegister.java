@@ -17,32 +17,31 @@ import org.opensearch.cluster.coordination.LinearizabilityChecker.History;
 import org.opensearch.cluster.coordination.LinearizabilityChecker.SequentialSpec;
 
 /**
- * One key as a register whose versions only grow, for a checker that tries all orders. A write that
- * was not answered takes effect with a version above all before it, which the first read of it
+ * One key as a register whose versions only grow, for a checker that tries all orders. A write without a response takes effect with a version above all before it, which the first read of it
  * reveals. A write of an epoch that has since been replaced may have no effect.
  */
 final class VersionedRegister implements SequentialSpec {
 
   /**
-   * @param token of the last write, or of the one before it if its version is not known yet
+   * @param revision of the last write, or of the one before it if its version is not known yet
    * @param highest version that took effect in each epoch
    */
   private record State(
-      Revision token, boolean known, @Nullable String value, Map<Long, Long> highest) {
+      Revision revision, boolean known, @Nullable String value, Map<Long, Long> highest) {
 
-    State at(Revision next, @Nullable String shown) {
+    State at(Revision next, @Nullable String newValue) {
       Map<Long, Long> reached = new HashMap<>(highest);
       reached.put(next.epoch(), next.version());
-      return new State(next, true, shown, reached);
+      return new State(next, true, newValue, reached);
     }
 
-    State unknown(@Nullable String shown) {
-      return new State(token, false, shown, highest);
+    State unknown(@Nullable String newValue) {
+      return new State(revision, false, newValue, highest);
     }
 
     /** Whether the epoch of this version was replaced before it got that far. */
-    boolean hasLeft(Revision other) {
-      return other.epoch() < token.epoch()
+    boolean wasAbandoned(Revision other) {
+      return other.epoch() < revision.epoch()
           && highest.getOrDefault(other.epoch(), 0L) < other.version();
     }
   }
@@ -73,7 +72,7 @@ final class VersionedRegister implements SequentialSpec {
       }
     }
     return new LinearizabilityChecker()
-        .isLinearizable(new VersionedRegister(), history, unanswered -> unanswered);
+        .isLinearizable(new VersionedRegister(), history, noResponse -> noResponse);
   }
 
   private static boolean twoWritesHaveOneVersion(List<Operation> operations) {
@@ -92,30 +91,30 @@ final class VersionedRegister implements SequentialSpec {
   public Optional<Object> nextState(Object currentState, Object input, Object output) {
     State state = (State) currentState;
     Operation operation = (Operation) input;
-    Revision token = operation.revision();
+    Revision revision = operation.revision();
     if (operation.kind() == Kind.CONFIRMED_READ) {
-      return read(state, operation.value(), token);
+      return read(state, operation.value(), revision);
     }
-    if (token == null) {
+    if (revision == null) {
       return Optional.of(state.unknown(operation.value()));
     }
-    if (token.compareTo(state.token()) > 0) {
-      return Optional.of(state.at(token, operation.value()));
+    if (revision.compareTo(state.revision()) > 0) {
+      return Optional.of(state.at(revision, operation.value()));
     }
-    boolean vanished = operation.outcome() == Outcome.UNKNOWN && state.hasLeft(token);
+    boolean vanished = operation.outcome() == Outcome.UNKNOWN && state.wasAbandoned(revision);
     return vanished ? Optional.of(state) : Optional.empty();
   }
 
-  private static Optional<Object> read(State state, @Nullable String value, @Nullable Revision token) {
+  private static Optional<Object> read(State state, @Nullable String value, @Nullable Revision revision) {
     if (!Objects.equals(value, state.value())) {
       return Optional.empty();
     }
-    if (token == null) {
+    if (revision == null) {
       return Optional.of(state);
     }
-    int above = token.compareTo(state.token());
+    int above = revision.compareTo(state.revision());
     return (state.known() ? above == 0 : above > 0)
-        ? Optional.of(state.at(token, value))
+        ? Optional.of(state.at(revision, value))
         : Optional.empty();
   }
 }
