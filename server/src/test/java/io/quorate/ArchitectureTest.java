@@ -41,11 +41,11 @@ final class ArchitectureTest {
           .or(resideInAnyPackage("java.time.."))
           .or(
               DescribedPredicate.describe(
-                  "chance",
+                  "randomness",
                   type ->
                       type.isAssignableTo(java.util.random.RandomGenerator.class)
                           || type.isEquivalentTo(java.util.UUID.class)))
-          .as("threads, clocks, I/O or chance");
+          .as("threads, clocks, I/O or randomness");
 
   private static final ArchRule CORE_IS_PLAIN_JAVA =
       classes()
@@ -62,10 +62,10 @@ final class ArchitectureTest {
           .should()
           .dependOnClassesThat(OUTSIDE_WORLD);
 
-  private static final int MOST_CLASSES = 26;
+  private static final int MAX_CLASSES = 26;
 
   /** The packages of each layer, from the top down. */
-  private static final List<List<String>> ROOMS =
+  private static final List<List<String>> LAYERS =
       List.of(
           List.of(
               "io.quorate.core", "io.quorate.core.membership", "io.quorate.core.role", "io.quorate.core.election", "io.quorate.core.follower", "io.quorate.core.leader",
@@ -150,17 +150,17 @@ final class ArchitectureTest {
 
   @Test
   void eachPackageOfALayerDependsOnlyOnThoseBelowIt() {
-    for (List<String> rooms : ROOMS) {
-      for (int i = 1; i < rooms.size(); i++) {
-        assertIndependentOf(rooms.get(i), rooms.subList(0, i).toArray(String[]::new));
+    for (List<String> packages : LAYERS) {
+      for (int i = 1; i < packages.size(); i++) {
+        assertIndependentOf(packages.get(i), packages.subList(0, i).toArray(String[]::new));
       }
     }
   }
 
   @Test
-  void everyPackageHasItsPlace() {
+  void everyPackageBelongsToALayer() {
     assertThat(SERVER.stream().map(JavaClass::getPackageName).distinct())
-        .containsExactlyInAnyOrderElementsOf(ROOMS.stream().flatMap(List::stream).toList());
+        .containsExactlyInAnyOrderElementsOf(LAYERS.stream().flatMap(List::stream).toList());
   }
 
   @Test
@@ -172,7 +172,7 @@ final class ArchitectureTest {
     assertThat(files).containsKey("io.quorate.core");
     files.remove("io.quorate.log");
     assertThat(files)
-        .allSatisfy((name, count) -> assertThat(count).as(name).isLessThanOrEqualTo(MOST_CLASSES));
+        .allSatisfy((name, count) -> assertThat(count).as(name).isLessThanOrEqualTo(MAX_CLASSES));
   }
 
   private static void assertIndependentOf(String layer, String... others) {
@@ -204,25 +204,25 @@ final class ArchitectureTest {
   @Test
   void rulesDetectViolations() {
     assertThat(SERVER.containPackage("io.quorate.core")).isTrue();
-    JavaClasses breach = new ClassFileImporter().importClasses(Breach.class);
+    JavaClasses violation = new ClassFileImporter().importClasses(Violation.class);
     assertThat(OUTSIDE_WORLD.test(new ClassFileImporter().importClass(Thread.class))).isTrue();
-    assertThatThrownBy(() -> noClasses().should().dependOnClassesThat(OUTSIDE_WORLD).check(breach))
+    assertThatThrownBy(() -> noClasses().should().dependOnClassesThat(OUTSIDE_WORLD).check(violation))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("java.util.concurrent.ExecutorService")
         .hasMessageContaining("java.util.Random")
         .hasMessageNotContainingAny("ConcurrentHashMap");
     assertThatThrownBy(
-            () -> noClasses().should().callMethod(System.class, "nanoTime").check(breach))
+            () -> noClasses().should().callMethod(System.class, "nanoTime").check(violation))
         .isInstanceOf(AssertionError.class);
   }
 
   /** Breaks the rules for classes of the core. */
   @SuppressWarnings("UnusedMethod") // read, not run
-  private static final class Breach {
+  private static final class Violation {
     private final ConcurrentHashMap<String, String> allowed = new ConcurrentHashMap<>();
 
-    void breach(java.util.concurrent.ExecutorService threads, java.util.Random chance) {
-      allowed.put("now", Long.toString(System.nanoTime() + chance.nextInt() + threads.hashCode()));
+    void violate(java.util.concurrent.ExecutorService threads, java.util.Random random) {
+      allowed.put("now", Long.toString(System.nanoTime() + random.nextInt() + threads.hashCode()));
     }
   }
 

@@ -10,23 +10,23 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clients that a node knows.
+ * The client accounts of a node, from AUTH_FILE.
  *
  * <pre>
- *  # name   hash of the token   role    keys that begin with this, percent-encoded as in a URL
+ *  # name   hash of the token   role    key prefix, percent-encoded as in a URL
  *  shop     sha256:9f86d08...   write   shop/
  *  grafana  sha256:60303ae...   metrics
  * </pre>
  */
 public final class Accounts {
 
-  private static final String TAKES =
-      "; takes a name, the hash of a token, a role and perhaps the beginning of keys, as ./quorate"
+  private static final String EXPECTED_FORMAT =
+      "; takes a name, the hash of a token, a role and an optional key prefix, as ./quorate"
           + " token prints them";
 
   private final Map<Hash, Login> logins = new HashMap<>();
 
-  /** Reads the file of AUTH_FILE. */
+  /** Parses the content of AUTH_FILE. */
   static Accounts read(String text) throws UnusableFileException {
     Accounts accounts = new Accounts();
     int number = 0;
@@ -34,58 +34,58 @@ public final class Accounts {
       number++;
       String stripped = line.strip();
       if (!stripped.isEmpty() && !stripped.startsWith("#")) {
-        String wrong = accounts.add(stripped.split("\\s+"));
-        if (wrong != null) {
-          throw new UnusableFileException("AUTH_FILE: line " + number + ": " + wrong + TAKES);
+        String error = accounts.add(stripped.split("\\s+"));
+        if (error != null) {
+          throw new UnusableFileException("AUTH_FILE: line " + number + ": " + error + EXPECTED_FORMAT);
         }
       }
     }
     return accounts;
   }
 
-  /** Refuses a line that a node would not take. */
+  /** Throws if a node would reject this line. */
   public static void check(String line) throws UnusableFileException {
-    String wrong = new Accounts().add(line.split("\\s+"));
-    if (wrong != null) {
-      throw new UnusableFileException(wrong);
+    String error = new Accounts().add(line.split("\\s+"));
+    if (error != null) {
+      throw new UnusableFileException(error);
     }
   }
 
   /**
-   * Returns what is wrong; null if nothing is. Tells no token that stands where its hash should.
+   * Adds an account, and returns the error or null. The error never quotes the second field, which may be a token pasted instead of its hash.
    */
-  private @Nullable String add(String[] words) {
-    if (words.length < 3 || words.length > 4) {
-      return "it has " + words.length + " words";
+  private @Nullable String add(String[] fields) {
+    if (fields.length < 3 || fields.length > 4) {
+      return "the line has " + fields.length + " fields";
     }
-    String name = words[0];
-    Optional<Hash> hash = Secrets.parse(words[1]);
-    Optional<Role> role = Role.parse(words[2]);
+    String name = fields[0];
+    Optional<Hash> hash = Secrets.parse(fields[1]);
+    Optional<Role> role = Role.parse(fields[2]);
     if (!name.matches("[!-~&&[^:#]][!-~&&[^:]]{0,63}")) {
-      return "the name is not 1 to 64 visible ASCII characters, without a colon or a # before them";
+      return "the name must be 1 to 64 visible ASCII characters, without a colon or a leading #";
     }
     if (hash.isEmpty()) {
-      return "the second word is no hash of a token, which is sha256: and 64 hexadecimal digits";
+      return "the second field is not a token hash, which is sha256: followed by 64 hexadecimal digits";
     }
     if (role.isEmpty()) {
-      return "got the role " + words[2] + ", takes metrics, read, write or admin";
+      return "got the role " + fields[2] + ", takes metrics, read, write or admin";
     }
-    String prefix = words.length == 4 ? decoded(words[3]) : "";
+    String prefix = fields.length == 4 ? decoded(fields[3]) : "";
     if (prefix == null) {
-      return "the beginning of the keys is not percent-encoded";
+      return "the key prefix is not percent-encoded";
     }
     boolean usesKeys = role.get() == Role.READ || role.get() == Role.WRITE;
     if (!prefix.isEmpty() && !usesKeys) {
-      return role.get().word() + " cannot be bound to some of the keys";
+      return role.get().word() + " cannot be restricted to a key prefix";
     }
-    Login login = new Login(name, role.get(), false, Key.of(prefix), words[1]);
+    Login login = new Login(name, role.get(), false, Key.of(prefix), fields[1]);
     return logins.putIfAbsent(hash.get(), login) == null ? null : "an earlier line has this hash";
   }
 
   private static @Nullable String decoded(String prefix) {
     try {
       return QueryStringDecoder.decodeComponent(prefix.replace("+", "%2B"), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException halfEncoded) {
+    } catch (IllegalArgumentException malformed) {
       return null;
     }
   }

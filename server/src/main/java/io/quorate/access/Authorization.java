@@ -7,14 +7,14 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of the field Authorization.
+ * A parsed Authorization header.
  *
  * <pre>
  *  Bearer token                         RFC 6750
  *  Basic  Base64 of name ":" token      RFC 7617, from browsers and curl's -u
  * </pre>
  *
- * @param name null if it has none
+ * @param name the user name of Basic authentication; null for Bearer
  * @param hash of the token
  */
 record Authorization(@Nullable String name, Hash hash) {
@@ -22,13 +22,13 @@ record Authorization(@Nullable String name, Hash hash) {
   private static final byte[] BEARER = "bearer ".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] BASIC = "basic ".getBytes(StandardCharsets.US_ASCII);
 
-  /** Null if the value is neither. */
+  /** Parses a header value. Returns null unless it is well-formed Bearer or Basic. */
   static @Nullable Authorization of(byte[] value, int from, int to) {
-    if (begins(value, from, to, BEARER)) {
+    if (startsWith(value, from, to, BEARER)) {
       int start = skipSpaces(value, from + BEARER.length, to);
       return new Authorization(null, Secrets.hash(value, start, to));
     }
-    if (!begins(value, from, to, BASIC)) {
+    if (!startsWith(value, from, to, BASIC)) {
       return null;
     }
     int start = skipSpaces(value, from + BASIC.length, to);
@@ -56,7 +56,7 @@ record Authorization(@Nullable String name, Hash hash) {
     return at;
   }
 
-  private static boolean begins(byte[] value, int from, int to, byte[] lowerCase) {
+  private static boolean startsWith(byte[] value, int from, int to, byte[] lowerCase) {
     if (to - from < lowerCase.length) {
       return false;
     }
@@ -69,7 +69,7 @@ record Authorization(@Nullable String name, Hash hash) {
     return true;
   }
 
-  /** Whether it may be the token of the account with this name. */
+  /** Whether the user name, if there is one, matches this account. */
   boolean isOf(String account) {
     return name == null || name.isEmpty() || name.equals(account);
   }

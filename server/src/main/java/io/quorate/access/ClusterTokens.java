@@ -6,10 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The tokens by which nodes know each other. A node shows the first, and takes each. While a
- * cluster gets its first token, a line with the word {@code optional} lets nodes in that show none.
+ * The tokens that authenticate nodes to each other. A node sends the first and accepts all. For rolling out a cluster's first token, a line {@code optional} also admits nodes that send none.
  *
- * @param shown value of the field Authorization that a node sends; empty if there is none
+ * @param shown the Authorization header that a node sends; empty if there is none
  */
 record ClusterTokens(String shown, List<Hash> taken, boolean optional) {
 
@@ -26,7 +25,7 @@ record ClusterTokens(String shown, List<Hash> taken, boolean optional) {
       } else if (!line.isEmpty() && !line.startsWith("#")) {
         if (!line.matches("[a-zA-Z0-9._~+/=-]{16,256}")) {
           throw new UnusableFileException(
-              "CLUSTER_TOKEN: got something else than a token; takes 16 to 256 letters, digits and"
+              "CLUSTER_TOKEN: got something other than a token; takes 16 to 256 letters, digits and"
                   + " ._~+/=- in each line, as ./quorate token prints them");
         }
         tokens.add(line);

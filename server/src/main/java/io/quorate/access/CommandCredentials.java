@@ -11,14 +11,14 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a command shows to a node, and which certificates of nodes it trusts.
+ * The credentials that a command presents to a node, and the CAs that it trusts.
  *
  * @param sockets for https
- * @param authorization value of the field of that name; empty if there is none
+ * @param authorization the Authorization header; empty if there is none
  */
 public record CommandCredentials(SSLSocketFactory sockets, String authorization) {
 
-  /** Says the same as the flag of a command that is not given. Each may be missing. */
+  /** This variable and the following ones are optional fallbacks for the corresponding flags. */
   private static final String CA = "QUORATE_CA";
 
   private static final String CERTIFICATE = "QUORATE_CERT";
@@ -85,7 +85,7 @@ public record CommandCredentials(SSLSocketFactory sockets, String authorization)
             : file.isEmpty() ? "" : FileText.read("--token-file", file.get()).strip();
     if (!token.matches("[!-~]*")) {
       throw new UnusableFileException(
-          "--token-file: got something else than a token; takes one line of visible ASCII"
+          "--token-file: got something other than a token; takes one line of visible ASCII"
               + " characters");
     }
     return token.isEmpty() ? "" : "Bearer " + token;

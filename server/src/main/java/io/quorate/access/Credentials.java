@@ -26,27 +26,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node shows to others, and by what it knows who asks: certificates, the cluster's token,
- * the tokens of clients. All are read again when their files change. Any thread may call.
+ * The credentials that a node presents and accepts: certificates, cluster tokens and client tokens. All are reloaded when their files change. Thread-safe.
  */
 public final class Credentials {
 
-  /** Whether a node's port takes TLS. */
+  /** Whether a node's port uses TLS. */
   public enum Tls {
     OFF,
-    /** Plain HTTP, too, while a cluster changes from one to the other. */
+    /** Accepts both TLS and plain HTTP, for migrating a cluster. */
     OPTIONAL,
     REQUIRED
   }
 
   /**
-   * Where a node's credentials are.
+   * The sources of a node's credentials.
    *
    * @param certificate file; null without TLS
    * @param key file; null without TLS
    * @param authority file with the issuers of the nodes' certificates; null if other nodes need no
    *     certificate
-   * @param clusterToken the text of such a file; empty if there is none
+   * @param clusterToken a cluster token given directly; empty if there is none
    * @param clusterTokens file with tokens of the nodes; null if there is none
    * @param accounts file with tokens of clients; null if clients need none
    */
@@ -59,17 +58,17 @@ public final class Credentials {
       @Nullable Path clusterTokens,
       @Nullable Path accounts) {
 
-    /** For a node that knows nobody, and lets everybody do everything. */
+    /** The settings of an unauthenticated node without TLS. */
     public static final Settings NONE = new Settings(Tls.OFF, null, null, null, "", null, null);
   }
 
   /**
-   * What an operator wants to know.
+   * The security state, as reported to operators.
    *
    * @param nodesAreKnown whether other nodes need a certificate or a token
    * @param clientsAreKnown whether clients need a token
-   * @param expires when the certificate does; null without one
-   * @param problems why changed files are not in force, by the variables that name them
+   * @param expires when the certificate expires; null without one
+   * @param problems why changed files could not be loaded, keyed by the variables that name the files
    */
   public record Standing(
       Tls tls,
@@ -86,33 +85,33 @@ public final class Credentials {
     }
   }
 
-  /** Something that lasts as long as the login of who began it. */
-  private record Lasting(Login login, Runnable end) {}
+  /** A long-running request that must be aborted when its login is revoked. */
+  private record RevocationListener(Login login, Runnable onRevoked) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(Credentials.class);
 
-  private static final long LOOK_MILLIS = 1_000;
+  private static final long POLL_INTERVAL_MILLIS = 1_000;
 
-  /** Everybody may do everything, without encryption. */
-  public static final Credentials OPEN = open();
+  /** No authentication and no TLS. */
+  public static final Credentials OPEN = unsecured();
 
   private final Settings settings;
   private final @Nullable WatchedFiles<TlsContexts> tls;
   private final @Nullable WatchedFiles<ClusterTokens> clusterFile;
-  private final ClusterTokens clusterText;
+  private final ClusterTokens inlineClusterTokens;
   private final @Nullable WatchedFiles<Accounts> accounts;
-  private final Set<Lasting> lasting = ConcurrentHashMap.newKeySet();
+  private final Set<RevocationListener> revocationListeners = ConcurrentHashMap.newKeySet();
 
-  /** Who shows nothing. */
-  private volatile Login stranger;
+  /** The login of a caller without credentials. */
+  private volatile Login anonymous;
 
-  /** Grows whenever other tokens are in force. */
+  /** Incremented whenever the tokens change. */
   private final AtomicInteger generation = new AtomicInteger();
 
   private Credentials(Settings settings) throws UnusableFileException {
     this.settings = settings;
     this.tls = tls(settings);
-    this.clusterText =
+    this.inlineClusterTokens =
         settings.clusterToken().isEmpty()
             ? ClusterTokens.NONE
             : ClusterTokens.read(settings.clusterToken());
@@ -128,10 +127,10 @@ public final class Credentials {
             ? null
             : new WatchedFiles<>(
                 Map.of("AUTH_FILE", clients), texts -> Accounts.read(texts.get(0)));
-    this.stranger = newStranger();
+    this.anonymous = newAnonymous();
   }
 
-  private static Credentials open() {
+  private static Credentials unsecured() {
     try {
       return new Credentials(Settings.NONE);
     } catch (UnusableFileException noFile) {
@@ -139,16 +138,16 @@ public final class Credentials {
     }
   }
 
-  /** Reads all files, and goes on looking whether they change. */
+  /** Loads all files, and starts polling them for changes. */
   public static Credentials read(Settings settings) throws UnusableFileException {
     if (settings.equals(Settings.NONE)) {
       return OPEN;
     }
     Credentials credentials = new Credentials(settings);
-    ScheduledExecutorService looking =
+    ScheduledExecutorService poller =
         Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("credentials", true));
-    looking.scheduleWithFixedDelay(
-        credentials::lookAgain, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    poller.scheduleWithFixedDelay(
+        credentials::pollSafely, POLL_INTERVAL_MILLIS, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     return credentials;
   }
 
@@ -179,53 +178,53 @@ public final class Credentials {
             : KeyPair.certificates("TLS_CA", texts.get(texts.size() - 1)));
   }
 
-  /** The executor would never call it again after an exception. */
-  private void lookAgain() {
+  /** Catches exceptions, which would otherwise cancel the periodic task. */
+  private void pollSafely() {
     try {
-      look();
-    } catch (RuntimeException defect) {
-      LOG.error("changed certificates or tokens cannot be read", defect);
+      poll();
+    } catch (RuntimeException bug) {
+      LOG.error("cannot reload certificates or tokens", bug);
     }
   }
 
-  private void look() {
+  private void poll() {
     if (tls != null) {
       tls.look();
     }
     boolean changed = clusterFile != null && clusterFile.look();
     changed |= accounts != null && accounts.look();
     if (changed) {
-      stranger = newStranger();
+      anonymous = newAnonymous();
       generation.incrementAndGet();
-      lasting.stream().filter(one -> !isInForce(one.login())).forEach(one -> one.end().run());
+      revocationListeners.stream().filter(listener -> !isValid(listener.login())).forEach(listener -> listener.onRevoked().run());
     }
   }
 
-  private Login newStranger() {
+  private Login newAnonymous() {
     boolean byToken = !clusterTokens().shown().isEmpty();
     boolean optional = byToken ? clusterTokens().optional() : settings.tls() == Tls.OPTIONAL;
-    return Login.stranger(accounts != null, knowsNodes() && !optional);
+    return Login.stranger(accounts != null, authenticatesNodes() && !optional);
   }
 
-  private boolean isInForce(Login login) {
+  private boolean isValid(Login login) {
     return login.node() || accounts == null || accounts.present().has(login);
   }
 
   private ClusterTokens clusterTokens() {
-    return clusterFile == null ? clusterText : clusterFile.present();
+    return clusterFile == null ? inlineClusterTokens : clusterFile.present();
   }
 
-  private boolean knowsNodes() {
+  private boolean authenticatesNodes() {
     boolean byCertificate = settings.tls() != Tls.OFF && settings.authority() != null;
     return byCertificate || !clusterTokens().shown().isEmpty();
   }
 
-  /** What makes TLS here: BoringSSL or Java. */
+  /** The name of the TLS provider: BoringSSL or Java. */
   public static String madeBy() {
     return TlsContexts.provider() == SslProvider.JDK ? "Java" : "BoringSSL";
   }
 
-  /** Whether everybody may do everything, without encryption. */
+  /** Whether neither authentication nor TLS is configured. */
   public boolean areNone() {
     return settings.equals(Settings.NONE);
   }
@@ -234,74 +233,73 @@ public final class Credentials {
     return settings.tls();
   }
 
-  /** Grows whenever logins found before may no longer hold. */
+  /** Increases whenever cached logins may have become invalid. */
   public int generation() {
     return generation.get();
   }
 
-  /** Who shows neither a token nor a certificate. */
+  /** The login of a caller that presents neither a token nor a certificate. */
   public Login stranger() {
-    return stranger;
+    return anonymous;
   }
 
   /**
-   * Who sends this value of the field Authorization.
+   * Authenticates the value of an Authorization header.
    *
    * @param value bytes from {@code from} to {@code to}
    */
   public Login login(byte[] value, int from, int to) {
-    Authorization shown = Authorization.of(value, from, to);
-    Login found = shown == null ? null : find(shown);
-    return found != null ? found : accounts == null ? stranger : Login.UNKNOWN;
+    Authorization presented = Authorization.of(value, from, to);
+    Login found = presented == null ? null : find(presented);
+    return found != null ? found : accounts == null ? anonymous : Login.UNKNOWN;
   }
 
-  private @Nullable Login find(Authorization shown) {
-    Hash hash = shown.hash();
+  private @Nullable Login find(Authorization presented) {
+    Hash hash = presented.hash();
     if (clusterTokens().taken().contains(hash)) {
       return Login.NODE;
     }
     Login client = accounts == null ? null : accounts.present().find(hash);
-    return client != null && shown.isOf(client.name()) ? client : null;
+    return client != null && presented.isOf(client.name()) ? client : null;
   }
 
   /**
-   * Calls {@code end} if this login is taken back, unless the returned action is run before. On any
-   * thread.
+   * Runs {@code onRevoked}, on any thread, if this login is revoked. The returned action unregisters the callback.
    */
-  public Runnable whileInForce(Login login, Runnable end) {
-    Lasting one = new Lasting(login, end);
-    lasting.add(one);
-    if (!isInForce(login)) { // since the request came
-      end.run();
+  public Runnable whileInForce(Login login, Runnable onRevoked) {
+    RevocationListener listener = new RevocationListener(login, onRevoked);
+    revocationListeners.add(listener);
+    if (!isValid(login)) { // revoked since the request arrived
+      onRevoked.run();
     }
-    return () -> lasting.remove(one);
+    return () -> revocationListeners.remove(listener);
   }
 
-  /** What this node sends to others as Authorization; empty if it sends none. */
+  /** The Authorization header that this node sends to other nodes; empty if there is none. */
   public String authorization() {
     return clusterTokens().shown();
   }
 
-  /** Whether this node encrypts all its connections to others, whatever their URLs say. */
+  /** Whether this node encrypts all its connections to others, regardless of their URL schemes. */
   public boolean alwaysEncrypts() {
     return settings.tls() == Tls.REQUIRED;
   }
 
-  /** Whether this node tries to encrypt connections to nodes whose URLs do not say so. */
+  /** Whether this node tries to encrypt connections to nodes that have http URLs. */
   public boolean triesToEncrypt() {
     return alwaysEncrypts() || (settings.tls() == Tls.OPTIONAL && settings.authority() != null);
   }
 
-  /** Decrypts and encrypts a connection that was accepted. */
+  /** Creates the TLS handler for an accepted connection. */
   public SslHandler server(ByteBufAllocator allocator) {
     SslContext context = Objects.requireNonNull(tls).present().server();
     return Objects.requireNonNull(context).newHandler(allocator);
   }
 
   /**
-   * Encrypts a connection to another node, whose certificate must have this name.
+   * Creates the TLS handler for a connection to another node, whose certificate must match the host.
    *
-   * @param host a name or an address, an IPv6 address perhaps in brackets
+   * @param host a name or an address, with or without brackets for IPv6
    * @param timeoutNanos for the handshake
    */
   public SslHandler client(ByteBufAllocator allocator, String host, int port, long timeoutNanos) {
@@ -336,7 +334,7 @@ public final class Credentials {
         .forEach(files -> problems.put(files.names(), Optional.ofNullable(files.problem())));
     return new Standing(
         settings.tls(),
-        !stranger.node(),
+        !anonymous.node(),
         accounts != null,
         tls == null ? null : tls.present().expires(),
         problems);

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 /** Reads small text files in the encodings in which editors save them. */
 final class FileText {
 
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
   private static final char BYTE_ORDER_MARK = '\ufeff';
 
   private FileText() {}
@@ -19,13 +19,13 @@ final class FileText {
   /**
    * The text without a byte order mark.
    *
-   * @param variable that names the file
+   * @param variable the variable or flag that names the file, for error messages
    */
   static String read(String variable, Path file) throws UnusableFileException {
     try {
-      if (Files.size(file) > MOST_BYTES) {
+      if (Files.size(file) > MAX_BYTES) {
         throw new UnusableFileException(
-            variable + ": " + file + " has more than " + MOST_BYTES + " bytes, which is the limit");
+            variable + ": " + file + " has more than " + MAX_BYTES + " bytes, which is the limit");
       }
       byte[] bytes = Files.readAllBytes(file);
       String text = new String(bytes, encoding(bytes));
@@ -40,7 +40,7 @@ final class FileText {
     }
   }
 
-  /** Keys, certificates and tokens are ASCII; two bytes tell whether they are in UTF-16. */
+  /** Keys, certificates and tokens are ASCII; the first two bytes therefore reveal UTF-16. */
   private static Charset encoding(byte[] bytes) {
     if (bytes.length >= 2 && (bytes[0] == (byte) 0xfe || bytes[0] == 0)) {
       return StandardCharsets.UTF_16BE;

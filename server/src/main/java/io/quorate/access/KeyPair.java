@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * A certificate, its issuers and its private key.
  *
- * @param chain the certificate first
+ * @param chain the leaf certificate, followed by its issuers
  */
 record KeyPair(List<X509Certificate> chain, PrivateKey key) {
 
@@ -20,9 +20,9 @@ record KeyPair(List<X509Certificate> chain, PrivateKey key) {
   }
 
   /**
-   * Reads both, and refuses a certificate that is out of date or belongs to another key.
+   * Parses a certificate chain and a key. Rejects a certificate that is outside its validity period or does not match the key.
    *
-   * @param certificateName what names the file, in messages
+   * @param certificateName the variable or flag that names the file, for error messages
    */
   static KeyPair read(
       String certificateName, String certificateText, String keyName, String keyText)
@@ -34,22 +34,22 @@ record KeyPair(List<X509Certificate> chain, PrivateKey key) {
     } catch (GeneralSecurityException unusable) {
       throw new UnusableFileException(keyName + ": the file " + unusable.getMessage());
     }
-    X509Certificate own =
+    X509Certificate leaf =
         certificates.stream()
-            .filter(certificate -> belongTogether(certificate, key))
+            .filter(certificate -> matches(certificate, key))
             .findFirst()
             .orElseThrow(
                 () ->
                     new UnusableFileException(
                         keyName
-                            + ": the key is not that of the certificate in "
+                            + ": the key does not match the certificate in "
                             + certificateName
                             + ", which is "
                             + name(certificates.get(0))));
-    requireValid(certificateName, own);
+    requireValid(certificateName, leaf);
     List<X509Certificate> chain = new ArrayList<>(certificates);
-    chain.remove(own); // some files have the issuers first
-    chain.add(0, own);
+    chain.remove(leaf); // some files have the issuers first
+    chain.add(0, leaf);
     return new KeyPair(chain, key);
   }
 
@@ -73,14 +73,14 @@ record KeyPair(List<X509Certificate> chain, PrivateKey key) {
   private static void requireValid(String variable, X509Certificate certificate)
       throws UnusableFileException {
     Instant expires = certificate.getNotAfter().toInstant();
-    Instant begins = certificate.getNotBefore().toInstant();
+    Instant notBefore = certificate.getNotBefore().toInstant();
     if (Instant.now().isAfter(expires)) {
       throw new UnusableFileException(
           variable + ": " + name(certificate) + " expired on " + expires);
     }
-    if (Instant.now().isBefore(begins)) {
+    if (Instant.now().isBefore(notBefore)) {
       throw new UnusableFileException(
-          variable + ": " + name(certificate) + " is not valid before " + begins);
+          variable + ": " + name(certificate) + " is not valid before " + notBefore);
     }
   }
 
@@ -88,7 +88,7 @@ record KeyPair(List<X509Certificate> chain, PrivateKey key) {
     return "the certificate of " + certificate.getSubjectX500Principal().getName();
   }
 
-  private static boolean belongTogether(X509Certificate certificate, PrivateKey key) {
+  private static boolean matches(X509Certificate certificate, PrivateKey key) {
     String algorithm =
         switch (key.getAlgorithm()) {
           case "RSA" -> "SHA256withRSA";
@@ -101,7 +101,7 @@ record KeyPair(List<X509Certificate> chain, PrivateKey key) {
       byte[] signed = signature.sign();
       signature.initVerify(certificate.getPublicKey());
       return signature.verify(signed);
-    } catch (GeneralSecurityException otherKind) {
+    } catch (GeneralSecurityException otherAlgorithm) {
       return false;
     }
   }

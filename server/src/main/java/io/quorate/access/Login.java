@@ -3,12 +3,12 @@ package io.quorate.access;
 import io.quorate.core.data.Key;
 
 /**
- * Who sent a request, and what he may do.
+ * The authenticated sender of a request, and its permissions.
  *
- * @param name as the file of tokens has it; empty for somebody without a token
- * @param node whether it is another node, which may do everything
- * @param prefix beginning of the keys that he may use; empty for all
- * @param hash of the token, as the file has it; empty for somebody without one of a client
+ * @param name the account name from AUTH_FILE; empty for an anonymous caller
+ * @param node whether the caller is another node, which may do everything
+ * @param prefix the key prefix that the caller is restricted to; empty for all keys
+ * @param hash the token's hash from AUTH_FILE; empty without a client token
  */
 public record Login(String name, Role role, boolean node, Key prefix, String hash) {
 
@@ -17,24 +17,24 @@ public record Login(String name, Role role, boolean node, Key prefix, String has
   /** Another node of the cluster. */
   public static final Login NODE = new Login("a node", Role.ADMIN, true, NO_KEY, "");
 
-  /** Somebody with a token that this node does not know. */
+  /** A caller with a token that this node does not know. */
   public static final Login UNKNOWN = new Login("an unknown token", Role.NONE, false, NO_KEY, "");
 
-  static Login stranger(boolean clientsAreKnown, boolean nodesAreKnown) {
-    return new Login("", clientsAreKnown ? Role.NONE : Role.ADMIN, !nodesAreKnown, NO_KEY, "");
+  static Login stranger(boolean authenticatesClients, boolean authenticatesNodes) {
+    return new Login("", authenticatesClients ? Role.NONE : Role.ADMIN, !authenticatesNodes, NO_KEY, "");
   }
 
-  /** Whether he has shown a token or a certificate that this node knows. */
+  /** Whether the caller presented a token or a certificate that this node accepts. */
   public boolean isKnown() {
     return !name.isEmpty() && !equals(UNKNOWN);
   }
 
-  /** Whether he may only use some of the keys. */
+  /** Whether the caller is restricted to a key prefix. */
   public boolean isBound() {
     return prefix.bytes().length > 0;
   }
 
-  /** Whether he may use this key, and all that begin with it. */
+  /** Whether the caller may access this key, and all keys that start with it. */
   public boolean covers(Key key) {
     return key.startsWith(prefix);
   }

@@ -45,11 +45,11 @@ final class Pem {
     try {
       return Base64.getMimeDecoder().decode(block.group(2));
     } catch (IllegalArgumentException broken) {
-      throw new GeneralSecurityException("its Base64 is broken", broken);
+      throw new GeneralSecurityException("invalid Base64", broken);
     }
   }
 
-  /** All certificates in their order; none if there is none. */
+  /** All certificates, in file order; may be empty. */
   static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
     CertificateFactory factory = CertificateFactory.getInstance("X.509");
     List<X509Certificate> certificates = new ArrayList<>();
@@ -64,7 +64,7 @@ final class Pem {
     return certificates;
   }
 
-  /** The first private key. The message of the exception says what is wrong, to follow a name. */
+  /** The first private key. An exception's message is phrased to follow "the file". */
   static PrivateKey privateKey(String text) throws GeneralSecurityException {
     for (MatchResult block : blocks(text, "")) {
       switch (block.group(1)) {
@@ -90,7 +90,7 @@ final class Pem {
 
   private static GeneralSecurityException encrypted() {
     return new GeneralSecurityException(
-        "is encrypted with a passphrase; takes a key without one, as openssl pkey makes it");
+        "is encrypted with a passphrase; takes a key without one, as openssl pkey writes it");
   }
 
   private static PrivateKey key(byte[] pkcs8) throws GeneralSecurityException {
@@ -99,7 +99,7 @@ final class Pem {
       try {
         return KeyFactory.getInstance(algorithm).generatePrivate(spec);
       } catch (InvalidKeySpecException other) {
-        // of another algorithm
+        // try the next algorithm
       }
     }
     throw new GeneralSecurityException("has a damaged key, or one of an unknown kind");

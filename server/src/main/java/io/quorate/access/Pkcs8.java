@@ -53,8 +53,8 @@ final class Pkcs8 {
         }
         at = end;
       }
-    } catch (ArrayIndexOutOfBoundsException cutOff) {
-      throw new GeneralSecurityException("has a damaged key", cutOff);
+    } catch (ArrayIndexOutOfBoundsException truncated) {
+      throw new GeneralSecurityException("has a damaged key", truncated);
     }
     throw new GeneralSecurityException("has a key that does not name its curve");
   }

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** What the holder of a token may do. Each role includes those before it. */
 public enum Role {
-  /** Nobody in particular: only what needs no token. */
+  /** Anonymous: only the routes that need no token. */
   NONE,
   /** The state of the cluster, without keys and values. */
   METRICS,
@@ -18,10 +18,10 @@ public enum Role {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The role that a file or a command names; empty if the word is none. */
-  public static Optional<Role> parse(String word) {
+  /** Parses a role name from a file or a command line; empty if there is no such role. */
+  public static Optional<Role> parse(String text) {
     for (Role role : values()) {
-      if (role != NONE && role.word().equals(word.toLowerCase(Locale.ROOT))) {
+      if (role != NONE && role.word().equals(text.toLowerCase(Locale.ROOT))) {
         return Optional.of(role);
       }
     }

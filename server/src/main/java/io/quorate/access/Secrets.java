@@ -11,8 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Tokens and their hashes. A token has 256 random bits, so that a plain SHA-256 of it tells nothing
- * and can be made for every new connection.
+ * Tokens and their hashes. A token has 256 random bits, so an unsalted SHA-256 reveals nothing, and is cheap enough to compute for every new connection.
  *
  * <pre>
  *  token   "quorate_" 43 letters, digits, "-" or "_"
@@ -22,9 +21,9 @@ import java.util.regex.Pattern;
 public final class Secrets {
 
   private static final int RANDOM_BYTES = 32;
-  private static final String TOKEN_BEGINNING = "quorate_";
-  private static final String HASH_BEGINNING = "sha256:";
-  private static final Pattern HASH = Pattern.compile(HASH_BEGINNING + "([0-9a-fA-F]{64})");
+  private static final String TOKEN_PREFIX = "quorate_";
+  private static final String HASH_PREFIX = "sha256:";
+  private static final Pattern HASH = Pattern.compile(HASH_PREFIX + "([0-9a-fA-F]{64})");
 
   private Secrets() {}
 
@@ -46,13 +45,13 @@ public final class Secrets {
   public static String newToken() {
     byte[] random = new byte[RANDOM_BYTES];
     new SecureRandom().nextBytes(random);
-    return TOKEN_BEGINNING + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+    return TOKEN_PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
   }
 
-  /** The hash of a token as a file has it. */
+  /** The hash of a token in the format of AUTH_FILE. */
   public static String hashed(String token) {
     byte[] bytes = token.getBytes(StandardCharsets.UTF_8);
-    return HASH_BEGINNING + HexFormat.of().formatHex(hash(bytes, 0, bytes.length).bytes());
+    return HASH_PREFIX + HexFormat.of().formatHex(hash(bytes, 0, bytes.length).bytes());
   }
 
   static Hash hash(byte[] bytes, int from, int to) {
@@ -60,8 +59,8 @@ public final class Secrets {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       digest.update(bytes, from, to - from);
       return new Hash(digest.digest());
-    } catch (NoSuchAlgorithmException everyPlatformHasIt) {
-      throw new IllegalStateException(everyPlatformHasIt);
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException(impossible);
     }
   }
 

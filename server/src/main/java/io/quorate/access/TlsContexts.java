@@ -24,12 +24,11 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node needs to speak TLS 1.2 and 1.3: by BoringSSL where its native library loads, by Java
- * elsewhere.
+ * A node's contexts for TLS 1.2 and 1.3. They use BoringSSL if its native library loads, and the JDK otherwise.
  *
  * @param server null if the node has no certificate
  * @param client for connections to other nodes
- * @param expires when its certificate does; null without one
+ * @param expires when the node's certificate expires; null without one
  */
 record TlsContexts(@Nullable SslContext server, SslContext client, @Nullable Instant expires) {
 
@@ -42,14 +41,14 @@ record TlsContexts(@Nullable SslContext server, SslContext client, @Nullable Ins
           SelectedListenerFailureBehavior.ACCEPT,
           ApplicationProtocolNames.HTTP_1_1);
 
-  /** Netty names what makes a connection; {@code OPENSSL} stands for BoringSSL, too. */
+  /** The TLS provider. Netty's {@code OPENSSL} includes BoringSSL. */
   static SslProvider provider() {
     return OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK;
   }
 
   /**
-   * @param own null if the node has none
-   * @param authorities issuers of the nodes' certificates; empty for those that Java knows
+   * @param own the node's certificate and key; null if there are none
+   * @param authorities issuers of the nodes' certificates; empty for the JDK's trust store
    */
   static TlsContexts of(@Nullable KeyPair own, List<X509Certificate> authorities)
       throws UnusableFileException {
@@ -71,17 +70,17 @@ record TlsContexts(@Nullable SslContext server, SslContext client, @Nullable Ins
     }
     try {
       return new TlsContexts(
-          server == null ? null : built(server), built(client), own == null ? null : own.expires());
+          server == null ? null : build(server), build(client), own == null ? null : own.expires());
     } catch (SSLException refused) {
       throw new UnusableFileException("TLS_CERT, TLS_KEY: cannot be used: " + refused.getMessage());
     }
   }
 
-  private static SslContext built(SslContextBuilder builder) throws SSLException {
+  private static SslContext build(SslContextBuilder builder) throws SSLException {
     return builder.sslProvider(provider()).protocols(VERSIONS).build();
   }
 
-  /** Finds now what otherwise no other node would accept later. */
+  /** Fails early on a certificate that other nodes would reject in the handshake. */
   private static void requireIssued(KeyPair own, List<X509Certificate> authorities)
       throws UnusableFileException {
     X509Certificate[] chain = own.chain().toArray(X509Certificate[]::new);

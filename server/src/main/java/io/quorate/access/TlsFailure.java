@@ -1,6 +1,6 @@
 package io.quorate.access;
 
-/** Why two ends of a connection did not agree to encrypt it. */
+/** A failed TLS handshake. */
 public final class TlsFailure extends Exception {
 
   private static final long serialVersionUID = 1;
@@ -9,13 +9,13 @@ public final class TlsFailure extends Exception {
     super(message, cause);
   }
 
-  /** The innermost cause is the one that says something. */
+  /** Uses the message of the root cause, which is the informative one. */
   public static TlsFailure of(Throwable cause) {
     Throwable innermost = cause;
     while (innermost.getCause() != null) {
       innermost = innermost.getCause();
     }
-    String why = innermost.getMessage();
-    return new TlsFailure("TLS failed: " + (why == null ? innermost.toString() : why), cause);
+    String reason = innermost.getMessage();
+    return new TlsFailure("TLS failed: " + (reason == null ? innermost.toString() : reason), cause);
   }
 }

@@ -9,42 +9,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What some files say. While a later content cannot be used, the last usable one stays in force.
- * Any thread may read; only one may look.
+ * A value parsed from files and reloaded when they change. While the files are invalid, the last valid value stays in effect. Any thread may read the value; only one may poll.
  */
 final class WatchedFiles<T> {
 
   private static final Logger LOG = LoggerFactory.getLogger(WatchedFiles.class);
 
-  /** Makes something of the texts, which are in the order of the files. */
+  /** Parses the files' contents, which are given in the order of the files. */
   interface Maker<T> {
     T make(List<String> texts) throws UnusableFileException;
   }
 
   private final Map<String, Path> files;
-  private final Maker<T> maker;
+  private final Maker<T> parser;
   private List<String> texts;
-  private volatile T present;
+  private volatile T current;
 
-  /** Why the present content is not in force; null if it is. */
+  /** Why the files' current content could not be loaded; null if it was. */
   private volatile @Nullable String problem;
 
-  private boolean problemTold;
+  private boolean problemLogged;
 
   /**
-   * What the last look found. It counts once the next finds the same: a file may be half written.
+   * The content at the last poll. Content is loaded only once two polls agree, because a file may be half written.
    */
-  private List<String> found;
+  private List<String> lastPolled;
 
   /**
-   * @param files by the variables that name them
+   * @param files keyed by the variables that name them
    */
-  WatchedFiles(Map<String, Path> files, Maker<T> maker) throws UnusableFileException {
+  WatchedFiles(Map<String, Path> files, Maker<T> parser) throws UnusableFileException {
     this.files = files;
-    this.maker = maker;
+    this.parser = parser;
     this.texts = read();
-    this.found = texts;
-    this.present = maker.make(texts);
+    this.lastPolled = texts;
+    this.current = parser.make(texts);
   }
 
   private List<String> read() throws UnusableFileException {
@@ -61,39 +60,39 @@ final class WatchedFiles<T> {
   }
 
   T present() {
-    return present;
+    return current;
   }
 
   @Nullable String problem() {
     return problem;
   }
 
-  /** Reads the files again, and returns whether something else is in force from now on. */
+  /** Rereads the files, and returns whether a new value was loaded. */
   boolean look() {
     try {
-      List<String> before = found;
-      found = read();
-      if (!found.equals(before)) {
+      List<String> before = lastPolled;
+      lastPolled = read();
+      if (!lastPolled.equals(before)) {
         return false;
       }
-      boolean changed = !found.equals(texts);
+      boolean changed = !lastPolled.equals(texts);
       if (changed) {
-        present = maker.make(found);
-        texts = found;
-        LOG.info("{}: changed, and in force", names());
+        current = parser.make(lastPolled);
+        texts = lastPolled;
+        LOG.info("{}: reloaded; the new content is in effect", names());
       }
       problem = null;
-      problemTold = false;
+      problemLogged = false;
       return changed;
     } catch (UnusableFileException unusable) {
-      String now = String.valueOf(unusable.getMessage());
-      if (!now.equals(problem)) {
-        problemTold = false; // it is told the second time: the files may just be replaced
-      } else if (!problemTold) {
-        problemTold = true;
-        LOG.warn("{}; what was read before stays in force", now);
+      String message = String.valueOf(unusable.getMessage());
+      if (!message.equals(problem)) {
+        problemLogged = false; // log only on the second poll: the files may be mid-replacement
+      } else if (!problemLogged) {
+        problemLogged = true;
+        LOG.warn("{}; the previous content stays in effect", message);
       }
-      problem = now;
+      problem = message;
       return false;
     }
   }

@@ -1,5 +1,5 @@
 /**
- * Who may do what: certificates, keys and tokens, read from files and read again when those change.
+ * Authentication and authorization: certificates, keys and tokens, loaded from files and reloaded when those change.
  */
 @NullMarked
 package io.quorate.access;

@@ -9,17 +9,17 @@ import java.net.UnknownHostException;
 /**
  * The id and the URLs of a node.
  *
- * @param id the node's name for itself
- * @param listening the URL of the port it listens on
- * @param forNodes where other nodes reach it
+ * @param id the node's name in status and logs
+ * @param listening the URL of the bound address
+ * @param forNodes where other nodes reach this node
  * @param forClients where clients are redirected to; may be a proxy
  */
 record Addresses(String id, String listening, String forNodes, String forClients) {
 
-  private static final String NAMELESS = "localhost";
+  private static final String FALLBACK_HOST = "localhost";
 
   /**
-   * The configured addresses. Those that are not configured are made from the bound address.
+   * Returns the configured addresses, and derives missing ones from the bound address.
    *
    * @param port the port that the node listens on
    */
@@ -39,29 +39,28 @@ record Addresses(String id, String listening, String forNodes, String forClients
   }
 
   /**
-   * The host for URLs that others can use. If the node listens on all addresses, however that is
-   * spelled, it is this host's name.
+   * The host to put in URLs: the bind address, or this machine's host name for a wildcard address.
    */
   static String host(String bindAddress) {
-    if (isAny(bindAddress)) {
-      return ownName();
+    if (isWildcard(bindAddress)) {
+      return localHostName();
     }
     return HttpUrl.inUrl(bindAddress);
   }
 
-  private static boolean isAny(String bindAddress) {
+  private static boolean isWildcard(String bindAddress) {
     try {
       return InetAddress.getByName(bindAddress).isAnyLocalAddress();
-    } catch (UnknownHostException notAnyMore) {
+    } catch (UnknownHostException unresolved) {
       return false;
     }
   }
 
-  private static String ownName() {
+  private static String localHostName() {
     try {
       return InetAddress.getLocalHost().getHostName();
-    } catch (UnknownHostException nameless) {
-      return NAMELESS;
+    } catch (UnknownHostException unresolved) {
+      return FALLBACK_HOST;
     }
   }
 }

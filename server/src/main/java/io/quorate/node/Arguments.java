@@ -9,7 +9,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
 
-/** The command line. Without a command it runs a node. */
+/** The root of the command line. Without a subcommand, the process runs a node. */
 @Command(
     name = "java -jar server.jar",
     mixinStandardHelpOptions = true,
@@ -27,7 +27,7 @@ import picocli.CommandLine.ParameterException;
 final class Arguments implements Callable<Integer> {
 
   /** {@code ./quorate} sets this variable to the command name that the user typed. */
-  private static final String TYPED = "QUORATE_COMMAND";
+  private static final String COMMAND_NAME_VARIABLE = "QUORATE_COMMAND";
 
   private Arguments() {}
 
@@ -38,28 +38,28 @@ final class Arguments implements Callable<Integer> {
 
   static CommandLine line() {
     CommandLine line = new CommandLine(new Arguments());
-    String typed = System.getenv(TYPED);
+    String typed = System.getenv(COMMAND_NAME_VARIABLE);
     if (typed != null && !typed.isBlank()) {
       line.setCommandName(typed);
     }
-    line.setParameterExceptionHandler(Arguments::refuse);
+    line.setParameterExceptionHandler(Arguments::reportUsageError);
     line.getHelpSectionMap()
-        .put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER, help -> variables());
+        .put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER, help -> variablesHelp());
     return line;
   }
 
-  private static int refuse(ParameterException wrong, String[] arguments) {
-    CommandLine line = wrong.getCommandLine();
+  private static int reportUsageError(ParameterException invalid, String[] arguments) {
+    CommandLine line = invalid.getCommandLine();
     PrintWriter err = line.getErr();
     err.println(
-        OneLine.of(String.valueOf(wrong.getMessage()))
+        OneLine.of(String.valueOf(invalid.getMessage()))
             + (line.getParent() == null
                 ? "; takes a command, --help, --version and environment variables (see --help)"
                 : "; see " + line.getCommandSpec().qualifiedName() + " --help"));
     return NodeRun.EXIT_BAD_INPUT;
   }
 
-  private static String variables() {
+  private static String variablesHelp() {
     StringBuilder text = new StringBuilder("\nEnvironment variables:\n");
     for (Variable variable : Variable.values()) {
       text.append(

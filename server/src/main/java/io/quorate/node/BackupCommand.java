@@ -23,13 +23,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Makes a snapshot file from the data directory of a stopped node. */
+/** Creates a snapshot file from the data directory of a stopped node. */
 @Command(
     name = "backup",
     mixinStandardHelpOptions = true,
     description = {
-      "Makes a snapshot file from the data directory of a stopped node.",
-      "It lacks the writes that this node had not received."
+      "Creates a snapshot file from the data directory of a stopped node.",
+      "The snapshot lacks any writes that this node had not received."
     })
 final class BackupCommand implements Callable<Integer> {
 
@@ -75,7 +75,7 @@ final class BackupCommand implements Callable<Integer> {
     return NodeRun.EXIT_CANNOT;
   }
 
-  /** The file gets its name only once it is complete and on the disk. */
+  /** Writes a temporary file, fsyncs it and renames it, so that the target is never partial. */
   private SnapshotFile.Summary save(OfflineBackup backup) throws IOException {
     Path partial = file.resolveSibling(file.getFileName() + ".unfinished");
     try {

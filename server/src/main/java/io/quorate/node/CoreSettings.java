@@ -19,7 +19,7 @@ final class CoreSettings {
 
   /**
    * @param earlierLeaseNanos the lease that an earlier process of this node promised; 0 for none
-   * @param failover whether, by now, nodes elect a new leader by themselves
+   * @param failover whether automatic failover is currently enabled
    * @param nodeUrl where other nodes reach this one
    */
   static NodeSettings of(
@@ -46,7 +46,7 @@ final class CoreSettings {
         random::nextLong);
   }
 
-  /** The nodes, the leader first. */
+  /** The initial membership, with the leader first. */
   private static Membership cluster(NodeConfig config, String nodeUrl) {
     List<String> urls = new ArrayList<>();
     urls.add(nodeUrl);

@@ -11,20 +11,20 @@ final class FileFailure {
 
   private FileFailure() {}
 
-  /** One line, in words instead of an exception's name where possible. */
+  /** Describes the failure in one line, without the exception's class name where possible. */
   static String inWords(IOException failure) {
-    if (!(failure instanceof FileSystemException of)) {
+    if (!(failure instanceof FileSystemException fileFailure)) {
       String message = failure.getMessage();
       return message == null || message.isBlank() ? failure.toString() : message;
     }
-    String reason = of.getReason();
-    if (of instanceof AccessDeniedException) {
-      return "no permission for " + of.getFile();
-    } else if (of instanceof FileAlreadyExistsException) {
-      return of.getFile() + " is not a directory";
-    } else if (of instanceof NoSuchFileException) {
-      return "no such file or directory: " + of.getFile();
+    String reason = fileFailure.getReason();
+    if (fileFailure instanceof AccessDeniedException) {
+      return "no permission for " + fileFailure.getFile();
+    } else if (fileFailure instanceof FileAlreadyExistsException) {
+      return fileFailure.getFile() + " is not a directory";
+    } else if (fileFailure instanceof NoSuchFileException) {
+      return "no such file or directory: " + fileFailure.getFile();
     }
-    return of.getFile() + ": " + (reason == null ? failure.toString() : reason);
+    return fileFailure.getFile() + ": " + (reason == null ? failure.toString() : reason);
   }
 }

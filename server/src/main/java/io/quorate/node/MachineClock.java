@@ -15,45 +15,44 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This machine's wall clock. It also stores the cluster's time in the data directory, on a
- * background thread: soon after the wall clock was set, and otherwise every minute.
+ * This machine's wall clock. Also persists the cluster time in the data directory, on a background thread: soon after the wall clock is stepped, and otherwise every minute.
  */
 final class MachineClock implements WallClock {
 
   private static final Logger LOG = LoggerFactory.getLogger(MachineClock.class);
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** Two clocks read within this time count as read at the same moment. */
-  private static final long AT_ONCE_NANOS = 10 * NANOS_PER_MILLI;
+  /** Readings of two clocks within this interval are treated as simultaneous. */
+  private static final long SIMULTANEOUS_NANOS = 10 * NANOS_PER_MILLI;
 
-  private static final int TRIES = 5;
-  private static final long NOTED_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final int MAX_ATTEMPTS = 5;
+  private static final long STORE_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final @Nullable DataDirectory directory;
-  private final MachineRun run;
+  private final MachineRun boot;
   private final LongSupplier wallMillis;
   private final Executor writer;
 
-  /** The offset stored last. Only for the core's thread. */
-  private long notedAheadMillis;
+  /** The most recently stored offset. Confined to the core's thread. */
+  private long storedAheadMillis;
 
-  private long notedNanos;
-  private boolean noted;
+  private long storedAtNanos;
+  private boolean hasStored;
 
-  /** Whether this process has had a value that expires. */
-  private boolean hasCounted;
+  /** Whether this process has ever held a value with a TTL. */
+  private boolean hasHadExpiringValues;
 
   /**
-   * @param directory null for a node in memory
+   * @param directory null for an in-memory node
    * @param writer runs the writes to the directory
    */
   MachineClock(
-      @Nullable DataDirectory directory, MachineRun run, LongSupplier wallMillis, Executor writer) {
+      @Nullable DataDirectory directory, MachineRun boot, LongSupplier wallMillis, Executor writer) {
     this.directory = directory;
-    this.run = run;
+    this.boot = boot;
     this.wallMillis = wallMillis;
     this.writer = writer;
-    this.notedAheadMillis = directory == null ? 0 : directory.aheadMillis();
+    this.storedAheadMillis = directory == null ? 0 : directory.aheadMillis();
   }
 
   static MachineClock of(@Nullable DataDirectory directory) {
@@ -70,7 +69,7 @@ final class MachineClock implements WallClock {
   public long millis(long nowNanos) {
     long before = System.nanoTime();
     long millis = wallMillis.getAsLong();
-    for (int tries = 1; tries < TRIES && System.nanoTime() - before > AT_ONCE_NANOS; tries++) {
+    for (int attempts = 1; attempts < MAX_ATTEMPTS && System.nanoTime() - before > SIMULTANEOUS_NANOS; attempts++) {
       before = System.nanoTime();
       millis = wallMillis.getAsLong();
     }
@@ -79,15 +78,12 @@ final class MachineClock implements WallClock {
 
   @Override
   public long sleptMillis() {
-    long upMillis = run.upMillis();
+    long upMillis = boot.upMillis();
     return upMillis == 0 ? 0 : upMillis - System.nanoTime() / NANOS_PER_MILLI;
   }
 
   /**
-   * Continues from the stored time if the machine has not rebooted since. After a reboot, the wall
-   * clock is either as far from the cluster's time as before, or was corrected meanwhile. The
-   * earlier of the two times is taken, as fewer values expire by it, but never one before the
-   * stored time.
+   * Resumes from the stored time if the machine has not rebooted. After a reboot, the wall clock either has the same offset from the cluster time as before, or has been corrected. This method picks the earlier of those two times, which expires fewer values, but never goes back before the stored time.
    */
   @Override
   public Known known(long nowNanos) {
@@ -95,11 +91,11 @@ final class MachineClock implements WallClock {
       return new Known(0, false);
     }
     long aheadMillis = directory.aheadMillis();
-    ClockNote last = lastNote(directory);
+    ClockNote last = lastCheckpoint(directory);
     if (last == null) {
       return new Known(aheadMillis, false);
     }
-    ClockNote now = note(0);
+    ClockNote now = checkpoint(0);
     long lastAheadMillis = last.clusterMillis() - millis(nowNanos);
     return last.isOfSameRun(now)
         ? new Known(lastAheadMillis + now.upMillis() - last.upMillis(), true)
@@ -111,61 +107,60 @@ final class MachineClock implements WallClock {
             false);
   }
 
-  private static @Nullable ClockNote lastNote(DataDirectory directory) {
+  private static @Nullable ClockNote lastCheckpoint(DataDirectory directory) {
     try {
       return directory.clockNote();
     } catch (IOException unreadable) {
-      LOG.warn("cannot read the stored time: {}", FileFailure.inWords(unreadable));
+      LOG.warn("cannot read the stored cluster time: {}", FileFailure.inWords(unreadable));
       return null;
     }
   }
 
-  private ClockNote note(long clusterMillis) {
+  private ClockNote checkpoint(long clusterMillis) {
     return new ClockNote(
-        run.id().getMostSignificantBits(),
-        run.id().getLeastSignificantBits(),
-        run.upMillis(),
+        boot.id().getMostSignificantBits(),
+        boot.id().getLeastSignificantBits(),
+        boot.upMillis(),
         clusterMillis);
   }
 
   @Override
-  public void note(long clusterMillis, long measuredAheadMillis, boolean counts) {
+  public void note(long clusterMillis, long measuredAheadMillis, boolean hasExpiringValues) {
     long now = System.nanoTime();
-    hasCounted |= counts;
+    hasHadExpiringValues |= hasExpiringValues;
     long aheadMillis =
-        hasCounted ? measuredAheadMillis : 0; // with 0, earlier releases can open the directory
-    boolean wasSet = Math.abs(aheadMillis - notedAheadMillis) >= NOTICED_MILLIS;
-    if (directory == null || (noted && !wasSet && now - notedNanos < NOTED_EVERY_NANOS)) {
+        hasHadExpiringValues ? measuredAheadMillis : 0; // with 0, earlier releases can open the directory
+    boolean wasStepped = Math.abs(aheadMillis - storedAheadMillis) >= NOTICED_MILLIS;
+    if (directory == null || (hasStored && !wasStepped && now - storedAtNanos < STORE_INTERVAL_NANOS)) {
       return;
     }
-    if (wasSet) {
+    if (wasStepped) {
       logOffset(aheadMillis);
     }
-    noted = true;
-    notedNanos = now;
-    notedAheadMillis = aheadMillis;
+    hasStored = true;
+    storedAtNanos = now;
+    storedAheadMillis = aheadMillis;
     DataDirectory to = directory;
     writer.execute(
-        () -> keep(to, clusterMillis + (System.nanoTime() - now) / NANOS_PER_MILLI, aheadMillis));
+        () -> store(to, clusterMillis + (System.nanoTime() - now) / NANOS_PER_MILLI, aheadMillis));
   }
 
   private static void logOffset(long aheadMillis) {
     if (aheadMillis == 0) {
-      LOG.info("values expire by this machine's wall clock again");
+      LOG.info("expiry uses this machine's wall clock again");
     } else {
       LOG.info(
-          "this machine's wall clock was set, or differs from the leader's: values expire by a"
-              + " clock that is {} ms {} it",
+          "this machine's wall clock was stepped or differs from the leader's; expiry uses the cluster time, which is {} ms {} the wall clock",
           Math.abs(aheadMillis),
           aheadMillis < 0 ? "behind" : "ahead of");
     }
   }
 
-  private void keep(DataDirectory to, long clusterMillis, long aheadMillis) {
+  private void store(DataDirectory to, long clusterMillis, long aheadMillis) {
     try {
-      to.noteTime(note(clusterMillis), aheadMillis);
+      to.noteTime(checkpoint(clusterMillis), aheadMillis);
     } catch (IOException failed) {
-      LOG.warn("cannot store the time: {}", FileFailure.inWords(failed));
+      LOG.warn("cannot store the cluster time: {}", FileFailure.inWords(failed));
     }
   }
 }

@@ -24,22 +24,21 @@ record MachineRun(UUID id, @Nullable Path uptime) {
   }
 
   /**
-   * @param leastMillis how long the machine has run at least, by its monotonic clock. An uptime
-   *     below that is the container's own, and does not belong to {@code boot_id}
+   * @param minUptimeMillis a lower bound of the machine's uptime, from the monotonic clock. A lower uptime is that of a container, and does not belong to {@code boot_id}
    */
-  static MachineRun of(Path proc, long leastMillis) {
+  static MachineRun of(Path proc, long minUptimeMillis) {
     Path uptime = proc.resolve("uptime");
     try {
       UUID id = UUID.fromString(read(proc.resolve("sys/kernel/random/boot_id")));
-      return upMillis(uptime) > Math.max(0, leastMillis - 1_000)
+      return upMillis(uptime) > Math.max(0, minUptimeMillis - 1_000)
           ? new MachineRun(id, uptime)
           : new MachineRun(UNKNOWN, null);
-    } catch (IOException | IllegalArgumentException notToBeHad) {
+    } catch (IOException | IllegalArgumentException unavailable) {
       return new MachineRun(UNKNOWN, null);
     }
   }
 
-  /** Time since the boot; 0 where that is not known. */
+  /** Time since the boot; 0 if unknown. */
   long upMillis() {
     return uptime == null ? 0 : upMillis(uptime);
   }
@@ -47,7 +46,7 @@ record MachineRun(UUID id, @Nullable Path uptime) {
   private static long upMillis(Path uptime) {
     try {
       return new BigDecimal(read(uptime).split(" ", 2)[0]).movePointRight(3).longValue();
-    } catch (IOException | NumberFormatException notToBeHad) {
+    } catch (IOException | NumberFormatException unavailable) {
       return 0;
     }
   }

@@ -3,7 +3,7 @@ package io.quorate.node;
 import io.quorate.replication.api.Fatal;
 import org.slf4j.LoggerFactory;
 
-/** Runs a node until it is asked to stop. Environment variables configure it. */
+/** The entry point. Runs a node, configured by environment variables, or an administrative command. */
 public final class Main {
 
   private static final int EXIT_FAILED = 1;
@@ -17,7 +17,7 @@ public final class Main {
   public static void main(String[] arguments) {
     int status = EXIT_FAILED;
     try {
-      // Without arguments, skip the library that reads them: it takes a tenth of a second to load.
+      // Without arguments, skip picocli, which takes a tenth of a second to load.
       status = arguments.length == 0 ? NodeRun.untilStopped() : Arguments.execute(arguments);
     } catch (Throwable bug) {
       Fatal.check(bug);

@@ -11,14 +11,14 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Lists the nodes of a cluster, and has them come and go. */
+/** Lists or changes the members of a cluster. */
 @Command(
     name = "members",
     mixinStandardHelpOptions = true,
     description = {
-      "Lists the nodes of the cluster that the node at URL is in, or changes them.",
-      "With --add and --remove, the new node takes the place of the old one.",
-      "Exit status: 0 if it is done, 1 if all is as before, or not done in time."
+      "Lists or changes the members of the cluster that the node at URL belongs to.",
+      "With --add and --remove, the new node replaces the old one.",
+      "Exit status: 0 on success, 1 if the change was refused or timed out."
     })
 final class MembersCommand implements Callable<Integer> {
 
@@ -30,13 +30,13 @@ final class MembersCommand implements Callable<Integer> {
   @Option(
       names = "--add",
       paramLabel = "URL",
-      description = "where the other nodes reach a new node, which runs already")
+      description = "URL at which the other nodes reach the new node, which must be running")
   private @Nullable String add;
 
   @Option(
       names = "--remove",
       paramLabel = "NODE",
-      description = "id or URL of a node that is to leave")
+      description = "id or URL of the node to remove")
   private @Nullable String remove;
 
   @Option(

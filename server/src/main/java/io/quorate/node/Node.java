@@ -43,16 +43,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running node: its event loops, its replica, its HTTP server. */
+/** A running node: its event loops, replica and HTTP server. */
 final class Node {
 
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
   /**
-   * If reading the disk takes longer than this, the node begins to answer that it is still reading.
-   * Until then, requests wait.
+   * Requests wait for log recovery for this long. After that, the node responds that it is still starting.
    */
-  private static final long PATIENCE_MILLIS = 200;
+  private static final long STARTUP_GRACE_MILLIS = 200;
 
   private static final long QUIET_MILLIS = 50;
   private static final long CLOSE_MILLIS = 2_000;
@@ -60,7 +59,7 @@ final class Node {
   private final NodeConfig config;
   private final EventLoopGroup loops;
   private final HttpServer http;
-  private final NodeDriver live;
+  private final NodeDriver driver;
   private final @Nullable OpenDisk disk;
   private final AtomicBoolean stopping;
   private final String url;
@@ -69,24 +68,24 @@ final class Node {
       NodeConfig config,
       EventLoopGroup loops,
       HttpServer http,
-      NodeDriver live,
+      NodeDriver driver,
       @Nullable OpenDisk disk,
       AtomicBoolean stopping,
       String url) {
     this.config = config;
     this.loops = loops;
     this.http = http;
-    this.live = live;
+    this.driver = driver;
     this.disk = disk;
     this.stopping = stopping;
     this.url = url;
   }
 
   /**
-   * Starts to listen, and as a leader begins to look for its followers.
+   * Binds the port and starts the node. A leader starts connecting to its followers.
    *
-   * @throws CannotStartException when it cannot start; the message is one line
-   * @throws WrongVariableException when FOLLOWER_URLS has this node's own URL
+   * @throws CannotStartException if the node cannot start; the message is one line
+   * @throws WrongVariableException if FOLLOWER_URLS contains this node's own URL
    */
   static Node start(NodeConfig config) throws CannotStartException, WrongVariableException {
     long startedNanos = System.nanoTime();
@@ -112,13 +111,13 @@ final class Node {
       LOG.info(
           "connections are served by {}, EVENT_LOOPS={}", transport.name(), config.eventLoops());
       if (credentials.tls() != Credentials.Tls.OFF) {
-        LOG.info("TLS is {}, made by {}", credentials.tls(), Credentials.madeBy());
+        LOG.info("TLS is {}, provided by {}", credentials.tls(), Credentials.madeBy());
       }
       SecurityWarnings.warning(config.bindAddress(), credentials.standing()).ifPresent(LOG::warn);
       return node;
-    } catch (CannotStartException | WrongVariableException cannot) {
+    } catch (CannotStartException | WrongVariableException failure) {
       close(loops);
-      throw cannot;
+      throw failure;
     }
   }
 
@@ -142,7 +141,7 @@ final class Node {
       throws CannotStartException, WrongVariableException {
     int port = ((InetSocketAddress) listening.localAddress()).getPort();
     Addresses addresses = Addresses.of(config, port);
-    refuseItself(config, addresses);
+    checkNotOwnFollower(config, addresses);
     SecureRandom random = new SecureRandom();
     NodeState state =
         new NodeState(
@@ -150,8 +149,8 @@ final class Node {
             HeapShares.ofThisNode().followerStoreBytes(config.limits()));
     EventLoop owner = loops.next();
     ReadProgress progress = new ReadProgress();
-    Future<?> reading =
-        owner.schedule(() -> http.serveReading(progress), PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+    Future<?> startingResponses =
+        owner.schedule(() -> http.serveReading(progress), STARTUP_GRACE_MILLIS, TimeUnit.MILLISECONDS);
     OpenDisk disk =
         config.dataDirectory().isEmpty()
             ? null
@@ -172,7 +171,7 @@ final class Node {
             incarnation,
             startedNanos);
     Failover failover = disk == null ? Failover.inMemory() : disk.failover();
-    NodeDriver live =
+    NodeDriver driver =
         new NodeDriver(
             identity,
             owner,
@@ -195,15 +194,15 @@ final class Node {
             http::serve);
     AtomicBoolean stopping = new AtomicBoolean();
     for (EventExecutor loop : loops) {
-      loop.terminationFuture().addListener(ended -> noteEnd(stopping));
+      loop.terminationFuture().addListener(terminated -> onLoopTerminated(stopping));
     }
     if (disk != null) {
-      disk.start(live::persisted);
+      disk.start(driver::persisted);
     }
-    new LogFacts(identity.id(), live::epoch).tell();
+    new LogFacts(identity.id(), driver::epoch).tell();
     boolean ignoresList = StoredMembers.ignoresList(config, state);
     CloneCheck cloneCheck =
-        new CloneCheck(identity, live::unreachedUrl, toLeader, owner, Fatal::unusableData);
+        new CloneCheck(identity, driver::unreachedUrl, toLeader, owner, Fatal::unusableData);
     Membership stored = state.membership();
     if (config.role() == Role.LEADER
         && stored != null
@@ -212,15 +211,15 @@ final class Node {
       // The start replaces the first node's stored URL with the configured one.
       cloneCheck.checkNow(stored.urls().get(stored.self()));
     }
-    live.start().toCompletableFuture().join();
-    reading.cancel(false);
+    driver.start().toCompletableFuture().join();
+    startingResponses.cancel(false);
     if (config.role() == Role.LEADER && disk != null && !ignoresList) {
       new SettingsPusher(
               config.settings(),
               config.followerUrls().size(),
               addresses.forNodes(),
               failover,
-              live.services().leaderSearch(),
+              driver.services().leaderSearch(),
               toLeader,
               owner)
           .tell();
@@ -233,28 +232,28 @@ final class Node {
               config.spareFor(),
               addresses.forNodes(),
               config.leaseNanos(),
-              live::isSettled,
+              driver::isSettled,
               toLeader,
               owner)
           .watch();
     }
-    return new Node(config, loops, http, live, disk, stopping, addresses.listening());
+    return new Node(config, loops, http, driver, disk, stopping, addresses.listening());
   }
 
-  private static void refuseItself(NodeConfig config, Addresses addresses)
+  private static void checkNotOwnFollower(NodeConfig config, Addresses addresses)
       throws WrongVariableException {
-    Optional<HttpUrl> itself = HttpUrl.parse(addresses.forNodes());
-    if (itself.filter(config.followerUrls()::contains).isPresent()) {
+    Optional<HttpUrl> ownUrl = HttpUrl.parse(addresses.forNodes());
+    if (ownUrl.filter(config.followerUrls()::contains).isPresent()) {
       throw new WrongVariableException(
           Variable.FOLLOWER_URLS,
           config.followerUrls().stream().map(HttpUrl::toString).collect(Collectors.joining(",")));
     }
   }
 
-  /** Ends the process if an event loop ended although the node is not stopping. */
-  private static void noteEnd(AtomicBoolean stopping) {
+  /** Exits the process if an event loop terminated while the node is not stopping. */
+  private static void onLoopTerminated(AtomicBoolean stopping) {
     if (!stopping.get()) {
-      Fatal.end("an event loop ended");
+      Fatal.end("an event loop terminated unexpectedly");
     }
   }
 
@@ -274,12 +273,12 @@ final class Node {
             + ":"
             + config.port()
             + ": "
-            + inWords(bound.cause())
+            + describe(bound.cause())
             + "; PORT takes a free port, BIND_ADDRESS an address of this machine");
   }
 
   /** The message without the name of the failed call, which Netty's native sockets put in front. */
-  private static String inWords(Throwable failure) {
+  private static String describe(Throwable failure) {
     String message = String.valueOf(failure.getMessage());
     return message.substring(message.lastIndexOf(':') + 1).strip();
   }
@@ -290,7 +289,7 @@ final class Node {
 
   /** The cluster's ID; null until the nodes have agreed on one. */
   @Nullable String clusterId() {
-    return live.clusterId();
+    return driver.clusterId();
   }
 
   /** The URL where the node listens. */
@@ -299,19 +298,17 @@ final class Node {
   }
 
   /**
-   * Hands the leadership over if it was elected, stops accepting connections, waits a bounded time
-   * for requests under way, answers writes that still wait that their outcome is unknown, and
-   * closes.
+   * Shuts down gracefully: transfers leadership if configured to, stops accepting connections, waits a bounded time for in-flight requests, and reports the outcome of pending writes as unknown.
    */
   void stop() {
     stopping.set(true);
     if (config.handsOver()) {
-      isDone(live.handOver().toCompletableFuture(), config.stopTimeout().toMillis());
+      awaitCompletion(driver.handOver().toCompletableFuture(), config.stopTimeout().toMillis());
     }
     CompletableFuture<Void> idle = http.stop().toCompletableFuture();
-    boolean quiet = isDone(idle, config.stopTimeout().toMillis());
-    CompletableFuture<Void> stopped = live.stop().toCompletableFuture();
-    if (!isDone(stopped, CLOSE_MILLIS) || (!quiet && !isDone(idle, CLOSE_MILLIS))) {
+    boolean quiet = awaitCompletion(idle, config.stopTimeout().toMillis());
+    CompletableFuture<Void> stopped = driver.stop().toCompletableFuture();
+    if (!awaitCompletion(stopped, CLOSE_MILLIS) || (!quiet && !awaitCompletion(idle, CLOSE_MILLIS))) {
       LOG.warn("closing connections that still have requests in progress");
     }
     closeDisk();
@@ -331,11 +328,11 @@ final class Node {
     }
   }
 
-  private static boolean isDone(CompletableFuture<Void> future, long timeoutMillis) {
+  private static boolean awaitCompletion(CompletableFuture<Void> future, long timeoutMillis) {
     try {
       future.get(timeoutMillis, TimeUnit.MILLISECONDS);
       return true;
-    } catch (TimeoutException notYet) {
+    } catch (TimeoutException timedOut) {
       return false;
     } catch (ExecutionException | InterruptedException failed) {
       LOG.warn("stopping: {}", failed.toString());

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The flags by which a command reaches a node that wants TLS or a token. */
+/** The options with which a command connects to a node that requires TLS or a token. */
 final class NodeAccess {
 
   @Option(
@@ -18,19 +18,19 @@ final class NodeAccess {
   @Option(
       names = "--cert",
       paramLabel = "FILE",
-      description = "PEM file with a certificate to show (default: QUORATE_CERT)")
+      description = "PEM file with a client certificate (default: QUORATE_CERT)")
   private @Nullable Path certificate;
 
   @Option(
       names = "--key",
       paramLabel = "FILE",
-      description = "its private key, if that is in another file (default: QUORATE_KEY)")
+      description = "the certificate's private key, if in a separate file (default: QUORATE_KEY)")
   private @Nullable Path key;
 
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
-      description = "file with a token to show (default: QUORATE_TOKEN, QUORATE_TOKEN_FILE)")
+      description = "file with an access token (default: QUORATE_TOKEN, QUORATE_TOKEN_FILE)")
   private @Nullable Path tokenFile;
 
   CommandCredentials read() throws UnusableFileException {

@@ -22,22 +22,22 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
-/** A request of the command line to a running node. */
+/** An HTTP request from the command line to a running node. */
 final class NodeRequest {
 
   private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
   /** A little longer than the longest timeout that a request can have. */
-  private static final int ANSWER_TIMEOUT_MILLIS = 3_610_000;
+  private static final int RESPONSE_TIMEOUT_MILLIS = 3_610_000;
 
   private static final int OK = 200;
   private static final int TEMPORARY_REDIRECT = 307;
   private static final int PERMANENT_REDIRECT = 308;
-  private static final int MOST_REDIRECTS = 5;
+  private static final int MAX_REDIRECTS = 5;
   private static final int BAD_REQUEST = 400;
-  private static final int MOST_SHOWN = 200;
+  private static final int MAX_PRINTED_CHARS = 200;
 
-  private record Answer(int status, String body) {}
+  private record Response(int status, String body) {}
 
   private final String url;
   private final StringBuilder target;
@@ -47,7 +47,7 @@ final class NodeRequest {
     this.target = new StringBuilder(path);
   }
 
-  /** Adds a parameter. */
+  /** Adds a query parameter. */
   NodeRequest with(String name, String value) {
     target.append(target.indexOf("?") < 0 ? '?' : '&').append(name).append('=');
     target.append(URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20"));
@@ -57,7 +57,7 @@ final class NodeRequest {
   /**
    * Adds the timeout, if there is one.
    *
-   * @throws ParameterException when it is not a valid timeout
+   * @throws ParameterException if the text is not a valid timeout
    */
   NodeRequest timeout(@Nullable String text, CommandLine line) {
     if (text == null) {
@@ -71,17 +71,17 @@ final class NodeRequest {
   }
 
   /**
-   * Sends the request, follows redirects to the leader, and prints the answer in one line.
+   * Sends the request, follows redirects to the leader, and prints the response in one line.
    *
-   * @param label what the command line calls the node's URL
-   * @param access what it shows to the node
-   * @return the exit status: 0 done, 1 refused or no answer, 2 invalid input
+   * @param label the name of the URL argument, for error messages
+   * @param access the credentials to present to the node
+   * @return the exit status: 0 on success, 1 if refused or without a response, 2 for invalid input
    */
   int post(String label, NodeAccess access, CommandLine line) {
     return send("POST", label, access, line);
   }
 
-  /** The same for a request that changes nothing. */
+  /** Like {@link #post}, for a GET request. */
   int get(String label, NodeAccess access, CommandLine line) {
     return send("GET", label, access, line);
   }
@@ -96,7 +96,7 @@ final class NodeRequest {
     }
     try {
       CommandCredentials credentials = access.read();
-      return print(answer(method, new URL(node.get() + target.toString()), credentials), line);
+      return print(execute(method, new URL(node.get() + target.toString()), credentials), line);
     } catch (UnusableFileException unusable) {
       line.getErr().println(unusable.getMessage());
       return NodeRun.EXIT_BAD_INPUT;
@@ -106,30 +106,30 @@ final class NodeRequest {
               url
                   + ": "
                   + TlsFailure.of(failed).getMessage()
-                  + "; --ca takes the CA of its certificate");
+                  + "; --ca takes the CA of the node's certificate");
       return NodeRun.EXIT_CANNOT;
     } catch (IOException failed) {
-      String why = failed.getMessage();
+      String reason = failed.getMessage();
       line.getErr()
-          .println(url + " does not answer" + (why == null || why.isBlank() ? "" : ": " + why));
+          .println(url + " does not respond" + (reason == null || reason.isBlank() ? "" : ": " + reason));
       return NodeRun.EXIT_CANNOT;
     }
   }
 
-  /** The answer of the node, or of the last node that it redirects to. */
-  private static Answer answer(String method, URL first, CommandCredentials credentials)
+  /** Sends the request, follows redirects, and returns the final response. */
+  private static Response execute(String method, URL first, CommandCredentials credentials)
       throws IOException {
-    // If an answer is lost, only the operator can decide whether to send the request again.
+    // If a response is lost, only the operator can decide whether to send the request again.
     System.setProperty("sun.net.http.retryPost", "false");
     URL to = first;
-    for (int sentOn = 0; ; sentOn++) {
+    for (int redirects = 0; ; redirects++) {
       HttpURLConnection connection = send(method, to, credentials);
       int status = connection.getResponseCode();
       String location = connection.getHeaderField("Location");
       if ((status != TEMPORARY_REDIRECT && status != PERMANENT_REDIRECT)
           || location == null
-          || sentOn == MOST_REDIRECTS) {
-        return new Answer(status, body(connection, status));
+          || redirects == MAX_REDIRECTS) {
+        return new Response(status, body(connection, status));
       }
       to = new URL(to, location);
     }
@@ -151,7 +151,7 @@ final class NodeRequest {
     connection.setRequestMethod(method);
     connection.setInstanceFollowRedirects(false);
     connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
-    connection.setReadTimeout(ANSWER_TIMEOUT_MILLIS);
+    connection.setReadTimeout(RESPONSE_TIMEOUT_MILLIS);
     if (method.equals("POST")) {
       connection.setDoOutput(true);
       connection.getOutputStream().close();
@@ -166,18 +166,18 @@ final class NodeRequest {
     }
   }
 
-  private static int print(Answer answer, CommandLine line) {
-    if (answer.status() == OK) {
-      line.getOut().println(answer.body());
+  private static int print(Response response, CommandLine line) {
+    if (response.status() == OK) {
+      line.getOut().println(response.body());
       return 0;
     }
-    line.getErr().println(detail(answer));
-    return answer.status() == BAD_REQUEST ? NodeRun.EXIT_BAD_INPUT : NodeRun.EXIT_CANNOT;
+    line.getErr().println(detail(response));
+    return response.status() == BAD_REQUEST ? NodeRun.EXIT_BAD_INPUT : NodeRun.EXIT_CANNOT;
   }
 
-  /** The {@code detail} of a problem; otherwise the beginning of the body, as one line. */
-  private static String detail(Answer answer) {
-    String body = answer.body();
+  /** The {@code detail} of a problem document; otherwise the beginning of the body, as one line. */
+  private static String detail(Response response) {
+    String body = response.body();
     try (JsonParser json = new JsonFactory().createParser(body)) {
       int depth = 0;
       for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
@@ -186,10 +186,10 @@ final class NodeRequest {
           return String.valueOf(json.nextTextValue());
         }
       }
-    } catch (IOException noProblem) {
-      // shown as it came
+    } catch (IOException notJson) {
+      // not a problem document: print the raw body below
     }
-    String begin = body.substring(0, Math.min(MOST_SHOWN, body.length())).replaceAll("\\s+", " ");
-    return "answered with status " + answer.status() + ": " + begin;
+    String excerpt = body.substring(0, Math.min(MAX_PRINTED_CHARS, body.length())).replaceAll("\\s+", " ");
+    return "responded with status " + response.status() + ": " + excerpt;
   }
 }

@@ -16,7 +16,7 @@ final class NodeRun {
 
   static final int EXIT_BAD_INPUT = 2;
 
-  /** The input was valid, but the request could not be carried out. */
+  /** The input was valid, but the request failed. */
   static final int EXIT_CANNOT = 1;
 
   private NodeRun() {}
@@ -44,18 +44,18 @@ final class NodeRun {
       System.out.flush();
       stop.awaitAndStop(node);
       return 0;
-    } catch (WrongVariableException wrong) {
-      System.err.println(wrong.getMessage());
+    } catch (WrongVariableException invalid) {
+      System.err.println(invalid.getMessage());
       return EXIT_BAD_INPUT;
-    } catch (CannotStartException cannot) {
-      System.err.println(cannot.getMessage());
+    } catch (CannotStartException failure) {
+      System.err.println(failure.getMessage());
       return EXIT_CANNOT;
     } finally {
       stop.ignore();
     }
   }
 
-  /** One line: where the node keeps its data, and what it may lose. */
+  /** Describes in one line where the node stores its data, and what a crash may lose. */
   static String persistence(NodeConfig config) {
     return config
         .dataDirectory()

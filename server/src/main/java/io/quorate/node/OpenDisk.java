@@ -33,10 +33,10 @@ import org.slf4j.LoggerFactory;
  *
  * @param incarnation the random id of the data
  * @param earlierLeaseNanos the lease that an earlier process promised to a leader; 0 for none
- * @param failover whether nodes elect a new leader by themselves
- * @param clock continues from the time that an earlier process stored
+ * @param failover whether failover is automatic
+ * @param clock resumes from the cluster time that an earlier process stored
  * @param persistence the log, which writes nothing before {@link #start}
- * @param events passes on what the log reports
+ * @param events receives the log's callbacks
  */
 record OpenDisk(
     long incarnation,
@@ -48,7 +48,7 @@ record OpenDisk(
 
   private static final Logger LOG = LoggerFactory.getLogger(OpenDisk.class);
 
-  /** Passes on persisted positions, on the log's thread. A failure ends the process. */
+  /** Relays persisted positions on the log's thread. A disk failure exits the process. */
   static final class Events implements Log.Listener {
     private volatile @Nullable LongConsumer listener;
 
@@ -67,11 +67,11 @@ record OpenDisk(
   }
 
   /**
-   * Opens or makes the directory, and replays it.
+   * Opens or creates the directory, and replays the log.
    *
    * @param state receives the stored state
    * @param loop the thread that owns the state
-   * @param newIncarnation random, for a directory that is made now
+   * @param newIncarnation a random id, used if the directory is new
    * @param progress counts the bytes read
    * @throws CannotStartException when the directory cannot be used or is damaged; the message is
    *     one line
@@ -86,7 +86,7 @@ record OpenDisk(
       throws CannotStartException {
     try {
       DataDirectory directory = DataDirectory.open(path, config.minWriteQuorum(), newIncarnation);
-      long earlierLeaseNanos = noteLease(directory, config.leaseNanos());
+      long earlierLeaseNanos = storeLease(directory, config.leaseNanos());
       Events events = new Events();
       Log log = new Log(directory, config.log(), System::nanoTime, events);
       Recovered recovered = log.replay(state.replay(config.limits()), progress);
@@ -114,8 +114,7 @@ record OpenDisk(
               + path
               + " is damaged, so this node does not start: "
               + corrupt.getMessage()
-              + "; move the directory away and start the node again: it gets its data from the"
-              + " other nodes");
+              + "; move the directory away and restart the node, which then copies the data from the other nodes");
     } catch (IOException unusable) {
       throw new CannotStartException(
           "DATA_DIR: "
@@ -127,7 +126,7 @@ record OpenDisk(
     }
   }
 
-  /** As configured, or else as the cluster does. The directory keeps it for later starts. */
+  /** The configured failover mode, or else the cluster's. The mode is persisted for later starts. */
   private static Failover failover(NodeConfig config, DataDirectory directory) throws IOException {
     Optional<Boolean> configured = config.automaticFailover();
     if (configured.isPresent()) {
@@ -139,53 +138,51 @@ record OpenDisk(
     Background writer = new Background("failover");
     return Failover.learned(
         directory.automaticFailover(),
-        automatic -> writer.call(Executors.callable(() -> noteFailover(directory, automatic))));
+        automatic -> writer.call(Executors.callable(() -> storeFailover(directory, automatic))));
   }
 
-  private static void noteFailover(DataDirectory directory, boolean automatic) {
+  private static void storeFailover(DataDirectory directory, boolean automatic) {
     try {
       directory.noteFailover(automatic);
     } catch (IOException failed) {
       LOG.warn(
-          "cannot store in {} whether nodes elect a new leader by themselves: {}",
+          "cannot store the failover mode in {}: {}",
           directory.name(),
           FileFailure.inWords(failed));
     }
   }
 
   /**
-   * Stores the lease. A leader that cannot reach this node may still rely on the lease that the
-   * latest process promised, so a shorter one is stored only after that has expired.
+   * Persists the lease duration. A partitioned leader may still rely on the lease that the previous process promised, so a shorter duration is stored only after that lease has expired.
    *
-   * @return the lease that the latest process promised
+   * @return the lease that the previous process promised
    */
-  private static long noteLease(DataDirectory directory, long leaseNanos) throws IOException {
+  private static long storeLease(DataDirectory directory, long leaseNanos) throws IOException {
     long earlierNanos = directory.leaseNanos();
     if (earlierNanos <= leaseNanos) {
       directory.noteLease(leaseNanos);
       return earlierNanos;
     }
     // Twice as long, to more than cover the drift between two clocks.
-    long laterNanos = 2 * earlierNanos;
+    long delayNanos = 2 * earlierNanos;
     LOG.info(
-        "LEASE_MS was {} until now, and a leader may still rely on it: until that time has passed,"
-            + " this node helps no other node to become the leader",
+        "LEASE_MS was {} until now, and a leader may still rely on that lease; this node does not vote for another node until it expires",
         NANOSECONDS.toMillis(earlierNanos));
-    CompletableFuture.delayedExecutor(laterNanos, NANOSECONDS)
-        .execute(() -> noteShorter(directory, leaseNanos));
+    CompletableFuture.delayedExecutor(delayNanos, NANOSECONDS)
+        .execute(() -> storeShorterLease(directory, leaseNanos));
     return earlierNanos;
   }
 
-  private static void noteShorter(DataDirectory directory, long leaseNanos) {
+  private static void storeShorterLease(DataDirectory directory, long leaseNanos) {
     try {
       directory.noteLease(leaseNanos);
     } catch (IOException failed) {
       LOG.warn(
-          "cannot store LEASE_MS in {}; the longer value stays there", directory.name(), failed);
+          "cannot store LEASE_MS in {}; the longer value remains stored", directory.name(), failed);
     }
   }
 
-  /** Starts to write the log, and to report what is persisted. */
+  /** Starts the log's threads, which report persisted positions to the listener. */
   void start(LongConsumer persisted) {
     events.listener = persisted;
     LogThreads threads = persistence.threads();

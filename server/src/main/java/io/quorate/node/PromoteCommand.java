@@ -10,12 +10,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Has a follower become the leader. */
+/** Promotes a follower to leader. */
 @Command(
     name = "promote",
     mixinStandardHelpOptions = true,
     description =
-        "Makes the follower at URL the leader. Exit status: 0 if it leads, 1 if it refused.")
+        "Promotes the follower at URL to leader. Exit status: 0 on success, 1 if refused.")
 final class PromoteCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -25,7 +25,7 @@ final class PromoteCommand implements Callable<Integer> {
 
   @Option(
       names = "--force",
-      description = "promote even if too few nodes agree: confirmed writes may be lost")
+      description = "promote even if too few nodes vote for it: confirmed writes may be lost")
   private boolean force;
 
   @Option(

@@ -22,12 +22,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Makes a data directory from a snapshot file. */
+/** Creates a data directory from a snapshot file. */
 @Command(
     name = "restore",
     mixinStandardHelpOptions = true,
     description = {
-      "Makes a data directory from a snapshot file, as GET /v1/snapshot returns it.",
+      "Creates a data directory from a snapshot file, as GET /v1/snapshot returns it.",
       "Nodes restored from the same file form a new cluster."
     })
 final class RestoreCommand implements Callable<Integer> {
@@ -45,7 +45,7 @@ final class RestoreCommand implements Callable<Integer> {
       names = "--data-dir",
       paramLabel = "DIR",
       description =
-          "the directory to make; it must be empty or not exist yet. Default: DATA_DIR, if"
+          "the directory to create; it must be empty or not exist yet. Default: DATA_DIR, if"
               + " it is set")
   private @Nullable Path directory;
 

@@ -7,37 +7,37 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells an operator what others may do who reach the port of a node. */
+/** Warns the operator about what an unauthenticated client can do on a node's port. */
 final class SecurityWarnings {
 
   private SecurityWarnings() {}
 
-  /** One line if the node listens beyond this machine, and lets strangers in. */
-  static Optional<String> warning(String bindAddress, Credentials.Standing standing) {
-    List<String> open = new ArrayList<>();
-    if (!standing.clientsAreKnown()) {
-      open.add("can read, write and promote");
+  /** A one-line warning if the node listens beyond loopback and is not fully secured. */
+  static Optional<String> warning(String bindAddress, Credentials.Standing status) {
+    List<String> risks = new ArrayList<>();
+    if (!status.clientsAreKnown()) {
+      risks.add("can read, write and promote");
     }
-    if (!standing.nodesAreKnown()) {
-      open.add("can pass for a node");
+    if (!status.nodesAreKnown()) {
+      risks.add("can impersonate a node");
     }
-    if (standing.tls() != Credentials.Tls.REQUIRED) {
-      open.add("can read what is sent unencrypted");
+    if (status.tls() != Credentials.Tls.REQUIRED) {
+      risks.add("can read unencrypted traffic");
     }
-    return open.isEmpty() || isLoopback(bindAddress)
+    return risks.isEmpty() || isLoopback(bindAddress)
         ? Optional.empty()
         : Optional.of(
             "listens on "
                 + bindAddress
-                + ": whoever reaches this port "
-                + String.join(", ", open)
+                + ": anyone who reaches this port "
+                + String.join(", ", risks)
                 + "; see docs/access.md");
   }
 
   private static boolean isLoopback(String bindAddress) {
     try {
       return InetAddress.getByName(bindAddress).isLoopbackAddress();
-    } catch (UnknownHostException notAnyMore) {
+    } catch (UnknownHostException unresolved) {
       return false;
     }
   }

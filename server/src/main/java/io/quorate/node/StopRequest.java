@@ -6,75 +6,75 @@ import java.util.concurrent.CountDownLatch;
 
 /**
  * Waits for the request to stop this process: SIGTERM, SIGINT or, if configured, the end of
- * standard input. Before the node runs, the process ends at once.
+ * standard input. During startup, the process exits immediately.
  */
 final class StopRequest {
 
-  private final CountDownLatch asked = new CountDownLatch(1);
+  private final CountDownLatch requested = new CountDownLatch(1);
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final Thread hook = new Thread(this::onSignal, "stop");
   private boolean running;
 
-  /** Starts to listen for requests to stop. */
-  void heed(boolean alsoStdin) {
+  /** Installs the shutdown hook and, optionally, a thread that watches standard input. */
+  void heed(boolean watchStdin) {
     Runtime.getRuntime().addShutdownHook(hook);
-    if (alsoStdin) {
-      Thread watch = new Thread(() -> awaitEnd(System.in), "stdin");
+    if (watchStdin) {
+      Thread watch = new Thread(() -> awaitEof(System.in), "stdin");
       watch.setDaemon(true);
       watch.start();
     }
   }
 
   private void onSignal() {
-    ask();
+    requestStop();
     try {
       stopped.await();
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
     }
-    end();
+    halt();
   }
 
-  private synchronized void ask() {
-    asked.countDown();
+  private synchronized void requestStop() {
+    requested.countDown();
     if (!running) {
-      end();
+      halt();
     }
   }
 
   /** Exits with 0, because the JVM itself would exit with the signal's status. */
-  private static void end() {
+  private static void halt() {
     Runtime.getRuntime().halt(0);
   }
 
-  private void awaitEnd(InputStream in) {
+  private void awaitEof(InputStream in) {
     try {
       while (in.read() >= 0) {
         // the input is ignored; only its end matters
       }
     } catch (IOException closed) {
-      // counts as the end of the input, too
+      // treated as end of input
     }
-    ask();
+    requestStop();
   }
 
-  /** Stops listening, as the process ends by itself with its own status. */
+  /** Removes the shutdown hook, so that the process exits with its own status. */
   void ignore() {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException askedMeanwhile) {
-      // then it ends as requested
+    } catch (IllegalStateException shuttingDown) {
+      // shutdown is already in progress
     }
   }
 
-  /** Notes that the node runs, so that from now on it is stopped first. */
+  /** Marks startup as complete. From then on, the node is stopped before the process exits. */
   synchronized void runs() {
     running = true;
   }
 
   /** Waits for the request, and stops the node. */
   void awaitAndStop(Node node) throws InterruptedException {
-    asked.await();
+    requested.await();
     try {
       node.stop();
     } finally {

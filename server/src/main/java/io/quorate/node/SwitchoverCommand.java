@@ -11,12 +11,12 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Moves leadership from a running leader to a follower. */
+/** Transfers leadership from a running leader to a follower. */
 @Command(
     name = "switchover",
     mixinStandardHelpOptions = true,
     description =
-        "Hands over the leadership from the leader at LEADER_URL to a follower. Exit status: 0 if"
+        "Transfers leadership from the leader at LEADER_URL to a follower. Exit status: 0 if"
             + " the follower leads, 1 if the old leader still does.")
 final class SwitchoverCommand implements Callable<Integer> {
 

@@ -20,15 +20,14 @@ final class TimerSlack {
   private TimerSlack() {}
 
   /**
-   * Lowers the calling thread's slack to 1 ns where the kernel offers it; elsewhere timers stay as
-   * they are.
+   * Lowers the calling thread's slack to 1 ns if the kernel supports that; otherwise does nothing.
    */
   static void reduce() {
     try {
       Path thread = Files.readSymbolicLink(THREAD_SELF).getFileName();
       Files.writeString(Path.of("/proc").resolve(thread).resolve("timerslack_ns"), "1");
-    } catch (IOException | SecurityException notOffered) {
-      LOG.debug("timer slack stays as it is: {}", notOffered.toString());
+    } catch (IOException | SecurityException unsupported) {
+      LOG.debug("cannot reduce the timer slack: {}", unsupported.toString());
     }
   }
 }

@@ -20,19 +20,19 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Makes a token for a client. */
+/** Generates a token for a client. */
 @Command(
     name = "token",
     mixinStandardHelpOptions = true,
     description = {
-      "Makes a token for a client, and the line of AUTH_FILE that lets it in.",
-      "Without NAME and ROLE, makes only a token, such as one for CLUSTER_TOKEN."
+      "Generates a token for a client, and the AUTH_FILE line that authorizes it.",
+      "Without NAME and ROLE, generates only a token, such as one for CLUSTER_TOKEN."
     })
 final class TokenCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "who gets it")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "the account name")
   private @Nullable String name;
 
   @Parameters(
@@ -46,7 +46,7 @@ final class TokenCommand implements Callable<Integer> {
       index = "2",
       arity = "0..1",
       paramLabel = "PREFIX",
-      description = "only for keys that begin with this, written as in a URL")
+      description = "restrict the token to this key prefix, percent-encoded")
   private String prefix = "";
 
   @Option(
@@ -78,8 +78,8 @@ final class TokenCommand implements Callable<Integer> {
         line.getOut().println(token);
       }
       return 0;
-    } catch (UnusableFileException wrong) {
-      line.getErr().println(wrong.getMessage());
+    } catch (UnusableFileException invalid) {
+      line.getErr().println(invalid.getMessage());
       return NodeRun.EXIT_BAD_INPUT;
     } catch (IOException failed) {
       line.getErr().println("--file: " + FileFailure.inWords(failed));
@@ -94,13 +94,13 @@ final class TokenCommand implements Callable<Integer> {
         .collect(Collectors.joining(", "));
   }
 
-  /** Begins a new line, even if an editor left the last one without an end. */
+  /** Appends on a new line, even if the file lacks a trailing newline. */
   private static void append(Path to, String account) throws IOException {
     String before = Files.exists(to) ? Files.readString(to) : "";
-    String end = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
+    String separator = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
     Files.writeString(
         to,
-        end + account + "\n",
+        separator + account + "\n",
         StandardCharsets.UTF_8,
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);

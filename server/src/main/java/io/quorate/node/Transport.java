@@ -20,8 +20,7 @@ import io.netty.util.concurrent.EventExecutor;
 import java.util.Optional;
 
 /**
- * How sockets are read: with Linux's epoll where its native library loads, with Java's NIO
- * elsewhere. Linux's io_uring takes fewer system calls, but containers and hardened systems often
+ * The Netty transport: epoll if its native library loads, otherwise NIO. io_uring needs fewer system calls, but containers and hardened systems often
  * forbid it, so it is used only on request.
  */
 record Transport(
@@ -31,13 +30,13 @@ record Transport(
     IoHandlerFactory handlers) {
 
   /**
-   * Chooses the wanted transport, if it is available.
+   * Selects the requested transport.
    *
-   * @param wanted {@code auto}, {@code epoll}, {@code io_uring} or {@code nio}
-   * @return empty when it is not available on this machine
+   * @param requested {@code auto}, {@code epoll}, {@code io_uring} or {@code nio}
+   * @return empty if the transport is not available on this machine
    */
-  static Optional<Transport> choose(String wanted) {
-    return switch (wanted) {
+  static Optional<Transport> choose(String requested) {
+    return switch (requested) {
       case "auto" -> Optional.of(Epoll.isAvailable() ? epoll() : nio());
       case "epoll" -> Epoll.isAvailable() ? Optional.of(epoll()) : Optional.empty();
       case "io_uring" -> IoUring.isAvailable() ? Optional.of(ioUring()) : Optional.empty();

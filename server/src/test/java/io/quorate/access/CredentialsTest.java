@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who is known by which token, and what changed files change. */
+/** Authentication by token, and reloading of changed files. */
 final class CredentialsTest {
 
   private static final String TOKEN = Secrets.newToken();
@@ -53,7 +53,7 @@ final class CredentialsTest {
   }
 
   @Test
-  void clientIsKnownByItsTokenAsBearerOrPassword() throws Exception {
+  void clientAuthenticatesWithItsTokenAsBearerOrPassword() throws Exception {
     String cluster = Secrets.newToken();
     Credentials credentials =
         Credentials.read(settings(cluster, accounts("# all", "", line("a", TOKEN, "read x%20/"))));
@@ -80,7 +80,7 @@ final class CredentialsTest {
   }
 
   @Test
-  void tokensOfClientsMeanNothingWhereClientsNeedNone() throws Exception {
+  void clientTokensAreIgnoredWithoutAnAuthFile() throws Exception {
     Credentials credentials = Credentials.read(settings("a-token-of-the-nodes", null));
     assertThat(login(credentials, "Bearer whatever")).isEqualTo(credentials.stranger());
     assertThat(credentials.stranger().role()).isEqualTo(Role.ADMIN);
@@ -89,13 +89,13 @@ final class CredentialsTest {
   }
 
   @Test
-  void wrongLinesAreExplainedWithoutTheirTokens() throws Exception {
-    assertRefused("line 2", "2 words", "# n", "a b");
-    assertRefused("line 1", "no hash of a token", "a " + TOKEN + " read");
+  void invalidLinesAreExplainedWithoutLeakingTokens() throws Exception {
+    assertRefused("line 2", "2 fields", "# n", "a b");
+    assertRefused("line 1", "not a token hash", "a " + TOKEN + " read");
     assertRefused("line 1", "got the role root, takes metrics", line("a", TOKEN, "root"));
     assertRefused("line 1", "the name", line("a:b", TOKEN, "read"));
     assertRefused("line 1", "percent-encoded", line("a", TOKEN, "read %2"));
-    assertRefused("line 1", "admin cannot be bound", line("a", TOKEN, "admin x/"));
+    assertRefused("line 1", "admin cannot be restricted", line("a", TOKEN, "admin x/"));
     assertRefused("line 2", "has this hash", line("a", TOKEN, "read"), line("b", TOKEN, "read"));
   }
 
@@ -109,14 +109,14 @@ final class CredentialsTest {
   }
 
   @Test
-  void changedTokensAreInForceAndEndWhatTheOldOnesBegan() throws Exception {
+  void reloadRevokesOldTokensAndAbortsTheirRequests() throws Exception {
     Path file = accounts(line("a", TOKEN, "read"), line("b", "other", "read"));
     Credentials credentials = Credentials.read(settings("a-token-of-the-nodes", file));
     int generation = credentials.generation();
-    AtomicBoolean endedOfA = new AtomicBoolean();
-    AtomicBoolean endedOfB = new AtomicBoolean();
-    credentials.whileInForce(login(credentials, "Bearer " + TOKEN), () -> endedOfA.set(true));
-    credentials.whileInForce(login(credentials, "Bearer other"), () -> endedOfB.set(true));
+    AtomicBoolean revokedA = new AtomicBoolean();
+    AtomicBoolean revokedB = new AtomicBoolean();
+    credentials.whileInForce(login(credentials, "Bearer " + TOKEN), () -> revokedA.set(true));
+    credentials.whileInForce(login(credentials, "Bearer other"), () -> revokedB.set(true));
 
     Files.writeString(file, "a half-written");
     await().until(() -> problem(credentials, "AUTH_FILE").isPresent());
@@ -124,14 +124,14 @@ final class CredentialsTest {
 
     accounts(line("a", "renewed", "read"), line("b", "other", "read"));
     await().until(() -> login(credentials, "Bearer " + TOKEN).equals(Login.UNKNOWN));
-    await().untilTrue(endedOfA);
-    assertThat(endedOfB).isFalse();
+    await().untilTrue(revokedA);
+    assertThat(revokedB).isFalse();
     assertThat(credentials.generation()).isGreaterThan(generation);
     assertThat(credentials.standing().problems()).containsEntry("AUTH_FILE", Optional.empty());
   }
 
   @Test
-  void nodesTakeEachTokenOfTheirFileAndShowTheFirst() throws Exception {
+  void nodesAcceptAllClusterTokensAndSendTheFirst() throws Exception {
     Path file =
         Files.writeString(directory.resolve("cluster"), "new-token-0123456\nold-token-0123456\n");
     Credentials credentials =
@@ -145,7 +145,7 @@ final class CredentialsTest {
   }
 
   @Test
-  void certificateIsReplacedOnlyByOneThatOtherNodesTake() throws Exception {
+  void certificateIsReplacedOnlyByOneThatOtherNodesAccept() throws Exception {
     TestAuthority ca = new TestAuthority("ca");
     ca.write(directory, "n0");
     Credentials credentials =
@@ -154,15 +154,15 @@ final class CredentialsTest {
     String names = "TLS_CERT, TLS_KEY, TLS_CA";
     assertThat(credentials.standing().problems()).containsEntry(names, Optional.empty());
 
-    TestAuthority stranger = new TestAuthority("stranger");
-    Files.writeString(directory.resolve("cert.pem"), stranger.certificate("x").getCertificatePEM());
+    TestAuthority otherCa = new TestAuthority("stranger");
+    Files.writeString(directory.resolve("cert.pem"), otherCa.certificate("x").getCertificatePEM());
     await().until(() -> problem(credentials, names).isPresent());
     assertThat(problem(credentials, names).orElseThrow())
-        .startsWith("TLS_KEY: the key is not that of the certificate in TLS_CERT");
+        .startsWith("TLS_KEY: the key does not match the certificate in TLS_CERT");
 
     ca.write(directory, "n1");
     await().until(() -> problem(credentials, names).isEmpty());
-    stranger.write(directory.resolve("other"), "x");
+    otherCa.write(directory.resolve("other"), "x");
     Files.copy(
         directory.resolve("ca.pem"),
         directory.resolve("other/ca.pem"),

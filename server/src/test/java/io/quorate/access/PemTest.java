@@ -92,7 +92,7 @@ final class PemTest {
     X509Bundle other = ca.certificate("o");
     X509Bundle old = ca.certificate("old", Instant.now().minus(Duration.ofDays(1)));
     String key = node.getPrivateKeyPEM();
-    assertRefused(node.getCertificatePEM(), other.getPrivateKeyPEM(), "K: the key is not that of");
+    assertRefused(node.getCertificatePEM(), other.getPrivateKeyPEM(), "K: the key does not match");
     assertRefused(old.getCertificatePEM(), old.getPrivateKeyPEM(), "C: ", "CN=old", "expired on");
     assertRefused("", key, "C: the file has no certificate");
     assertRefused(node.getCertificatePEM(), "", "K: the file has no private key");
@@ -106,10 +106,10 @@ final class PemTest {
     assertRefused(pem("CERTIFICATE", new byte[9]), key, "C: the file has a damaged certificate");
   }
 
-  private static void assertRefused(String certificate, String key, String... said) {
+  private static void assertRefused(String certificate, String key, String... expectedParts) {
     assertThatThrownBy(() -> KeyPair.read("C", certificate, "K", key))
         .isInstanceOf(UnusableFileException.class)
-        .hasMessageContainingAll(said)
+        .hasMessageContainingAll(expectedParts)
         .message()
         .doesNotContain("\n");
   }

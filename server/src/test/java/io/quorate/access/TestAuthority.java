@@ -55,7 +55,7 @@ public final class TestAuthority {
     Files.writeString(directory.resolve("cert.pem"), node.getCertificatePEM());
   }
 
-  /** Of a node with the files in this directory. */
+  /** The settings of a node with the files in this directory. */
   public static Settings settings(Tls tls, Path directory, @Nullable Path accounts) {
     return new Settings(
         tls,

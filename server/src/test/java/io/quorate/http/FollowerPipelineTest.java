@@ -44,7 +44,7 @@ final class FollowerPipelineTest {
     "PATCH, /v1/config",
     "POST, /v1/switchover?to=f1"
   })
-  void followerRedirectsRequestsThatOnlyTheLeaderCanAnswer(String method, String target) {
+  void followerRedirectsRequestsThatOnlyTheLeaderCanServe(String method, String target) {
     ReceivedResponse sent = wire.ask(method, target);
     assertThat(sent.status()).isEqualTo(307);
     assertThat(sent.header("Location")).isEqualTo("http://leader:8080" + target);
@@ -88,10 +88,10 @@ final class FollowerPipelineTest {
   void replicationReceivesItsPathAndWholeBody() {
     HttpOptions small = TestOptions.withMaxValueBytes(10);
     Wire link = new Wire(follower, small);
-    ReceivedResponse answer = link.askWith("POST", "/v1/replication/append", "x".repeat(100_000));
-    assertThat(answer.status()).isEqualTo(200);
-    assertThat(answer.text()).isEqualTo("append 100000");
-    assertThat(answer.header("Content-Type")).isEqualTo("application/octet-stream");
+    ReceivedResponse response = link.askWith("POST", "/v1/replication/append", "x".repeat(100_000));
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.text()).isEqualTo("append 100000");
+    assertThat(response.header("Content-Type")).isEqualTo("application/octet-stream");
     assertThat(wire.ask("GET", "/v1/replication/append").status()).isEqualTo(405);
   }
 
@@ -123,7 +123,7 @@ final class FollowerPipelineTest {
   }
 
   @Test
-  void failureIsAnsweredAsInternalErrorWithoutItsTrace() {
+  void failureReturnsAnInternalErrorWithoutItsTrace() {
     follower.node.digest = CompletableFuture.failedFuture(new IllegalStateException("planted"));
     ReceivedResponse failed = wire.ask("GET", "/v1/digest");
     assertThat(failed.status()).isEqualTo(500);
@@ -143,7 +143,7 @@ final class FollowerPipelineTest {
 
   @ParameterizedTest
   @CsvSource({"404, nope", "400, not a valid request"})
-  void unreadableReplicationRequestIsAnsweredWithAProblem(int status, String detail) {
+  void unreadableReplicationRequestGetsAProblem(int status, String detail) {
     follower.node.replicationStatus = status;
     ReceivedResponse refused = wire.askWith("POST", "/v1/replication/nope", "x");
     refused.assertNotApplied(status);

@@ -50,7 +50,7 @@ public final class Loopback implements AutoCloseable {
     socket.getOutputStream().write(bytes.getBytes(ISO_8859_1));
   }
 
-  /** All that comes until the other side closes. */
+  /** Reads all responses until the peer closes the connection. */
   public static List<ReceivedResponse> untilClosed(Socket socket) throws IOException {
     return ReceivedResponse.parse(socket.getInputStream().readAllBytes(), false);
   }

@@ -28,7 +28,7 @@ final class LoopbackTest {
   }
 
   @Test
-  void requestsAreAnsweredBeforeTheSocketCloses() throws IOException {
+  void responsesAreSentBeforeTheSocketCloses() throws IOException {
     int port = loopback.serve(new HttpServer(HttpOptions.DEFAULT), leader);
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(
@@ -43,7 +43,7 @@ final class LoopbackTest {
   }
 
   @Test
-  void halfClosedClientStillGetsItsAnswers() throws IOException {
+  void halfClosedClientStillGetsItsResponses() throws IOException {
     int port = loopback.serve(new HttpServer(HttpOptions.DEFAULT), leader);
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(
@@ -56,7 +56,7 @@ final class LoopbackTest {
   }
 
   @Test
-  void http10ClientSeesAResetWhenASnapshotBreaksOff() throws IOException {
+  void http10ClientSeesAResetWhenASnapshotIsAborted() throws IOException {
     TestFollower follower = new TestFollower();
     TestSnapshot snapshot = new TestSnapshot().part("a");
     follower.node.snapshot = snapshot;
@@ -121,7 +121,7 @@ final class LoopbackTest {
   }
 
   @Test
-  void answersCompletedByAnotherThreadArriveInOrder() throws Exception {
+  void responsesCompletedByAnotherThreadArriveInOrder() throws Exception {
     int port = loopback.serve(new HttpServer(HttpOptions.DEFAULT), leader.holding());
     try (Socket socket = Loopback.connect(port)) {
       for (int i = 0; i < 50; i++) {
@@ -152,11 +152,11 @@ final class LoopbackTest {
     int port = loopback.serve(new HttpServer(HttpOptions.DEFAULT), follower);
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(socket, Wire.request("GET", "/v1/snapshot", "", "Connection: close"));
-      // Until the socket is full, and nothing more is asked for.
+      // Until the socket is full, and no more parts are requested.
       await().during(Duration.ofMillis(300)).until(snapshot.asked::get, new Unchanged()::holds);
       assertThat(snapshot.asked.get()).isPositive().isLessThan(parts / 2);
-      ReceivedResponse whole = Loopback.untilClosed(socket).get(0);
-      assertThat(whole.body()).hasSize(parts * (64 << 10));
+      ReceivedResponse response = Loopback.untilClosed(socket).get(0);
+      assertThat(response.body()).hasSize(parts * (64 << 10));
       assertThat(snapshot.asked).hasValue(parts + 1);
       await().until(() -> snapshot.closed.get() == 1);
       assertThat(snapshot.breach()).isEmpty();
@@ -175,7 +175,7 @@ final class LoopbackTest {
   }
 
   @Test
-  void snapshotIsGivenUpWhenItsClientDisconnects() throws IOException {
+  void snapshotIsAbortedWhenItsClientDisconnects() throws IOException {
     TestFollower follower = new TestFollower();
     TestSnapshot snapshot = new TestSnapshot();
     follower.node.snapshot = snapshot;
@@ -192,7 +192,7 @@ final class LoopbackTest {
   }
 
   @Test
-  void stoppingServerStillAnswersRequestsUnderWay() throws IOException {
+  void stoppingServerCompletesInFlightRequests() throws IOException {
     HttpServer server = new HttpServer(HttpOptions.DEFAULT);
     int port = loopback.serve(server, leader.holding());
     try (Socket idle = Loopback.connect(port);

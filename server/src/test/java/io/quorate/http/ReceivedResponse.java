@@ -18,12 +18,12 @@ public record ReceivedResponse(int status, Map<String, String> headers, byte[] b
     return new String(body, StandardCharsets.UTF_8);
   }
 
-  /** The field's value; empty where it is not there. */
+  /** The header's value; empty if the header is absent. */
   public String header(String name) {
     return headers.getOrDefault(name.toLowerCase(Locale.ROOT), "");
   }
 
-  /** Checks that it is a problem of this status and says that nothing was applied. */
+  /** Asserts that this is a problem document with this status and the outcome {@code not_applied}. */
   public void assertNotApplied(int expected) {
     assertThat(status).isEqualTo(expected);
     assertThat(header("Content-Type")).isEqualTo("application/problem+json");
@@ -33,9 +33,9 @@ public record ReceivedResponse(int status, Map<String, String> headers, byte[] b
   }
 
   /**
-   * All responses in {@code bytes}, which end with the last of them.
+   * Parses all responses in {@code bytes}, which must not end in a partial response.
    *
-   * @param withoutBody whether they answer HEAD requests
+   * @param withoutBody whether these are responses to HEAD requests
    */
   public static List<ReceivedResponse> parse(byte[] bytes, boolean withoutBody) {
     List<ReceivedResponse> responses = new ArrayList<>();
@@ -44,7 +44,7 @@ public record ReceivedResponse(int status, Map<String, String> headers, byte[] b
     while (at < all.length()) {
       int end = all.indexOf("\r\n\r\n", at);
       if (end < 0) {
-        throw new AssertionError("a response breaks off: " + all.substring(at));
+        throw new AssertionError("a response is truncated: " + all.substring(at));
       }
       String[] lines = all.substring(at, end).split("\r\n", -1);
       int status = Integer.parseInt(lines[0].split(" ", 3)[1]);
@@ -68,7 +68,7 @@ public record ReceivedResponse(int status, Map<String, String> headers, byte[] b
       byte[] body =
           all.substring(end + 4, Math.min(at, all.length())).getBytes(StandardCharsets.ISO_8859_1);
       if (body.length != length) {
-        throw new AssertionError("a body breaks off: " + all);
+        throw new AssertionError("a body is truncated: " + all);
       }
       responses.add(new ReceivedResponse(status, headers, body));
     }
@@ -83,7 +83,7 @@ public record ReceivedResponse(int status, Map<String, String> headers, byte[] b
       int size = lineEnd < 0 ? -1 : Integer.parseInt(all.substring(at, lineEnd), 16);
       int next = lineEnd + 2 + size + 2;
       if (size < 0 || next > all.length() || !all.startsWith("\r\n", next - 2)) {
-        throw new AssertionError("a body in chunks breaks off after " + body.size() + " bytes");
+        throw new AssertionError("a chunked body is truncated after " + body.size() + " bytes");
       }
       body.writeBytes(all.substring(lineEnd + 2, next - 2).getBytes(StandardCharsets.ISO_8859_1));
       at = next;

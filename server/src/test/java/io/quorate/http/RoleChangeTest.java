@@ -37,7 +37,7 @@ final class RoleChangeTest {
     return Loopback.connect(port);
   }
 
-  /** The next answer; its head has the length of the body. */
+  /** Reads the next response, which must have a Content-Length. */
   private static ReceivedResponse read(Socket socket) throws IOException {
     StringBuilder head = new StringBuilder();
     while (head.indexOf("\r\n\r\n") < 0) {
@@ -50,28 +50,28 @@ final class RoleChangeTest {
     return ReceivedResponse.parse((head + new String(body, ISO_8859_1)).getBytes(ISO_8859_1), false).get(0);
   }
 
-  private static ReceivedResponse ask(Socket socket, String request) throws IOException {
+  private static ReceivedResponse call(Socket socket, String request) throws IOException {
     Loopback.send(socket, request);
     return read(socket);
   }
 
   @Test
-  void newRoleAnswersBothOpenAndNewConnections() throws IOException {
-    // One that takes the fast path and one that does not, so that both are tested.
+  void newRoleServesBothOpenAndNewConnections() throws IOException {
+    // One request that takes the fast path and one that does not, so that both are tested.
     String plain = Wire.request("PUT", "/v1/kv/k", "v");
     String decoded = Wire.request("PUT", "/v1/kv/k", "v", "X-Other: 1");
     server.serve(follower);
     try (Socket old = connect()) {
-      assertThat(ask(old, plain).status()).isEqualTo(307);
-      assertThat(ask(old, decoded).status()).isEqualTo(307);
+      assertThat(call(old, plain).status()).isEqualTo(307);
+      assertThat(call(old, decoded).status()).isEqualTo(307);
       server.serve(leader);
-      assertThat(ask(old, plain).status()).isEqualTo(200);
-      assertThat(ask(old, decoded).status()).isEqualTo(200);
+      assertThat(call(old, plain).status()).isEqualTo(200);
+      assertThat(call(old, decoded).status()).isEqualTo(200);
       server.serve(follower);
       try (Socket fresh = connect()) {
         for (Socket socket : List.of(old, fresh)) {
-          assertThat(ask(socket, plain).status()).isEqualTo(307);
-          assertThat(ask(socket, decoded).status()).isEqualTo(307);
+          assertThat(call(socket, plain).status()).isEqualTo(307);
+          assertThat(call(socket, decoded).status()).isEqualTo(307);
         }
       }
     }
@@ -82,16 +82,16 @@ final class RoleChangeTest {
   void connectionOpenedWhileTheDiskIsReadIsServedAfterwards() throws IOException {
     server.serveReading(new ReadProgress());
     try (Socket early = connect()) {
-      assertThat(ask(early, Wire.request("GET", "/livez", "")).status()).isEqualTo(200);
-      assertThat(ask(early, Wire.request("PUT", "/v1/kv/k", "v")).status()).isEqualTo(503);
+      assertThat(call(early, Wire.request("GET", "/livez", "")).status()).isEqualTo(200);
+      assertThat(call(early, Wire.request("PUT", "/v1/kv/k", "v")).status()).isEqualTo(503);
       server.serve(leader);
       server.serveReading(new ReadProgress());
-      assertThat(ask(early, Wire.request("PUT", "/v1/kv/k", "v")).status()).isEqualTo(200);
+      assertThat(call(early, Wire.request("PUT", "/v1/kv/k", "v")).status()).isEqualTo(200);
     }
   }
 
   @Test
-  void requestUnderWayIsAnsweredByTheRoleThatAcceptedIt() throws IOException {
+  void inFlightRequestIsServedByTheRoleThatAcceptedIt() throws IOException {
     server.serve(leader.holding());
     try (Socket writer = connect();
         Socket half = connect()) {
@@ -103,23 +103,23 @@ final class RoleChangeTest {
       server.serve(follower);
       Loopback.send(half, "v");
       await().until(() -> leader.lastVersion() == 2);
-      assertThat(ask(connect(), Wire.request("PUT", "/v1/kv/k", "v")).status()).isEqualTo(307);
+      assertThat(call(connect(), Wire.request("PUT", "/v1/kv/k", "v")).status()).isEqualTo(307);
       leader.deliver(0, 1);
       leader.deliver(0, 2);
       assertThat(read(writer).status()).isEqualTo(200);
       assertThat(read(half).status()).isEqualTo(200);
-      assertThat(ask(half, Wire.request("PUT", "/v1/kv/k", "v")).status()).isEqualTo(307);
+      assertThat(call(half, Wire.request("PUT", "/v1/kv/k", "v")).status()).isEqualTo(307);
     }
   }
 
   @Test
-  void everyRequestIsAnsweredByOneRoleWhileRolesChange() throws Exception {
+  void everyRequestIsServedByOneRoleWhileRolesChange() throws Exception {
     server.serve(follower);
-    AtomicBoolean enough = new AtomicBoolean();
+    AtomicBoolean done = new AtomicBoolean();
     Thread changes =
         new Thread(
             () -> {
-              while (!enough.get()) {
+              while (!done.get()) {
                 server.serve(leader);
                 server.serve(follower);
               }
@@ -129,13 +129,13 @@ final class RoleChangeTest {
     int written = 0;
     try (Socket socket = connect()) {
       for (int i = 0; i < 2_000 || redirected == 0 || written == 0; i++) {
-        int status = ask(socket, Wire.request("PUT", "/v1/kv/k", "v")).status();
+        int status = call(socket, Wire.request("PUT", "/v1/kv/k", "v")).status();
         redirected += status == 307 ? 1 : 0;
         written += status == 200 ? 1 : 0;
         assertThat(redirected + written).isEqualTo(i + 1);
       }
     } finally {
-      enough.set(true);
+      done.set(true);
       changes.join();
     }
     assertThat(leader.lastVersion()).isEqualTo(written);
@@ -155,7 +155,7 @@ final class RoleChangeTest {
       Loopback.send(second, get);
       assertThat(second.getInputStream().read()).isEqualTo('H');
       server.serve(leader);
-      assertThat(ask(third, get).status()).isEqualTo(503);
+      assertThat(call(third, get).status()).isEqualTo(503);
     }
   }
 
@@ -164,7 +164,7 @@ final class RoleChangeTest {
     server.serve(follower);
     try (Socket socket = connect()) {
       follower.node.leaderSearch.isAt("http://new:8080");
-      assertThat(ask(socket, Wire.request("PUT", "/v1/kv/k", "v")).header("Location"))
+      assertThat(call(socket, Wire.request("PUT", "/v1/kv/k", "v")).header("Location"))
           .isEqualTo("http://new:8080/v1/kv/k");
     }
   }

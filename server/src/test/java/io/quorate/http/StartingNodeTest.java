@@ -43,7 +43,7 @@ final class StartingNodeTest {
   }
 
   @Test
-  void replicationRequestClosesTheConnectionWithoutAnAnswer() {
+  void replicationRequestClosesTheConnectionWithoutAResponse() {
     wire.send(Wire.request("POST", "/v1/replication/hello", "hello"));
     assertThat(wire.received()).isEmpty();
     assertThat(wire.isOpen()).isFalse();

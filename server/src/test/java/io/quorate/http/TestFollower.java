@@ -48,14 +48,13 @@ public final class TestFollower implements FollowerReplica {
   }
 
   /**
-   * Receives a chunk of a snapshot of what was written since its one key, through 1.3. Until the
-   * last chunk has come, its store is partial.
+   * Receives a chunk of a snapshot of the writes after 1.1, through 1.3. The store is partial until the last chunk arrives.
    */
   public void arrives(int number, boolean last, String key) {
     EpochState epochState = new EpochState(LEADERSHIP, 0, false, false, List.of());
     SnapshotHead head = new SnapshotHead(LEADERSHIP, 1, 3, 1, 0, epochState);
-    List<Mutation> shown = List.of(put(key, 2 + number));
-    Cores.answer(follower, new SnapshotChunk(head, follower.process(), number, last, shown), 0);
+    List<Mutation> entries = List.of(put(key, 2 + number));
+    Cores.answer(follower, new SnapshotChunk(head, follower.process(), number, last, entries), 0);
   }
 
   @Override

@@ -43,14 +43,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real leader of the core with real followers, whose mutations arrive when the test says so.
- * Calls from several threads take turns.
+ * A real core leader with real followers. The test controls when mutations are delivered. Calls from several threads are serialized.
  */
 public final class TestLeader extends Nowhere implements LeaderReplica {
 
   static final LeaderLimits LIMITS = new TestLimits().make();
 
-  /** It asks for grants, begins to lead, and then each follower has to follow it. */
+  /** Enough rounds to collect votes, become leader and connect each follower. */
   private static final int ROUNDS_TO_CONNECT = 4;
 
   private record Undelivered(int follower, ProcessIdentity process, List<Mutation> write) {}
@@ -65,12 +64,12 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
   private long nowNanos;
   private boolean delivers = true;
   private Settings settings;
-  private @Nullable Settings rivalSettings;
+  private @Nullable Settings concurrentSettings;
 
-  /** Whether its leadership is over, which {@link #change} finds. */
+  /** Whether {@link #change} reports that this node is no longer the leader. */
   public boolean ended;
 
-  /** What {@link #switchOver} was asked, and what it answers with. */
+  /** The recorded calls of {@link #switchOver}, and its stubbed result. */
   public final List<String> switchovers = new ArrayList<>();
 
   public CompletionStage<Transition> switchover = new CompletableFuture<>();
@@ -78,17 +77,17 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
   /** What {@link #members} returns. */
   public Members members = new Members(1, List.of());
 
-  /** What {@link #changeMembers} was asked, and what it answers with. */
+  /** The recorded calls of {@link #changeMembers}, and its stubbed result. */
   public final List<String> changes = new ArrayList<>();
 
   public CompletionStage<Transition> change = new CompletableFuture<>();
 
-  /** What {@link #confirmedReadState} returns, and what it does before that. */
+  /** Controls the result of {@link #confirmedReadState}; the hook below runs first. */
   public boolean leaseExpired;
 
   public Runnable beforeLeaseIsRead = () -> {};
 
-  /** What {@link #servingState} does before it answers. */
+  /** Runs at the start of {@link #servingState}. */
   public Runnable beforeServingStateIsRead = () -> {};
 
   public int minWriteQuorum = 1;
@@ -96,12 +95,12 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
   public final TestNode node =
       new TestNode(this::store) {
         @Override
-        public CompletableFuture<Reached> awaitVersion(Revision token, long timeoutNanos) {
-          return awaitHere(token, timeoutNanos);
+        public CompletableFuture<Reached> awaitVersion(Revision revision, long timeoutNanos) {
+          return awaitInCore(revision, timeoutNanos);
         }
       };
 
-  /** How the next write is refused; null if it is not. */
+  /** How the next write is refused; null to accept the write. */
   public @Nullable Refusal refusal;
 
   /** Thrown by the next write; null for none. */
@@ -144,23 +143,23 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
 
   /** Delivers the write that begins with this version to this follower, if that is outstanding. */
   public synchronized void deliver(int follower, long version) {
-    for (Undelivered one : List.copyOf(undelivered)) {
-      if (one.follower() == follower && one.write().get(0).version() == version) {
-        undelivered.remove(one);
-        arrive(one);
+    for (Undelivered pending : List.copyOf(undelivered)) {
+      if (pending.follower() == follower && pending.write().get(0).version() == version) {
+        undelivered.remove(pending);
+        arrive(pending);
       }
     }
     run();
   }
 
-  private void arrive(Undelivered one) {
+  private void arrive(Undelivered pending) {
     calls.add(
         () ->
             core.onAppendReply(
-                one.follower(),
+                pending.follower(),
                 Cores.answer(
-                    followers.get(one.follower()),
-                    leader.append(one.process(), one.write()),
+                    followers.get(pending.follower()),
+                    leader.append(pending.process(), pending.write()),
                     nowNanos),
                 nowNanos));
   }
@@ -175,7 +174,7 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
     core.stop();
   }
 
-  /** Makes a request to this follower fail; later ones stay unanswered. */
+  /** Makes a request to this follower fail; later ones get no response. */
   public synchronized void lose(int follower) {
     lost.add(follower);
     core.onLost(follower, sessions.getOrDefault(follower, 0L), nowNanos);
@@ -194,7 +193,7 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
   @Override
   public void openSession(int follower, long session) {
     sessions.put(follower, session);
-    undelivered.removeIf(one -> one.follower() == follower);
+    undelivered.removeIf(pending -> pending.follower() == follower);
   }
 
   @Override
@@ -213,11 +212,11 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
 
   @Override
   public void append(int follower, ProcessIdentity process, List<Mutation> write) {
-    Undelivered one = new Undelivered(follower, process, write);
+    Undelivered pending = new Undelivered(follower, process, write);
     if (delivers) {
-      arrive(one);
+      arrive(pending);
     } else {
-      undelivered.add(one);
+      undelivered.add(pending);
     }
   }
 
@@ -256,31 +255,31 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
   }
 
   @Override
-  public synchronized void write(WriteRequest asked) {
+  public synchronized void write(WriteRequest request) {
     RuntimeException thrown = failure;
     if (thrown != null) {
       throw thrown;
     }
     Refusal refused = refusal;
     if (refused != null) {
-      asked.waiter().refused(refused);
+      request.waiter().refused(refused);
       return;
     }
-    long timeoutNanos = asked.deadlineNanos() - System.nanoTime();
+    long timeoutNanos = request.deadlineNanos() - System.nanoTime();
     core.put(
         new WriteRequest(
-            asked.changes(),
-            asked.once(),
-            asked.required(),
+            request.changes(),
+            request.once(),
+            request.required(),
             nowNanos + timeoutNanos,
-            asked.waiter()),
+            request.waiter()),
         nowNanos);
     run();
   }
 
   @Override
-  public synchronized CompletionStage<Optional<WriteReport>> find(Revision token) {
-    WriteView write = leader.write(token);
+  public synchronized CompletionStage<Optional<WriteReport>> find(Revision revision) {
+    WriteView write = leader.write(revision);
     if (write == null) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
@@ -289,13 +288,13 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
             .mapToObj(
                 i ->
                     new WriteReport.Holder(
-                        "f" + i, leader.followers().hasAcknowledged(i, token.version())))
+                        "f" + i, leader.followers().hasAcknowledged(i, revision.version())))
             .toList();
     return CompletableFuture.completedFuture(
         Optional.of(
             new WriteReport(
-                token.epoch(),
-                token.version(),
+                revision.epoch(),
+                revision.version(),
                 write.mutation().key(),
                 write.required(),
                 write.confirmed(),
@@ -307,9 +306,9 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
     return settings;
   }
 
-  /** Puts these settings in force just before the next change. */
-  public void changeBeforehand(Settings rival) {
-    rivalSettings = rival;
+  /** Applies these settings just before the next change, as a concurrent request would. */
+  public void changeBeforehand(Settings concurrent) {
+    concurrentSettings = concurrent;
   }
 
   @Override
@@ -317,10 +316,10 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
     if (ended) {
       return CompletableFuture.completedFuture(Change.NOT_LEADING);
     }
-    Settings rival = rivalSettings;
-    rivalSettings = null;
-    if (rival != null) {
-      settings = rival;
+    Settings concurrent = concurrentSettings;
+    concurrentSettings = null;
+    if (concurrent != null) {
+      settings = concurrent;
     }
     boolean current = settings.equals(from);
     settings = current ? to : settings;
@@ -338,10 +337,10 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
     return node;
   }
 
-  private synchronized CompletableFuture<Reached> awaitHere(Revision token, long timeoutNanos) {
-    CompletableFuture<Reached> ended = new CompletableFuture<>();
-    core.awaitVersion(token, nowNanos + timeoutNanos, ended::complete, nowNanos);
-    return ended;
+  private synchronized CompletableFuture<Reached> awaitInCore(Revision revision, long timeoutNanos) {
+    CompletableFuture<Reached> reached = new CompletableFuture<>();
+    core.awaitVersion(revision, nowNanos + timeoutNanos, reached::complete, nowNanos);
+    return reached;
   }
 
   @Override
@@ -452,7 +451,7 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
           new NodeStatus.Standing(
               true, 3, 2, 2_000_000_000L, 1_500_000L, true, true, 1, "00000000000000c1"));
 
-  /** Node ids to tokens, null where a node has none. */
+  /** Node ids to revisions, null where a node has none. */
   public static Map<String, @Nullable String> versions(String leader, @Nullable String follower) {
     Map<String, @Nullable String> versions = new TreeMap<>();
     versions.put("n0", leader);

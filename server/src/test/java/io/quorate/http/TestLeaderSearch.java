@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Finds the leader that the test says. */
+/** A stub that finds the leader that the test sets. */
 public final class TestLeaderSearch implements LeaderSearch {
 
   public volatile Optional<LeaderAddress> found =
@@ -16,7 +16,7 @@ public final class TestLeaderSearch implements LeaderSearch {
 
   public volatile boolean promising;
 
-  /** What {@link #await} was asked, and what it answers with. */
+  /** The recorded calls of {@link #await}, and its stubbed result. */
   public final List<Long> awaited = new CopyOnWriteArrayList<>();
 
   public final CompletableFuture<Optional<LeaderAddress>> next = new CompletableFuture<>();

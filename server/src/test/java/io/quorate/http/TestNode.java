@@ -24,39 +24,39 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Answers for a node as the test says, and remembers what it was asked. */
+/** Stubs a node's services, and records the calls. */
 public class TestNode implements NodeServices {
 
   private final Supplier<Store> store;
 
-  /** What happens on the thread of the store's owner before {@link #readOnEventLoop} gets its turn there. */
+  /** Simulates work that the event loop does before {@link #readOnEventLoop} runs. */
   public Runnable beforeStill = () -> {};
 
-  /** How often that was called. */
+  /** The number of calls of {@link #readOnEventLoop}. */
   public int stills;
 
   CompletionStage<StoreDigest> digest =
       CompletableFuture.completedFuture(new StoreDigest("n0", 6, 7, 3, "abcd"));
 
-  /** What {@link #onReplication} answers with. */
+  /** The status that {@link #onReplication} responds with. */
   int replicationStatus = 200;
 
-  /** How often it was called. */
+  /** The number of calls of {@link #onReplication}. */
   public int replications;
 
-  /** What {@link #promote} was asked, and what it answers with. */
+  /** The recorded calls of {@link #promote}, and its stubbed result. */
   public final List<String> promotions = new ArrayList<>();
 
   public CompletionStage<Transition> promotion = new CompletableFuture<>();
 
   public SnapshotStream snapshot = new TestSnapshot();
 
-  /** What {@link #awaitVersion} was asked, and what it answers with. */
+  /** The recorded calls of {@link #awaitVersion}, and its stubbed result. */
   public final List<String> awaited = new ArrayList<>();
 
   public CompletableFuture<Reached> reached = new CompletableFuture<>();
 
-  /** What {@link #watch} was asked, and what it answers with. */
+  /** The recorded calls of {@link #watch}, and the stream that it returns. */
   public final List<String> watches = new ArrayList<>();
 
   public final TestWatch watch = new TestWatch();
@@ -90,11 +90,11 @@ public class TestNode implements NodeServices {
   public CompletionStage<ReplicationResponse> onReplication(
       String path, @Nullable String formats, @Nullable String cluster, ByteBuf body) {
     replications++;
-    String said = path + " " + body.readableBytes();
+    String echo = path + " " + body.readableBytes();
     body.release();
     return CompletableFuture.completedFuture(
         new ReplicationResponse(
-            replicationStatus, Unpooled.copiedBuffer(said, StandardCharsets.UTF_8), cluster));
+            replicationStatus, Unpooled.copiedBuffer(echo, StandardCharsets.UTF_8), cluster));
   }
 
   @Override
@@ -109,8 +109,8 @@ public class TestNode implements NodeServices {
   }
 
   @Override
-  public CompletableFuture<Reached> awaitVersion(Revision token, long timeoutNanos) {
-    awaited.add(token + " " + timeoutNanos);
+  public CompletableFuture<Reached> awaitVersion(Revision revision, long timeoutNanos) {
+    awaited.add(revision + " " + timeoutNanos);
     return reached;
   }
 

@@ -19,21 +19,21 @@ public final class TestOptions {
     return with(HttpOptions.DEFAULT.maxValueBytes(), HttpOptions.DEFAULT.maxReceivedBytes(), true);
   }
 
-  private static HttpOptions with(int maxValueBytes, long maxReceivedBytes, boolean testDoor) {
-    HttpOptions preset = HttpOptions.DEFAULT;
+  private static HttpOptions with(int maxValueBytes, long maxReceivedBytes, boolean testRoutes) {
+    HttpOptions defaults = HttpOptions.DEFAULT;
     return new HttpOptions(
         maxValueBytes,
-        preset.maxReplicationBytes(),
+        defaults.maxReplicationBytes(),
         maxReceivedBytes,
-        preset.maxInitialLineBytes(),
-        preset.maxHeaderBytes(),
-        preset.maxConnections(),
-        preset.maxPipelinedRequests(),
-        preset.timeouts(),
-        preset.maxRequests(),
-        preset.maxAnswerBytes(),
-        preset.watching(),
-        preset.origins(),
-        testDoor);
+        defaults.maxInitialLineBytes(),
+        defaults.maxHeaderBytes(),
+        defaults.maxConnections(),
+        defaults.maxPipelinedRequests(),
+        defaults.timeouts(),
+        defaults.maxRequests(),
+        defaults.maxAnswerBytes(),
+        defaults.watching(),
+        defaults.origins(),
+        testRoutes);
   }
 }

@@ -12,40 +12,39 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot whose parts the test plans, and that checks its reader: calls must not overlap, and it
- * must be closed once.
+ * A snapshot with scripted parts that checks its reader: calls must not overlap, and the stream must be closed once.
  */
 public final class TestSnapshot implements SnapshotStream {
 
-  private final Queue<CompletableFuture<@Nullable ByteBuf>> planned = new ArrayDeque<>();
+  private final Queue<CompletableFuture<@Nullable ByteBuf>> scripted = new ArrayDeque<>();
   private @Nullable CompletableFuture<@Nullable ByteBuf> outstanding;
 
-  /** Parts that were asked for. */
+  /** The number of parts requested. */
   public final AtomicInteger asked = new AtomicInteger();
 
   public final AtomicInteger closed = new AtomicInteger();
 
-  /** What {@link #begin} answers with. */
+  /** The result of {@link #begin}. */
   public CompletableFuture<Boolean> beginning = CompletableFuture.completedFuture(true);
 
   private volatile boolean begun;
 
-  /** What the reader did against the rules. */
-  private volatile String breach = "";
+  /** The reader's violation of the contract; empty if there is none. */
+  private volatile String violation = "";
 
   public synchronized TestSnapshot part(String text) {
-    planned.add(CompletableFuture.completedFuture(bytes(text)));
+    scripted.add(CompletableFuture.completedFuture(bytes(text)));
     return this;
   }
 
-  /** A part that comes when the test completes it. */
+  /** Adds a part that the test completes later. */
   public synchronized CompletableFuture<@Nullable ByteBuf> later() {
     CompletableFuture<@Nullable ByteBuf> part = new CompletableFuture<>();
-    planned.add(part);
+    scripted.add(part);
     return part;
   }
 
-  /** A part that never comes. */
+  /** Adds a part that never completes. */
   TestSnapshot pending() {
     later();
     return this;
@@ -56,27 +55,27 @@ public final class TestSnapshot implements SnapshotStream {
   }
 
   public String breach() {
-    return breach;
+    return violation;
   }
 
   @Override
   public CompletionStage<Boolean> begin(long timeoutNanos) {
     if (begun) {
-      breach = "begun twice";
+      violation = "begun twice";
     }
     begun = true;
     return beginning;
   }
 
-  /** After the planned parts comes the end. */
+  /** Returns the scripted parts, then the end of the stream. */
   @Override
   public synchronized CompletionStage<@Nullable ByteBuf> next() {
     check("next");
     if (!begun) {
-      breach = "next before it began";
+      violation = "next before it began";
     }
     asked.incrementAndGet();
-    CompletableFuture<@Nullable ByteBuf> part = planned.poll();
+    CompletableFuture<@Nullable ByteBuf> part = scripted.poll();
     outstanding = part == null ? CompletableFuture.completedFuture(null) : part;
     return outstanding;
   }
@@ -85,17 +84,17 @@ public final class TestSnapshot implements SnapshotStream {
   public synchronized void close() {
     check("close");
     if (!beginning.isDone()) {
-      breach = "close while it begins";
+      violation = "close while it begins";
     }
     closed.incrementAndGet();
   }
 
   private void check(String call) {
     if (outstanding != null && !outstanding.isDone()) {
-      breach = call + " while a part is outstanding";
+      violation = call + " while a part is outstanding";
     }
     if (closed.get() > 0) {
-      breach = call + " after close";
+      violation = call + " after close";
     }
   }
 }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 public final class TestWatch implements WatchStream {
 
   private final ArrayDeque<CompletableFuture<WatchPart>> supplied = new ArrayDeque<>();
-  private @Nullable CompletableFuture<WatchPart> asked;
+  private @Nullable CompletableFuture<WatchPart> requested;
 
-  /** How often it was asked. */
+  /** The number of calls of {@link #next}. */
   public int asks;
 
   public int closes;
@@ -27,10 +27,10 @@ public final class TestWatch implements WatchStream {
     unfinished().completeExceptionally(cause);
   }
 
-  /** The next part that the test supplies: already asked for, or not yet. */
+  /** The next part that the test supplies: already requested or not. */
   private CompletableFuture<WatchPart> unfinished() {
-    CompletableFuture<WatchPart> waiting = asked;
-    asked = null;
+    CompletableFuture<WatchPart> waiting = requested;
+    requested = null;
     if (waiting == null) {
       waiting = new CompletableFuture<>();
       supplied.add(waiting);
@@ -44,7 +44,7 @@ public final class TestWatch implements WatchStream {
     CompletableFuture<WatchPart> ready = supplied.poll();
     if (ready == null) {
       ready = new CompletableFuture<>();
-      asked = ready;
+      requested = ready;
     }
     return ready;
   }

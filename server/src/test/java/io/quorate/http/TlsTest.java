@@ -34,11 +34,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The limits of the open pipeline hold with TLS, and plain requests learn what is expected. */
+/** The plaintext pipeline's limits also hold with TLS, and plaintext requests get a helpful error. */
 final class TlsTest {
 
-  /** The time for a head has to be enough for the first handshake of a JVM. */
-  private static final HttpOptions HASTY =
+  /** The header timeout must allow for the first handshake of a JVM. */
+  private static final HttpOptions SHORT_TIMEOUTS =
       HttpOptions.DEFAULT.with(
           new Timeouts(
               TimeUnit.SECONDS.toNanos(5),
@@ -84,7 +84,7 @@ final class TlsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"OPTIONAL", "REQUIRED"})
-  void requestsAreAnsweredAsWithoutTls(String mode) throws Exception {
+  void requestsAreServedAsWithoutTls(String mode) throws Exception {
     try (Socket socket = connect(serve(HttpOptions.DEFAULT, Tls.valueOf(mode)))) {
       Loopback.send(
           socket,
@@ -98,14 +98,14 @@ final class TlsTest {
   }
 
   @Test
-  void plainRequestLearnsWhatIsExpected() throws Exception {
+  void plaintextRequestGetsUpgradeRequired() throws Exception {
     int port = serve(HttpOptions.DEFAULT, Tls.REQUIRED);
     for (String field : new String[] {"Accept: */*", "X-Slow: path"}) {
       try (Socket socket = Loopback.connect(port)) {
         Loopback.send(socket, Wire.request("GET", "/v1/kv/k", "", field));
-        ReceivedResponse answer = Loopback.untilClosed(socket).get(0);
-        assertThat(answer.status()).isEqualTo(426);
-        assertThat(answer.text()).contains("this port takes HTTPS only");
+        ReceivedResponse response = Loopback.untilClosed(socket).get(0);
+        assertThat(response.status()).isEqualTo(426);
+        assertThat(response.text()).contains("this port takes HTTPS only");
       }
     }
     for (String health : new String[] {"/livez", "/readyz"}) {
@@ -118,7 +118,7 @@ final class TlsTest {
 
   @Test
   void handshakeThatNeverEndsIsCutOff() throws Exception {
-    int port = serve(HASTY, Tls.REQUIRED);
+    int port = serve(SHORT_TIMEOUTS, Tls.REQUIRED);
     try (Socket socket = Loopback.connect(port)) {
       socket.getOutputStream().write(new byte[] {22, 3, 1, 2, 0, 1});
       assertThat(socket.getInputStream().readAllBytes()).hasSizeLessThan(20);
@@ -127,7 +127,7 @@ final class TlsTest {
 
   @Test
   void slowHeadIsRefused() throws Exception {
-    int port = serve(HASTY, Tls.REQUIRED);
+    int port = serve(SHORT_TIMEOUTS, Tls.REQUIRED);
     try (Socket socket = connect(port)) {
       Loopback.send(socket, "GET /v1/kv/k HT");
       assertThat(Loopback.untilClosed(socket).get(0).status()).isEqualTo(408);
@@ -176,44 +176,44 @@ final class TlsTest {
     }
   }
 
-  /** Java's own clients do not even show such a certificate. */
+  /** Java's own clients do not even present such a certificate. */
   @Test
   void certificateOfAnotherCaIsRefused() throws Exception {
     int port = serve(HttpOptions.DEFAULT, Tls.REQUIRED);
-    TestAuthority strange = new TestAuthority("strange");
-    for (TestAuthority issuer : new TestAuthority[] {authority, strange}) {
-      SslContext showing =
+    TestAuthority otherCa = new TestAuthority("strange");
+    for (TestAuthority issuer : new TestAuthority[] {authority, otherCa}) {
+      SslContext clientContext =
           SslContextBuilder.forClient()
               .sslProvider(SslProvider.JDK)
               .trustManager(directory.resolve("ca.pem").toFile())
-              .keyManager(new Insisting(issuer.certificate("n1")))
+              .keyManager(new FixedKeyManager(issuer.certificate("n1")))
               .build();
       Socket plain = Loopback.connect(port);
       try (Socket socket =
-          ((JdkSslContext) showing)
+          ((JdkSslContext) clientContext)
               .context()
               .getSocketFactory()
               .createSocket(plain, "127.0.0.1", port, true)) {
-        if (issuer == strange) {
-          assertThatThrownBy(() -> answer(socket)).isInstanceOf(IOException.class);
+        if (issuer == otherCa) {
+          assertThatThrownBy(() -> firstResponseByte(socket)).isInstanceOf(IOException.class);
         } else {
-          assertThat(answer(socket)).isEqualTo('H');
+          assertThat(firstResponseByte(socket)).isEqualTo('H');
         }
       }
     }
   }
 
-  private static int answer(Socket socket) throws IOException {
+  private static int firstResponseByte(Socket socket) throws IOException {
     Loopback.send(socket, Wire.request("GET", "/livez", ""));
     return socket.getInputStream().read();
   }
 
-  /** Shows a certificate whoever is trusted. */
-  private static final class Insisting extends X509ExtendedKeyManager {
-    private final X509Bundle shown;
+  /** Presents its certificate regardless of which issuers the server accepts. */
+  private static final class FixedKeyManager extends X509ExtendedKeyManager {
+    private final X509Bundle bundle;
 
-    Insisting(X509Bundle shown) {
-      this.shown = shown;
+    FixedKeyManager(X509Bundle bundle) {
+      this.bundle = bundle;
     }
 
     @Override
@@ -229,12 +229,12 @@ final class TlsTest {
 
     @Override
     public X509Certificate[] getCertificateChain(String alias) {
-      return shown.getCertificatePath();
+      return bundle.getCertificatePath();
     }
 
     @Override
     public PrivateKey getPrivateKey(String alias) {
-      return shown.getKeyPair().getPrivate();
+      return bundle.getKeyPair().getPrivate();
     }
 
     @Override

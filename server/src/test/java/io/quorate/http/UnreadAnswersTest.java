@@ -25,28 +25,28 @@ final class UnreadAnswersTest {
 
   private final Loopback loopback = new Loopback();
   private final TestLeader leader = new TestLeader(1);
-  private final Wire beside = new Wire(leader, options(60_000, Long.MAX_VALUE));
+  private final Wire writer = new Wire(leader, options(60_000, Long.MAX_VALUE));
 
   @AfterEach
   void stopLoops() {
     loopback.close();
   }
 
-  private static HttpOptions options(long answerMillis, long answerBytes) {
-    HttpOptions.Timeouts preset = HttpOptions.Timeouts.DEFAULT;
+  private static HttpOptions options(long responseMillis, long responseBytes) {
+    HttpOptions.Timeouts defaults = HttpOptions.Timeouts.DEFAULT;
     return TestOptions.withMaxValueBytes(LARGE)
         .with(
             new HttpOptions.Timeouts(
-                preset.idleNanos(),
-                preset.headNanos(),
-                preset.bodyNanos(),
-                TimeUnit.MILLISECONDS.toNanos(answerMillis)),
+                defaults.idleNanos(),
+                defaults.headNanos(),
+                defaults.bodyNanos(),
+                TimeUnit.MILLISECONDS.toNanos(responseMillis)),
             100,
-            answerBytes);
+            responseBytes);
   }
 
   private int serveLargeValue(HttpOptions options) {
-    assertThat(beside.put("/v1/kv/k", "v".repeat(LARGE)).status()).isEqualTo(200);
+    assertThat(writer.put("/v1/kv/k", "v".repeat(LARGE)).status()).isEqualTo(200);
     return loopback.serve(new HttpServer(options), leader);
   }
 
@@ -82,7 +82,7 @@ final class UnreadAnswersTest {
     slow.writeInbound(
         Unpooled.copiedBuffer(Wire.request("GET", "/v1/status", ""), StandardCharsets.US_ASCII));
     for (int i = 0; i < 20; i++) {
-      slow.takeBytes(10);
+      slow.allowBytes(10);
       passSeconds(slow, 20);
     }
     assertThat(slow.isOpen()).isTrue();
@@ -97,32 +97,32 @@ final class UnreadAnswersTest {
     }
   }
 
-  /** A channel whose other side reads as much as the test says. */
+  /** A channel whose peer reads only as many bytes as the test allows. */
   private static final class Throttled extends EmbeddedChannel {
 
-    private long room;
+    private long writableBytes;
 
     Throttled(HttpChannelInitializer pipeline) {
       super(pipeline);
     }
 
-    void takeBytes(long bytes) {
-      room = bytes;
+    void allowBytes(long bytes) {
+      writableBytes = bytes;
       unsafe().flush();
     }
 
     @Override
     protected void doWrite(ChannelOutboundBuffer out) {
-      while (room > 0 && out.current() instanceof ByteBuf next) {
-        long taken = Math.min(room, next.readableBytes());
-        room -= taken;
-        out.removeBytes(taken);
+      while (writableBytes > 0 && out.current() instanceof ByteBuf next) {
+        long written = Math.min(writableBytes, next.readableBytes());
+        writableBytes -= written;
+        out.removeBytes(written);
       }
     }
   }
 
   @Test
-  void unreadAnswersBeyondTheLimitBlockOtherRequestsUntilRead() throws IOException {
+  void unreadResponsesBeyondTheLimitBlockOtherRequestsUntilRead() throws IOException {
     int port = serveLargeValue(options(60_000, 1 << 20));
     try (Socket lazy = Loopback.connect(port);
         Socket other = Loopback.connect(port)) {

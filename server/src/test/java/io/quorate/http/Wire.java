@@ -19,8 +19,8 @@ import java.util.List;
 /** One connection to a replica's pipeline, without a socket. */
 public final class Wire {
 
-  private static final int MOST_TURNS = 10_000;
-  private static final long AT_ONCE_NANOS = 1_000;
+  private static final int MAX_TURNS = 10_000;
+  private static final long IMMEDIATE_NANOS = 1_000;
 
   public final EmbeddedChannel channel;
   private final HttpChannelInitializer pipeline;
@@ -67,7 +67,7 @@ public final class Wire {
     channel = new EmbeddedChannel(pipeline);
   }
 
-  /** Another connection to the same. */
+  /** Opens another connection to the same server. */
   public Wire another() {
     return new Wire(pipeline);
   }
@@ -82,12 +82,12 @@ public final class Wire {
   public void runTasks() {
     channel.runPendingTasks();
     long dueNanos = 0;
-    for (int turn = 0; turn < MOST_TURNS && dueNanos >= 0 && dueNanos <= AT_ONCE_NANOS; turn++) {
+    for (int turn = 0; turn < MAX_TURNS && dueNanos >= 0 && dueNanos <= IMMEDIATE_NANOS; turn++) {
       dueNanos = channel.runScheduledPendingTasks();
     }
   }
 
-  /** What has come back since the last call. */
+  /** The bytes received since the last call. */
   public byte[] received() {
     runTasks();
     received.reset();
@@ -104,7 +104,7 @@ public final class Wire {
     return ReceivedResponse.parse(received(), false);
   }
 
-  /** The one response that has come back. */
+  /** The only response received; fails unless there is exactly one. */
   public ReceivedResponse response() {
     List<ReceivedResponse> responses = responses();
     if (responses.size() != 1) {
@@ -113,7 +113,7 @@ public final class Wire {
     return responses.get(0);
   }
 
-  /** Sends a request without a body. */
+  /** Sends a request without a body, and returns the response. */
   public ReceivedResponse ask(String method, String target, String... fields) {
     return askWith(method, target, "", fields);
   }
@@ -122,7 +122,7 @@ public final class Wire {
     return askWith("PUT", target, value, fields);
   }
 
-  /** Sends a request with this body, unless it is empty. */
+  /** Sends a request with this body, which may be empty, and returns the response. */
   public ReceivedResponse askWith(String method, String target, String body, String... fields) {
     send(request(method, target, body, fields));
     List<ReceivedResponse> responses = ReceivedResponse.parse(received(), method.equals("HEAD"));

@@ -38,10 +38,10 @@ import picocli.CommandLine;
 final class CommandsTest {
 
   private static final String PROBLEM =
-      "{\"type\":\"about:blank\",\"x\":{\"detail\":\"not this\"},\"detail\":\"2 of 4 grants\"}";
+      "{\"type\":\"about:blank\",\"x\":{\"detail\":\"not this\"},\"detail\":\"2 of 4 votes\"}";
 
-  /** A mock node: records requests and sends a prepared answer. */
-  private final List<String> asked = new CopyOnWriteArrayList<>();
+  /** A mock node: records requests and sends a canned response. */
+  private final List<String> requests = new CopyOnWriteArrayList<>();
 
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
@@ -64,9 +64,9 @@ final class CommandsTest {
     node.createContext(
         "/",
         exchange -> {
-          asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
+          requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
           byte[] bytes = body.getBytes(UTF_8);
-          if (status == 307 && asked.size() == 1) {
+          if (status == 307 && requests.size() == 1) {
             exchange.getResponseHeaders().add("Location", url() + "/there");
             exchange.sendResponseHeaders(307, bytes.length);
           } else {
@@ -101,19 +101,19 @@ final class CommandsTest {
   }
 
   @Test
-  void promoteAsksTheNodeAndPrintsItsAnswer() {
+  void promoteSendsTheRequestAndPrintsTheResponse() {
     assertThat(run("promote", url() + "/", "--force", "--timeout", "5s")).isZero();
-    assertThat(asked).containsExactly("POST /v1/promote?force=true&timeout=5s");
+    assertThat(requests).containsExactly("POST /v1/promote?force=true&timeout=5s");
     assertThat(out.toString()).isEqualTo(body + System.lineSeparator());
     assertThat(err.toString()).isEmpty();
     assertThat(run("promote", url())).isZero();
-    assertThat(asked).last().isEqualTo("POST /v1/promote");
+    assertThat(requests).last().isEqualTo("POST /v1/promote");
   }
 
   @Test
   void switchoverSendsItsTargetUrlEncoded() {
     assertThat(run("switchover", url(), "http://f1:80")).isZero();
-    assertThat(asked).containsExactly("POST /v1/switchover?to=http%3A%2F%2Ff1%3A80");
+    assertThat(requests).containsExactly("POST /v1/switchover?to=http%3A%2F%2Ff1%3A80");
   }
 
   @ParameterizedTest
@@ -128,35 +128,35 @@ final class CommandsTest {
   void membersAreListedOrChanged(String options, String request) {
     String[] arguments = ("members " + url() + " " + options).split(" ");
     assertThat(run(arguments)).isZero();
-    assertThat(asked).containsExactly(request);
+    assertThat(requests).containsExactly(request);
     assertThat(out.toString()).isEqualTo(body + System.lineSeparator());
     assertThat(err.toString()).isEmpty();
   }
 
   @Test
-  void membersAreAskedOfTheLeader() {
+  void membersCommandFollowsARedirectToTheLeader() {
     status = 307;
     assertThat(run("members", url())).isZero();
-    assertThat(asked).containsExactly("GET /v1/members", "GET /there");
+    assertThat(requests).containsExactly("GET /v1/members", "GET /there");
   }
 
   @Test
   void commandFollowsARedirectToTheLeader() {
     status = 307;
     assertThat(run("switchover", url(), "f1")).isZero();
-    assertThat(asked).containsExactly("POST /v1/switchover?to=f1", "POST /there");
+    assertThat(requests).containsExactly("POST /v1/switchover?to=f1", "POST /there");
   }
 
   @Test
   void commandReachesANodeBehindAProxyPath() {
     assertThat(run("promote", url() + "/quorate/")).isZero();
-    assertThat(asked).containsExactly("POST /quorate/v1/promote");
+    assertThat(requests).containsExactly("POST /quorate/v1/promote");
   }
 
   @Test
   void hostNameWithAnUnderscoreIsResolved() {
     assertThat(run("promote", "http://my_project_leader_1.invalid:8080")).isEqualTo(1);
-    assertRefused("http://my_project_leader_1.invalid:8080 does not answer");
+    assertRefused("http://my_project_leader_1.invalid:8080 does not respond");
   }
 
   @ParameterizedTest
@@ -168,20 +168,20 @@ final class CommandsTest {
     "members --remove=n1, 409, 1",
     "members --remove=n1, 400, 2",
   })
-  void refusalPrintsItsDetailAndSetsTheExitStatus(String command, int answered, int exit) {
-    status = answered;
+  void refusalPrintsItsDetailAndSetsTheExitStatus(String command, int responseStatus, int exit) {
+    status = responseStatus;
     body = PROBLEM;
     assertThat(run((command + " " + url()).split(" "))).isEqualTo(exit);
-    assertRefused("2 of 4 grants");
+    assertRefused("2 of 4 votes");
     assertThat(err.toString()).doesNotContain("{", "not this");
   }
 
   @Test
-  void answerFromAnotherServerIsReportedOnOneLine() {
+  void responseFromAnotherServerIsReportedOnOneLine() {
     status = 404;
     body = "<html>\nnot\nhere";
     assertThat(run("promote", url())).isEqualTo(1);
-    assertRefused("answered with status 404: <html> not here");
+    assertRefused("responded with status 404: <html> not here");
   }
 
   @ParameterizedTest
@@ -192,7 +192,7 @@ final class CommandsTest {
       port = free.getLocalPort();
     }
     assertThat(run((command + " http://127.0.0.1:" + port).split(" "))).isEqualTo(1);
-    assertRefused("http://127.0.0.1:" + port + " does not answer");
+    assertRefused("http://127.0.0.1:" + port + " does not respond");
   }
 
   @ParameterizedTest
@@ -233,16 +233,16 @@ final class CommandsTest {
         "token alice read %zz | percent-encoded",
         "demote | demote",
       })
-  void invalidInputIsReportedOnOneLineWithExitStatusTwo(String arguments, String said) {
+  void invalidInputIsReportedOnOneLineWithExitStatusTwo(String arguments, String expected) {
     assertThat(run(arguments.split(" "))).isEqualTo(2);
-    assertRefused(said);
+    assertRefused(expected);
   }
 
   @Test
   void switchoverWithoutATargetIsNotSent() {
     assertThat(run("switchover", url(), "")).isEqualTo(2);
     assertRefused("TO: got \"\"; takes the id or the URL of a follower");
-    assertThat(asked).isEmpty();
+    assertThat(requests).isEmpty();
   }
 
   @Test
@@ -255,7 +255,7 @@ final class CommandsTest {
   void commandWithAnInvalidTimeoutIsNotSent() {
     assertThat(run("promote", url(), "--timeout", "5")).isEqualTo(2);
     assertRefused("--timeout: got \"5\"");
-    assertThat(asked).isEmpty();
+    assertThat(requests).isEmpty();
   }
 
   @Test
@@ -277,7 +277,7 @@ final class CommandsTest {
   }
 
   @Test
-  void tokenIsMadeAndItsLineAddedToTheFile() throws IOException {
+  void tokenIsGeneratedAndItsLineAppendedToTheFile() throws IOException {
     Path file = Files.writeString(directory.resolve("clients"), "# no end of line");
     assertThat(run("token", "alice", "write", "orders%2F", "--file", "" + file)).isZero();
     String token = out.toString().strip();
@@ -290,14 +290,14 @@ final class CommandsTest {
   @Test
   void snapshotIsRestoredAndVerified() throws IOException {
     Path file = Files.write(directory.resolve("snapshot"), snapshot());
-    Path made = directory.resolve("data");
+    Path restored = directory.resolve("data");
     assertThat(run("verify", "" + file)).isZero();
-    assertThat(run("restore", "" + file, "--data-dir", "" + made)).isZero();
-    assertThat(run("verify", "" + made)).isZero();
+    assertThat(run("restore", "" + file, "--data-dir", "" + restored)).isZero();
+    assertThat(run("verify", "" + restored)).isZero();
     assertThat(err.toString()).isEmpty();
     assertThat(out.toString().lines()).hasSize(3);
     assertThat(out.toString())
-        .contains("restored 2 entries, through version 8 of epoch 4 to " + made);
+        .contains("restored 2 entries, through version 8 of epoch 4 to " + restored);
   }
 
   @Test
@@ -336,10 +336,10 @@ final class CommandsTest {
     byte[] bytes = snapshot();
     bytes[bytes.length / 2] ^= 1;
     Path file = Files.write(directory.resolve("snapshot"), bytes);
-    Path made = directory.resolve("data");
-    assertThat(run("restore", "" + file, "--data-dir", "" + made)).isEqualTo(1);
+    Path restored = directory.resolve("data");
+    assertThat(run("restore", "" + file, "--data-dir", "" + restored)).isEqualTo(1);
     assertRefused("nothing was restored: ", "snapshot", "byte ");
-    assertThat(made).doesNotExist();
+    assertThat(restored).doesNotExist();
     assertThat(run("verify", "" + file)).isEqualTo(1);
     assertThat(run("verify", "" + directory)).isEqualTo(1);
     assertThat(err.toString().lines()).hasSize(3);

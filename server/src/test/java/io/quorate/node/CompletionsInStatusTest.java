@@ -60,10 +60,10 @@ final class CompletionsInStatusTest {
   }
 
   private String status() throws IOException, InterruptedException {
-    return ask(leader, HttpRequest.newBuilder(), "/v1/status");
+    return send(leader, HttpRequest.newBuilder(), "/v1/status");
   }
 
-  private String ask(Node node, HttpRequest.Builder request, String path)
+  private String send(Node node, HttpRequest.Builder request, String path)
       throws IOException, InterruptedException {
     return client
         .send(request.uri(URI.create(node.url() + path)).build(), BodyHandlers.ofString())
@@ -73,7 +73,7 @@ final class CompletionsInStatusTest {
   private void put(int times, int quorum) throws IOException, InterruptedException {
     for (int i = 0; i < times; i++) {
       assertThat(
-              ask(
+              send(
                   leader,
                   HttpRequest.newBuilder().PUT(BodyPublishers.ofString("v")),
                   "/v1/kv/k?w=" + quorum))
@@ -118,7 +118,7 @@ final class CompletionsInStatusTest {
   @Test
   void followerStatusHasNoCompletionsOrRoundTrips() throws Exception {
     put(1, 2);
-    assertThat(ask(nodes.get(0), HttpRequest.newBuilder(), "/v1/status"))
+    assertThat(send(nodes.get(0), HttpRequest.newBuilder(), "/v1/status"))
         .contains("\"role\":\"follower\"")
         .doesNotContain("completions", "round_trip");
   }

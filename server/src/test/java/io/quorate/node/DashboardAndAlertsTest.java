@@ -23,12 +23,12 @@ final class DashboardAndAlertsTest {
   private static final Path ALERTS = Path.of("../docker/prometheus/alerts.yml");
   private static final Path SCRAPES = Path.of("../docker/prometheus/nodes.yml");
 
-  private static final Pattern NO_NAMES =
+  private static final Pattern NON_METRIC_SYNTAX =
       Pattern.compile(
           "\"[^\"]*\"|\\{[^}]*}|\\[[^]]*]|\\w+ +(by|without) *\\([^)]*\\)|\\b(on|ignoring)"
               + " *\\([^)]*\\)|\\w+ *(?=\\()");
   private static final Pattern NAME = Pattern.compile("[a-zA-Z_:][a-zA-Z0-9_:]*");
-  private static final Set<String> WORDS = Set.of("and", "or", "unless", "bool", "offset");
+  private static final Set<String> KEYWORDS = Set.of("and", "or", "unless", "bool", "offset");
 
   /** Prometheus adds this metric itself. */
   private static final String UP = "up";
@@ -36,10 +36,10 @@ final class DashboardAndAlertsTest {
   /** The metrics in an expression. */
   private static Set<String> names(String expression) {
     Set<String> names = new TreeSet<>();
-    NAME.matcher(NO_NAMES.matcher(expression).replaceAll(" "))
+    NAME.matcher(NON_METRIC_SYNTAX.matcher(expression).replaceAll(" "))
         .results()
         .map(MatchResult::group)
-        .filter(name -> !WORDS.contains(name))
+        .filter(name -> !KEYWORDS.contains(name))
         .forEach(names::add);
     return names;
   }
@@ -72,10 +72,10 @@ final class DashboardAndAlertsTest {
     assertThat(ofAlerts()).hasSizeGreaterThan(10);
     try (SmallCluster cluster = new SmallCluster(disks)) {
       cluster.send("PUT", cluster.leader(), "/v1/kv/k?w=all", "value");
-      Set<String> there = cluster.scrape(cluster.leader()).names();
-      there.add(UP);
+      Set<String> exported = cluster.scrape(cluster.leader()).names();
+      exported.add(UP);
       for (String expression : expressions) {
-        assertThat(there).as(expression).containsAll(names(expression));
+        assertThat(exported).as(expression).containsAll(names(expression));
         assertThat(names(expression)).as(expression).isNotEmpty();
       }
     }

@@ -12,13 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A client of a watch with its own socket. It reads only when the test asks for it. */
+/** A watch client with its own socket, which is read only on demand. */
 final class EventStream implements AutoCloseable {
 
   /** A small receive buffer, so that few bytes wait in the client's kernel. */
   private static final int RECEIVE_BYTES = 4096;
 
-  private static final int PATIENCE_MILLIS = 20_000;
+  private static final int READ_TIMEOUT_MILLIS = 20_000;
 
   private final Socket socket = new Socket();
   private final InputStream in;
@@ -32,7 +32,7 @@ final class EventStream implements AutoCloseable {
   EventStream(String node, String path, String... fields) throws IOException {
     URI url = URI.create(node);
     socket.setReceiveBufferSize(RECEIVE_BYTES);
-    socket.setSoTimeout(PATIENCE_MILLIS);
+    socket.setSoTimeout(READ_TIMEOUT_MILLIS);
     socket.connect(new InetSocketAddress(url.getHost(), url.getPort()));
     String request = "GET " + path + " HTTP/1.1\r\nHost: n\r\n";
     for (String field : fields) {

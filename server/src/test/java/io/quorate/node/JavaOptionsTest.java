@@ -16,7 +16,7 @@ final class JavaOptionsTest {
     assertThat(options().get(0)).isEqualTo("-XX:+IgnoreUnrecognizedVMOptions");
   }
 
-  /** They can corrupt copied arrays: JDK-8380060. */
+  /** Compact object headers can corrupt copied arrays: JDK-8380060. */
   @Test
   void compactObjectHeadersStayOff() throws IOException {
     assertThat(options()).doesNotContain("-XX:+UseCompactObjectHeaders");
@@ -29,7 +29,7 @@ final class JavaOptionsTest {
         .containsSubsequence("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
   }
 
-  /** Then every program that starts nodes can read the file as the java command does. */
+  /** This lets every program that starts nodes read the file as the java command does. */
   @Test
   void everyLineIsACommentOrOneOptionWithoutQuotes() throws IOException {
     assertThat(options())

@@ -38,7 +38,7 @@ final class LeastSegmentTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1024, 1 << 20})
   void largestBatchFitsHoweverFullTheSegmentIs(int valueBytes) throws Exception {
-    int least = 2 * (BatchLane.BATCH_BYTES + valueBytes);
+    int minSegmentBytes = 2 * (BatchLane.BATCH_BYTES + valueBytes);
     NodeConfig config =
         NodeConfig.read(
             new Environment(
@@ -48,13 +48,13 @@ final class LeastSegmentTest {
                     "MAX_VALUE_BYTES",
                     "" + valueBytes,
                     "SEGMENT_BYTES",
-                    "" + least)));
+                    "" + minSegmentBytes)));
     Mutation largest = new Mutation(new Key(new byte[LONGEST_KEY]), new byte[valueBytes], 1, 1);
     long largestBatch = BatchLane.BATCH_BYTES - 1L + largest.sizeBytes();
     Log log = open(config);
-    for (int bytes = 0; bytes < 2 * least; bytes += least / 37) {
-      assertThat(roomBytes(log)).as("after %d bytes", bytes).isGreaterThan(largestBatch);
-      log.stored(new Mutation(Key.of("k"), new byte[least / 37], 1, 1));
+    for (int bytes = 0; bytes < 2 * minSegmentBytes; bytes += minSegmentBytes / 37) {
+      assertThat(freeBytes(log)).as("after %d bytes", bytes).isGreaterThan(largestBatch);
+      log.stored(new Mutation(Key.of("k"), new byte[minSegmentBytes / 37], 1, 1));
     }
     log.close();
   }
@@ -66,8 +66,8 @@ final class LeastSegmentTest {
     return log;
   }
 
-  /** The room once all records are written and the next segment is ready. */
-  private static long roomBytes(Log log) {
+  /** The free bytes once all records are written and the next segment is ready. */
+  private static long freeBytes(Log log) {
     while (log.drain() == 0) {}
     return log.freeBytes();
   }

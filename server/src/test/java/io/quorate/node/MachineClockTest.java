@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a process knows about the cluster's time that an earlier one stored. */
+/** How a process recovers the cluster time that an earlier process stored. */
 final class MachineClockTest {
 
   private static final long YEAR_MILLIS = 365L * 24 * 3_600 * 1_000;
@@ -32,8 +32,8 @@ final class MachineClockTest {
   }
 
   /** Boots the machine, which has then been up for a thousand seconds. */
-  private void boot(long run) throws IOException {
-    write("sys/kernel/random/boot_id", new UUID(3, run) + "\n");
+  private void boot(long bootId) throws IOException {
+    write("sys/kernel/random/boot_id", new UUID(3, bootId) + "\n");
     write("uptime", "1000.25 3000.10\n");
   }
 
@@ -46,11 +46,11 @@ final class MachineClockTest {
   }
 
   private MachineClock clock(DataDirectory directory) {
-    MachineRun run = MachineRun.of(temporary.resolve("proc"), 0);
-    return new MachineClock(directory, run, () -> wallMillis, Runnable::run);
+    MachineRun boot = MachineRun.of(temporary.resolve("proc"), 0);
+    return new MachineClock(directory, boot, () -> wallMillis, Runnable::run);
   }
 
-  private void note(long clusterMillis, long aheadMillis) throws Exception {
+  private void store(long clusterMillis, long aheadMillis) throws Exception {
     try (DataDirectory directory = directory()) {
       clock(directory).note(clusterMillis, aheadMillis, true);
     }
@@ -62,7 +62,7 @@ final class MachineClockTest {
     }
   }
 
-  /** The fake wall clock stands still while the monotonic clock runs, which adds to an offset. */
+  /** The fake wall clock is frozen while the monotonic clock runs, which adds to an offset. */
   private void assertAhead(Known known, long millis) {
     assertThat(known.aheadMillis()).isBetween(millis, millis + elapsedMillis());
   }
@@ -77,7 +77,7 @@ final class MachineClockTest {
 
   @Test
   void clusterTimeSurvivesAProcessRestartWhateverTheWallClock() throws Exception {
-    note(WALL_MILLIS, 0);
+    store(WALL_MILLIS, 0);
     wallMillis += 7 * YEAR_MILLIS;
     write("uptime", "1060.25 3000.10\n");
     Known known = known();
@@ -87,7 +87,7 @@ final class MachineClockTest {
 
   @Test
   void wallClockMeasuresHowLongARebootTook() throws Exception {
-    note(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS);
+    store(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS);
     boot(6);
     wallMillis += 3_600_000;
     assertThat(known()).isEqualTo(new Known(-YEAR_MILLIS, false));
@@ -96,7 +96,7 @@ final class MachineClockTest {
   @Test
   void wallClockCorrectedDuringARebootExpiresNothingEarly() throws Exception {
     wallMillis -= 3 * YEAR_MILLIS;
-    note(WALL_MILLIS, 3 * YEAR_MILLIS);
+    store(WALL_MILLIS, 3 * YEAR_MILLIS);
     boot(6);
     wallMillis = WALL_MILLIS + 3_600_000;
     assertThat(known()).isEqualTo(new Known(0, false));
@@ -105,7 +105,7 @@ final class MachineClockTest {
   }
 
   @Test
-  void uptimeOfAContainerIsNotTakenForThatOfTheMachine() {
+  void containerUptimeIsNotMistakenForMachineUptime() {
     Path proc = temporary.resolve("proc");
     assertThat(MachineRun.of(proc, 900_000).id()).isNotEqualTo(MachineRun.UNKNOWN);
     assertThat(MachineRun.of(proc, 90_000_000)).isEqualTo(new MachineRun(MachineRun.UNKNOWN, null));
@@ -114,7 +114,7 @@ final class MachineClockTest {
   /** The wall clock has no battery, or was years ahead until the machine stopped. */
   @Test
   void clusterTimeDoesNotGoBackWithTheWallClock() throws Exception {
-    note(WALL_MILLIS, 0);
+    store(WALL_MILLIS, 0);
     boot(6);
     wallMillis = 0;
     Known known = known();
@@ -125,22 +125,22 @@ final class MachineClockTest {
   @Test
   void machineWithoutUptimeReliesOnItsWallClock() throws Exception {
     Files.delete(temporary.resolve("proc/uptime"));
-    note(WALL_MILLIS, 0);
+    store(WALL_MILLIS, 0);
     wallMillis += YEAR_MILLIS;
     assertThat(known()).isEqualTo(new Known(0, false));
   }
 
   @Test
   void directoryUsesTheNewerFormatOnlyWhileClusterTimeDiffers() throws Exception {
-    note(WALL_MILLIS, 0);
+    store(WALL_MILLIS, 0);
     assertThat(formatOfTheDirectory()).isEqualTo((byte) 3);
-    note(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS);
+    store(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS);
     assertThat(formatOfTheDirectory()).isEqualTo((byte) 4);
     try (DataDirectory directory = directory()) {
       directory.noteLease(77);
       assertThat(directory.aheadMillis()).isEqualTo(-YEAR_MILLIS);
     }
-    note(WALL_MILLIS, 0);
+    store(WALL_MILLIS, 0);
     assertThat(formatOfTheDirectory()).isEqualTo((byte) 3);
     try (DataDirectory directory = directory()) {
       assertThat(directory.leaseNanos()).isEqualTo(77);
@@ -161,8 +161,8 @@ final class MachineClockTest {
   }
 
   @Test
-  void corruptedClockNoteIsIgnored() throws Exception {
-    note(WALL_MILLIS, 0);
+  void corruptedClockFileIsIgnored() throws Exception {
+    store(WALL_MILLIS, 0);
     Files.write(temporary.resolve("data/clock"), new byte[44]);
     assertThat(known()).isEqualTo(new Known(0, false));
   }

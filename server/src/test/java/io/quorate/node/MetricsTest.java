@@ -196,16 +196,16 @@ final class MetricsTest {
       cluster.send("PUT", leader, "/v1/kv/k?w=" + mark, mark);
       cluster.send(mark.toUpperCase(java.util.Locale.ROOT), leader, "/v1/kv/k", mark);
     }
-    HttpResponse<String> answer = cluster.get(leader, "/metrics");
-    assertThat(answer.body()).doesNotContainIgnoringCase("canary");
-    Set<String> grown = new TreeSet<>(Scrape.of(answer.body()).samples().keySet());
+    HttpResponse<String> response = cluster.get(leader, "/metrics");
+    assertThat(response.body()).doesNotContainIgnoringCase("canary");
+    Set<String> grown = new TreeSet<>(Scrape.of(response.body()).samples().keySet());
     grown.removeAll(before);
     assertThat(grown)
-        .allMatch(key -> key.matches(".*(w=\"2\"|jvm_|process_).*"), "of a quorum met first");
+        .allMatch(key -> key.matches(".*(w=\"2\"|jvm_|process_).*"), "a quorum's first use");
   }
 
   @Test
-  void bothRolesAnswerHeadAndOpenMetrics() throws Exception {
+  void bothRolesSupportHeadAndOpenMetrics() throws Exception {
     for (String node : new String[] {cluster.leader(), cluster.follower()}) {
       HttpResponse<String> text = cluster.get(node, "/metrics");
       assertThat(text.headers().firstValue("content-type"))
@@ -262,11 +262,11 @@ final class MetricsTest {
           .as("%s on a follower", row.group(1))
           .isEqualTo(!row.group(4).contains("leader"));
     }
-    Map<String, String> shown = new TreeMap<>(leader.types());
-    shown.keySet().removeIf(name -> !name.startsWith("quorate_"));
-    assertThat(documented).isEqualTo(shown);
-    assertThat(leader.types()).containsAllEntriesOf(quorates(follower));
-    shown.forEach(
+    Map<String, String> exported = new TreeMap<>(leader.types());
+    exported.keySet().removeIf(name -> !name.startsWith("quorate_"));
+    assertThat(documented).isEqualTo(exported);
+    assertThat(leader.types()).containsAllEntriesOf(quorateTypes(follower));
+    exported.forEach(
         (name, type) -> {
           if (type.equals("histogram")) {
             assertThat(name).matches(UNIT);
@@ -274,7 +274,7 @@ final class MetricsTest {
         });
   }
 
-  private static Map<String, String> quorates(Scrape scrape) {
+  private static Map<String, String> quorateTypes(Scrape scrape) {
     Map<String, String> types = new TreeMap<>(scrape.types());
     types.keySet().removeIf(name -> !name.startsWith("quorate_"));
     return types;
@@ -325,12 +325,12 @@ final class MetricsTest {
     while (count.find()) {
       inStatus += Double.parseDouble(count.group(1));
     }
-    double shown =
+    double exported =
         scrape.samples().entrySet().stream()
             .filter(of -> of.getKey().startsWith("quorate_replication_round_trip_seconds_count"))
             .mapToDouble(Map.Entry::getValue)
             .sum();
-    assertThat(inStatus).isPositive().isEqualTo(shown);
+    assertThat(inStatus).isPositive().isEqualTo(exported);
     await().until(() -> cluster.scrape(cluster.follower()).value("quorate_applied_version") == 20);
   }
 }

@@ -27,7 +27,7 @@ final class NoValueLoggedTest {
 
   private static final Logger ROOT = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
 
-  private static final class Listening extends AppenderBase<ILoggingEvent> {
+  private static final class CapturingAppender extends AppenderBase<ILoggingEvent> {
     private final List<String> events = new CopyOnWriteArrayList<>();
 
     @Override
@@ -39,26 +39,26 @@ final class NoValueLoggedTest {
       events.add(event.getFormattedMessage() + "\n" + thrown);
     }
 
-    boolean heard(String text) {
+    boolean contains(String text) {
       return events.stream().anyMatch(event -> event.contains(text));
     }
   }
 
-  private final Listening listening = new Listening();
+  private final CapturingAppender appender = new CapturingAppender();
   private final Level level = ROOT.getLevel();
 
   @BeforeEach
-  void listen() {
-    listening.setContext(ROOT.getLoggerContext());
-    listening.start();
-    ROOT.addAppender(listening);
+  void attachAppender() {
+    appender.setContext(ROOT.getLoggerContext());
+    appender.start();
+    ROOT.addAppender(appender);
     ROOT.setLevel(Level.TRACE);
   }
 
   @AfterEach
-  void unlisten() {
+  void detachAppender() {
     ROOT.setLevel(level);
-    ROOT.detachAppender(listening);
+    ROOT.detachAppender(appender);
   }
 
   @Test
@@ -72,18 +72,18 @@ final class NoValueLoggedTest {
       cluster.send("PATCH", leader, "/v1/config", VALUE);
       cluster.send("POST", leader, "/v1/replication/append", VALUE);
       cluster.send("POST", leader, "/v1/replication/" + "nothing", VALUE);
-      sendAndLeave(
+      sendAndDisconnect(
           leader, "PUT /v1/kv/k HTTP/1.1\r\nHost: h\r\nContent-Length: 999\r\n\r\n" + VALUE);
-      sendAndLeave(leader, VALUE + "\r\n\r\n");
+      sendAndDisconnect(leader, VALUE + "\r\n\r\n");
       assertThat(cluster.get(leader, "/v1/kv/k").body()).isEqualTo(VALUE);
       cluster.get(leader, "/v1/convergence");
       cluster.send("DELETE", leader, "/v1/kv/k", "");
     }
-    assertThat(listening.heard("leading with epoch 1")).isTrue();
-    assertThat(listening.heard(VALUE)).isFalse();
+    assertThat(appender.contains("leading with epoch 1")).isTrue();
+    assertThat(appender.contains(VALUE)).isFalse();
   }
 
-  private static void sendAndLeave(String node, String text) throws IOException {
+  private static void sendAndDisconnect(String node, String text) throws IOException {
     URI url = URI.create(node);
     try (Socket socket = new Socket(url.getHost(), url.getPort())) {
       socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
@@ -94,9 +94,9 @@ final class NoValueLoggedTest {
   @Test
   void checkDetectsValuesInMessagesAndExceptions() {
     LoggerFactory.getLogger("planted").trace("got {}", VALUE);
-    assertThat(listening.heard(VALUE)).isTrue();
-    listening.events.clear();
+    assertThat(appender.contains(VALUE)).isTrue();
+    appender.events.clear();
     LoggerFactory.getLogger("planted").warn("failed", new IllegalStateException(VALUE));
-    assertThat(listening.heard(VALUE)).isTrue();
+    assertThat(appender.contains(VALUE)).isTrue();
   }
 }

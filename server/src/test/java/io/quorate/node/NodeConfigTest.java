@@ -38,14 +38,14 @@ class NodeConfigTest {
   }
 
   @Test
-  void emptyVariableCountsAsUnset() throws WrongVariableException {
+  void emptyVariableIsTreatedAsUnset() throws WrongVariableException {
     assertThat(NodeConfig.read(new Environment(Map.of("PORT", " "))).port()).isEqualTo(8080);
   }
 
   @ParameterizedTest
   @CsvSource({"majority, 3", "all, 5", "0, 0", "2, 2", "5, 5"})
-  void quorumIsANumberOrAWord(String given, int expected) throws WrongVariableException {
-    assertThat(leader("WRITE_QUORUM", given).settings().writeQuorum()).isEqualTo(expected);
+  void quorumIsANumberOrAKeyword(String configured, int expected) throws WrongVariableException {
+    assertThat(leader("WRITE_QUORUM", configured).settings().writeQuorum()).isEqualTo(expected);
   }
 
   @Test
@@ -91,7 +91,7 @@ class NodeConfigTest {
     "interval:50ms, may lose: when the machine stops without warning",
     "never, may lose: when the machine stops without warning",
   })
-  void startupLineTellsWhereDataIsAndWhatMayBeLost(String fsync, String loss)
+  void startupLineReportsWhereDataIsAndWhatMayBeLost(String fsync, String loss)
       throws WrongVariableException {
     NodeConfig config = leader("DATA_DIR", "/data/n0", "FSYNC", fsync);
     assertThat(config.dataDirectory()).contains(Path.of("/data/n0"));
@@ -120,13 +120,13 @@ class NodeConfigTest {
 
   @ParameterizedTest
   @CsvSource({"0, 2097152", "16384, 2129920", "1048576, 4194304", "16777216, 35651584"})
-  void segmentMustHoldTwoOfTheLargestBatches(String valueBytes, int least)
+  void segmentMustHoldTwoOfTheLargestBatches(String valueBytes, int min)
       throws WrongVariableException {
-    assertThat(leader("MAX_VALUE_BYTES", valueBytes, "SEGMENT_BYTES", "" + least).log())
+    assertThat(leader("MAX_VALUE_BYTES", valueBytes, "SEGMENT_BYTES", "" + min).log())
         .extracting(LogSettings::segmentBytes)
-        .isEqualTo(least);
+        .isEqualTo(min);
     assertThat(leader("MAX_VALUE_BYTES", valueBytes).log()).isEqualTo(LogSettings.DEFAULT);
-    String tooSmall = "" + (least - 1);
+    String tooSmall = "" + (min - 1);
     assertThatThrownBy(() -> leader("MAX_VALUE_BYTES", valueBytes, "SEGMENT_BYTES", tooSmall))
         .isInstanceOf(WrongVariableException.class)
         .hasMessage(
@@ -160,8 +160,8 @@ class NodeConfigTest {
 
   @ParameterizedTest
   @CsvSource({"1, 2", "2, 3", "majority, 4"})
-  void nonZeroQuorumBelowTheLeastIsRefused(String quorum, String least) {
-    assertThatThrownBy(() -> leader("WRITE_QUORUM", quorum, "MIN_WRITE_QUORUM", least))
+  void nonZeroQuorumBelowTheMinimumIsRefused(String quorum, String min) {
+    assertThatThrownBy(() -> leader("WRITE_QUORUM", quorum, "MIN_WRITE_QUORUM", min))
         .isInstanceOf(WrongVariableException.class)
         .hasMessageStartingWith("WRITE_QUORUM: got \"" + quorum + "\"; takes ")
         .hasMessageContaining("MIN_WRITE_QUORUM");
@@ -169,10 +169,10 @@ class NodeConfigTest {
 
   @ParameterizedTest
   @CsvSource({"0, 4", "4, 4", "all, 5", "majority, 3"})
-  void quorumOfZeroOrAtLeastTheLeastIsAccepted(String quorum, int least)
+  void quorumOfZeroOrAtLeastTheMinimumIsAccepted(String quorum, int min)
       throws WrongVariableException {
-    NodeConfig config = leader("WRITE_QUORUM", quorum, "MIN_WRITE_QUORUM", "" + least);
-    assertThat(config.minWriteQuorum()).isEqualTo(least);
+    NodeConfig config = leader("WRITE_QUORUM", quorum, "MIN_WRITE_QUORUM", "" + min);
+    assertThat(config.minWriteQuorum()).isEqualTo(min);
   }
 
   @Test
@@ -291,7 +291,7 @@ class NodeConfigTest {
     "BIND_ADDRESS, no.such.host.invalid",
     "MAX_STORE_BYTES, many"
   })
-  void wrongValueIsRefusedNamingVariableAndValue(String name, String value) {
+  void invalidValueIsRefusedNamingVariableAndValue(String name, String value) {
     assertThatThrownBy(() -> leader(name, value))
         .isInstanceOf(WrongVariableException.class)
         .hasMessageStartingWith(name + ": got \"" + value + "\"; takes ")
@@ -347,11 +347,11 @@ class NodeConfigTest {
   }
 
   @Test
-  void clusterOfTheMostNodesHasOneLeaderAndItsMostFollowers() throws WrongVariableException {
-    String most =
+  void largestClusterHasOneLeaderAnd63Followers() throws WrongVariableException {
+    String maxUrls =
         IntStream.range(0, 64).mapToObj(node -> "http://n" + node).collect(Collectors.joining(","));
-    assertThat(member("http://n0", most).followerUrls()).hasSize(63);
-    assertClusterRefused(most + ",http://n64", Map.of("NODE_URL", "http://n0"));
+    assertThat(member("http://n0", maxUrls).followerUrls()).hasSize(63);
+    assertClusterRefused(maxUrls + ",http://n64", Map.of("NODE_URL", "http://n0"));
   }
 
   @ParameterizedTest
@@ -366,7 +366,7 @@ class NodeConfigTest {
     "'http://a:1,b:1'",
     "'http://a:1,http://b:1/path'",
   })
-  void listThatNamesNoClusterIsRefused(String urls) {
+  void invalidClusterUrlsAreRefused(String urls) {
     assertClusterRefused(urls, Map.of("NODE_URL", "http://a:1"));
   }
 

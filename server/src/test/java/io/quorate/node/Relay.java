@@ -11,8 +11,7 @@ import java.util.Collection;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * A proxy in front of a node. On request it accepts data without passing it on, as if the node were
- * paused.
+ * A proxy in front of a node. The proxy can be set to discard data, as if the node were paused.
  */
 final class Relay implements AutoCloseable {
 
@@ -20,7 +19,7 @@ final class Relay implements AutoCloseable {
   private final ServerSocket listening;
   private final Collection<Socket> open = new ConcurrentLinkedQueue<>();
 
-  private volatile boolean holding;
+  private volatile boolean discarding;
 
   Relay(String node) throws IOException {
     this.node = URI.create(node);
@@ -32,9 +31,9 @@ final class Relay implements AutoCloseable {
     return "http://127.0.0.1:" + listening.getLocalPort();
   }
 
-  /** Stops passing data on. */
+  /** Starts discarding data in both directions. */
   void hold() {
-    holding = true;
+    discarding = true;
   }
 
   private static void start(Runnable loop) {
@@ -50,20 +49,20 @@ final class Relay implements AutoCloseable {
         open.add(from);
         Socket to = new Socket(node.getHost(), node.getPort());
         open.add(to);
-        start(() -> pass(from, to));
-        start(() -> pass(to, from));
+        start(() -> pump(from, to));
+        start(() -> pump(to, from));
       }
     } catch (IOException closed) {
       // The test is over.
     }
   }
 
-  private void pass(Socket from, Socket to) {
+  private void pump(Socket from, Socket to) {
     byte[] buffer = new byte[8 << 10];
     try (InputStream in = from.getInputStream();
         OutputStream out = to.getOutputStream()) {
       for (int bytes = in.read(buffer); bytes >= 0; bytes = in.read(buffer)) {
-        if (!holding) {
+        if (!discarding) {
           out.write(buffer, 0, bytes);
         }
       }

@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One answer of {@code /metrics} in the text format 0.0.4, parsed strictly and without the library
+ * One response of {@code /metrics} in the text format 0.0.4, parsed strictly and without the library
  * that wrote it: every family has its help and type before its samples, every sample belongs to the
- * family above it, no sample is there twice, and histograms add up.
+ * family above it, no sample occurs twice, and histograms add up.
  *
  * @param types by name of the family, as in the text
  * @param samples by name and labels, as in the text
@@ -111,14 +111,14 @@ record Scrape(Map<String, String> types, Map<String, Double> samples) {
   }
 
   /**
-   * The growth of the samples whose keys have this beginning, without those that did not change.
+   * The growth of the samples whose keys have this prefix, without those that did not change.
    */
-  Map<String, Double> grownSince(Scrape before, String beginning) {
+  Map<String, Double> grownSince(Scrape before, String prefix) {
     Map<String, Double> grown = new TreeMap<>();
     samples.forEach(
         (key, value) -> {
           double by = value - before.samples().getOrDefault(key, 0.0);
-          if (key.startsWith(beginning) && by != 0) {
+          if (key.startsWith(prefix) && by != 0) {
             grown.put(key, by);
           }
         });

@@ -19,8 +19,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A leader and two followers with disks and certificates, in this process. They take plain HTTP,
- * too.
+ * A leader and two followers with disks and certificates, in this process. The nodes also accept plain HTTP.
  */
 final class SmallCluster implements AutoCloseable {
 

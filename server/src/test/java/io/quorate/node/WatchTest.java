@@ -45,8 +45,8 @@ final class WatchTest {
     return node;
   }
 
-  /** Starts a leader without followers, which confirms writes at once. */
-  private String alone(String... variables) throws Exception {
+  /** Starts a leader and waits until it is ready. Without followers, writes are confirmed at once. */
+  private String startLeader(String... variables) throws Exception {
     List<String> all = new ArrayList<>(List.of("ROLE", "leader"));
     all.addAll(List.of(variables));
     String url = start(all.toArray(String[]::new)).url();
@@ -77,17 +77,17 @@ final class WatchTest {
     return List.of(": " + text, "id: " + reached);
   }
 
-  private static List<String> event(String token, String kind, String data) {
-    return List.of("id: " + token, "event: " + kind, "data: " + data);
+  private static List<String> event(String revision, String kind, String data) {
+    return List.of("id: " + revision, "event: " + kind, "data: " + data);
   }
 
-  private static String token(@Nullable List<String> event) {
+  private static String revision(@Nullable List<String> event) {
     return Objects.requireNonNull(event).get(0).substring("id: ".length());
   }
 
   @Test
   void watchReportsEveryConfirmedWriteInOrder() throws Exception {
-    String node = alone();
+    String node = startLeader();
     put(node, "a", "one");
     send("PUT", node + "/v1/kv/b", new byte[] {(byte) 0xff, 0});
     send("DELETE", node + "/v1/kv/a", "");
@@ -123,7 +123,7 @@ final class WatchTest {
 
   @Test
   void watchStartsNowOrAtFromOrAfterTheLastEventId() throws Exception {
-    String node = alone();
+    String node = startLeader();
     for (int i = 1; i <= 5; i++) {
       put(node, "k" + i, "v");
     }
@@ -139,29 +139,29 @@ final class WatchTest {
       assertThat(later.next()).isEqualTo(comment("watching after 1.6", "1.6"));
       put(node, "k6", "v");
       put(node, "k7", "v");
-      assertThat(token(now.next())).isEqualTo("1.6");
-      assertThat(token(from.next())).isEqualTo("1.3");
-      assertThat(token(after.next())).isEqualTo("1.4");
-      assertThat(token(later.next())).isEqualTo("1.7");
+      assertThat(revision(now.next())).isEqualTo("1.6");
+      assertThat(revision(from.next())).isEqualTo("1.3");
+      assertThat(revision(after.next())).isEqualTo("1.4");
+      assertThat(revision(later.next())).isEqualTo("1.7");
     }
   }
 
   @Test
   void watchReportsOnlyKeysWithThePrefix() throws Exception {
-    String node = alone();
+    String node = startLeader();
     try (EventStream watch = new EventStream(node, "/v1/watch?prefix=a%2F&from=0.0")) {
       assertThat(watch.next()).isEqualTo(comment("watching after 0.0", "0.0"));
       for (String key : List.of("a", "a/", "b", "a/x", "aa/")) {
         put(node, key, "v");
       }
-      assertThat(token(watch.next())).isEqualTo("1.2");
-      assertThat(token(watch.next())).isEqualTo("1.4");
+      assertThat(revision(watch.next())).isEqualTo("1.2");
+      assertThat(revision(watch.next())).isEqualTo("1.4");
     }
   }
 
   @Test
   void watchReportsProgressEvenWithoutMatchingKeys() throws Exception {
-    String node = alone("WATCH_HEARTBEAT_MS", "50");
+    String node = startLeader("WATCH_HEARTBEAT_MS", "50");
     try (EventStream watch = new EventStream(node, "/v1/watch?prefix=rare")) {
       assertThat(watch.next()).isEqualTo(comment("watching after 0.0", "0.0"));
       put(node, "k", "v");
@@ -176,7 +176,7 @@ final class WatchTest {
   @Test
   void watchReportsABatchInOrderAndCanResumeWithinIt() throws Exception {
     Node follower = start("ROLE", "follower");
-    String leader = alone("FOLLOWER_URLS", follower.url());
+    String leader = startLeader("FOLLOWER_URLS", follower.url());
     put(leader, "k", "v");
     try (EventStream atLeader = new EventStream(leader, "/v1/watch?from=1.2");
         EventStream atFollower = new EventStream(follower.url(), "/v1/watch?from=1.2");
@@ -192,11 +192,11 @@ final class WatchTest {
                 event("1.2", "put", "{\"key\":\"z\",\"value\":\"1\",\"version\":2,\"epoch\":1}"));
         assertThat(watch.nextEvent())
             .isEqualTo(event("1.3", "delete", "{\"key\":\"k\",\"version\":3,\"epoch\":1}"));
-        assertThat(token(watch.nextEvent())).isEqualTo("1.4");
-        assertThat(token(watch.nextEvent())).isEqualTo("1.5");
+        assertThat(revision(watch.nextEvent())).isEqualTo("1.4");
+        assertThat(revision(watch.nextEvent())).isEqualTo("1.5");
       }
-      assertThat(token(middle.nextEvent())).isEqualTo("1.4");
-      assertThat(token(middle.nextEvent())).isEqualTo("1.5");
+      assertThat(revision(middle.nextEvent())).isEqualTo("1.4");
+      assertThat(revision(middle.nextEvent())).isEqualTo("1.5");
     }
   }
 
@@ -204,7 +204,7 @@ final class WatchTest {
   void watchReportsABatchOnlyOnceItIsConfirmed() throws Exception {
     Node follower = start("ROLE", "follower");
     String leader =
-        alone(
+        startLeader(
             "FOLLOWER_URLS",
             follower.url(),
             "WATCH_HEARTBEAT_MS",
@@ -224,14 +224,14 @@ final class WatchTest {
         beat = watch.next();
       }
       assertThat(beat).isEqualTo(comment("held back by 1.2, 0 of 1 followers", "0.0"));
-      assertThat(token(watch.nextEvent())).isEqualTo("1.1");
-      assertThat(token(watch.next())).isEqualTo("1.2");
+      assertThat(revision(watch.nextEvent())).isEqualTo("1.1");
+      assertThat(revision(watch.next())).isEqualTo("1.2");
     }
   }
 
   @Test
   void watchRefusesInvalidRequests() throws Exception {
-    String node = alone();
+    String node = startLeader();
     String watch = node + "/v1/watch";
     HttpResponse<String> from = send("GET", watch + "?from=7", "");
     assertThat(from.statusCode()).isEqualTo(400);
@@ -249,8 +249,8 @@ final class WatchTest {
   }
 
   @Test
-  void watchFromALostTokenIsToldTheOldestAvailableOne() throws Exception {
-    String node = alone("BACKLOG_BYTES", "2048");
+  void watchFromAnEvictedRevisionGetsTheOldestAvailableOne() throws Exception {
+    String node = startLeader("BACKLOG_BYTES", "2048");
     for (int i = 1; i <= 100; i++) {
       put(node, "k", "value " + i);
     }
@@ -263,21 +263,21 @@ final class WatchTest {
       int version = Integer.parseInt(oldest.substring(2));
       assertThat(version).isBetween(60, 90);
       for (; version <= 100; version++) {
-        assertThat(token(watch.next())).isEqualTo("1." + version);
+        assertThat(revision(watch.next())).isEqualTo("1." + version);
       }
     }
   }
 
   @Test
   void idleWatchStaysOpenWithHeartbeats() throws Exception {
-    String node = alone("WATCH_HEARTBEAT_MS", "300", "IDLE_TIMEOUT_MS", "100");
+    String node = startLeader("WATCH_HEARTBEAT_MS", "300", "IDLE_TIMEOUT_MS", "100");
     try (EventStream watch = new EventStream(node, "/v1/watch")) {
       assertThat(watch.next()).isEqualTo(comment("watching after 0.0", "0.0"));
       for (int beat = 0; beat < 3; beat++) {
         assertThat(watch.next()).isEqualTo(comment("nothing new", "0.0"));
       }
       put(node, "k", "v");
-      assertThat(token(watch.next())).isEqualTo("1.1");
+      assertThat(revision(watch.next())).isEqualTo("1.1");
     }
   }
 
@@ -285,25 +285,25 @@ final class WatchTest {
   void watchReportsThatAWriteHoldsItBack() throws Exception {
     Node one = start("ROLE", "follower");
     Node two = start("ROLE", "follower");
-    try (Relay beforeTwo = new Relay(two.url())) {
+    try (Relay relay = new Relay(two.url())) {
       String leader =
-          alone(
-              "FOLLOWER_URLS", one.url() + "," + beforeTwo.url(),
+          startLeader(
+              "FOLLOWER_URLS", one.url() + "," + relay.url(),
               "WRITE_QUORUM", "2",
-              // The paused follower counts as connected during the whole test.
+              // The paused follower is considered connected throughout the test.
               "LINK_TIMEOUT_MS", "600000");
-      assertWatchesReportTheirHold(leader, one, beforeTwo);
+      assertWatchesReportTheirHold(leader, one, relay);
     }
   }
 
-  private void assertWatchesReportTheirHold(String leader, Node one, Relay beforeTwo)
+  private void assertWatchesReportTheirHold(String leader, Node one, Relay relay)
       throws Exception {
     put(leader, "k", "v");
     try (EventStream atLeader = new EventStream(leader, "/v1/watch?from=1.1");
         EventStream atFollower = new EventStream(one.url(), "/v1/watch?from=1.1")) {
-      assertThat(token(atLeader.nextEvent())).isEqualTo("1.1");
-      assertThat(token(atFollower.nextEvent())).isEqualTo("1.1");
-      beforeTwo.hold();
+      assertThat(revision(atLeader.nextEvent())).isEqualTo("1.1");
+      assertThat(revision(atFollower.nextEvent())).isEqualTo("1.1");
+      relay.hold();
       HttpResponse<String> unconfirmed = send("PUT", leader + "/v1/kv/k?w=2&timeout=50ms", "v");
       assertThat(unconfirmed.statusCode()).isEqualTo(504);
       put(leader, "k?w=1", "v");
@@ -320,8 +320,8 @@ final class WatchTest {
   }
 
   @Test
-  void overtakenWatchIsCutAndToldWhereToResume() throws Exception {
-    String node = alone("BACKLOG_BYTES", "1000000");
+  void overtakenWatchIsCutWithAResumeRevision() throws Exception {
+    String node = startLeader("BACKLOG_BYTES", "1000000");
     try (EventStream watch = new EventStream(node, "/v1/watch?from=0.0")) {
       String value = "v".repeat(100_000);
       for (int i = 0; i < 150; i++) {
@@ -330,12 +330,12 @@ final class WatchTest {
       int version = 1;
       List<String> event = watch.nextEvent();
       while (event != null && !event.contains("event: cut")) {
-        assertThat(token(event)).isEqualTo("1." + version);
+        assertThat(revision(event)).isEqualTo("1." + version);
         version++;
         event = watch.nextEvent();
       }
       assertThat(version).isLessThan(150);
-      assertThat(token(event)).isEqualTo("1." + (version - 1));
+      assertThat(revision(event)).isEqualTo("1." + (version - 1));
       assertThat(Objects.requireNonNull(event).get(2))
           .startsWith("data: {\"resume\":\"1." + (version - 1) + "\",\"reason\":\"");
       assertThat(watch.next()).isNull();
@@ -344,7 +344,7 @@ final class WatchTest {
 
   @Test
   void stalledWatchesDoNotHinderOthers() throws Exception {
-    String node = alone("MAX_ANSWER_BYTES", "500000");
+    String node = startLeader("MAX_ANSWER_BYTES", "500000");
     String value = "v".repeat(1_000_000);
     for (int i = 1; i <= 12; i++) {
       put(node, "k" + i, value);
@@ -355,11 +355,11 @@ final class WatchTest {
         stalled.add(new EventStream(node, "/v1/watch?from=0.0"));
       }
       for (int version = 1; version <= 12; version++) {
-        assertThat(token(watch.nextEvent())).isEqualTo("1." + version);
+        assertThat(revision(watch.nextEvent())).isEqualTo("1." + version);
       }
       assertThat(send("HEAD", node + "/v1/kv/absent", "").statusCode()).isEqualTo(404);
       put(node, "k", "v");
-      assertThat(token(watch.nextEvent())).isEqualTo("1.13");
+      assertThat(revision(watch.nextEvent())).isEqualTo("1.13");
     } finally {
       for (EventStream each : stalled) {
         each.close();
@@ -369,7 +369,7 @@ final class WatchTest {
 
   @Test
   void stalledWatchIsClosed() throws Exception {
-    String node = alone("ANSWER_TIMEOUT_MS", "400");
+    String node = startLeader("ANSWER_TIMEOUT_MS", "400");
     try (EventStream watch = new EventStream(node, "/v1/watch?from=0.0")) {
       String value = "v".repeat(1_000_000);
       for (int i = 0; i < 12; i++) {
@@ -381,12 +381,12 @@ final class WatchTest {
   }
 
   @Test
-  void stoppingNodeTellsWatchesWhereToResume() throws Exception {
-    String node = alone();
+  void stoppingNodeSendsWatchesAResumeRevision() throws Exception {
+    String node = startLeader();
     put(node, "k", "v");
     try (EventStream watch = new EventStream(node, "/v1/watch?from=0.0")) {
       assertThat(watch.next()).isEqualTo(comment("watching after 0.0", "0.0"));
-      assertThat(token(watch.next())).isEqualTo("1.1");
+      assertThat(revision(watch.next())).isEqualTo("1.1");
       nodes.remove(0).stop();
       assertThat(watch.nextEvent())
           .isEqualTo(
@@ -400,7 +400,7 @@ final class WatchTest {
 
   @Test
   void openWatchesAreCountedAndLimited() throws Exception {
-    String node = alone("MAX_WATCHES", "1", "WATCH_HEARTBEAT_MS", "50");
+    String node = startLeader("MAX_WATCHES", "1", "WATCH_HEARTBEAT_MS", "50");
     try (EventStream watch = new EventStream(node, "/v1/watch")) {
       assertThat(watch.next()).isEqualTo(comment("watching after 0.0", "0.0"));
       HttpResponse<String> second = send("GET", node + "/v1/watch", "");

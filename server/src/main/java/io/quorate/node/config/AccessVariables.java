@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Reads where the certificates, keys and tokens of a node are. */
+/** Parses the variables for TLS, the cluster token and client accounts. */
 final class AccessVariables {
 
   private AccessVariables() {}
@@ -26,31 +26,31 @@ final class AccessVariables {
       throw new WrongVariableException(Variable.CLUSTER_TOKEN_FILE, tokens.get().toString());
     }
     Optional<Path> accounts = environment.path(Variable.AUTH_FILE);
-    boolean nodesAreKnown =
+    boolean authenticatesNodes =
         tokens.isPresent() || !token.isEmpty() || (tls != Tls.OFF && authority.isPresent());
-    if (accounts.isPresent() && !nodesAreKnown) {
-      // Whoever can speak as a node can read and change everything.
+    if (accounts.isPresent() && !authenticatesNodes) {
+      // Anyone who can impersonate a node can read and change everything.
       throw new WrongVariableException(Variable.AUTH_FILE, accounts.get().toString());
     }
-    boolean shown = tls != Tls.OFF;
+    boolean tlsEnabled = tls != Tls.OFF;
     return new Credentials.Settings(
         tls,
-        shown ? certificate.orElse(null) : null,
-        shown ? key.orElse(null) : null,
+        tlsEnabled ? certificate.orElse(null) : null,
+        tlsEnabled ? key.orElse(null) : null,
         authority.orElse(null),
         token,
         tokens.orElse(null),
         accounts.orElse(null));
   }
 
-  private static Tls tls(Environment environment, boolean certified) throws WrongVariableException {
+  private static Tls tls(Environment environment, boolean hasCertificate) throws WrongVariableException {
     Optional<String> given = environment.given(Variable.TLS);
     if (given.isEmpty()) {
-      return certified ? Tls.REQUIRED : Tls.OFF;
+      return hasCertificate ? Tls.REQUIRED : Tls.OFF;
     }
     for (Tls tls : Tls.values()) {
       if (tls.name().equals(given.get().toUpperCase(Locale.ROOT))
-          && (certified || tls == Tls.OFF)) {
+          && (hasCertificate || tls == Tls.OFF)) {
         return tls;
       }
     }

@@ -4,14 +4,14 @@ import io.quorate.log.Fsync;
 import io.quorate.log.LogSettings;
 import io.quorate.replication.link.BatchLane;
 
-/** Reads where and how a node keeps its data on disk. */
+/** Parses the variables for the log. */
 public final class DiskVariables {
 
   static final int MOST_VALUE_BYTES = 16 << 20;
 
-  private static final int MOST_SEGMENT_BYTES = 1 << 30;
-  private static final int LEAST_SNAPSHOT_BYTES = 4096;
-  private static final long MOST_SNAPSHOT_BYTES = 1L << 40;
+  private static final int MAX_SEGMENT_BYTES = 1 << 30;
+  private static final int MIN_SNAPSHOT_BYTES = 4096;
+  private static final long MAX_SNAPSHOT_BYTES = 1L << 40;
 
   private DiskVariables() {}
 
@@ -20,21 +20,21 @@ public final class DiskVariables {
     return new LogSettings(
         Fsync.parse(fsync).orElseThrow(() -> new WrongVariableException(Variable.FSYNC, fsync)),
         segmentBytes(environment),
-        environment.number(Variable.SNAPSHOT_BYTES, LEAST_SNAPSHOT_BYTES, MOST_SNAPSHOT_BYTES));
+        environment.number(Variable.SNAPSHOT_BYTES, MIN_SNAPSHOT_BYTES, MAX_SNAPSHOT_BYTES));
   }
 
-  /** The configured maximum size of a value; the heap may have room for less. */
+  /** The configured maximum size of a value; a small heap may lower the effective limit. */
   public static long valueBytes(Environment environment) throws WrongVariableException {
     return environment.number(Variable.MAX_VALUE_BYTES, 0, MOST_VALUE_BYTES);
   }
 
   /**
    * A follower accepts a batch only if it is certain to fit in the rest of one segment. The largest
-   * batch is a full one plus one value. It has to fit in half of a segment, beside the log's own
+   * batch is a full one plus one value. That batch has to fit in half of a segment, beside the log's own
    * reserve, or a follower could refuse it for ever.
    */
   private static int segmentBytes(Environment environment) throws WrongVariableException {
-    long least = 2 * (BatchLane.BATCH_BYTES + valueBytes(environment));
-    return (int) environment.number(Variable.SEGMENT_BYTES, least, MOST_SEGMENT_BYTES);
+    long minBytes = 2 * (BatchLane.BATCH_BYTES + valueBytes(environment));
+    return (int) environment.number(Variable.SEGMENT_BYTES, minBytes, MAX_SEGMENT_BYTES);
   }
 }

@@ -10,13 +10,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads variables. A missing or empty one has its default value. */
+/** Parses environment variables. An unset or empty variable has its default value. */
 public final class Environment {
 
   private static final BigDecimal NANOS_PER_MILLI = BigDecimal.valueOf(1_000_000);
 
-  private static final long LEAST_BYTES = 1024;
-  private static final long LARGEST_BYTES = 1L << 40;
+  private static final long MIN_BYTES = 1024;
+  private static final long MAX_BYTES = 1L << 40;
 
   private final Map<String, String> values;
 
@@ -35,7 +35,7 @@ public final class Environment {
     Optional<String> given = given(variable);
     try {
       return given.map(Path::of);
-    } catch (InvalidPathException noPath) {
+    } catch (InvalidPathException invalidPath) {
       throw new WrongVariableException(variable, given.orElse(""));
     }
   }
@@ -58,8 +58,8 @@ public final class Environment {
   }
 
   /** A number of bytes that has no fixed default. */
-  long bytes(Variable variable, long preset) throws WrongVariableException {
-    return given(variable).isEmpty() ? preset : number(variable, LEAST_BYTES, LARGEST_BYTES);
+  long bytes(Variable variable, long defaultBytes) throws WrongVariableException {
+    return given(variable).isEmpty() ? defaultBytes : number(variable, MIN_BYTES, MAX_BYTES);
   }
 
   /** Decimal milliseconds as nanoseconds, rounded down. */
@@ -103,7 +103,7 @@ public final class Environment {
   }
 
   /** Comma-separated URLs of nodes, all different. */
-  List<HttpUrl> nodeUrls(Variable variable, int most) throws WrongVariableException {
+  List<HttpUrl> nodeUrls(Variable variable, int maxCount) throws WrongVariableException {
     List<HttpUrl> urls = new ArrayList<>();
     String text = given(variable).orElse("");
     for (String part : text.isEmpty() ? new String[0] : text.split(",", -1)) {
@@ -112,7 +112,7 @@ public final class Environment {
               .filter(HttpUrl::isOfNode)
               .orElseThrow(() -> new WrongVariableException(variable, text)));
     }
-    if (urls.size() > most || urls.stream().distinct().count() < urls.size()) {
+    if (urls.size() > maxCount || urls.stream().distinct().count() < urls.size()) {
       throw new WrongVariableException(variable, text);
     }
     return urls;

@@ -5,19 +5,18 @@ import io.quorate.replication.link.BatchLane;
 import java.util.Optional;
 
 /**
- * What fits into the heap of this node. Limits that are not configured are derived from it, and
- * configured ones are checked against it.
+ * Divides up the node's heap. Default limits are derived from the heap size, and configured limits are checked against it.
  *
  * @param heapBytes the maximum size of the heap
  */
 public record HeapShares(long heapBytes) {
 
-  private static final int MOST_TOMBSTONES = 1_000_000;
+  private static final int MAX_TOMBSTONES = 1_000_000;
 
   /** About the size of a tombstone with a short key. */
   private static final int TOMBSTONE_BYTES = 160;
 
-  private static final long LEAST_LARGEST_VALUE = 1 << 20;
+  private static final long MIN_VALUE_LIMIT_BYTES = 1 << 20;
 
   public static HeapShares ofThisNode() {
     return new HeapShares(Runtime.getRuntime().maxMemory());
@@ -27,22 +26,21 @@ public record HeapShares(long heapBytes) {
    * The largest value that is accepted. While a value arrives, the heap holds it twice, beside the
    * stored ones.
    */
-  int valueBytes(long given) {
-    return (int) Math.min(given, Math.max(heapBytes / 10, LEAST_LARGEST_VALUE));
+  int valueBytes(long configured) {
+    return (int) Math.min(configured, Math.max(heapBytes / 10, MIN_VALUE_LIMIT_BYTES));
   }
 
   /**
-   * The largest body accepted from another node, up to {@code most}. Where the heap limits the size
+   * The largest body accepted from another node, up to {@code maxBytes}. Where the heap limits the size
    * of values, a batch has at most one of the largest.
    */
-  int replicationBytes(int most) {
+  int replicationBytes(int maxBytes) {
     int largest = valueBytes(DiskVariables.MOST_VALUE_BYTES);
-    return largest < DiskVariables.MOST_VALUE_BYTES ? largest + 2 * BatchLane.BATCH_BYTES : most;
+    return largest < DiskVariables.MOST_VALUE_BYTES ? largest + 2 * BatchLane.BATCH_BYTES : maxBytes;
   }
 
   /**
-   * The default size of the store: half of the heap, or less if that would not leave room for some
-   * of the largest values.
+   * The default size of the store: half of the heap, or less if needed to leave space for a few maximum-size values.
    */
   long storeBytes(int valueBytes) {
     return Math.min(heapBytes / 2, heapBytes / 4 * 3 - 3L * valueBytes);
@@ -50,37 +48,37 @@ public record HeapShares(long heapBytes) {
 
   /** The default number of tombstones, which take at most a quarter of the heap. */
   int tombstones() {
-    return (int) Math.min(MOST_TOMBSTONES, heapBytes / 4 / TOMBSTONE_BYTES);
+    return (int) Math.min(MAX_TOMBSTONES, heapBytes / 4 / TOMBSTONE_BYTES);
   }
 
   /**
-   * The largest store of a follower: larger than its leader's if their heaps have the same size.
+   * The store limit of a follower, which exceeds the leader's if both have the same heap size.
    */
   public long followerStoreBytes(LeaderLimits limits) {
     return Math.max(heapBytes / 8 * 5, limits.storeBytes());
   }
 
-  /** A warning in one line if the heap is too small for the limits. */
-  public Optional<String> warning(long givenValueBytes, LeaderLimits limits) {
-    int valueBytes = valueBytes(givenValueBytes);
-    if (valueBytes < givenValueBytes) {
+  /** A one-line warning if the heap is too small for the limits. */
+  public Optional<String> warning(long configuredValueBytes, LeaderLimits limits) {
+    int valueBytes = valueBytes(configuredValueBytes);
+    if (valueBytes < configuredValueBytes) {
       return Optional.of(
           "MAX_VALUE_BYTES is "
-              + givenValueBytes
+              + configuredValueBytes
               + ", but a heap of "
               + heapBytes
-              + " bytes only has room for values of "
+              + " bytes limits values to "
               + valueBytes
-              + " bytes: larger ones are refused");
+              + " bytes; larger ones are refused until the heap is increased");
     }
-    long together = limits.storeBytes() + limits.backlogBytes() + limits.pendingBytes();
-    return together <= heapBytes
+    long totalBytes = limits.storeBytes() + limits.backlogBytes() + limits.pendingBytes();
+    return totalBytes <= heapBytes
         ? Optional.empty()
         : Optional.of(
             "MAX_STORE_BYTES, BACKLOG_BYTES and MAX_PENDING_BYTES are "
-                + together
+                + totalBytes
                 + " bytes together, but the heap has "
                 + heapBytes
-                + " bytes: this node may run out of memory before it refuses writes");
+                + " bytes: this node may run out of memory before it refuses writes; lower the limits or increase the heap");
   }
 }

@@ -4,38 +4,38 @@ import io.quorate.http.exchange.AllowedOrigins;
 import io.quorate.http.exchange.HttpOptions;
 import java.util.concurrent.TimeUnit;
 
-/** Reads the limits and timeouts for clients. */
+/** Parses the limits and timeouts for clients. */
 public final class HttpVariables {
 
-  private static final int MOST_MILLIS = 3_600_000;
+  private static final int MAX_MILLIS = 3_600_000;
 
-  /** Least value of a timeout that is checked four times per period. */
-  private static final int LEAST_QUARTERED_MILLIS = 4;
+  /** Minimum for a timeout that is checked four times per period. */
+  private static final int MIN_POLLED_TIMEOUT_MILLIS = 4;
 
   /** Heartbeats are checked every 20 ms. */
-  private static final int LEAST_HEARTBEAT_MILLIS = 20;
+  private static final int MIN_HEARTBEAT_MILLIS = 20;
 
   private HttpVariables() {}
 
   static HttpOptions http(Environment environment) throws WrongVariableException {
-    HttpOptions preset = HttpOptions.DEFAULT;
-    HeapShares shares = HeapShares.ofThisNode();
+    HttpOptions defaults = HttpOptions.DEFAULT;
+    HeapShares budget = HeapShares.ofThisNode();
     return new HttpOptions(
-            shares.valueBytes(DiskVariables.valueBytes(environment)),
-            shares.replicationBytes(preset.maxReplicationBytes() + DiskVariables.MOST_VALUE_BYTES),
-            preset.maxInitialLineBytes(),
-            preset.maxHeaderBytes(),
+            budget.valueBytes(DiskVariables.valueBytes(environment)),
+            budget.replicationBytes(defaults.maxReplicationBytes() + DiskVariables.MOST_VALUE_BYTES),
+            defaults.maxInitialLineBytes(),
+            defaults.maxHeaderBytes(),
             (int) environment.number(Variable.MAX_CONNECTIONS, 1, 1_000_000),
-            preset.maxPipelinedRequests(),
+            defaults.maxPipelinedRequests(),
             environment.flag(Variable.TEST_DOOR))
         .with(
             timeouts(environment),
             (int) environment.number(Variable.MAX_REQUESTS, 1, 1 << 24),
-            environment.bytes(Variable.MAX_ANSWER_BYTES, preset.maxAnswerBytes()))
+            environment.bytes(Variable.MAX_ANSWER_BYTES, defaults.maxAnswerBytes()))
         .with(
             new HttpOptions.Watching(
                 (int) environment.number(Variable.MAX_WATCHES, 0, 1_000_000),
-                nanos(environment, Variable.WATCH_HEARTBEAT_MS, LEAST_HEARTBEAT_MILLIS)))
+                nanos(environment, Variable.WATCH_HEARTBEAT_MS, MIN_HEARTBEAT_MILLIS)))
         .with(origins(environment));
   }
 
@@ -50,14 +50,14 @@ public final class HttpVariables {
   private static HttpOptions.Timeouts timeouts(Environment environment)
       throws WrongVariableException {
     return new HttpOptions.Timeouts(
-        nanos(environment, Variable.IDLE_TIMEOUT_MS, LEAST_QUARTERED_MILLIS),
+        nanos(environment, Variable.IDLE_TIMEOUT_MS, MIN_POLLED_TIMEOUT_MILLIS),
         nanos(environment, Variable.HEADER_TIMEOUT_MS, 1),
         nanos(environment, Variable.BODY_TIMEOUT_MS, 1),
-        nanos(environment, Variable.ANSWER_TIMEOUT_MS, LEAST_QUARTERED_MILLIS));
+        nanos(environment, Variable.ANSWER_TIMEOUT_MS, MIN_POLLED_TIMEOUT_MILLIS));
   }
 
-  private static long nanos(Environment environment, Variable variable, int least)
+  private static long nanos(Environment environment, Variable variable, int minMillis)
       throws WrongVariableException {
-    return TimeUnit.MILLISECONDS.toNanos(environment.number(variable, least, MOST_MILLIS));
+    return TimeUnit.MILLISECONDS.toNanos(environment.number(variable, minMillis, MAX_MILLIS));
   }
 }

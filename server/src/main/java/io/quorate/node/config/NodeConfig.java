@@ -23,20 +23,19 @@ import java.util.concurrent.TimeUnit;
  * The configuration of a node.
  *
  * @param nodeId empty: host and port
- * @param nodeUrl where other nodes reach it; empty: made from the node's id
- * @param advertiseUrl where clients reach it; other nodes do not use it; empty: the node's URL
- * @param spareFor nodes of a cluster in which it takes the place of a lost one; may be empty
- * @param handsOver whether it hands the leadership over before it stops
+ * @param nodeUrl where other nodes reach this node; empty: derived from the node's id
+ * @param advertiseUrl where clients reach this node; not used for replication; empty: the node's URL
+ * @param spareFor nodes of the cluster for which this node is a spare; may be empty
+ * @param handsOver whether this node transfers leadership before it stops
  * @param settings for a leader of {@code followerUrls}; a promoted follower takes over those of the
  *     previous leader
- * @param leaseNanos how long a follower's answer lets its leader serve confirmed reads
- * @param automaticFailover whether nodes elect a new leader by themselves; empty: as their cluster
- *     does
- * @param forwardsToLeader whether a follower carries requests to the leader; otherwise, it
+ * @param leaseNanos how long a follower's response lets its leader serve confirmed reads
+ * @param automaticFailover whether the nodes elect a new leader automatically; empty: the cluster's setting
+ * @param forwardsToLeader whether a follower forwards requests to the leader; otherwise, it
  *     redirects clients
  * @param dataDirectory empty: in memory only
- * @param credentials what it shows to others, and by what it knows them
- * @param stopTimeout how long to wait for requests under way when the node stops
+ * @param credentials the certificates and tokens that this node presents and accepts
+ * @param stopTimeout how long to wait for in-flight requests when the node stops
  */
 public record NodeConfig(
     Role role,
@@ -68,23 +67,22 @@ public record NodeConfig(
   private static final String MAJORITY = "majority";
   private static final String ALL = "all";
   private static final BigDecimal MAX_DELAY_MILLIS = BigDecimal.valueOf(60_000);
-  private static final int MOST_CHOSEN_LOOPS = 8;
+  private static final int MAX_AUTO_EVENT_LOOPS = 8;
   private static final int WINDOW_VERSIONS = 16_384;
 
   /**
-   * A follower that catches up is sent copies. For all followers together, they take at most an
-   * eighth of the heap.
+   * Catch-up sends copies of entries. The windows of all followers together use at most an eighth of the heap.
    */
-  private static final long MOST_WINDOW_BYTES = 32L << 20;
+  private static final long MAX_WINDOW_BYTES = 32L << 20;
 
-  private static final long MOST_IDEMPOTENCY_MILLIS = TimeUnit.DAYS.toMillis(7);
+  private static final long MAX_IDEMPOTENCY_MILLIS = TimeUnit.DAYS.toMillis(7);
   private static final int CHUNK_BYTES = 512 << 10;
 
-  /** Two heartbeats may be lost before a follower counts as lost. */
+  /** Two heartbeats may be lost before a follower is considered lost. */
   private static final int HEARTBEATS_PER_TIMEOUT = 4;
 
   /**
-   * Bounds how long it takes to find a follower that comes back, however long the link timeout is.
+   * Bounds how long it takes to detect a recovered follower, however long the link timeout is.
    */
   private static final long MAX_HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -93,8 +91,8 @@ public record NodeConfig(
   /** Reads and checks all variables, even LOG_FORMAT, which the logging has already read itself. */
   public static NodeConfig read(Environment environment) throws WrongVariableException {
     List<HttpUrl> cluster = cluster(environment);
-    Optional<HttpUrl> itself = environment.nodeUrl(Variable.NODE_URL);
-    boolean isFirst = !cluster.isEmpty() && itself.filter(cluster.get(0)::equals).isPresent();
+    Optional<HttpUrl> ownUrl = environment.nodeUrl(Variable.NODE_URL);
+    boolean isFirst = !cluster.isEmpty() && ownUrl.filter(cluster.get(0)::equals).isPresent();
     Role role = isFirst ? Role.LEADER : role(environment);
     List<HttpUrl> followerUrls =
         role == Role.FOLLOWER
@@ -131,14 +129,14 @@ public record NodeConfig(
         environment.flag(Variable.EXIT_ON_STDIN_CLOSE));
   }
 
-  /** The nodes of a new cluster, as all of them are told; empty if this node is told its part. */
+  /** The initial members from CLUSTER_URLS; empty if that variable is not set. */
   private static List<HttpUrl> cluster(Environment environment) throws WrongVariableException {
     List<HttpUrl> urls = environment.nodeUrls(Variable.CLUSTER_URLS, Leader.MAX_FOLLOWERS + 1);
-    boolean isAlone =
+    boolean isCompatible =
         environment.given(Variable.NODE_URL).isPresent()
             && environment.given(Variable.ROLE).isEmpty()
             && environment.given(Variable.FOLLOWER_URLS).isEmpty();
-    if (urls.size() == 1 || (!urls.isEmpty() && !isAlone)) {
+    if (urls.size() == 1 || (!urls.isEmpty() && !isCompatible)) {
       throw new WrongVariableException(
           Variable.CLUSTER_URLS, environment.text(Variable.CLUSTER_URLS));
     }
@@ -171,7 +169,7 @@ public record NodeConfig(
   }
 
   /**
-   * An id is printable ASCII. Without NODE_URL it also has to be host and port, as other nodes then
+   * An id is printable ASCII. Without NODE_URL the id also has to be host and port, as other nodes then
    * use it to reach this one.
    */
   private static boolean isNodeId(Environment environment, String id)
@@ -203,7 +201,7 @@ public record NodeConfig(
   private static int eventLoops(Environment environment) throws WrongVariableException {
     int half = Runtime.getRuntime().availableProcessors() / 2;
     return environment.text(Variable.EVENT_LOOPS).equalsIgnoreCase("auto")
-        ? Math.min(Math.max(half, 1), MOST_CHOSEN_LOOPS)
+        ? Math.min(Math.max(half, 1), MAX_AUTO_EVENT_LOOPS)
         : (int) environment.number(Variable.EVENT_LOOPS, 1, 64);
   }
 
@@ -222,11 +220,11 @@ public record NodeConfig(
     long maxDelay =
         environment.millisAsNanos(Variable.MAX_DELAY_MS, BigDecimal.ZERO, MAX_DELAY_MILLIS);
     if (maxDelay < minDelay) {
-      Variable wrong =
+      Variable invalid =
           environment.given(Variable.MAX_DELAY_MS).isPresent()
               ? Variable.MAX_DELAY_MS
               : Variable.MIN_DELAY_MS;
-      throw new WrongVariableException(wrong, environment.text(wrong));
+      throw new WrongVariableException(invalid, environment.text(invalid));
     }
     long timeoutMillis = environment.number(Variable.WRITE_TIMEOUT_MS, 1, 3_600_000);
     return new Settings(
@@ -240,10 +238,10 @@ public record NodeConfig(
   private static int writeQuorum(Environment environment, Role role, int followers)
       throws WrongVariableException {
     String text = environment.text(Variable.WRITE_QUORUM);
-    int most = role == Role.LEADER ? followers : Leader.MAX_FOLLOWERS;
+    int max = role == Role.LEADER ? followers : Leader.MAX_FOLLOWERS;
     boolean named = text.equals(MAJORITY) || text.equals(ALL);
     int quorum =
-        named ? quorum(text, followers) : (int) environment.number(Variable.WRITE_QUORUM, 0, most);
+        named ? quorum(text, followers) : (int) environment.number(Variable.WRITE_QUORUM, 0, max);
     if (quorum > 0 && quorum < minWriteQuorum(environment, role, followers)) {
       throw new WrongVariableException(Variable.WRITE_QUORUM, text);
     }
@@ -258,11 +256,11 @@ public record NodeConfig(
     };
   }
 
-  /** A leader without followers accepts only 1, although it cannot reach that. */
+  /** A leader without followers accepts only 1, although that quorum is unreachable. */
   private static int minWriteQuorum(Environment environment, Role role, int followers)
       throws WrongVariableException {
-    int most = role == Role.LEADER ? Math.max(1, followers) : Leader.MAX_FOLLOWERS;
-    return (int) environment.number(Variable.MIN_WRITE_QUORUM, 1, most);
+    int max = role == Role.LEADER ? Math.max(1, followers) : Leader.MAX_FOLLOWERS;
+    return (int) environment.number(Variable.MIN_WRITE_QUORUM, 1, max);
   }
 
   private static long leaseNanos(Environment environment) throws WrongVariableException {
@@ -298,25 +296,25 @@ public record NodeConfig(
 
   private static LeaderLimits limits(Environment environment, int followers)
       throws WrongVariableException {
-    HeapShares shares = HeapShares.ofThisNode();
-    long heapBytes = shares.heapBytes();
-    int valueBytes = shares.valueBytes(DiskVariables.valueBytes(environment));
+    HeapShares budget = HeapShares.ofThisNode();
+    long heapBytes = budget.heapBytes();
+    int valueBytes = budget.valueBytes(DiskVariables.valueBytes(environment));
     long linkTimeout =
         TimeUnit.MILLISECONDS.toNanos(environment.number(Variable.LINK_TIMEOUT_MS, 50, 600_000));
     return new LeaderLimits(
-        environment.bytes(Variable.MAX_STORE_BYTES, shares.storeBytes(valueBytes)),
+        environment.bytes(Variable.MAX_STORE_BYTES, budget.storeBytes(valueBytes)),
         environment.bytes(Variable.BACKLOG_BYTES, Math.min(64L << 20, heapBytes / 8)),
         (int) environment.number(Variable.MAX_WAITING_WRITES, 1, 1 << 24),
         environment.bytes(Variable.MAX_PENDING_BYTES, Math.min(256L << 20, heapBytes / 8)),
         (int) environment.number(Variable.MAX_UNCONFIRMED_WRITES, 1, 1 << 24),
         WINDOW_VERSIONS,
-        Math.min(MOST_WINDOW_BYTES, heapBytes / 8 / Math.max(1, followers)),
+        Math.min(MAX_WINDOW_BYTES, heapBytes / 8 / Math.max(1, followers)),
         CHUNK_BYTES,
         environment.given(Variable.MAX_TOMBSTONES).isEmpty()
-            ? shares.tombstones()
+            ? budget.tombstones()
             : (int) environment.number(Variable.MAX_TOMBSTONES, 0, 1_000_000_000),
         (int) environment.number(Variable.MAX_IDEMPOTENCY_KEYS, 0, 1 << 24),
-        environment.number(Variable.IDEMPOTENCY_MS, 1, MOST_IDEMPOTENCY_MILLIS),
+        environment.number(Variable.IDEMPOTENCY_MS, 1, MAX_IDEMPOTENCY_MILLIS),
         linkTimeout,
         Math.min(
             Math.min(linkTimeout, leaseNanos(environment)) / HEARTBEATS_PER_TIMEOUT,

@@ -10,14 +10,14 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compares the nodes that a data directory has stored with those that the variables name. */
+/** Compares the membership stored in the data directory with the configured one. */
 public final class StoredMembers {
 
   private static final Logger LOG = LoggerFactory.getLogger(StoredMembers.class);
 
   private StoredMembers() {}
 
-  /** Whether the configured list is ignored for its length, and with it the write quorum. */
+  /** Whether the configured list, and with it the write quorum, is ignored because its length differs from the stored one. */
   public static boolean ignoresList(NodeConfig config, NodeState state) {
     Membership stored = state.isUninitialised() ? null : state.membership();
     return stored != null
@@ -26,7 +26,7 @@ public final class StoredMembers {
   }
 
   /**
-   * Returns why the node must not start with these variables, and logs those that are ignored.
+   * Returns why the node must not start with these variables, and logs a warning if they are ignored.
    *
    * @param nodeUrl where other nodes reach this one
    */
@@ -38,14 +38,14 @@ public final class StoredMembers {
         || state.cluster().get().isFreshlyRestored()) {
       return Optional.empty();
     }
-    // A URL made from the host name may be the same on all machines.
+    // A URL derived from the host name may be the same on all machines.
     String misplaced = config.nodeUrl().isPresent() ? stored.misplacedAt(nodeUrl) : null;
     if (misplaced != null) {
       return Optional.of("DATA_DIR: this node " + misplaced);
     }
     List<String> others = stored.withoutGone().others();
     if (config.role() == Role.LEADER && config.followerUrls().isEmpty() && !others.isEmpty()) {
-      // Its default write quorum would be 0, and the cluster would take that over.
+      // The default write quorum would be 0, and the cluster would adopt it.
       return Optional.of(
           "FOLLOWER_URLS: is not set, but DATA_DIR belongs to a cluster with "
               + String.join(",", others)
@@ -53,7 +53,7 @@ public final class StoredMembers {
     }
     if (others.isEmpty() && !config.followerUrls().isEmpty()) {
       return Optional.of(
-          "DATA_DIR belongs to a node without followers, which stays alone; to give it followers, make a backup and restore it on all nodes");
+          "DATA_DIR belongs to a single-node cluster, which cannot gain followers; to add followers, take a backup and restore it on all nodes");
     }
     List<String> followers = config.followerUrls().stream().map(HttpUrl::toString).toList();
     boolean listDiffers =
@@ -63,8 +63,8 @@ public final class StoredMembers {
           "DATA_DIR has the nodes {}, and NODE_URL, CLUSTER_URLS or FOLLOWER_URLS names others; {}",
           String.join(",", stored.urls()),
           stored.config().epoch() == 0
-              ? "the first node's list counts once all nodes respond there with their data; add and remove nodes with the command members"
-              : "the stored ones count, because nodes were added or removed; to move all nodes, make a backup and restore it at the new addresses");
+              ? "the first node's list takes effect once all nodes respond at those URLs with their data; use the members command to add or remove nodes"
+              : "the stored list applies, because the membership has been changed; to move all nodes, take a backup and restore it at the new addresses");
     }
     return Optional.empty();
   }

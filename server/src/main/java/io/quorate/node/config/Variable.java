@@ -3,7 +3,7 @@ package io.quorate.node.config;
 /**
  * The environment variables that a node reads.
  *
- * <p>{@code --help} prints all three texts; an error message names {@code takes}.
+ * <p>{@code --help} prints each variable's description, accepted values and default. Error messages quote the accepted values.
  */
 public enum Variable {
   ROLE(
@@ -34,7 +34,7 @@ public enum Variable {
   SPARE_FOR(
       "none",
       "up to 64 different http or https URLs without a path, comma-separated; only with DATA_DIR",
-      "nodes of a cluster in which this node takes the place of one that is lost"),
+      "nodes of a cluster in which this node replaces a failed member"),
   WRITE_QUORUM(
       "majority",
       "0, MIN_WRITE_QUORUM to the number of followers, majority or all",
@@ -42,7 +42,7 @@ public enum Variable {
   MIN_WRITE_QUORUM(
       "1",
       "1 to the number of followers, at most 63",
-      "lowest w above 0 that a write may ask for; must be the same on all nodes and never change,"
+      "lowest w above 0 that a write may request; must be the same on all nodes and never change,"
           + " because it determines how many nodes may be missing in a promotion"),
   MIN_DELAY_MS(
       "0", "milliseconds from 0 to MAX_DELAY_MS", "lower bound of the delay injected on each link"),
@@ -57,7 +57,7 @@ public enum Variable {
   LINK_TIMEOUT_MS(
       "2000",
       "50 to 600000",
-      "silence after which a follower counts as lost; also the lease, if LEASE_MS is not set"),
+      "silence after which a follower is considered lost; also the lease, if LEASE_MS is not set"),
   LEASE_MS(
       "LINK_TIMEOUT_MS",
       "50 to 600000",
@@ -81,7 +81,7 @@ public enum Variable {
   FSYNC(
       "always",
       "always, never, or interval: with a time from 1ms to 60s, such as interval:50ms",
-      "when the log is forced to disk; always: before a write is acknowledged"),
+      "when the log is fsynced; always: before a write is acknowledged"),
   SEGMENT_BYTES("67108864", "2 x (1048576 + MAX_VALUE_BYTES) to 1073741824", "size of a log file"),
   SNAPSHOT_BYTES(
       "268435456", "4096 to 1099511627776", "log size after which a snapshot replaces the log"),
@@ -121,7 +121,7 @@ public enum Variable {
   MAX_REQUESTS(
       "100000",
       "1 to 16777216",
-      "unanswered requests on all connections; beyond it, requests for keys are refused"),
+      "pending requests on all connections; beyond it, requests for keys are refused"),
   MAX_ANSWER_BYTES(
       "a quarter of the heap",
       "1024 to 1099511627776",
@@ -135,7 +135,7 @@ public enum Variable {
   TLS(
       "required if TLS_CERT is set, otherwise off",
       "off, or with TLS_CERT and TLS_KEY: optional or required",
-      "whether this port takes TLS; optional: plain HTTP, too, while a cluster changes to TLS"),
+      "whether this port uses TLS; optional also accepts plain HTTP, for migrating a cluster to TLS"),
   TLS_CERT(
       "none",
       "a PEM file, only together with TLS_KEY",
@@ -147,16 +147,16 @@ public enum Variable {
   TLS_CA(
       "none: other nodes need no certificate",
       "a PEM file with one or more certificates",
-      "with TLS_CERT, issuers of the nodes' certificates: only who shows one may replicate; read again when it"
+      "with TLS_CERT, issuers of the nodes' certificates: only peers that present one may replicate; read again when it"
           + " changes"),
   CLUSTER_TOKEN(
       "none",
       "16 to 256 letters, digits and ._~+/=-",
-      "by which the nodes know each other where there is no TLS_CA"),
+      "shared secret that authenticates nodes to each other if there is no TLS_CA"),
   CLUSTER_TOKEN_FILE(
       "none",
       "a file with such tokens, without CLUSTER_TOKEN",
-      "the same from a file: the first line is shown, each is taken; read again when it changes"),
+      "cluster tokens from a file: the first is sent, all are accepted; read again when it changes"),
   AUTH_FILE(
       "none: clients need no token",
       "a file with lines that ./quorate token prints, only with TLS_CERT and TLS_CA, or with"
@@ -178,21 +178,21 @@ public enum Variable {
       "auto or 1 to 64",
       "threads that serve connections; auto is one for every two processors, and at most 8"),
   TRANSPORT(
-      "auto", "auto, epoll, io_uring or nio", "how sockets are read; auto prefers epoll to nio"),
+      "auto", "auto, epoll, io_uring or nio", "Netty transport; auto prefers epoll to nio"),
   STOP_TIMEOUT_MS("5000", "0 to 600000", "how long a stopping node waits for requests in progress"),
   LOG_FORMAT("text", "text or json", "format of the log on standard error"),
   EXIT_ON_STDIN_CLOSE(
       "false", "true or false", "stop when standard input closes, for programs that start nodes"),
   TEST_DOOR(
-      "false", "true or false", "opens /v1/test, which corrupts stored values; for tests only");
+      "false", "true or false", "enables /v1/test, which corrupts stored values; for tests only");
 
   public final String preset;
   public final String takes;
   public final String meaning;
 
-  Variable(String preset, String takes, String meaning) {
-    this.preset = preset;
-    this.takes = takes;
-    this.meaning = meaning;
+  Variable(String defaultValue, String accepts, String description) {
+    this.preset = defaultValue;
+    this.takes = accepts;
+    this.meaning = description;
   }
 }

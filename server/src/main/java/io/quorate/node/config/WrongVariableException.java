@@ -1,8 +1,7 @@
 package io.quorate.node.config;
 
 /**
- * A variable has an invalid value. The message is one line with the name, the value, and what the
- * variable takes.
+ * A variable has an invalid value. The message is one line with the name, the value, and the accepted values.
  */
 public final class WrongVariableException extends Exception {
 

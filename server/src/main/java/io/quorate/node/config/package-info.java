@@ -1,4 +1,4 @@
-/** How a node is configured: the environment variables, what they take, and what they mean. */
+/** Node configuration: the environment variables, their parsing and their validation. */
 @NullMarked
 package io.quorate.node.config;
 

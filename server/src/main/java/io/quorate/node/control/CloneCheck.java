@@ -15,12 +15,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether this node is a clone of one that is running. No leader contacts a clone, so it
- * would stand for election in its original's name, without the writes that the original has
- * acknowledged since. Runs on the loop of the node's core.
+ * Detects that this node's data directory is a clone of a running node's. No leader contacts a clone, so the clone would start an election under the original's identity, without the writes that the original has acknowledged since. Runs on the core's event loop.
  *
- * @param unreachedUrl the URL that the node's data belongs to, while no leader makes contact; else
- *     null
+ * @param unreachedUrl the URL that the node's data belongs to, while no leader contacts this node; otherwise null
  * @param found receives the reason why this node must stop
  */
 public record CloneCheck(
@@ -30,18 +27,18 @@ public record CloneCheck(
     EventLoop loop,
     Consumer<String> found) {
 
-  private static final long PAUSE_MILLIS = 1_000;
+  private static final long POLL_INTERVAL_MILLIS = 1_000;
 
-  /** Checks now, and again for as long as the node runs. */
+  /** Checks now, and periodically for as long as the node runs. */
   public void start() {
     loop.execute(this::poll);
   }
 
-  /** Checks one URL, and waits briefly for the result. Not on the loop. */
+  /** Checks one URL, and waits briefly for the result. Must not be called on the event loop. */
   public void checkNow(String url) {
     CompletableFuture<Boolean> done = new CompletableFuture<>();
     loop.execute(() -> check(url, () -> done.complete(true)));
-    done.completeOnTimeout(false, PAUSE_MILLIS, TimeUnit.MILLISECONDS).join();
+    done.completeOnTimeout(false, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS).join();
   }
 
   private void poll() {
@@ -62,9 +59,9 @@ public record CloneCheck(
             (code, status) -> {
               if (isOfOriginal(status, sentMillis)) {
                 found.accept(
-                    "DATA_DIR is a copy of that of "
+                    "DATA_DIR is a copy of the data directory of "
                         + url
-                        + ", which is running: start this node with an empty one");
+                        + ", which is running: start this node with an empty directory");
               }
               then.run();
             })
@@ -72,10 +69,10 @@ public record CloneCheck(
   }
 
   private void checkLater() {
-    loop.schedule(this::poll, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    loop.schedule(this::poll, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** This process would have reported an uptime between that at the request and that now. */
+  /** Whether the status shows the same data in another process. This process would report an uptime between that at the request and the current one. */
   private boolean isOfOriginal(String status, long sentMillis) {
     boolean sameData = false;
     boolean otherProcess = false;
@@ -93,7 +90,7 @@ public record CloneCheck(
           default -> json.skipChildren();
         }
       }
-    } catch (IOException noStatus) {
+    } catch (IOException malformed) {
       return false;
     }
     return sameData && otherProcess;

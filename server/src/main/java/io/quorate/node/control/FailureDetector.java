@@ -3,43 +3,42 @@ package io.quorate.node.control;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a {@link SpareController} takes a node for lost. It counts looks instead of time, because a node may
- * have been back while nobody could look.
+ * Decides when a {@link SpareController} treats a node as failed. Counts consecutive polls instead of elapsed time, because the node may have been up while no poll succeeded.
  */
 final class FailureDetector {
 
-  private static final int MOST_DOUBLINGS = 5;
+  private static final int MAX_DOUBLINGS = 5;
 
-  private record Missed(long epoch, String url) {}
+  private record Suspect(long epoch, String url) {}
 
-  private final long looks;
+  private final long toleratedPolls;
 
-  private @Nullable Missed last;
-  private long inARow;
+  private @Nullable Suspect last;
+  private long consecutivePolls;
   private int doublings;
 
   /**
-   * @param looks for how many looks a node may be missed
+   * @param toleratedPolls for how many consecutive polls a node may be unreachable
    */
-  FailureDetector(long looks) {
-    this.looks = looks;
+  FailureDetector(long toleratedPolls) {
+    this.toleratedPolls = toleratedPolls;
   }
 
-  /** The leader of this epoch misses the node. Returns whether it is time to act. */
+  /** Records that the leader of this epoch cannot reach the node. Returns whether to act now. */
   boolean endsWith(long epoch, String url) {
-    Missed missed = new Missed(epoch, url);
-    inARow = missed.equals(last) ? inARow + 1 : 1;
-    boolean ends = inARow > (looks << doublings);
-    last = ends ? null : missed;
-    return ends;
+    Suspect suspect = new Suspect(epoch, url);
+    consecutivePolls = suspect.equals(last) ? consecutivePolls + 1 : 1;
+    boolean failed = consecutivePolls > (toleratedPolls << doublings);
+    last = failed ? null : suspect;
+    return failed;
   }
 
-  /** The leader refused. Each attempt may hold up writes, so they become rarer. */
+  /** Backs off after the leader refused a change, because each attempt may stall writes. */
   void refused() {
-    doublings = Math.min(doublings + 1, MOST_DOUBLINGS);
+    doublings = Math.min(doublings + 1, MAX_DOUBLINGS);
   }
 
-  /** No node is missed. */
+  /** Resets the count and the backoff once no node is unreachable. */
   void reset() {
     last = null;
     doublings = 0;

@@ -21,18 +21,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The write quorum and the delays that the configured leader was started with. If the nodes have
- * elected another leader meanwhile, that one takes them over, so that a restart with other values
- * changes them whoever leads. Owned by one loop.
+ * Pushes the write quorum and delays that the configured leader was started with to the current leader. Restarting the configured leader with new values thus changes them even if another node has been elected. Confined to one event loop.
  */
 public final class SettingsPusher {
 
   private static final Logger LOG = LoggerFactory.getLogger(SettingsPusher.class);
 
-  private static final long PAUSE_MILLIS = 100;
+  private static final long POLL_INTERVAL_MILLIS = 100;
 
-  /** After these, asking again does not help. */
-  private static final Set<HttpResponseStatus> REFUSALS =
+  /** Statuses after which a retry is pointless. */
+  private static final Set<HttpResponseStatus> PERMANENT_FAILURES =
       Set.of(
           HttpResponseStatus.BAD_REQUEST,
           HttpResponseStatus.UNAUTHORIZED,
@@ -47,7 +45,7 @@ public final class SettingsPusher {
   private final EventLoop loop;
 
   /**
-   * @param followers how many the settings were made for: a majority of them stays a majority
+   * @param followers the configured number of followers; a majority of those is sent as "majority"
    * @param ownUrl where other nodes reach this one
    */
   public SettingsPusher(
@@ -78,12 +76,12 @@ public final class SettingsPusher {
     this.loop = loop;
   }
 
-  /** Tells the leader as soon as there is one, unless it is this node. */
+  /** Sends the settings as soon as a leader is known, unless this node is the leader. */
   public void tell() {
-    loop.schedule(this::look, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    loop.schedule(this::poll, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private void look() {
+  private void poll() {
     Optional<LeaderAddress> found = search.found();
     if (found.isEmpty()) {
       tell();
@@ -92,18 +90,18 @@ public final class SettingsPusher {
     String url = found.get().forNodes();
     if (url != null && !HttpUrl.areSame(url, ownUrl) && failover.isAutomatic()) {
       new OwnRequest(
-              HttpMethod.PATCH, Paths.CONFIG, patch, (status, body) -> told(url, status, body))
+              HttpMethod.PATCH, Paths.CONFIG, patch, (status, body) -> onResponse(url, status, body))
           .send(url, connections, loop);
     }
   }
 
-  private void told(String asked, HttpResponseStatus status, String body) {
+  private void onResponse(String leaderUrl, HttpResponseStatus status, String body) {
     if (status.equals(HttpResponseStatus.OK)) {
-      LOG.info("{} leads, and takes over this node's settings: {}", asked, body);
-    } else if (REFUSALS.contains(status)) {
-      LOG.warn("{} leads, and does not take over this node's settings: {}", asked, body);
+      LOG.info("leader {} adopted this node's settings: {}", leaderUrl, body);
+    } else if (PERMANENT_FAILURES.contains(status)) {
+      LOG.warn("leader {} refused this node's settings: {}", leaderUrl, body);
     } else {
-      tell(); // it no longer leads
+      tell(); // the target is no longer the leader
     }
   }
 }

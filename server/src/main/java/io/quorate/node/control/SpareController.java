@@ -16,42 +16,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches a cluster while no leader makes contact with this node, and asks for the place of a node
- * that stays lost. Inside the cluster, it only has a lost learner removed, which would hold up all
- * other changes. It sends what an operator would, so a wrong guess costs a copy of the data and
- * never a write. Owned by the loop of the node's core.
+ * Polls a cluster while no leader contacts this node, and requests to replace a member that stays unreachable. Once this node is a member, the controller only requests the removal of a failed learner, which would block all other membership changes. The requests are those an operator would send, so a false positive costs a copy of the data but never a write. Confined to the core's event loop.
  */
 public final class SpareController {
 
   private static final Logger LOG = LoggerFactory.getLogger(SpareController.class);
 
-  private static final long PAUSE_MILLIS = 1_000;
+  private static final long POLL_INTERVAL_MILLIS = 1_000;
 
-  /** A node that only restarts keeps its place: it may be away for this many leases. */
+  /** A node may be down for this many leases, so that a restart does not get it replaced. */
   private static final int LOST_LEASES = 5;
 
-  private static final int MOST_LOGGED_CHARACTERS = 400;
+  private static final int MAX_LOGGED_CHARACTERS = 400;
 
   private final List<HttpUrl> cluster;
   private final String ownUrl;
-  private final FailureDetector patience;
+  private final FailureDetector failureDetector;
   private final BooleanSupplier settled;
   private final LeaderConnections connections;
   private final EventLoop loop;
 
-  /** Index of the URL that is asked next. */
-  private int turn;
+  /** Index of the URL to poll next. */
+  private int urlIndex;
 
-  /** What was logged last. */
-  private String said = "";
+  /** The last message logged, to suppress repeats. */
+  private String lastLogged = "";
 
-  /** How many looks in a row have found no leader, up to one for each URL: those are logged. */
-  private int inVain;
+  /** Consecutive polls that found no leader. Capped at one per URL; only those are logged. */
+  private int failedPolls;
 
   /**
-   * @param cluster where nodes of the cluster may be; not empty
-   * @param ownUrl where they reach this one
-   * @param settled whether there is nothing to watch
+   * @param cluster URLs at which to try the cluster; not empty
+   * @param ownUrl where other nodes reach this one
+   * @param settled whether polling is currently unnecessary
    */
   public SpareController(
       List<HttpUrl> cluster,
@@ -62,84 +59,84 @@ public final class SpareController {
       EventLoop loop) {
     this.cluster = List.copyOf(cluster);
     this.ownUrl = ownUrl;
-    this.patience =
+    this.failureDetector =
         new FailureDetector(
-            Math.max(1, TimeUnit.NANOSECONDS.toMillis(LOST_LEASES * leaseNanos) / PAUSE_MILLIS));
+            Math.max(1, TimeUnit.NANOSECONDS.toMillis(LOST_LEASES * leaseNanos) / POLL_INTERVAL_MILLIS));
     this.settled = settled;
     this.connections = connections;
     this.loop = loop;
   }
 
-  /** Looks again and again, for as long as the node runs: it may be replaced itself one day. */
+  /** Polls for as long as the node runs, because this node may itself be replaced later. */
   public void watch() {
-    loop.schedule(this::look, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    loop.schedule(this::poll, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private void look() {
+  private void poll() {
     if (settled.getAsBoolean()) {
-      patience.reset();
-      inVain = 0;
-      said = "";
+      failureDetector.reset();
+      failedPolls = 0;
+      lastLogged = "";
       watch();
     } else {
-      ask(cluster.get(turn), this::findLeader);
+      fetchStatus(cluster.get(urlIndex), this::findLeader);
     }
   }
 
-  /** The leader is asked itself, because a node that forwards passes on no certificate. */
+  /** Queries the leader directly, because a forwarding node does not relay client certificates. */
   private void findLeader(String status) {
     HttpUrl leader = StatusView.read(status).leader();
     if (leader == null) {
-      askNext(cluster.get(turn) + " knows no leader");
+      tryNextUrl(cluster.get(urlIndex) + " knows no leader");
     } else {
-      ask(leader, its -> judge(leader, StatusView.read(its)));
+      fetchStatus(leader, leaderStatus -> onLeaderStatus(leader, StatusView.read(leaderStatus)));
     }
   }
 
-  private void judge(HttpUrl leader, StatusView sight) {
-    if (sight.followers() == null) {
-      askNext(leader + " no longer leads");
+  private void onLeaderStatus(HttpUrl leader, StatusView view) {
+    if (view.followers() == null) {
+      tryNextUrl(leader + " no longer leads");
       return;
     }
-    inVain = 0;
-    StatusView.Follower missed = sight.lostFor(ownUrl).orElse(null);
-    if (missed == null) {
-      patience.reset();
-      if (!sight.has(ownUrl)) {
-        say("no place is free in the cluster of " + leader);
+    failedPolls = 0;
+    StatusView.Follower suspect = view.lostFor(ownUrl).orElse(null);
+    if (suspect == null) {
+      failureDetector.reset();
+      if (!view.has(ownUrl)) {
+        logOnce("no node needs replacing in the cluster of " + leader);
       }
     }
-    if (missed != null && patience.endsWith(sight.epoch(), missed.url())) {
-      replace(leader, missed);
+    if (suspect != null && failureDetector.endsWith(view.epoch(), suspect.url())) {
+      replace(leader, suspect);
     } else {
       watch();
     }
   }
 
-  private void replace(HttpUrl leader, StatusView.Follower missed) {
-    QueryStringEncoder order = new QueryStringEncoder(Paths.MEMBERS);
-    order.addParam("remove", missed.url());
-    if (!missed.learns()) {
-      order.addParam("add", ownUrl);
+  private void replace(HttpUrl leader, StatusView.Follower suspect) {
+    QueryStringEncoder request = new QueryStringEncoder(Paths.MEMBERS);
+    request.addParam("remove", suspect.url());
+    if (!suspect.learns()) {
+      request.addParam("add", ownUrl);
     }
-    // If this node needs longer to catch up, the leader goes on by itself.
-    order.addParam("timeout", OwnRequest.LIMIT_SECONDS / 2 + "s");
+    // If this node needs longer to catch up, the leader continues the change after the timeout.
+    request.addParam("timeout", OwnRequest.LIMIT_SECONDS / 2 + "s");
     new OwnRequest(
             HttpMethod.POST,
-            leader.path() + order,
+            leader.path() + request,
             "",
             (status, body) -> {
               if (status.equals(HttpResponseStatus.CONFLICT)) {
-                patience.refused();
+                failureDetector.refused();
               }
-              String asked = missed.learns() ? "asked to give up " : "asked for the place of ";
-              say(asked + missed.url() + ": " + shown(status, body));
+              String action = suspect.learns() ? "requested removal of learner " : "requested to replace ";
+              logOnce(action + suspect.url() + ": " + summarize(status, body));
               watch();
             })
         .send(leader.toString(), connections, loop);
   }
 
-  private void ask(HttpUrl node, Consumer<String> then) {
+  private void fetchStatus(HttpUrl node, Consumer<String> then) {
     new OwnRequest(
             HttpMethod.GET,
             node.path() + Paths.STATUS,
@@ -148,30 +145,30 @@ public final class SpareController {
               if (status.equals(HttpResponseStatus.OK)) {
                 then.accept(body);
               } else {
-                askNext(node + ": " + shown(status, body));
+                tryNextUrl(node + ": " + summarize(status, body));
               }
             })
         .send(node.toString(), connections, loop);
   }
 
-  private void askNext(String why) {
-    if (inVain < cluster.size()) {
-      inVain++;
-      say(why);
+  private void tryNextUrl(String reason) {
+    if (failedPolls < cluster.size()) {
+      failedPolls++;
+      logOnce(reason);
     }
-    turn = (turn + 1) % cluster.size();
+    urlIndex = (urlIndex + 1) % cluster.size();
     watch();
   }
 
-  private static String shown(HttpResponseStatus status, String body) {
+  private static String summarize(HttpResponseStatus status, String body) {
     String line = body.lines().findFirst().orElse("");
-    return status.code() + " " + line.substring(0, Math.min(line.length(), MOST_LOGGED_CHARACTERS));
+    return status.code() + " " + line.substring(0, Math.min(line.length(), MAX_LOGGED_CHARACTERS));
   }
 
-  private void say(String news) {
-    if (!news.equals(said)) {
-      said = news;
-      LOG.info("SPARE_FOR: {}", news);
+  private void logOnce(String message) {
+    if (!message.equals(lastLogged)) {
+      lastLogged = message;
+      LOG.info("SPARE_FOR: {}", message);
     }
   }
 }

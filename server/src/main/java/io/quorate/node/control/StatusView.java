@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the status of a node tells a {@link SpareController}.
+ * The parts of a node's status that a {@link SpareController} needs.
  *
  * @param leader where clients reach the leader; null if the node knows none
  * @param followers null unless the node leads
@@ -21,11 +21,11 @@ record StatusView(long epoch, @Nullable HttpUrl leader, @Nullable List<Follower>
   /**
    * One follower.
    *
-   * @param lost whether it takes nothing from the leader
+   * @param lost whether the leader is probing the follower instead of replicating to it
    */
   record Follower(String url, boolean lost, boolean learns) {}
 
-  /** Reads an answer to {@code GET /v1/status}. Any other text names no leader. */
+  /** Parses a response to {@code GET /v1/status}. Any other text yields a view without a leader. */
   static StatusView read(String status) {
     long epoch = 0;
     HttpUrl leader = null;
@@ -42,7 +42,7 @@ record StatusView(long epoch, @Nullable HttpUrl leader, @Nullable List<Follower>
         }
       }
       return new StatusView(epoch, leader, followers);
-    } catch (IOException noStatus) {
+    } catch (IOException malformed) {
       return new StatusView(0, null, null);
     }
   }
@@ -52,29 +52,28 @@ record StatusView(long epoch, @Nullable HttpUrl leader, @Nullable List<Follower>
     while (json.nextToken() == JsonToken.START_OBJECT) {
       String url = "";
       boolean lost = false;
-      boolean learns = false;
+      boolean learner = false;
       for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
         json.nextToken();
         switch (name) {
           case "url" -> url = json.getValueAsString("");
           case "state" -> lost = json.getValueAsString("").equals("probing");
-          case "learner" -> learns = json.getValueAsBoolean();
+          case "learner" -> learner = json.getValueAsBoolean();
           default -> json.skipChildren();
         }
       }
-      followers.add(new Follower(url, lost, learns));
+      followers.add(new Follower(url, lost, learner));
     }
     return followers;
   }
 
-  /** Whether the node at this URL follows or learns. */
+  /** Whether the node at this URL is a follower or a learner. */
   boolean has(String url) {
-    return followers != null && followers.stream().anyMatch(one -> HttpUrl.areSame(one.url, url));
+    return followers != null && followers.stream().anyMatch(follower -> HttpUrl.areSame(follower.url, url));
   }
 
   /**
-   * The lost node that the node at this URL wants gone. While there is a learner, only that can be
-   * the one: nodes change one at a time. A node of the cluster needs no other's place.
+   * The unreachable node that the node at this URL should have removed. Only a learner qualifies while there is one, because membership changes one node at a time, or if the node at this URL is already a member.
    */
   Optional<Follower> lostFor(String url) {
     if (followers == null) {
@@ -82,7 +81,7 @@ record StatusView(long epoch, @Nullable HttpUrl leader, @Nullable List<Follower>
     }
     boolean onlyLearner = has(url) || followers.stream().anyMatch(Follower::learns);
     return followers.stream()
-        .filter(one -> one.lost && (one.learns || !onlyLearner) && !HttpUrl.areSame(one.url, url))
+        .filter(follower -> follower.lost && (follower.learns || !onlyLearner) && !HttpUrl.areSame(follower.url, url))
         .findFirst();
   }
 }

@@ -1,4 +1,4 @@
-/** What a node does by itself through the HTTP API of other nodes. */
+/** Background controllers that act through the HTTP API of other nodes. */
 @NullMarked
 package io.quorate.node.control;
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *   "node":"leader:8080","epoch":1,"message":"leading with epoch 1 from version 0 on"}
  * </pre>
  *
- * {@code node} and {@code epoch} are there once they are known, {@code exception} if there is one.
+ * {@code node} and {@code epoch} are present once they are known, {@code exception} if there is one.
  */
 final class JsonLogLines extends EncoderBase<ILoggingEvent> {
 

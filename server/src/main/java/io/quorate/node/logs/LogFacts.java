@@ -7,16 +7,16 @@ import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
 
 /**
- * What each log event says about the node, once it is known.
+ * The node id and epoch that are added to each log event.
  *
  * @param node id of the node
- * @param epoch the epoch that it has entered; 0 before the first. Any thread
+ * @param epoch the node's current epoch, 0 before the first; must be thread-safe
  */
 public record LogFacts(String node, LongSupplier epoch) {
 
   private static final String KEY = LogFacts.class.getName();
 
-  /** Adds this to every later event of this process. */
+  /** Adds this context to every later event of this process. */
   public void tell() {
     ILoggerFactory factory = LoggerFactory.getILoggerFactory();
     if (factory instanceof Context context) {

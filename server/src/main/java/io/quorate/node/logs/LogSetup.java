@@ -16,9 +16,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
- * Sets up logging to standard error at level INFO. Logback finds this class as a service. It is
- * code, because reading a configuration file would double the time a node takes to start. If there
- * is a file where Logback looks for one, that is used instead.
+ * Sets up logging to standard error at level INFO. Logback finds this class as a service. The setup is in code, because parsing a configuration file would double a node's startup time. A Logback configuration file takes precedence if there is one.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_NORMAL_PRIORITY)
 public final class LogSetup extends ContextAwareBase implements Configurator {

@@ -1,4 +1,4 @@
-/** What a node writes to standard error, and in which format. */
+/** Logging to standard error, as text or JSON. */
 @NullMarked
 package io.quorate.node.logs;
 

@@ -67,14 +67,14 @@ final class RolesTest {
     lines.add(name + " " + Secrets.hashed(token) + " " + rest);
   }
 
-  private ReceivedResponse ask(Wire wire, String caller, String method, String target, String body) {
+  private ReceivedResponse call(Wire wire, String caller, String method, String target, String body) {
     String token = tokens.get(caller);
     return token == null
         ? wire.askWith(method, target, body)
         : wire.askWith(method, target, body, "Authorization: Bearer " + token);
   }
 
-  /** What a caller has to be told. */
+  /** The status with which the caller must be refused; 0 if the caller is allowed. */
   private static int refusal(Needs needs, String caller) {
     boolean known = !caller.equals("nobody") && !caller.equals("unknown");
     Role role =
@@ -85,22 +85,22 @@ final class RolesTest {
           case "writes-some" -> Role.WRITE;
           default -> Role.parse(caller).orElseThrow();
         };
-    boolean lets = needs == Needs.NODE ? caller.equals("node") : role.compareTo(needs.role()) >= 0;
-    boolean some = caller.endsWith("-some");
-    boolean beyond =
-        some
+    boolean allowed = needs == Needs.NODE ? caller.equals("node") : role.compareTo(needs.role()) >= 0;
+    boolean hasPrefix = caller.endsWith("-some");
+    boolean outsidePrefix =
+        hasPrefix
             && switch (needs.keys()) {
               case NONE, FOUND -> false;
               case ALL, IN_PATH, IN_QUERY -> true;
             };
-    return lets && !beyond ? 0 : known ? 403 : 401;
+    return allowed && !outsidePrefix ? 0 : known ? 403 : 401;
   }
 
   private void everyRouteIsOpenToItsRolesOnly(Replica replica) {
     var routes = HttpServer.routes(replica, TestOptions.withTestDoor());
     List<String> callers = new ArrayList<>(tokens.keySet());
     callers.add("nobody");
-    int asked = 0;
+    int checked = 0;
     for (Map.Entry<String, Map<String, Needs>> path : routes.needs().entrySet()) {
       for (Map.Entry<String, Needs> route : path.getValue().entrySet()) {
         for (String caller : callers) {
@@ -109,23 +109,23 @@ final class RolesTest {
           int refusal = refusal(route.getValue(), caller);
           Wire wire = new Wire(routes, TestOptions.withTestDoor(), credentials);
           wire.send(Wire.request(method, target, "", authorization(caller)));
-          List<ReceivedResponse> answers = ReceivedResponse.parse(beginning(wire), method.equals("HEAD"));
-          int status = answers.isEmpty() ? 0 : answers.get(0).status();
+          List<ReceivedResponse> responses = ReceivedResponse.parse(completeResponse(wire), method.equals("HEAD"));
+          int status = responses.isEmpty() ? 0 : responses.get(0).status();
           String what = caller + ": " + method + " " + target;
           if (refusal == 0) {
             assertThat(status).as(what).isNotIn(401, 403);
           } else {
             assertThat(status).as(what).isEqualTo(refusal);
-            assertThat(answers.get(0).headers().containsKey("www-authenticate"))
+            assertThat(responses.get(0).headers().containsKey("www-authenticate"))
                 .as(what)
                 .isEqualTo(refusal == 401);
           }
           wire.channel.close();
-          asked++;
+          checked++;
         }
       }
     }
-    assertThat(asked).isGreaterThan(200);
+    assertThat(checked).isGreaterThan(200);
   }
 
   private String[] authorization(String caller) {
@@ -133,8 +133,8 @@ final class RolesTest {
     return token == null ? new String[0] : new String[] {"Authorization: Bearer " + token};
   }
 
-  /** Complete answers only: some have no end. */
-  private static byte[] beginning(Wire wire) {
+  /** The received bytes, with an empty 200 substituted for a streaming response, which may never end. */
+  private static byte[] completeResponse(Wire wire) {
     byte[] bytes = wire.received();
     String text = new String(bytes, StandardCharsets.ISO_8859_1);
     return text.contains("text/event-stream") || text.contains("transfer-encoding")
@@ -167,11 +167,11 @@ final class RolesTest {
               "| `"
                   + path
                   + "` | "
-                  + inWords(methods.getOrDefault("GET", methods.get("*")))
+                  + describe(methods.getOrDefault("GET", methods.get("*")))
                   + " | "
                   + String.join(", ", changing.keySet())
                   + " | "
-                  + inWords(changing.values().stream().findFirst().orElse(null))
+                  + describe(changing.values().stream().findFirst().orElse(null))
                   + " |");
           assertThat(changing.values().stream().distinct().toList()).hasSizeLessThan(2);
         });
@@ -182,7 +182,7 @@ final class RolesTest {
         .isEqualTo(rows.stream().map(row -> row.replace("|  ", "| ")).toList());
   }
 
-  private static String inWords(@Nullable Needs needs) {
+  private static String describe(@Nullable Needs needs) {
     if (needs == null) {
       return "";
     }
@@ -195,7 +195,7 @@ final class RolesTest {
     };
   }
 
-  private Wire closed() {
+  private Wire secured() {
     return new Wire(
         HttpServer.routes(leader, TestOptions.withTestDoor()),
         TestOptions.withTestDoor(),
@@ -204,27 +204,27 @@ final class RolesTest {
 
   @Test
   void prefixBoundsKeysListsWatchesAndBatchesAlike() {
-    Wire wire = closed();
+    Wire wire = secured();
     String item = "{\"op\":\"put\",\"value\":\"v\",\"key\":";
-    assertThat(ask(wire, "writes-some", "PUT", "/v1/kv/some/a?w=0", "v").status()).isEqualTo(200);
-    assertThat(ask(wire, "writes-some", "PUT", "/v1/kv/som%65/b?w=0", "v").status()).isEqualTo(200);
-    assertThat(ask(wire, "reads-some", "GET", "/v1/kv/some/a", "").text()).isEqualTo("v");
-    assertThat(ask(wire, "reads-some", "GET", "/v1/kv?prefix=some/", "").status()).isEqualTo(200);
+    assertThat(call(wire, "writes-some", "PUT", "/v1/kv/some/a?w=0", "v").status()).isEqualTo(200);
+    assertThat(call(wire, "writes-some", "PUT", "/v1/kv/som%65/b?w=0", "v").status()).isEqualTo(200);
+    assertThat(call(wire, "reads-some", "GET", "/v1/kv/some/a", "").text()).isEqualTo("v");
+    assertThat(call(wire, "reads-some", "GET", "/v1/kv?prefix=some/", "").status()).isEqualTo(200);
     assertThat(
-            ask(wire, "writes-some", "POST", "/v1/batch?w=0", "[" + item + "\"some/c\"}]").status())
+            call(wire, "writes-some", "POST", "/v1/batch?w=0", "[" + item + "\"some/c\"}]").status())
         .isEqualTo(200);
     for (String target : List.of("/v1/kv", "/v1/kv?prefix=so", "/v1/watch?prefix=other/")) {
-      assertBound(ask(wire, "reads-some", "GET", target, ""));
+      assertBound(call(wire, "reads-some", "GET", target, ""));
     }
-    assertBound(ask(wire, "writes-some", "PUT", "/v1/kv/somewhere", "v"));
+    assertBound(call(wire, "writes-some", "PUT", "/v1/kv/somewhere", "v"));
     assertBound(
-        ask(
+        call(
             wire,
             "writes-some",
             "POST",
             "/v1/batch?w=0",
             "[" + item + "\"some/d\"}," + item + "\"other\"}]"));
-    assertThat(ask(wire, "read", "GET", "/v1/kv/some/d", "").status()).isEqualTo(404);
+    assertThat(call(wire, "read", "GET", "/v1/kv/some/d", "").status()).isEqualTo(404);
   }
 
   private static void assertBound(ReceivedResponse refused) {
@@ -234,18 +234,18 @@ final class RolesTest {
 
   @Test
   void refusalIsTheSameWhetherOrNotAKeyExists() {
-    Wire wire = closed();
-    ask(wire, "write", "PUT", "/v1/kv/there?w=0", "v");
-    String there = ask(wire, "reads-some", "GET", "/v1/kv/there", "").text();
-    assertThat(ask(wire, "reads-some", "GET", "/v1/kv/other", "").text()).isEqualTo(there);
-    assertThat(ask(wire, "metrics", "GET", "/v1/kv/there", "").text())
+    Wire wire = secured();
+    call(wire, "write", "PUT", "/v1/kv/there?w=0", "v");
+    String there = call(wire, "reads-some", "GET", "/v1/kv/there", "").text();
+    assertThat(call(wire, "reads-some", "GET", "/v1/kv/other", "").text()).isEqualTo(there);
+    assertThat(call(wire, "metrics", "GET", "/v1/kv/there", "").text())
         .contains("this needs the role read, and metrics has metrics");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "X-Slow: path"})
   void eachRequestOfAConnectionHasItsOwnToken(String field) {
-    Wire wire = closed();
+    Wire wire = secured();
     String write = "Authorization: Bearer " + tokens.get("write");
     String read = "Authorization: Bearer " + tokens.get("read");
     String more = field.isEmpty() ? "Accept: */*" : field;
@@ -261,28 +261,28 @@ final class RolesTest {
   }
 
   @Test
-  void twoAuthorizationsAreNone() {
+  void duplicateAuthorizationHeadersAreRefused() {
     String[] both = {
       "Authorization: Bearer " + tokens.get("admin"), "Authorization: Bearer " + tokens.get("read")
     };
-    assertThat(closed().ask("GET", "/v1/kv/k", both).status()).isEqualTo(401);
+    assertThat(secured().ask("GET", "/v1/kv/k", both).status()).isEqualTo(401);
   }
 
   @Test
-  void strangersLearnOnlyWhetherANodeIsReady() {
-    Wire wire = closed();
-    assertThat(ask(wire, "nobody", "GET", "/readyz", "").text()).isEqualTo("{\"status\":\"ok\"}");
-    assertThat(ask(wire, "metrics", "GET", "/readyz", "").text()).contains("problems");
+  void anonymousCallersSeeOnlyWhetherANodeIsReady() {
+    Wire wire = secured();
+    assertThat(call(wire, "nobody", "GET", "/readyz", "").text()).isEqualTo("{\"status\":\"ok\"}");
+    assertThat(call(wire, "metrics", "GET", "/readyz", "").text()).contains("problems");
   }
 
   @Test
-  void loginOfABrowserDoesNotHelpPagesOfOthers() {
-    Wire wire = closed();
+  void crossOriginPageCannotWriteWithABrowsersLogin() {
+    Wire wire = secured();
     String admin = "Authorization: Bearer " + tokens.get("admin");
     String[] own = {admin, "Origin: http://n0"};
-    String[] strange = {admin, "Origin: http://elsewhere.example"};
+    String[] foreign = {admin, "Origin: http://elsewhere.example"};
     assertThat(wire.askWith("PATCH", "/v1/config", "{}", own).status()).isEqualTo(200);
-    assertThat(wire.ask("GET", "/v1/config", strange).status()).isEqualTo(200);
-    assertThat(wire.askWith("PATCH", "/v1/config", "{}", strange).status()).isEqualTo(403);
+    assertThat(wire.ask("GET", "/v1/config", foreign).status()).isEqualTo(200);
+    assertThat(wire.askWith("PATCH", "/v1/config", "{}", foreign).status()).isEqualTo(403);
   }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How the nodes of a cluster are shown and changed by HTTP. */
+/** Listing and changing the membership over HTTP. */
 final class MembersTest {
 
   private static final String PATH = "/v1/members";
@@ -34,8 +34,8 @@ final class MembersTest {
                 new Members.Member("n2:80", "http://n2:80", Members.Part.LEARNER)));
   }
 
-  private ReceivedResponse change(String query, Transition end) {
-    leader.change = CompletableFuture.completedFuture(end);
+  private ReceivedResponse change(String query, Transition result) {
+    leader.change = CompletableFuture.completedFuture(result);
     return wire.ask("POST", PATH + query);
   }
 
@@ -61,15 +61,15 @@ final class MembersTest {
   }
 
   @Test
-  void changeIsAnsweredOnceItIsMade() {
+  void responseIsSentOnceTheChangeCompletes() {
     CompletableFuture<Transition> change = new CompletableFuture<>();
     leader.change = change;
     wire.send(Wire.request("POST", PATH + "?add=http://n3:81&remove=n1&timeout=5s", ""));
     assertThat(wire.received()).isEmpty();
     change.complete(new Transition.Reformed(9, 12_500_000));
-    ReceivedResponse made = wire.response();
-    assertThat(made.status()).isEqualTo(200);
-    assertThat(made.text()).isEqualTo("{\"epoch\":9,\"paused_ms\":12.5}");
+    ReceivedResponse response = wire.response();
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.text()).isEqualTo("{\"epoch\":9,\"paused_ms\":12.5}");
     assertThat(leader.changes).containsExactly("http://n3:81 for n1 5000000000");
   }
 
@@ -82,9 +82,9 @@ final class MembersTest {
     "?remove=http%3A%2F%2Fn1%3A80&timeout=250ms, null for http://n1:80 250000000",
     "?remove=a%20b, null for a b 60000000000",
   })
-  void changeTakesAMinuteUnlessATimeoutIsGiven(String query, String asked) {
+  void timeoutDefaultsToOneMinute(String query, String expectedCall) {
     assertThat(change(query, new Transition.Reformed(9, 0)).status()).isEqualTo(200);
-    assertThat(leader.changes).containsExactly(asked);
+    assertThat(leader.changes).containsExactly(expectedCall);
   }
 
   @Test
@@ -95,7 +95,7 @@ final class MembersTest {
   }
 
   @Test
-  void unfinishedChangeIsAnsweredUnknown() {
+  void unfinishedChangeIsReportedAsUnknown() {
     ReceivedResponse late = change("?add=http://n3", new Transition.TimedOut("n3 has not caught up yet"));
     assertThat(late.status()).isEqualTo(503);
     assertThat(late.header("Retry-After")).isEqualTo("1");

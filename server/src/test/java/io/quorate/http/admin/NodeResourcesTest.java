@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a leader tells about itself and its cluster, and what may be changed. */
+/** A leader's status, health and configuration routes. */
 final class NodeResourcesTest {
 
   private final TestLeader leader = new TestLeader(5);
@@ -92,7 +92,7 @@ final class NodeResourcesTest {
   }
 
   @Test
-  void configShowsTheSettingsInForce() {
+  void configReturnsTheCurrentSettings() {
     assertThat(wire.ask("GET", "/v1/config").text())
         .isEqualTo(
             "{\"write_quorum\":3,\"min_delay_ms\":0,\"max_delay_ms\":0,"
@@ -182,7 +182,7 @@ final class NodeResourcesTest {
         "[] | not a JSON object",
         "x | not a JSON object",
       })
-  void invalidPatchIsRefusedWhole(String patch, String detail) {
+  void invalidPatchChangesNothing(String patch, String detail) {
     ReceivedResponse refused = wire.askWith("PATCH", "/v1/config", patch);
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains(detail);
@@ -207,11 +207,11 @@ final class NodeResourcesTest {
 
   @Test
   void unreadyNodeIsAliveAndGivesAReason() {
-    leader.unready = Optional.of("2 of 3 followers have answered");
+    leader.unready = Optional.of("2 of 3 followers have responded");
     assertThat(wire.ask("GET", "/livez").status()).isEqualTo(200);
     ReceivedResponse unready = wire.ask("GET", "/readyz");
     assertThat(unready.status()).isEqualTo(503);
-    assertThat(unready.text()).contains("2 of 3 followers have answered");
+    assertThat(unready.text()).contains("2 of 3 followers have responded");
     leader.unready = Optional.empty();
     assertThat(wire.ask("GET", "/readyz").status()).isEqualTo(200);
   }
@@ -276,23 +276,23 @@ final class NodeResourcesTest {
   void leaderAcceptsRequestsOfOtherNodes() {
     String body = "x".repeat(100_000);
     Wire narrow = new Wire(leader, TestOptions.withMaxValueBytes(10));
-    ReceivedResponse answer = narrow.askWith("POST", "/v1/replication/grant", body);
-    assertThat(answer.status()).isEqualTo(200);
-    assertThat(answer.text()).isEqualTo("grant 100000");
+    ReceivedResponse response = narrow.askWith("POST", "/v1/replication/grant", body);
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.text()).isEqualTo("grant 100000");
   }
 
   @Test
-  void testDoorIsClosedByDefault() {
+  void testRoutesAreDisabledByDefault() {
     wire.put("/v1/kv/a%20b", "v");
     assertThat(wire.ask("POST", "/v1/test/alter?key=a%20b&what=byte").status()).isEqualTo(404);
-    Wire open = new Wire(leader, TestOptions.withTestDoor());
-    assertThat(open.ask("POST", "/v1/test/alter?key=a%20b&what=byte").status()).isEqualTo(200);
-    assertThat(open.ask("GET", "/v1/kv/a%20b?consistency=local").text()).isEqualTo("w");
-    assertThat(open.ask("POST", "/v1/test/alter?key=a%20b&what=version").status()).isEqualTo(200);
+    Wire enabled = new Wire(leader, TestOptions.withTestDoor());
+    assertThat(enabled.ask("POST", "/v1/test/alter?key=a%20b&what=byte").status()).isEqualTo(200);
+    assertThat(enabled.ask("GET", "/v1/kv/a%20b?consistency=local").text()).isEqualTo("w");
+    assertThat(enabled.ask("POST", "/v1/test/alter?key=a%20b&what=version").status()).isEqualTo(200);
     assertThat(leader.store().newest(Key.of("a b")))
         .satisfies(entry -> assertThat(entry.revision()).isEqualTo(new Revision(1, 2)));
-    assertThat(open.ask("POST", "/v1/test/alter?key=none&what=byte").status()).isEqualTo(404);
-    assertThat(open.ask("POST", "/v1/test/alter?key=none&what=all").status()).isEqualTo(400);
-    assertThat(open.ask("POST", "/v1/test/alter?what=byte").status()).isEqualTo(400);
+    assertThat(enabled.ask("POST", "/v1/test/alter?key=none&what=byte").status()).isEqualTo(404);
+    assertThat(enabled.ask("POST", "/v1/test/alter?key=none&what=all").status()).isEqualTo(400);
+    assertThat(enabled.ask("POST", "/v1/test/alter?what=byte").status()).isEqualTo(400);
   }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A snapshot that is sent while it is made. */
+/** A snapshot that is streamed while it is produced. */
 final class SnapshotTest {
 
   private static final String GET = Wire.request("GET", "/v1/snapshot", "");
@@ -35,7 +35,7 @@ final class SnapshotTest {
   }
 
   @AfterEach
-  void rulesAreKept() {
+  void streamContractIsKept() {
     assertThat(snapshot.breach()).isEmpty();
     wire.channel.releaseOutbound();
   }
@@ -43,18 +43,18 @@ final class SnapshotTest {
   @Test
   void bodyConsistsOfAllParts() {
     snapshot.part("ab").part("").part("c".repeat(100_000)).part("d");
-    ReceivedResponse whole = wire.ask("GET", "/v1/snapshot");
-    assertThat(whole.status()).isEqualTo(200);
-    assertThat(whole.header("Content-Type")).isEqualTo("application/octet-stream");
-    assertThat(whole.header("Transfer-Encoding")).isEqualTo("chunked");
-    assertThat(whole.header("Content-Length")).isEmpty();
-    assertThat(whole.text()).isEqualTo("ab" + "c".repeat(100_000) + "d");
+    ReceivedResponse response = wire.ask("GET", "/v1/snapshot");
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.header("Content-Type")).isEqualTo("application/octet-stream");
+    assertThat(response.header("Transfer-Encoding")).isEqualTo("chunked");
+    assertThat(response.header("Content-Length")).isEmpty();
+    assertThat(response.text()).isEqualTo("ab" + "c".repeat(100_000) + "d");
     assertThat(snapshot.closed).hasValue(1);
     assertThat(wire.isOpen()).isTrue();
   }
 
   @Test
-  void laterRequestsAreAnsweredAfterTheSnapshot() {
+  void laterResponsesFollowTheSnapshot() {
     snapshot.part("a");
     CompletableFuture<ByteBuf> later = snapshot.later();
     wire.send(Wire.request("GET", "/livez", "") + GET + Wire.request("GET", "/v1/kv/k", ""));
@@ -92,7 +92,7 @@ final class SnapshotTest {
     later.completeExceptionally(new IllegalStateException("planted"));
     byte[] received = wire.received();
     assertThat(new String(received, ISO_8859_1)).endsWith("\r\n1\r\na\r\n");
-    assertThatThrownBy(() -> ReceivedResponse.parse(received, false)).hasMessageContaining("breaks off");
+    assertThatThrownBy(() -> ReceivedResponse.parse(received, false)).hasMessageContaining("is truncated");
     assertThat(wire.isOpen()).isFalse();
     assertThat(snapshot.closed).hasValue(1);
   }
@@ -104,9 +104,9 @@ final class SnapshotTest {
     wire.send(Wire.request("GET", "/v1/snapshot", "", "Connection: close"));
     assertThat(wire.isOpen()).isTrue();
     later.complete(TestSnapshot.bytes("b"));
-    ReceivedResponse whole = wire.response();
-    assertThat(whole.header("Connection")).isEqualTo("close");
-    assertThat(whole.text()).isEqualTo("ab");
+    ReceivedResponse response = wire.response();
+    assertThat(response.header("Connection")).isEqualTo("close");
+    assertThat(response.text()).isEqualTo("ab");
     assertThat(wire.isOpen()).isFalse();
   }
 
@@ -123,22 +123,22 @@ final class SnapshotTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void disconnectedClientFreesItsPlace(boolean whileAPartIsMade) {
-    TestSnapshot left = snapshot.part("a");
-    CompletableFuture<ByteBuf> later = left.later();
-    if (!whileAPartIsMade) {
+  void disconnectedClientFreesItsSlot(boolean whileAPartIsPending) {
+    TestSnapshot abandoned = snapshot.part("a");
+    CompletableFuture<ByteBuf> later = abandoned.later();
+    if (!whileAPartIsPending) {
       wire.channel.unsafe().outboundBuffer().setUserDefinedWritability(1, false);
     }
     wire.send(GET);
     wire.channel.close().syncUninterruptibly();
     ByteBuf part = TestSnapshot.bytes("b");
-    if (whileAPartIsMade) {
-      assertThat(left.closed).hasValue(0);
+    if (whileAPartIsPending) {
+      assertThat(abandoned.closed).hasValue(0);
       later.complete(part);
       wire.runTasks();
       assertThat(part.refCnt()).isZero();
     }
-    assertThat(left.closed).hasValue(1);
+    assertThat(abandoned.closed).hasValue(1);
     for (int i = 0; i < 3; i++) {
       use(new TestSnapshot()).part("c");
       assertThat(wire.another().ask("GET", "/v1/snapshot").text()).isEqualTo("c");
@@ -175,7 +175,7 @@ final class SnapshotTest {
   }
 
   @Test
-  void snapshotQueuedForADisconnectedClientFreesItsPlace() {
+  void snapshotQueuedForADisconnectedClientFreesItsSlot() {
     disconnectTwoWaitingClients();
     for (int i = 0; i < 2; i++) {
       use(new TestSnapshot()).part("c");
@@ -183,7 +183,7 @@ final class SnapshotTest {
     }
   }
 
-  /** Makes two snapshots wait behind an answer that never comes, and disconnects their clients. */
+  /** Makes two snapshots wait behind a response that never completes, and disconnects their clients. */
   private void disconnectTwoWaitingClients() {
     for (int i = 0; i < 2; i++) {
       TestSnapshot waiting = use(new TestSnapshot()).part("never sent");
@@ -207,7 +207,7 @@ final class SnapshotTest {
   }
 
   @Test
-  void stalledClientLosesItsPlace() {
+  void stalledClientLosesItsSlot() {
     snapshot.part("a").part("b");
     wire.channel.unsafe().outboundBuffer().setUserDefinedWritability(1, false);
     wire.send(GET);
@@ -274,7 +274,7 @@ final class SnapshotTest {
   }
 
   @Test
-  void snapshotThatFailsToBeginFreesItsPlace() {
+  void snapshotThatFailsToBeginFreesItsSlot() {
     for (int i = 0; i < 3; i++) {
       use(new TestSnapshot()).beginning =
           CompletableFuture.failedFuture(new IllegalStateException("planted"));
@@ -284,7 +284,7 @@ final class SnapshotTest {
   }
 
   @Test
-  void clientThatDisconnectsBeforeTheSnapshotBeginsFreesItsPlace() {
+  void clientThatDisconnectsBeforeTheSnapshotBeginsFreesItsSlot() {
     for (int i = 0; i < 3; i++) {
       use(new TestSnapshot()).beginning = new CompletableFuture<>();
       Wire gone = wire.another().send(GET);
@@ -311,8 +311,8 @@ final class SnapshotTest {
 
   @Test
   void leaderSendsItsOwnSnapshot() {
-    ReceivedResponse whole = new Wire(new TestLeader(1)).ask("GET", "/v1/snapshot");
-    assertThat(whole.status()).isEqualTo(200);
-    assertThat(whole.body()).isEmpty();
+    ReceivedResponse response = new Wire(new TestLeader(1)).ask("GET", "/v1/snapshot");
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.body()).isEmpty();
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which parameters promotions and switchovers take, and which they refuse. */
+/** Which parameters promotions and switchovers accept, and which they refuse. */
 final class TransitionParametersTest {
 
   private final TestFollower follower = new TestFollower();

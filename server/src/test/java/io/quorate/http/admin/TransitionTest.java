@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Promotions and switchovers, and what a change of leaders means for those who ask. */
+/** Promotions and switchovers, and how a leader change affects clients. */
 final class TransitionTest {
 
   private final TestFollower follower = new TestFollower();
@@ -21,18 +21,18 @@ final class TransitionTest {
   private final Wire toFollower = new Wire(follower);
   private final Wire toLeader = new Wire(leader);
 
-  private ReceivedResponse promote(Transition end) {
-    follower.node.promotion = CompletableFuture.completedFuture(end);
+  private ReceivedResponse promote(Transition result) {
+    follower.node.promotion = CompletableFuture.completedFuture(result);
     return toFollower.ask("POST", "/v1/promote");
   }
 
-  private ReceivedResponse switchOver(Transition end) {
-    leader.switchover = CompletableFuture.completedFuture(end);
+  private ReceivedResponse switchOver(Transition result) {
+    leader.switchover = CompletableFuture.completedFuture(result);
     return toLeader.ask("POST", "/v1/switchover?to=f1");
   }
 
   @Test
-  void promotionIsAnsweredOnceTheNodeServes() {
+  void promotionRespondsOnceTheNodeServes() {
     CompletableFuture<Transition> promotion = new CompletableFuture<>();
     follower.node.promotion = promotion;
     toFollower.send(Wire.request("POST", "/v1/promote?force=true&timeout=2s", ""));
@@ -54,7 +54,7 @@ final class TransitionTest {
   }
 
   @Test
-  void promotionWithTooFewGrantsReportsTheirNumber() {
+  void promotionWithTooFewVotesReportsTheirNumber() {
     ReceivedResponse refused = promote(new Transition.Refused("2 of 4 nodes can be reached", 2, 4));
     refused.assertNotApplied(409);
     assertThat(refused.text())
@@ -63,15 +63,15 @@ final class TransitionTest {
   }
 
   @Test
-  void refusalForAnotherReasonOmitsTheNumberOfGrants() {
+  void refusalForAnotherReasonOmitsTheNumberOfVotes() {
     ReceivedResponse refused = toLeader.ask("POST", "/v1/promote");
     refused.assertNotApplied(409);
     assertThat(refused.text()).contains("this node leads already").doesNotContain("needed");
   }
 
   @Test
-  void timedOutPromotionIsAnsweredUnknown() {
-    ReceivedResponse late = promote(new Transition.TimedOut("granted, and 0 of 1 followers have entered"));
+  void timedOutPromotionIsReportedAsUnknown() {
+    ReceivedResponse late = promote(new Transition.TimedOut("elected, and 0 of 1 followers have entered"));
     assertThat(late.status()).isEqualTo(503);
     assertThat(late.header("Retry-After")).isEqualTo("1");
     assertThat(late.text())
@@ -80,7 +80,7 @@ final class TransitionTest {
   }
 
   @Test
-  void answerToASwitchoverTellsItsPause() {
+  void switchoverResponseReportsThePause() {
     ReceivedResponse moved = switchOver(new Transition.Moved("n0", "f1", 5, 12_500_000));
     assertThat(moved.status()).isEqualTo(200);
     assertThat(moved.text())
@@ -97,7 +97,7 @@ final class TransitionTest {
   }
 
   @Test
-  void undecidedSwitchoverIsAnsweredUnknown() {
+  void undecidedSwitchoverIsReportedAsUnknown() {
     ReceivedResponse unknown = switchOver(new Transition.TimedOut("f1 may take over yet"));
     assertThat(unknown.status()).isEqualTo(503);
     assertThat(unknown.text()).contains("\"outcome\":\"unknown\"").contains("f1 may take over yet");
@@ -172,7 +172,7 @@ final class TransitionTest {
   }
 
   @Test
-  void localReadChecksTheObstacleAfterReadingTheValue() {
+  void localReadChecksTheServingStateAfterReadingTheValue() {
     toLeader.put("/v1/kv/k", "old");
     leader.beforeServingStateIsRead =
         () -> {
@@ -185,7 +185,7 @@ final class TransitionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1", "2"})
-  void quorumBelowTheLeastIsRefusedNamingTheAcceptedOnes(String quorum) {
+  void quorumBelowTheMinimumIsRefusedNamingTheAcceptedOnes(String quorum) {
     leader.minWriteQuorum = 3;
     ReceivedResponse refused = toLeader.put("/v1/kv/k?w=" + quorum, "v");
     refused.assertNotApplied(400);
@@ -194,13 +194,13 @@ final class TransitionTest {
     ReceivedResponse patch = toLeader.askWith("PATCH", "/v1/config", "{\"write_quorum\":" + quorum + "}");
     patch.assertNotApplied(400);
     assertThat(patch.text()).contains("write_quorum takes 0, 3 to 5, \\\"majority\\\"");
-    for (String taken : new String[] {"0", "3", "5", "majority", "all"}) {
-      assertThat(toLeader.put("/v1/kv/k?w=" + taken, "v").status()).isEqualTo(200);
+    for (String accepted : new String[] {"0", "3", "5", "majority", "all"}) {
+      assertThat(toLeader.put("/v1/kv/k?w=" + accepted, "v").status()).isEqualTo(200);
     }
   }
 
   @Test
-  void majorityAndDefaultBelowTheLeastAreRefusedToo() {
+  void majorityAndDefaultBelowTheMinimumAreRefusedToo() {
     leader.minWriteQuorum = 4;
     assertThat(toLeader.put("/v1/kv/k?w=majority", "v").text())
         .contains("\"detail\":\"w=majority: w takes 0, 4 to 5, majority or all\"");

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What browsers are told about pages of other origins. */
+/** CORS headers and preflight requests. */
 final class AllowedOriginsTest {
 
   private static final String PAGE = "Origin: http://page:3000";
@@ -30,12 +30,12 @@ final class AllowedOriginsTest {
     return HttpOptions.DEFAULT.with(AllowedOrigins.parse(origins).orElseThrow());
   }
 
-  private static String allowed(ReceivedResponse answer) {
-    return answer.header("Access-Control-Allow-Origin");
+  private static String allowed(ReceivedResponse response) {
+    return response.header("Access-Control-Allow-Origin");
   }
 
   @Test
-  void allowedPageMayAskAndReadWhatItNeeds() {
+  void allowedOriginPassesPreflightAndMayReadHeaders() {
     Wire wire = with("https://other.example, http://page:3000");
     ReceivedResponse preflight = wire.ask("OPTIONS", "/v1/kv/k", PREFLIGHT);
     assertThat(preflight.status()).isEqualTo(204);
@@ -54,7 +54,7 @@ final class AllowedOriginsTest {
   void allowedPageMayReadRedirectsErrorsAndStreams() {
     Wire follower = new Wire(new TestFollower(), options("http://page:3000"));
     Wire wire = with("http://page:3000");
-    for (ReceivedResponse answer :
+    for (ReceivedResponse response :
         List.of(
             follower.put("/v1/kv/k", "v", PAGE),
             wire.ask("GET", "/v1/kv/none", PAGE),
@@ -62,7 +62,7 @@ final class AllowedOriginsTest {
             wire.another().ask("HEAD", "/v1/watch", PAGE),
             wire.ask("GET", "/v1/kv/%ff", PAGE),
             wire.put("/v1/kv/k", "v", PAGE, "Host: twice"))) {
-      assertThat(allowed(answer)).as("%s", answer.status()).isEqualTo("http://page:3000");
+      assertThat(allowed(response)).as("%s", response.status()).isEqualTo("http://page:3000");
     }
   }
 
@@ -70,9 +70,9 @@ final class AllowedOriginsTest {
   @ValueSource(strings = {"http://page", "https://page:3000", "http://page:3000.evil", "null"})
   void otherPageGetsNoPermission(String origin) {
     Wire wire = with("http://page:3000");
-    ReceivedResponse answer = wire.ask("GET", "/livez", "Origin: " + origin);
-    assertThat(allowed(answer)).isEmpty();
-    assertThat(answer.header("Vary")).isEqualTo("origin");
+    ReceivedResponse response = wire.ask("GET", "/livez", "Origin: " + origin);
+    assertThat(allowed(response)).isEmpty();
+    assertThat(response.header("Vary")).isEqualTo("origin");
     String method = "Access-Control-Request-Method: PUT";
     assertThat(wire.ask("OPTIONS", "/v1/kv/k", "Origin: " + origin, method).status())
         .isEqualTo(405);
@@ -81,10 +81,10 @@ final class AllowedOriginsTest {
   @Test
   void wildcardAllowsEveryPageWithoutCredentials() {
     Wire wire = with("*");
-    for (ReceivedResponse answer :
+    for (ReceivedResponse response :
         List.of(wire.ask("OPTIONS", "/v1/kv/k", PREFLIGHT), wire.ask("GET", "/livez", PAGE))) {
-      assertThat(allowed(answer)).isEqualTo("*");
-      assertThat(answer.header("Access-Control-Allow-Credentials")).isEmpty();
+      assertThat(allowed(response)).isEqualTo("*");
+      assertThat(response.header("Access-Control-Allow-Credentials")).isEmpty();
     }
   }
 

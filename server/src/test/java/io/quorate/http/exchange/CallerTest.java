@@ -30,7 +30,7 @@ final class CallerTest {
   }
 
   @Test
-  void nodeIsKnownByItsCertificateWhateverTokenItShows() throws Exception {
+  void certificateAuthenticatesANodeRegardlessOfItsToken() throws Exception {
     Caller caller = caller();
     List<String> unknown = List.of("Bearer unknown");
     assertThat(caller.login(List.of(), false).node()).isFalse();

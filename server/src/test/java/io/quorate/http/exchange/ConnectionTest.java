@@ -9,7 +9,7 @@ import io.quorate.http.Wire;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Order of answers, when a connection closes, and Expect. */
+/** Order of responses, when a connection closes, and Expect. */
 @SuppressWarnings("StringConcatToTextBlock") // line ends are the point
 final class ConnectionTest {
 
@@ -17,7 +17,7 @@ final class ConnectionTest {
   private final Wire wire = new Wire(leader);
 
   @Test
-  void answersKeepTheOrderOfTheRequestsHoweverQuorumsComplete() {
+  void responsesKeepTheOrderOfTheRequestsHoweverQuorumsComplete() {
     leader.holding();
     wire.send(
         Wire.request("PUT", "/v1/kv/a", "v")
@@ -72,7 +72,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void answerFromTheLeaderDoesNotTriggerAReentrantRead() {
+  void responseFromTheLeaderDoesNotTriggerAReentrantRead() {
     HttpOptions options = new HttpOptions(1 << 20, 1 << 20, 8192, 8192, 10, 1, false);
     Wire narrow = new Wire(leader.holding(), options);
     narrow.send(Wire.request("PUT", "/v1/kv/a", "v") + Wire.request("PUT", "/v1/kv/b", "v"));
@@ -105,7 +105,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void http10ClosesUnlessToldToKeepAlive() {
+  void http10ClosesUnlessKeepAliveIsRequested() {
     wire.send("GET /livez HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
     assertThat(wire.response().header("Connection")).isEqualTo("keep-alive");
     assertThat(wire.isOpen()).isTrue();
@@ -178,7 +178,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void readingPausesWhileLargeAnswersWait() {
+  void readingPausesWhileLargeResponsesWait() {
     wire.put("/v1/kv/k", "v".repeat(300_000));
     leader.holding();
     wire.send(

@@ -14,26 +14,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each request counts once, as what it asked for and why it ended so. */
+/** Each request is counted once, by its kind and its outcome. */
 final class CountedAnswersTest {
 
   private final TestLeader leader = new TestLeader(3);
   private final Routes routes = HttpServer.routes(leader, HttpOptions.DEFAULT);
   private final Wire wire = new Wire(routes, HttpOptions.DEFAULT);
 
-  private static Map<RequestOutcome, Long> counted(Routes routes, RequestKind asked) {
+  private static Map<RequestOutcome, Long> counted(Routes routes, RequestKind kind) {
     Map<RequestOutcome, Long> counted = new EnumMap<>(RequestOutcome.class);
     for (RequestOutcome outcome : RequestOutcome.values()) {
-      long answers = routes.counts().answers(asked, outcome);
-      if (answers > 0) {
-        counted.put(outcome, answers);
+      long count = routes.counts().answers(kind, outcome);
+      if (count > 0) {
+        counted.put(outcome, count);
       }
     }
     return counted;
   }
 
-  private Map<RequestOutcome, Long> counted(RequestKind asked) {
-    return counted(routes, asked);
+  private Map<RequestOutcome, Long> counted(RequestKind kind) {
+    return counted(routes, kind);
   }
 
   @ParameterizedTest

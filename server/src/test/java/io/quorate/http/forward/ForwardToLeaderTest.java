@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A follower that carries requests to the leader, for clients that follow no redirects. */
+/** A follower that forwards requests to the leader, for clients that follow no redirects. */
 final class ForwardToLeaderTest {
 
   private static final String CONFIRMED = "?consistency=confirmed";
@@ -47,7 +47,7 @@ final class ForwardToLeaderTest {
   void serve() {
     leaderPort = loopback.serve(new HttpServer(HttpOptions.DEFAULT), new TestLeader(1));
     port = loopback.serve(forwarding(HttpOptions.DEFAULT), follower);
-    leadsAt("http://127.0.0.1:" + leaderPort);
+    setLeaderUrl("http://127.0.0.1:" + leaderPort);
   }
 
   @AfterEach
@@ -55,7 +55,7 @@ final class ForwardToLeaderTest {
     loopback.close();
   }
 
-  /** Redirects, unless a client asks for more. */
+  /** A server that redirects unless the client requests forwarding. */
   private static HttpServer redirecting() {
     return new HttpServer(
         HttpOptions.DEFAULT,
@@ -74,12 +74,12 @@ final class ForwardToLeaderTest {
         true);
   }
 
-  private void leadsAt(@Nullable String url) {
+  private void setLeaderUrl(@Nullable String url) {
     follower.node.leaderSearch.found =
         Optional.of(new LeaderAddress("http://advertised.example", url));
   }
 
-  private static ReceivedResponse ask(int port, String method, String target, String body, String... fields)
+  private static ReceivedResponse call(int port, String method, String target, String body, String... fields)
       throws IOException {
     String[] all = List.of(fields).toArray(new String[fields.length + 1]);
     all[fields.length] = "Connection: close";
@@ -90,19 +90,19 @@ final class ForwardToLeaderTest {
     }
   }
 
-  /** What must be the same on both nodes: all but dates and numbers. */
-  private static Map<String, String> facts(ReceivedResponse answer) {
-    Map<String, String> facts = new TreeMap<>(answer.headers());
-    facts.remove("date");
-    facts.put("status", Integer.toString(answer.status()));
-    facts.put("body", answer.text());
-    facts.replaceAll(
+  /** The parts of a response that must match on both nodes: everything but dates and numbers. */
+  private static Map<String, String> normalized(ReceivedResponse response) {
+    Map<String, String> normalized = new TreeMap<>(response.headers());
+    normalized.remove("date");
+    normalized.put("status", Integer.toString(response.status()));
+    normalized.put("body", response.text());
+    normalized.replaceAll(
         (name, value) -> name.equals("status") ? value : value.replaceAll("\\d+", "#"));
-    return facts;
+    return normalized;
   }
 
   @Test
-  void answersAreThoseOfTheLeader() throws IOException {
+  void responsesAreThoseOfTheLeader() throws IOException {
     List<String[]> requests =
         List.of(
             new String[] {"PUT", "/v1/kv/k%20%C3%A9?w=1&some=thing", "värde"},
@@ -127,9 +127,9 @@ final class ForwardToLeaderTest {
             new String[] {"DELETE", "/v1/kv/b", ""});
     for (String[] one : requests) {
       String[] fields = List.of(one).subList(3, one.length).toArray(String[]::new);
-      ReceivedResponse ofLeader = ask(leaderPort, one[0], one[1], one[2], fields);
-      ReceivedResponse carried = ask(port, one[0], one[1], one[2], fields);
-      assertThat(facts(carried)).as("%s %s", one[0], one[1]).isEqualTo(facts(ofLeader));
+      ReceivedResponse ofLeader = call(leaderPort, one[0], one[1], one[2], fields);
+      ReceivedResponse forwarded = call(port, one[0], one[1], one[2], fields);
+      assertThat(normalized(forwarded)).as("%s %s", one[0], one[1]).isEqualTo(normalized(ofLeader));
     }
   }
 
@@ -137,16 +137,16 @@ final class ForwardToLeaderTest {
   @ValueSource(ints = {0, 1, 8_000, 65_536, 300_000, 1 << 20})
   void valueOfAnyLengthPasses(int length) throws IOException {
     String value = "0123456789".repeat(1 + length / 10).substring(0, length);
-    assertThat(ask(port, "PUT", "/v1/kv/k", value).status()).isEqualTo(200);
-    ReceivedResponse read = ask(port, "GET", "/v1/kv/k" + CONFIRMED, "");
+    assertThat(call(port, "PUT", "/v1/kv/k", value).status()).isEqualTo(200);
+    ReceivedResponse read = call(port, "GET", "/v1/kv/k" + CONFIRMED, "");
     assertThat(read.text()).isEqualTo(value);
-    for (ReceivedResponse answer : List.of(read, ask(port, "HEAD", "/v1/kv/k" + CONFIRMED, ""))) {
-      assertThat(answer.header("Content-Length")).isEqualTo(Integer.toString(length));
+    for (ReceivedResponse response : List.of(read, call(port, "HEAD", "/v1/kv/k" + CONFIRMED, ""))) {
+      assertThat(response.header("Content-Length")).isEqualTo(Integer.toString(length));
     }
   }
 
   @Test
-  void answersKeepTheOrderOfTheirRequests() throws IOException {
+  void responsesKeepTheOrderOfTheirRequests() throws IOException {
     try (Socket socket = Loopback.connect(port)) {
       StringBuilder requests = new StringBuilder();
       for (int i = 0; i < 50; i++) {
@@ -156,16 +156,16 @@ final class ForwardToLeaderTest {
         requests.append(Wire.request("GET", "/v1/kv/k" + i + CONFIRMED, ""));
       }
       Loopback.send(socket, requests + Wire.request("GET", "/livez", "", "Connection: close"));
-      List<ReceivedResponse> answers = Loopback.untilClosed(socket);
-      assertThat(answers).hasSize(101);
+      List<ReceivedResponse> responses = Loopback.untilClosed(socket);
+      assertThat(responses).hasSize(101);
       for (int i = 0; i < 50; i++) {
-        assertThat(answers.get(50 + i).text()).isEqualTo("v" + i);
+        assertThat(responses.get(50 + i).text()).isEqualTo("v" + i);
       }
     }
   }
 
   @Test
-  void bodyIsAskedForBeforeItIsCarried() throws IOException {
+  void continueIsSentBeforeTheRequestIsForwarded() throws IOException {
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(
           socket,
@@ -178,12 +178,12 @@ final class ForwardToLeaderTest {
   }
 
   @Test
-  void redirectingNodeCarriesWhatItsClientAsksItTo() throws IOException {
+  void redirectingNodeForwardsOnRequest() throws IOException {
     int other = loopback.serve(redirecting(), follower);
-    assertThat(ask(other, "PUT", "/v1/kv/k", "v").status()).isEqualTo(307);
-    assertThat(ask(other, "PUT", "/v1/kv/k", "v", "Follower-Writes: Forward").status())
+    assertThat(call(other, "PUT", "/v1/kv/k", "v").status()).isEqualTo(307);
+    assertThat(call(other, "PUT", "/v1/kv/k", "v", "Follower-Writes: Forward").status())
         .isEqualTo(200);
-    assertThat(ask(other, "GET", "/v1/kv/k" + CONFIRMED, "", "Follower-Writes: forward").text())
+    assertThat(call(other, "GET", "/v1/kv/k" + CONFIRMED, "", "Follower-Writes: forward").text())
         .isEqualTo("v");
   }
 
@@ -193,9 +193,9 @@ final class ForwardToLeaderTest {
     String head = "HTTP/1.1 200 OK\r\ncontent-type: text/event-stream; charset=utf-8\r\n";
     try (ScriptedLeader leader =
             new ScriptedLeader(
-                asked -> head + "transfer-encoding: chunked\r\n\r\na\r\n" + event + "\r\n");
+                request -> head + "transfer-encoding: chunked\r\n\r\na\r\n" + event + "\r\n");
         Socket socket = Loopback.connect(loopback.serve(redirecting(), follower))) {
-      leadsAt(leader.url());
+      setLeaderUrl(leader.url());
       Loopback.send(socket, Wire.request("GET", "/v1/figures", ""));
       StringBuilder read = new StringBuilder();
       while (!read.toString().endsWith(event + "\r\n")) {
@@ -208,23 +208,23 @@ final class ForwardToLeaderTest {
   }
 
   @Test
-  void requestIsNotCarriedTwice() throws IOException {
-    ReceivedResponse redirected = ask(port, "PUT", "/v1/kv/k", "v", "Via: 1.1 proxy, 1.1 quorate");
+  void requestIsNotForwardedTwice() throws IOException {
+    ReceivedResponse redirected = call(port, "PUT", "/v1/kv/k", "v", "Via: 1.1 proxy, 1.1 quorate");
     assertThat(redirected.status()).isEqualTo(307);
     assertThat(redirected.header("Location")).isEqualTo("http://advertised.example/v1/kv/k");
   }
 
   @Test
-  void clientIsRedirectedToALeaderThatDoesNotSayWhereNodesReachIt() throws IOException {
-    leadsAt(null);
-    assertThat(ask(port, "PUT", "/v1/kv/k", "v").status()).isEqualTo(307);
+  void clientIsRedirectedIfTheLeadersNodeUrlIsUnknown() throws IOException {
+    setLeaderUrl(null);
+    assertThat(call(port, "PUT", "/v1/kv/k", "v").status()).isEqualTo(307);
   }
 
   @Test
-  void writeIsUnknownIfTheLeaderBreaksOff() throws IOException {
+  void writeIsUnknownIfTheLeaderDisconnects() throws IOException {
     try (ScriptedLeader leader = new ScriptedLeader(head -> CLOSE)) {
-      leadsAt(leader.url());
-      ReceivedResponse unknown = ask(port, "PUT", "/v1/kv/k", "v");
+      setLeaderUrl(leader.url());
+      ReceivedResponse unknown = call(port, "PUT", "/v1/kv/k", "v");
       assertThat(unknown.status()).isEqualTo(503);
       assertThat(unknown.text()).contains("\"outcome\":\"unknown\"");
       assertThat(leader.heads).hasSize(1);
@@ -232,15 +232,15 @@ final class ForwardToLeaderTest {
   }
 
   @Test
-  void whatMayBeRepeatedIsSentAgain() throws IOException {
-    AtomicInteger asked = new AtomicInteger();
+  void idempotentRequestsAreRetried() throws IOException {
+    AtomicInteger attempts = new AtomicInteger();
     try (ScriptedLeader leader =
-        new ScriptedLeader(head -> asked.incrementAndGet() % 3 > 0 ? CLOSE : DONE)) {
-      leadsAt(leader.url());
-      assertThat(ask(port, "GET", "/v1/kv/k" + CONFIRMED, "").text()).isEqualTo("done");
-      assertThat(ask(port, "PUT", "/v1/kv/k", "v", "Idempotency-Key: once").text())
+        new ScriptedLeader(head -> attempts.incrementAndGet() % 3 > 0 ? CLOSE : DONE)) {
+      setLeaderUrl(leader.url());
+      assertThat(call(port, "GET", "/v1/kv/k" + CONFIRMED, "").text()).isEqualTo("done");
+      assertThat(call(port, "PUT", "/v1/kv/k", "v", "Idempotency-Key: once").text())
           .isEqualTo("done");
-      assertThat(asked).hasValue(6);
+      assertThat(attempts).hasValue(6);
     }
   }
 
@@ -252,14 +252,14 @@ final class ForwardToLeaderTest {
             + refusal.length()
             + "\r\n\r\n"
             + refusal;
-    AtomicInteger asked = new AtomicInteger();
+    AtomicInteger attempts = new AtomicInteger();
     try (ScriptedLeader leader =
-        new ScriptedLeader(head -> asked.incrementAndGet() == 1 ? CLOSE : refused)) {
-      leadsAt(leader.url());
-      ReceivedResponse answer = ask(port, "PUT", "/v1/kv/k?timeout=300ms", "v", "Idempotency-Key: once");
-      assertThat(answer.status()).isEqualTo(503);
-      assertThat(answer.text()).contains("\"outcome\":\"unknown\"");
-      assertThat(asked).hasValueGreaterThan(1);
+        new ScriptedLeader(head -> attempts.incrementAndGet() == 1 ? CLOSE : refused)) {
+      setLeaderUrl(leader.url());
+      ReceivedResponse response = call(port, "PUT", "/v1/kv/k?timeout=300ms", "v", "Idempotency-Key: once");
+      assertThat(response.status()).isEqualTo(503);
+      assertThat(response.text()).contains("\"outcome\":\"unknown\"");
+      assertThat(attempts).hasValueGreaterThan(1);
     }
   }
 
@@ -269,8 +269,8 @@ final class ForwardToLeaderTest {
     String failed = "HTTP/1.1 412 Failed\r\ncontent-length: 0\r\n\r\n";
     try (ScriptedLeader leader =
         new ScriptedLeader(head -> copies.incrementAndGet() == 1 ? CLOSE : failed)) {
-      leadsAt(leader.url());
-      ReceivedResponse response = ask(port, "PUT", "/v1/kv/k", "v", "Idempotency-Key: once");
+      setLeaderUrl(leader.url());
+      ReceivedResponse response = call(port, "PUT", "/v1/kv/k", "v", "Idempotency-Key: once");
       assertThat(response.status()).isEqualTo(503);
       assertThat(response.text()).contains("\"outcome\":\"unknown\"", "412");
     }
@@ -280,24 +280,24 @@ final class ForwardToLeaderTest {
   @ValueSource(strings = {"/v1/members?remove=f1", "/v1/switchover?to=f1"})
   void administrativeRequestIsNotResent(String target) throws IOException {
     try (ScriptedLeader leader = new ScriptedLeader(head -> CLOSE)) {
-      leadsAt(leader.url());
-      assertThat(ask(port, "POST", target, "", "Idempotency-Key: once").text())
+      setLeaderUrl(leader.url());
+      assertThat(call(port, "POST", target, "", "Idempotency-Key: once").text())
           .contains("\"outcome\":\"unknown\"");
       assertThat(leader.heads).hasSize(1);
     }
   }
 
   @Test
-  void requestGoesOnToTheNextLeader() throws IOException {
+  void requestIsRetriedAtTheNextLeader() throws IOException {
     String moved = "HTTP/1.1 307 Moved\r\nlocation: http://b/v1/kv/k\r\ncontent-length: 0\r\n\r\n";
     try (ScriptedLeader former =
         new ScriptedLeader(
             head -> {
-              leadsAt("http://127.0.0.1:" + leaderPort);
+              setLeaderUrl("http://127.0.0.1:" + leaderPort);
               return moved;
             })) {
-      leadsAt(former.url());
-      assertThat(ask(port, "PUT", "/v1/kv/k", "v").status()).isEqualTo(200);
+      setLeaderUrl(former.url());
+      assertThat(call(port, "PUT", "/v1/kv/k", "v").status()).isEqualTo(200);
       assertThat(former.heads).hasSize(1);
     }
   }
@@ -311,7 +311,7 @@ final class ForwardToLeaderTest {
       String target = "/v1/kv/k?w=1&timeout=20s&%74imeout2=x";
       Loopback.send(socket, Wire.request("PUT", target, "v", "Connection: close"));
       await().until(() -> !follower.node.leaderSearch.awaited.isEmpty());
-      leadsAt(leader.url());
+      setLeaderUrl(leader.url());
       follower.node.leaderSearch.next.complete(follower.node.leaderSearch.found);
       assertThat(Loopback.untilClosed(socket).get(0).text()).isEqualTo("done");
       assertThat(leader.heads.get(0))
@@ -322,37 +322,37 @@ final class ForwardToLeaderTest {
   @Test
   void requestIsRefusedWhereNoLeaderIsExpected() throws IOException {
     follower.node.leaderSearch.found = Optional.empty();
-    ask(port, "PUT", "/v1/kv/k", "v").assertNotApplied(503);
+    call(port, "PUT", "/v1/kv/k", "v").assertNotApplied(503);
   }
 
   @Test
   void leaderThatCannotBeReachedIsTriedUntilTheTimeout() throws IOException {
     ScriptedLeader gone = new ScriptedLeader(head -> DONE);
     gone.close();
-    leadsAt(gone.url());
-    ReceivedResponse refused = ask(port, "PUT", "/v1/kv/k?timeout=200ms", "v");
+    setLeaderUrl(gone.url());
+    ReceivedResponse refused = call(port, "PUT", "/v1/kv/k?timeout=200ms", "v");
     refused.assertNotApplied(503);
     assertThat(refused.text()).contains(gone.url(), "cannot be reached");
   }
 
   @Test
-  void bodyThatBreaksOffIsNotTakenForWhole() throws IOException {
+  void truncatedBodyIsNotRelayedAsComplete() throws IOException {
     try (ScriptedLeader leader =
             new ScriptedLeader(
                 head -> OK + "content-length: 300000\r\n\r\n" + "v".repeat(200_000) + CLOSE);
         Socket socket = Loopback.connect(port)) {
-      leadsAt(leader.url());
+      setLeaderUrl(leader.url());
       Loopback.send(socket, Wire.request("GET", "/v1/kv/k" + CONFIRMED, ""));
       assertThatThrownBy(() -> Loopback.untilClosed(socket))
-          .hasMessageContaining("a body breaks off");
+          .hasMessageContaining("a body is truncated");
     }
   }
 
   @Test
-  void fieldsOfOneConnectionStayOnIt() throws IOException {
+  void hopByHopHeadersAreNotForwarded() throws IOException {
     try (ScriptedLeader leader = new ScriptedLeader(head -> DONE)) {
-      leadsAt(leader.url());
-      ask(
+      setLeaderUrl(leader.url());
+      call(
           port,
           "PUT",
           "/v1/kv/k",
@@ -370,17 +370,17 @@ final class ForwardToLeaderTest {
   }
 
   @Test
-  void bodiesBeyondTheirMemoryAreRefusedAtOnce() throws IOException {
+  void bodiesBeyondTheMemoryBudgetAreRefusedAtOnce() throws IOException {
     int narrow = loopback.serve(forwarding(TestOptions.withBodies(100_000, 100_000)), follower);
     follower.node.leaderSearch.found = Optional.empty();
     follower.node.leaderSearch.promising = true;
     try (Socket waiting = Loopback.connect(narrow)) {
       Loopback.send(waiting, Wire.request("PUT", "/v1/kv/k", "v".repeat(80_000)));
       await().until(() -> !follower.node.leaderSearch.awaited.isEmpty());
-      ask(narrow, "PUT", "/v1/kv/k", "v".repeat(30_000)).assertNotApplied(503);
+      call(narrow, "PUT", "/v1/kv/k", "v".repeat(30_000)).assertNotApplied(503);
     }
-    leadsAt("http://127.0.0.1:" + leaderPort);
+    setLeaderUrl("http://127.0.0.1:" + leaderPort);
     follower.node.leaderSearch.next.complete(follower.node.leaderSearch.found);
-    await().until(() -> ask(narrow, "PUT", "/v1/kv/k", "v".repeat(30_000)).status() == 200);
+    await().until(() -> call(narrow, "PUT", "/v1/kv/k", "v".repeat(30_000)).status() == 200);
   }
 }

@@ -27,8 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A follower shows its certificate to the leader when it carries requests, and each of them keeps
- * the rights of its client.
+ * A follower presents its certificate to the leader when it forwards, but each forwarded request keeps its client's permissions.
  */
 final class ForwardedLoginTest {
 
@@ -55,7 +54,7 @@ final class ForwardedLoginTest {
             new HttpServer(HttpOptions.DEFAULT, ofLeader, connections(ofLeader), false),
             new TestLeader(1));
     TestFollower follower = new TestFollower();
-    String url = "http://127.0.0.1:" + leader; // it finds out that this takes TLS
+    String url = "http://127.0.0.1:" + leader; // the follower detects that this port requires TLS
     follower.node.leaderSearch.found = Optional.of(new LeaderAddress(url, url));
     port =
         loopback.serve(
@@ -72,7 +71,7 @@ final class ForwardedLoginTest {
     loopback.close();
   }
 
-  private ReceivedResponse ask(String method, String target, String body, String... fields)
+  private ReceivedResponse call(String method, String target, String body, String... fields)
       throws IOException {
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(socket, Wire.request(method, target, body, fields));
@@ -82,14 +81,14 @@ final class ForwardedLoginTest {
   }
 
   @Test
-  void requestKeepsTheRightsOfItsClient() throws IOException {
+  void requestKeepsThePermissionsOfItsClient() throws IOException {
     String login = "Authorization: Bearer " + token;
-    assertThat(ask("PUT", "/v1/kv/some/key", "v", login).status()).isEqualTo(200);
-    assertThat(ask("PUT", "/v1/kv/some/key", "v", login, "X-Other: a").status()).isEqualTo(200);
-    assertThat(ask("PUT", "/v1/kv/other", "v", login).status()).isEqualTo(403);
-    assertThat(ask("POST", "/v1/batch", BATCH, login).status()).isEqualTo(403);
+    assertThat(call("PUT", "/v1/kv/some/key", "v", login).status()).isEqualTo(200);
+    assertThat(call("PUT", "/v1/kv/some/key", "v", login, "X-Other: a").status()).isEqualTo(200);
+    assertThat(call("PUT", "/v1/kv/other", "v", login).status()).isEqualTo(403);
+    assertThat(call("POST", "/v1/batch", BATCH, login).status()).isEqualTo(403);
     String hidden = "Connection: authorization";
-    assertThat(ask("POST", "/v1/batch", BATCH, login, hidden).status()).isEqualTo(403);
-    assertThat(ask("POST", "/v1/batch", BATCH).status()).isEqualTo(401);
+    assertThat(call("POST", "/v1/batch", BATCH, login, hidden).status()).isEqualTo(403);
+    assertThat(call("POST", "/v1/batch", BATCH).status()).isEqualTo(401);
   }
 }

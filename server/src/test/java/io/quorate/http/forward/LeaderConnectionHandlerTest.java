@@ -22,29 +22,29 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Long answers of the leader, which pass on to clients while they come. */
+/** Long responses from the leader, which are streamed to clients as they arrive. */
 final class LeaderConnectionHandlerTest {
 
   private static final int LENGTH = 600_000;
 
   private final List<Channel> free = new ArrayList<>();
-  private final List<Response> answers = new ArrayList<>();
+  private final List<Response> responses = new ArrayList<>();
   private final LeaderConnectionHandler connection = new LeaderConnectionHandler("leader:80", free::add);
   private final EmbeddedChannel channel = new EmbeddedChannel(new HttpClientCodec(), connection);
 
   @BeforeEach
-  void ask() {
+  void sendRequest() {
     connection.send(
         new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/v1/kv/k"),
         new LeaderConnectionHandler.Receiver() {
           @Override
-          public void answered(Response answer) {
-            answers.add(answer);
+          public void answered(Response response) {
+            responses.add(response);
           }
 
           @Override
-          public void broken(String why) {
-            throw new AssertionError(why);
+          public void broken(String reason) {
+            throw new AssertionError(reason);
           }
         });
     receive("HTTP/1.1 200 OK\r\ncontent-type: a/b\r\ncontent-length: " + LENGTH + "\r\n\r\n");
@@ -55,7 +55,7 @@ final class LeaderConnectionHandlerTest {
   }
 
   private BodyParts parts() {
-    return Objects.requireNonNull(answers.get(0).parts());
+    return Objects.requireNonNull(responses.get(0).parts());
   }
 
   private CompletableFuture<@Nullable ByteBuf> next() {
@@ -63,16 +63,16 @@ final class LeaderConnectionHandlerTest {
   }
 
   @Test
-  void leaderIsNotReadFromWhileTheClientTakesNothing() {
+  void leaderIsNotReadFromWhileTheClientReadsNothing() {
     receive("v".repeat(LENGTH / 2));
     assertThat(channel.config().isAutoRead()).isFalse();
-    int taken = 0;
+    int consumed = 0;
     while (!channel.config().isAutoRead()) {
       ByteBuf part = Objects.requireNonNull(next().join());
-      taken += part.readableBytes();
+      consumed += part.readableBytes();
       part.release();
     }
-    assertThat(taken).isLessThan(LENGTH / 2);
+    assertThat(consumed).isLessThan(LENGTH / 2);
     parts().close();
   }
 
@@ -80,22 +80,22 @@ final class LeaderConnectionHandlerTest {
   void freeConnectionIsReadFromEvenIfTheClientIsSlow() {
     receive("v".repeat(LENGTH / 2));
     assertThat(channel.config().isAutoRead()).isFalse();
-    receive("v".repeat(LENGTH / 2)); // it was on its way
+    receive("v".repeat(LENGTH / 2)); // already in flight
     assertThat(free).containsExactly(channel);
     assertThat(channel.config().isAutoRead()).isTrue();
-    int taken = 0;
+    int consumed = 0;
     for (ByteBuf part = next().join(); part != null; part = next().join()) {
-      taken += part.readableBytes();
+      consumed += part.readableBytes();
       part.release();
       assertThat(channel.config().isAutoRead()).isTrue();
     }
-    assertThat(taken).isEqualTo(LENGTH);
+    assertThat(consumed).isEqualTo(LENGTH);
     parts().close();
     assertThat(channel.isOpen()).isTrue();
   }
 
   @Test
-  void answerThatComesToAHaltIsBrokenOff() {
+  void stalledResponseIsAborted() {
     receive("v".repeat(100_000));
     CompletableFuture<@Nullable ByteBuf> part = next();
     while (part.isDone()) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** A server that answers each request with the bytes that the test says, and keeps the heads. */
+/** A server that responds to each request with scripted bytes, and records the request heads. */
 final class ScriptedLeader implements AutoCloseable {
 
   /** What the script returns to close the connection after its bytes, if there are any. */
@@ -23,7 +23,7 @@ final class ScriptedLeader implements AutoCloseable {
   final List<String> heads = new CopyOnWriteArrayList<>();
 
   /**
-   * @param script gets the head of a request, and returns the bytes of the answer
+   * @param script gets the head of a request, and returns the bytes of the response
    */
   ScriptedLeader(Function<String, String> script) throws IOException {
     this.script = script;
@@ -54,26 +54,26 @@ final class ScriptedLeader implements AutoCloseable {
 
   private void serve(Socket client) {
     try (Socket socket = client) {
-      answer(socket);
+      respond(socket);
     } catch (IOException gone) {
       // The node under test has closed the connection.
     }
   }
 
-  private void answer(Socket socket) throws IOException {
+  private void respond(Socket socket) throws IOException {
     for (String head = head(socket.getInputStream());
         !head.isEmpty();
         head = head(socket.getInputStream())) {
       heads.add(head);
-      String answer = script.apply(head);
-      socket.getOutputStream().write(answer.replace(CLOSE, "").getBytes(ISO_8859_1));
-      if (answer.endsWith(CLOSE)) {
+      String response = script.apply(head);
+      socket.getOutputStream().write(response.replace(CLOSE, "").getBytes(ISO_8859_1));
+      if (response.endsWith(CLOSE)) {
         return;
       }
     }
   }
 
-  /** The next head, after whose body the next one begins; empty at the end. */
+  /** Reads the next request head and skips its body; empty at end of input. */
   private static String head(InputStream in) throws IOException {
     StringBuilder head = new StringBuilder();
     while (head.indexOf("\r\n\r\n") < 0) {

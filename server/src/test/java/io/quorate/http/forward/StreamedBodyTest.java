@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A body that is on its way when the node stops. */
+/** A body that is in flight when the node stops. */
 final class StreamedBodyTest {
 
   private final EmbeddedChannel leader = new EmbeddedChannel();
@@ -24,7 +24,7 @@ final class StreamedBodyTest {
   }
 
   @Test
-  void longAnswerIsPassedOnWhole() {
+  void longResponseIsRelayedCompletely() {
     StreamedBody body = body(false);
     CompletableFuture<@Nullable ByteBuf> rest = body.next().toCompletableFuture();
 
@@ -37,7 +37,7 @@ final class StreamedBodyTest {
   }
 
   @Test
-  void endlessAnswerEnds() {
+  void endlessResponseEnds() {
     StreamedBody body = body(true);
     CompletableFuture<@Nullable ByteBuf> rest = body.next().toCompletableFuture();
 

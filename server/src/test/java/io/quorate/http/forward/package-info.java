@@ -1,4 +1,4 @@
-/** Tests of requests that a follower carries to the leader. */
+/** Tests of requests that a follower forwards to the leader. */
 @NullMarked
 package io.quorate.http.forward;
 

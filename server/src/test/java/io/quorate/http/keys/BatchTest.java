@@ -131,7 +131,7 @@ final class BatchTest {
         "[OK,{'op':'delete','key':'b','if_match':['1.1',[]]}] | item 2: if_match: it takes",
         "[OK,{'op':'delete','key':'b','if_none_match':1.1}] | item 2: if_none_match: it takes",
       })
-  void invalidBatchIsRefusedWholeNamingTheItem(String body, String detail) {
+  void invalidItemFailsTheBatchAndIsNamed(String body, String detail) {
     String ok = "{'op':'put','key':'a','value':'v'}";
     assertRefused(quoted(body.replace("OK", ok)), detail);
   }
@@ -148,7 +148,7 @@ final class BatchTest {
   }
 
   @Test
-  void batchTakesAThousandItemsAndNoMore() {
+  void batchIsLimitedToAThousandItems() {
     assertThat(quoted(deletes(1000)).status()).isEqualTo(200);
     assertThat(leader.lastVersion()).isEqualTo(1000);
     ReceivedResponse refused = quoted(deletes(1001));
@@ -157,7 +157,7 @@ final class BatchTest {
     assertThat(leader.lastVersion()).isEqualTo(1000);
   }
 
-  /** Its first bytes look like a byte order that no encoding has. */
+  /** The body's first bytes resemble a byte order that no encoding has. */
   @Test
   void bodyInAnotherEncodingIsRefused() {
     for (String path : List.of("POST " + BATCH, "PATCH /v1/config")) {
@@ -183,7 +183,7 @@ final class BatchTest {
     assertThat(leader.lastVersion()).isZero();
   }
 
-  /** They take more in the log than in JSON. */
+  /** The items are larger in the log than in JSON. */
   @Test
   void batchAboveTheValueLimitInTheLogIsRefused() {
     HttpOptions small = new HttpOptions(30_000, 1 << 20, 8 << 10, 16 << 10, 10, 128, false);
@@ -283,7 +283,7 @@ final class BatchTest {
   }
 
   @Test
-  void missedDeadlineIsAnsweredUnconfirmedWithTheLastVersion() {
+  void missedDeadlineIsReportedAsUnconfirmedWithTheLastVersion() {
     leader.holding();
     wire.send(Wire.request("POST", BATCH + "?w=2&timeout=250ms", TWO));
     leader.deliver(0, 1);

@@ -20,9 +20,9 @@ final class ConditionsTest {
   private final TestLeader leader = new TestLeader(5);
   private final Wire wire = new Wire(leader);
 
-  private static void assertUnmet(ReceivedResponse answer, String etag) {
-    answer.assertNotApplied(412);
-    assertThat(answer.header("ETag")).isEqualTo(etag);
+  private static void assertUnmet(ReceivedResponse response, String etag) {
+    response.assertNotApplied(412);
+    assertThat(response.header("ETag")).isEqualTo(etag);
   }
 
   @ParameterizedTest
@@ -130,7 +130,7 @@ final class ConditionsTest {
   }
 
   @Test
-  void uncertainRefusalIsAnsweredNotAppliedAtTheDeadline() {
+  void uncertainRefusalIsReportedAsNotAppliedAtTheDeadline() {
     leader.holding();
     wire.another().send(Wire.request("PUT", KEY + "?w=5&timeout=10s", "pending"));
     wire.send("PUT " + KEY + "?w=1&timeout=250ms HTTP/1.1\r\nHost: a\r\nIf-None-Match: *\r\n");
@@ -143,7 +143,7 @@ final class ConditionsTest {
     assertThat(uncertain.header("Retry-After")).isEqualTo("1");
   }
 
-  /** Each sees the newest write at its arrival, and waits for that write. */
+  /** Each request sees the newest write at its arrival, and waits for that write. */
   @Test
   void eachRefusalWaitsOnlyForTheWriteItDependsOn() {
     leader.holding();
@@ -160,7 +160,7 @@ final class ConditionsTest {
   }
 
   @Test
-  void stoppingLeaderAnswersAWaitingRefusalNotApplied() {
+  void stoppingLeaderReportsAWaitingRefusalAsNotApplied() {
     leader.holding();
     wire.another().send(Wire.request("PUT", KEY, "pending"));
     wire.send("PUT " + KEY + " HTTP/1.1\r\nHost: a\r\nIf-None-Match: *\r\n");

@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a leader answers to writes that fail, and what it tells about them afterwards. */
+/** A leader's responses to failed writes, and to later lookups of their status. */
 final class FailedWritesTest {
 
   private final TestLeader leader = new TestLeader(5);
   private final Wire wire = new Wire(leader);
 
   @Test
-  void missedDeadlineIsAnsweredUnconfirmedWithALocation() {
+  void missedDeadlineIsReportedAsUnconfirmedWithALocation() {
     leader.holding();
     wire.send(Wire.request("PUT", "/v1/kv/k?w=3&timeout=250ms", "v"));
     leader.deliver(4, 1);
@@ -45,9 +45,9 @@ final class FailedWritesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1.9", "2.1", "x", "1", "1.1/", "", "1.-1"})
-  void unknownWriteIsNotFound(String token) {
+  void unknownWriteIsNotFound(String revision) {
     wire.put("/v1/kv/k", "v");
-    assertThat(wire.ask("GET", "/v1/writes/" + token).status()).isEqualTo(404);
+    assertThat(wire.ask("GET", "/v1/writes/" + revision).status()).isEqualTo(404);
   }
 
   @Test
@@ -83,7 +83,7 @@ final class FailedWritesTest {
   }
 
   @Test
-  void writeIsAnsweredUnknownWhenLeadershipIsLost() {
+  void writeIsReportedAsUnknownWhenLeadershipIsLost() {
     leader.holding();
     wire.send(Wire.request("PUT", "/v1/kv/k", "v"));
     leader.stopLeading();
@@ -104,7 +104,7 @@ final class FailedWritesTest {
   }
 
   @Test
-  void writeTokenHasOnlyOneSpelling() {
+  void revisionHasOnlyOneSpelling() {
     wire.put("/v1/kv/k", "v");
     assertThat(wire.ask("GET", "/v1/writes/1.1").status()).isEqualTo(200);
     for (String other : List.of("01.1", "1.01", "1.1/", "%31.1")) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Requests that are sent again and carried out once. */
+/** Requests that are retried but applied only once. */
 final class IdempotencyKeyTest {
 
   private static final String KEY = "/v1/kv/k";
@@ -30,7 +30,7 @@ final class IdempotencyKeyTest {
   }
 
   @Test
-  void repeatGetsTheFirstAnswerMarkedAsReplayed() {
+  void repeatGetsTheFirstResponseMarkedAsReplayed() {
     ReceivedResponse first = wire.put(KEY + "?ttl=30s&w=2", "v", ID);
     wire.put(KEY, "newer");
     ReceivedResponse again = wire.put(KEY + "?ttl=30s", "v", ID);
@@ -75,8 +75,8 @@ final class IdempotencyKeyTest {
     wire.send(Wire.request("PUT", KEY + "?w=5", "v", ID));
     assertThat(wire.received()).isEmpty();
     leader.deliver(0, 1);
-    ReceivedResponse answered = first.response();
-    assertReplayed(wire.response(), answered);
+    ReceivedResponse original = first.response();
+    assertReplayed(wire.response(), original);
   }
 
   @Test

@@ -31,7 +31,7 @@ final class KeyListTest {
   private final Wire followerWire = new Wire(follower);
 
   @Test
-  void pageListsTheTokenOfEachKeyAndWhereTheNextPageStarts() {
+  void pageListsTheRevisionOfEachKeyAndWhereTheNextPageStarts() {
     wire.put("/v1/kv/b", "v");
     wire.put("/v1/kv/a", "v");
     wire.put("/v1/kv/c", "v");
@@ -50,7 +50,7 @@ final class KeyListTest {
   }
 
   @Test
-  void headIsAnsweredLikeGetWithoutTheBody() {
+  void headRespondsLikeGetWithoutTheBody() {
     wire.put("/v1/kv/a", "v");
     ReceivedResponse get = wire.ask("GET", "/v1/kv?prefix=a");
     ReceivedResponse head = wire.ask("HEAD", "/v1/kv?prefix=a");
@@ -158,7 +158,7 @@ final class KeyListTest {
   }
 
   @Test
-  void leaderRefusesAPageWhenItsLeaseEndsMeanwhile() {
+  void leaderRefusesAPageWhenItsLeaseExpiresMeanwhile() {
     wire.put("/v1/kv/k", "v");
     leader.beforeLeaseIsRead = () -> leader.leaseExpired = true;
     ReceivedResponse refused = wire.ask("GET", "/v1/kv");
@@ -187,7 +187,7 @@ final class KeyListTest {
   }
 
   @Test
-  void pageOfAPartialStoreIsReadWhileTheStoreStandsStill() {
+  void pageOfAPartialStoreIsReadOnTheEventLoop() {
     follower.arrives(0, false, "a");
     follower.node.beforeStill = () -> follower.arrives(1, true, "b");
     assertThat(page(followerWire, "").keys).containsExactly("a", "b", "k");
@@ -228,11 +228,11 @@ final class KeyListTest {
   }
 
   private static Page page(Wire wire, String query) {
-    ReceivedResponse answer = wire.ask("GET", "/v1/kv?" + query);
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+    ReceivedResponse response = wire.ask("GET", "/v1/kv?" + query);
+    assertThat(response.status()).as(response.text()).isEqualTo(200);
     List<String> keys = new ArrayList<>();
     String next = null;
-    try (JsonParser json = JsonText.FACTORY.createParser(answer.body())) {
+    try (JsonParser json = JsonText.FACTORY.createParser(response.body())) {
       for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
         if (token == JsonToken.VALUE_STRING && "key".equals(json.currentName())) {
           keys.add(json.getText());
@@ -241,7 +241,7 @@ final class KeyListTest {
         }
       }
     } catch (IOException notJson) {
-      throw new AssertionError(answer.text(), notJson);
+      throw new AssertionError(response.text(), notJson);
     }
     return new Page(keys, next);
   }

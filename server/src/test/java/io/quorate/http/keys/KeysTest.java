@@ -20,7 +20,7 @@ final class KeysTest {
   private final Wire wire = new Wire(leader);
 
   @Test
-  void answerToPutHasVersionEpochAndAcknowledgements() {
+  void responseToPutHasVersionEpochAndAcknowledgements() {
     ReceivedResponse put = wire.put("/v1/kv/k", "v");
     assertThat(put.status()).isEqualTo(200);
     assertThat(put.text())
@@ -31,7 +31,7 @@ final class KeysTest {
   }
 
   @Test
-  void answerToGetHasTheBytesAndTheirEtag() {
+  void responseToGetHasTheBytesAndTheirEtag() {
     wire.put("/v1/kv/k", "v\u00ff\u0000");
     ReceivedResponse get = wire.ask("GET", "/v1/kv/k");
     assertThat(get.status()).isEqualTo(200);
@@ -42,7 +42,7 @@ final class KeysTest {
   }
 
   @Test
-  void headIsAnsweredLikeGetWithoutTheBody() {
+  void headRespondsLikeGetWithoutTheBody() {
     wire.put("/v1/kv/k", "value");
     ReceivedResponse head = wire.ask("HEAD", "/v1/kv/k");
     assertThat(head.status()).isEqualTo(200);
@@ -127,9 +127,9 @@ final class KeysTest {
   }
 
   @Test
-  void keyInTheAnswerIsEscaped() {
-    byte[] answer = wire.put("/v1/kv/%22%5C%0A%C3%A9", "v").body();
-    assertThat(new String(answer, StandardCharsets.UTF_8)).startsWith("{\"key\":\"\\\"\\\\\\né\",");
+  void keyInTheResponseIsEscaped() {
+    byte[] response = wire.put("/v1/kv/%22%5C%0A%C3%A9", "v").body();
+    assertThat(new String(response, StandardCharsets.UTF_8)).startsWith("{\"key\":\"\\\"\\\\\\né\",");
   }
 
   @ParameterizedTest

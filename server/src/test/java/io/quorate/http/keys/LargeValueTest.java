@@ -66,15 +66,15 @@ final class LargeValueTest {
 
   @Test
   void oneNonTextByteMakesTheWholeValueBase64() throws IOException {
-    for (int place : new int[] {0, (64 << 10) - 1, LARGE_BYTES - 1}) {
+    for (int offset : new int[] {0, (64 << 10) - 1, LARGE_BYTES - 1}) {
       byte[] value = new byte[LARGE_BYTES];
-      value[place] = (byte) 0x80;
+      value[offset] = (byte) 0x80;
       assertThat(Base64.getDecoder().decode(read("value_base64", jsonOf(value)))).isEqualTo(value);
     }
   }
 
   @Test
-  void continuationBytesAloneAreNeverTakenForText() {
+  void continuationBytesAloneAreNeverTreatedAsText() {
     byte[] value = new byte[LARGE_BYTES];
     Arrays.fill(value, (byte) 0x80);
     value[0] = (byte) 0xf0;
@@ -95,7 +95,7 @@ final class LargeValueTest {
   }
 
   @Test
-  void largeValueIsSentWholeBeforeTheNextAnswer() {
+  void largeValueIsSentCompletelyBeforeTheNextResponse() {
     Wire wire = new Wire(new TestLeader(1));
     String value = "v".repeat(LARGE_BYTES);
     wire.put("/v1/kv/k", value);

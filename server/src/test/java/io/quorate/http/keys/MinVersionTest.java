@@ -21,7 +21,7 @@ final class MinVersionTest {
   private final Wire toFollower = new Wire(follower);
 
   @Test
-  void leaderAnswersOnceTheWriteIsConfirmed() {
+  void leaderRespondsOnceTheWriteIsConfirmed() {
     leader.holding();
     wire.another().send(Wire.request("PUT", "/v1/kv/a?w=2", "older"));
     wire.another().send(Wire.request("PUT", "/v1/kv/k?w=1", "v"));
@@ -32,7 +32,7 @@ final class MinVersionTest {
   }
 
   @Test
-  void leaderAnswersAtOnceForConfirmedOrEarlierVersions() {
+  void leaderRespondsAtOnceForConfirmedOrEarlierVersions() {
     wire.put("/v1/kv/k", "v");
     assertThat(wire.ask("GET", "/v1/kv/k?min_version=1.1").text()).isEqualTo("v");
     assertThat(wire.ask("GET", "/v1/kv/k?min_version=0.99").text()).isEqualTo("v");
@@ -51,7 +51,7 @@ final class MinVersionTest {
   }
 
   @Test
-  void followerAnswersOnceItHasTheVersion() {
+  void followerRespondsOnceItHasTheVersion() {
     CompletableFuture<Reached> reached = new CompletableFuture<>();
     follower.node.reached = reached;
     toFollower.send("GET /v1/kv/k?min_version=3.7&timeout=2s HTTP/1.1\r\nHost: a\r\n\r\n");
@@ -98,7 +98,7 @@ final class MinVersionTest {
         "1.01",
         "00.0"
       })
-  void malformedTokenIsRefused(String text) {
+  void malformedRevisionIsRefused(String text) {
     for (Wire each : new Wire[] {wire, toFollower}) {
       ReceivedResponse refused = each.ask("GET", "/v1/kv/k?min_version=" + text);
       assertThat(refused.status()).isEqualTo(400);

@@ -34,7 +34,7 @@ final class TimeToLiveTest {
   }
 
   @Test
-  void answersContainTheExpiryTime() {
+  void responsesContainTheExpiryTime() {
     assertThat(wire.put(KEY + "?ttl=30s", "v").text())
         .isEqualTo(
             "{\"key\":\"k\",\"version\":1,\"epoch\":1,\"acks\":3,\"required\":3,"
@@ -47,7 +47,7 @@ final class TimeToLiveTest {
   }
 
   @Test
-  void answersOmitTheExpiryOfAPermanentValue() {
+  void responsesOmitTheExpiryOfAPermanentValue() {
     assertThat(wire.put(KEY, "v").text()).doesNotContain("expires");
     assertThat(wire.ask("GET", KEY, JSON).text()).doesNotContain("expires");
   }
@@ -96,9 +96,9 @@ final class TimeToLiveTest {
     assertThat(wire.ask("GET", KEY).status()).isEqualTo(404);
   }
 
-  /** A store of 200 bytes has room for one key, but not for its expiry as well. */
+  /** A store of 200 bytes fits one key, but not its expiry as well. */
   @Test
-  void expiringValueNeedsRoomForItsDelete() {
+  void expiringValueNeedsCapacityForItsDelete() {
     LeaderLimits small = new TestLimits().storeBytes(200).make();
     Wire full = new Wire(new TestLeader(1, small));
     assertThat(full.put(KEY, "v").status()).isEqualTo(200);

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * The fast path of plain requests gives the same answers as Netty's decoder, byte for byte except
- * for the date, whatever comes and however it is split.
+ * The fast path of plain requests gives the same responses as Netty's decoder, byte for byte except
+ * for the date, for any input, however it is split.
  */
 @SuppressWarnings("StringConcatToTextBlock") // line ends are the point
 final class FastPathTest {
@@ -56,7 +56,7 @@ final class FastPathTest {
           "POST /v1/replication/append HTTP/1.1\r\n",
           "POST /v1/replication/hello HTTP/1.1\r\n");
 
-  private static final List<String> OFTEN =
+  private static final List<String> COMMON_LINES =
       List.of(
           "GET /v1/kv/a HTTP/1.1\r\n",
           "PUT /v1/kv/a HTTP/1.1\r\n",
@@ -93,7 +93,7 @@ final class FastPathTest {
           " folded\r\n",
           "Bad Name: 1\r\n");
 
-  /** A node that is served with or without the fast path, and what it was asked and answered. */
+  /** A node that is served with or without the fast path, and a transcript of its responses. */
   private static final class Side {
     private final Replica replica;
     private final Wire wire;
@@ -111,26 +111,26 @@ final class FastPathTest {
       if (wire.isOpen()) {
         wire.send(bytes);
       }
-      look();
+      recordOutput();
     }
 
-    void look() {
+    void recordOutput() {
       String all = new String(wire.received(), StandardCharsets.ISO_8859_1);
       seen.add(all.replaceAll("date: [^\r]*\r\n", "") + wire.isOpen());
     }
 
-    Map<String, String> held() {
-      Map<String, String> held = new TreeMap<>();
+    Map<String, String> contents() {
+      Map<String, String> contents = new TreeMap<>();
       for (Map.Entry<Key, Entry> entry : replica.store().entries()) {
         byte[] value = entry.getValue().value();
         String text = value == null ? "-" : new String(value, StandardCharsets.ISO_8859_1);
-        held.put(entry.getKey().toString(), entry.getValue().revision() + " " + text);
+        contents.put(entry.getKey().toString(), entry.getValue().revision() + " " + text);
       }
-      return held;
+      return contents;
     }
   }
 
-  /** Both sides get the same splits: Netty's decoder limits a head by the part that has come. */
+  /** Both sides get the same splits: Netty's decoder limits a head by the part that has arrived. */
   private static void assertSame(boolean ofLeader, String bytes, HttpOptions options) {
     for (int at = 0; at < bytes.length(); at++) {
       Side slowPath = new Side(ofLeader, false, options);
@@ -140,12 +140,12 @@ final class FastPathTest {
         side.send(bytes.substring(at));
       }
       assertThat(fastPath.seen).as(bytes + " cut at " + at).isEqualTo(slowPath.seen);
-      assertThat(fastPath.held()).as(bytes + " cut at " + at).isEqualTo(slowPath.held());
+      assertThat(fastPath.contents()).as(bytes + " cut at " + at).isEqualTo(slowPath.contents());
     }
   }
 
   @Test
-  void everyRequestLineGetsTheSameAnswerWhereverItIsSplit() {
+  void everyRequestLineGetsTheSameResponseWhereverItIsSplit() {
     for (String line : LINES) {
       String body = line.startsWith("P") ? "Content-Length: 3\r\n\r\nv\u00ff\n" : "\r\n";
       assertSame(true, line + "Host: a\r\n" + body + get("a"), HttpOptions.DEFAULT);
@@ -154,7 +154,7 @@ final class FastPathTest {
   }
 
   @Test
-  void everyHeaderFieldGetsTheSameAnswerWhereverItIsSplit() {
+  void everyHeaderFieldGetsTheSameResponseWhereverItIsSplit() {
     for (String field : FIELDS) {
       assertSame(true, "GET /v1/kv/a HTTP/1.1\r\nHost: a\r\n" + field + "\r\n", NARROW);
       assertSame(
@@ -169,7 +169,7 @@ final class FastPathTest {
   }
 
   @Test
-  void randomRequestsGetTheSameAnswerHoweverTheyAreSplit() {
+  void randomRequestsGetTheSameResponseHoweverTheyAreSplit() {
     long seed = System.nanoTime();
     for (int round = 0; round < 3000; round++) {
       runSeed(seed + round);
@@ -197,26 +197,26 @@ final class FastPathTest {
       for (long version : deliveries) {
         for (int follower = 0; follower < 2; follower++) {
           ((TestLeader) side.replica).deliver(follower, version);
-          side.look();
+          side.recordOutput();
         }
       }
     }
     assertThat(fastPath.seen).as("seed %d: %s", seed, parts).isEqualTo(slowPath.seen);
-    assertThat(fastPath.held()).as("seed %d", seed).isEqualTo(slowPath.held());
+    assertThat(fastPath.contents()).as("seed %d", seed).isEqualTo(slowPath.contents());
   }
 
   /** Mostly valid requests, so that invalid ones come between them. */
   private static String mixture(Random random) {
     StringBuilder bytes = new StringBuilder();
     for (int left = 1 + random.nextInt(12); left > 0; left--) {
-      boolean often = random.nextInt(3) > 0;
-      String line = often ? pick(OFTEN, random) : pick(LINES, random);
-      boolean bodied = line.startsWith("P") && random.nextInt(8) > 0;
+      boolean common = random.nextInt(3) > 0;
+      String line = common ? pick(COMMON_LINES, random) : pick(LINES, random);
+      boolean hasBody = line.startsWith("P") && random.nextInt(8) > 0;
       bytes.append(line).append("Host: a\r\n");
       while (random.nextInt(4) == 0) {
         bytes.append(pick(FIELDS, random));
       }
-      bytes.append(bodied ? "Content-Length: 3\r\n\r\nabc" : "\r\n");
+      bytes.append(hasBody ? "Content-Length: 3\r\n\r\nabc" : "\r\n");
       if (random.nextInt(20) == 0) {
         bytes.append(random.nextBoolean() ? "\r\n" : "\n");
       }
@@ -238,9 +238,9 @@ final class FastPathTest {
 
   private static List<String> cut(String bytes, Random random) {
     List<String> parts = new ArrayList<>();
-    int most = random.nextBoolean() ? bytes.length() : 1 + random.nextInt(80);
+    int maxLength = random.nextBoolean() ? bytes.length() : 1 + random.nextInt(80);
     for (int at = 0; at < bytes.length(); ) {
-      int end = Math.min(bytes.length(), at + 1 + random.nextInt(most));
+      int end = Math.min(bytes.length(), at + 1 + random.nextInt(maxLength));
       parts.add(bytes.substring(at, end));
       at = end;
     }

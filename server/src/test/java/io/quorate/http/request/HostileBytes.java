@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Input that is no valid request, or that two parsers could read differently. */
+/** Input that is not a valid request, or that two parsers could read differently. */
 @SuppressWarnings("StringConcatToTextBlock") // line ends are the point
 final class HostileBytes {
 
@@ -261,7 +261,7 @@ final class HostileBytes {
     return all;
   }
 
-  /** Complete input that is no valid request on any node. */
+  /** Complete input that is not a valid request on any node. */
   static List<String> whole() {
     return List.of(
         "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\u0000\u0000\u0012\u0004\u0000\u0000\u0000\u0000\u0000",

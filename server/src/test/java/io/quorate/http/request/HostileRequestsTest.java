@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * {@link HostileBytes} are refused with 400 wherever they are split. Nothing of them, or of what
- * follows them, is carried out, and the connection is closed.
+ * {@link HostileBytes} are refused with 400 wherever they are split. Neither they nor anything after them is executed, and the connection is closed.
  */
 final class HostileRequestsTest {
 
@@ -79,7 +78,7 @@ final class HostileRequestsTest {
 
   @ParameterizedTest
   @EnumSource(Node.class)
-  void validRequestIsNotTakenForAHostileOne(Node node) {
+  void validRequestIsNotMistakenForAHostileOne(Node node) {
     assertThatThrownBy(() -> assertRefused(node, node.request("v")))
         .isInstanceOf(AssertionError.class);
   }
@@ -103,7 +102,7 @@ final class HostileRequestsTest {
     }
   }
 
-  /** Sends it alone and after a valid request, followed by one that must not be carried out. */
+  /** Sends the input alone and after a valid request, followed by a request that must not be executed. */
   private static void assertRefused(Node node, String hostile) {
     Side side = node.start();
     for (String before : List.of("", node.request("v"))) {

@@ -39,7 +39,7 @@ final class PlainRequestsTest {
     return Unpooled.copiedBuffer(bytes, StandardCharsets.ISO_8859_1);
   }
 
-  private static PlainRequest taken(PlainRequests by, ByteBuf in) {
+  private static PlainRequest parse(PlainRequests by, ByteBuf in) {
     return Objects.requireNonNull(by.read(in, CALLER));
   }
 
@@ -54,13 +54,13 @@ final class PlainRequestsTest {
             + "User-Agent: a (b; \"c\")\r\nAccept:   */*\r\ncontent-type: a/b\r\nAccept-Encoding:\r\n"
             + "connection: Keep-Alive\r\nContent-Length: 5\r\n\r\nvalue";
     ByteBuf in = buffer(put + "GET /v1/kv/k HTTP/1.1\r\nHost: a\r\n\r\n" + "rest");
-    PlainRequest first = taken(ofLeader, in);
+    PlainRequest first = parse(ofLeader, in);
     assertThat(first.form().method()).isEqualTo(HttpMethod.PUT);
     assertThat(first.key()).hasToString("a/b~1:2@c");
     assertThat(first.body()).asString().isEqualTo("value");
     assertThat(target(first)).isEqualTo(Target.of("/v1/kv/a/b~1:2@c?w=all&timeout=2s"));
     assertThat(first.query()).isEqualTo(target(first).query());
-    PlainRequest second = taken(ofLeader, in);
+    PlainRequest second = parse(ofLeader, in);
     assertThat(target(second)).isEqualTo(Target.of("/v1/kv/k"));
     assertThat(in.toString(StandardCharsets.ISO_8859_1)).isEqualTo("rest");
   }
@@ -72,7 +72,7 @@ final class PlainRequestsTest {
         buffer(
             "POST /v1/replication/append HTTP/1.1\r\nhost: f:80\r\n"
                 + "content-type: application/octet-stream\r\ncontent-length: 3\r\n\r\nabc");
-    PlainRequest append = taken(ofFollower, in);
+    PlainRequest append = parse(ofFollower, in);
     assertThat(target(append)).isEqualTo(Target.of("/v1/replication/append"));
     assertThat(append.key()).isNull();
     assertThat(in.isReadable()).isFalse();

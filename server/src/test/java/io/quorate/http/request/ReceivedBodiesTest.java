@@ -33,8 +33,8 @@ final class ReceivedBodiesTest {
 
   /** All but the last byte. */
   private static String unfinished(String key) {
-    String whole = Wire.request("PUT", "/v1/kv/" + key, "v".repeat(BODY));
-    return whole.substring(0, whole.length() - 1);
+    String request = Wire.request("PUT", "/v1/kv/" + key, "v".repeat(BODY));
+    return request.substring(0, request.length() - 1);
   }
 
   private long reserved() {
@@ -43,7 +43,7 @@ final class ReceivedBodiesTest {
   }
 
   @AfterEach
-  void releaseAnswers() {
+  void releaseResponses() {
     wire.channel.releaseOutbound();
   }
 

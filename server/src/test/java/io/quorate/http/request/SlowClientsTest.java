@@ -11,7 +11,7 @@ import io.quorate.http.wire.IdleCloseHandlerTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How long a client may take to send a request: from its first byte, however slowly it comes. */
+/** How long a client may take to send a request: from its first byte, however slowly the rest arrives. */
 @SuppressWarnings("StringConcatToTextBlock") // line ends are the point
 final class SlowClientsTest {
 
@@ -81,7 +81,7 @@ final class SlowClientsTest {
       Wire slow = new Wire(leader);
       slow.send(head);
       String body = head.endsWith("\r\n\r\n") && head.contains("chunked") ? "0" : "v";
-      // The part that comes together with the head takes no second of its own.
+      // The part that arrives together with the head takes no second of its own.
       assertThat(trickle(slow, body.repeat(99))).isBetween(59, 60);
       assertTimedOut(slow);
     }
@@ -119,7 +119,7 @@ final class SlowClientsTest {
   }
 
   @Test
-  void timeoutRefusalWaitsForEarlierAnswers() {
+  void timeoutRefusalWaitsForEarlierResponses() {
     leader.holding();
     wire.send(Wire.request("PUT", "/v1/kv/a", "v") + HEAD);
     IdleCloseHandlerTest.passSeconds(wire, 11);

@@ -66,13 +66,13 @@ final class QueryTest {
     "tt%6C=1s&tim%65=1s, tim%65",
     "'a,b=1', a%2Cb"
   })
-  void answerToAWriteNamesIgnoredParameters(String query, String ignored) {
-    for (ReceivedResponse answer :
+  void responseToAWriteNamesIgnoredParameters(String query, String ignored) {
+    for (ReceivedResponse response :
         List.of(
             wire.put("/v1/kv/k?" + query, "v"),
             wire.put("/v1/kv/k?" + query, "v", "If-None-Match: *"),
             new Wire(new TestFollower()).put("/v1/kv/k?" + query, "v"))) {
-      assertThat(answer.header("Ignored-Parameters")).isEqualTo(ignored);
+      assertThat(response.header("Ignored-Parameters")).isEqualTo(ignored);
     }
   }
 
@@ -90,7 +90,7 @@ final class QueryTest {
   }
 
   @Test
-  void answerToAReadOmitsIgnoredParameters() {
+  void responseToAReadOmitsIgnoredParameters() {
     wire.put("/v1/kv/k", "v");
     assertThat(wire.ask("GET", "/v1/kv/k?x=1").header("Ignored-Parameters")).isEmpty();
   }

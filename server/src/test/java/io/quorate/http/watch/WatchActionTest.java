@@ -63,7 +63,7 @@ final class WatchActionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1", "01.1", "1.01", "0.00"})
-  void malformedTokenIsRefused(String text) {
+  void malformedRevisionIsRefused(String text) {
     ReceivedResponse from = wire.ask("GET", "/v1/watch?from=" + text);
     assertThat(from.status()).isEqualTo(400);
     assertThat(from.text()).contains("from=" + text + ": from takes a token");
@@ -107,7 +107,7 @@ final class WatchActionTest {
   }
 
   @Test
-  void disconnectedClientFreesItsPlace() {
+  void disconnectedClientFreesItsSlot() {
     wire.send(Wire.request("GET", WATCH, ""));
     Wire second = wire.another();
     second.send(Wire.request("GET", WATCH, ""));
@@ -119,7 +119,7 @@ final class WatchActionTest {
   }
 
   @Test
-  void halfClosedClientKeepsWatchingUntilItsPlaceIsNeeded() {
+  void halfClosedClientKeepsWatchingUntilItsSlotIsNeeded() {
     wire.send(Wire.request("GET", WATCH, ""));
     wire.channel.pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
     leader.node.watch.tell(expired());
@@ -135,7 +135,7 @@ final class WatchActionTest {
   }
 
   @Test
-  void watchFromALostTokenIsToldTheOldestAvailableOne() {
+  void watchFromAnEvictedRevisionGetsTheOldestAvailableOne() {
     ReceivedResponse gone = new Wire(new TestFollower(), options).ask("GET", WATCH);
     assertThat(gone.status()).isEqualTo(410);
     assertThat(gone.text()).contains("\"oldest\":\"2.7\"", "from=2.7");

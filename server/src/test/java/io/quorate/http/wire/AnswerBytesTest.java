@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The bytes of answers, and in how many buffers they are written. */
+/** The bytes of responses, and in how many buffers they are written. */
 @SuppressWarnings("StringConcatToTextBlock") // line ends are the point
 final class AnswerBytesTest {
 
@@ -32,10 +32,10 @@ final class AnswerBytesTest {
       "date: [A-Z][a-z]{2}, \\d\\d [A-Z][a-z]{2} \\d{4} \\d\\d:\\d\\d:\\d\\d GMT\r\n";
 
   /** How a head ends if the connection stays open, and if it is closed. */
-  private static final String STAYS =
+  private static final String KEEP_ALIVE_HEADERS =
       "date\r\ncache-control: no-store\r\nconnection: keep-alive\r\nkeep-alive: timeout=54\r\n\r\n";
 
-  private static final String CLOSES =
+  private static final String CLOSE_HEADERS =
       "date\r\ncache-control: no-store\r\nconnection: close\r\n\r\n";
 
   private final TestLeader leader = new TestLeader(1);
@@ -47,33 +47,33 @@ final class AnswerBytesTest {
   }
 
   @Test
-  void answersToPutAndGetHaveExactlyTheseBytes() {
+  void responsesToPutAndGetHaveExactlyTheseBytes() {
     wire.send(Wire.request("PUT", "/v1/kv/k", "value"));
     assertThat(received())
         .isEqualTo(
             "HTTP/1.1 200 OK\r\ncontent-type: application/json\r\netag: \"1.1\"\r\n"
                 + "content-length: 55\r\n"
-                + STAYS
+                + KEEP_ALIVE_HEADERS
                 + "{\"key\":\"k\",\"version\":1,\"epoch\":1,\"acks\":1,\"required\":1}");
     String get =
         "HTTP/1.1 200 OK\r\ncontent-type: application/octet-stream\r\netag: \"1.1\"\r\n"
             + "vary: accept\r\nx-content-type-options: nosniff\r\ncontent-length: 5\r\n";
     wire.send(Wire.request("GET", "/v1/kv/k", ""));
-    assertThat(received()).isEqualTo(get + STAYS + "value");
+    assertThat(received()).isEqualTo(get + KEEP_ALIVE_HEADERS + "value");
     wire.send(Wire.request("HEAD", "/v1/kv/k", ""));
-    assertThat(received()).isEqualTo(get + STAYS);
+    assertThat(received()).isEqualTo(get + KEEP_ALIVE_HEADERS);
     wire.send("GET /v1/kv/k HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
-    assertThat(received()).isEqualTo(get + STAYS + "value");
+    assertThat(received()).isEqualTo(get + KEEP_ALIVE_HEADERS + "value");
     wire.send(Wire.request("GET", "/v1/kv/k", "", "Connection: close"));
-    assertThat(received()).isEqualTo(get + CLOSES + "value");
+    assertThat(received()).isEqualTo(get + CLOSE_HEADERS + "value");
   }
 
   @Test
-  void answerToANodeOmitsCacheAndConnectionFields() {
+  void responseToANodeOmitsCacheAndConnectionFields() {
     Wire link = new Wire(new TestFollower());
     link.send(Wire.request("POST", "/v1/replication/append", "x"));
-    String answer = new String(link.received(), StandardCharsets.ISO_8859_1);
-    assertThat(answer).startsWith("HTTP/1.1 200 OK").doesNotContain("connection", "cache-control");
+    String response = new String(link.received(), StandardCharsets.ISO_8859_1);
+    assertThat(response).startsWith("HTTP/1.1 200 OK").doesNotContain("connection", "cache-control");
   }
 
   @Test
@@ -84,25 +84,25 @@ final class AnswerBytesTest {
   }
 
   private String keepAliveFieldFor(int millis) {
-    HttpOptions.Timeouts preset = HttpOptions.DEFAULT.timeouts();
+    HttpOptions.Timeouts defaults = HttpOptions.DEFAULT.timeouts();
     HttpOptions options =
         HttpOptions.DEFAULT.with(
             new HttpOptions.Timeouts(
                 TimeUnit.MILLISECONDS.toNanos(millis),
-                preset.headNanos(),
-                preset.bodyNanos(),
-                preset.answerNanos()));
+                defaults.headNanos(),
+                defaults.bodyNanos(),
+                defaults.answerNanos()));
     return new Wire(leader, options).ask("GET", "/livez").header("Keep-Alive");
   }
 
   @Test
-  void answerToHeadAllocatesNoRoomForTheBody() {
+  void responseToHeadAllocatesNoBufferForTheBody() {
     wire.send(Wire.request("PUT", "/v1/kv/k", "v".repeat(100_000)));
     wire.received();
     wire.send(Wire.request("HEAD", "/v1/kv/k", ""));
-    ByteBuf answer = Objects.requireNonNull(wire.channel.readOutbound());
-    assertThat(answer.capacity()).isLessThan(4_096);
-    answer.release();
+    ByteBuf response = Objects.requireNonNull(wire.channel.readOutbound());
+    assertThat(response.capacity()).isLessThan(4_096);
+    response.release();
   }
 
   @Test
@@ -112,7 +112,7 @@ final class AnswerBytesTest {
         .isEqualTo(
             "HTTP/1.1 404 Not Found\r\ncontent-type: application/problem+json\r\n"
                 + "vary: accept\r\ncontent-length: 92\r\n"
-                + STAYS
+                + KEEP_ALIVE_HEADERS
                 + "{\"type\":\"about:blank\",\"title\":\"Not Found\",\"status\":404,"
                 + "\"detail\":\"this node has no such key\"}");
     wire.send(
@@ -128,7 +128,7 @@ final class AnswerBytesTest {
                 .getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Python's splitlines takes them for line ends, and so do clients that read events with it. */
+  /** Python's splitlines treats these characters as line ends, and so do clients that read events with it. */
   @Test
   void jsonStaysOnOneLineForEveryClient() {
     String text = "a\u0085b\u2028c\u2029d\u00c5\u2030";
@@ -146,7 +146,7 @@ final class AnswerBytesTest {
   }
 
   @Test
-  void answersOfABurstLeaveInOneBuffer() {
+  void responsesToABurstAreWrittenInOneBuffer() {
     wire.send(
         Wire.request("PUT", "/v1/kv/k", "value")
             + Wire.request("GET", "/v1/kv/k", "").repeat(20)
@@ -156,7 +156,7 @@ final class AnswerBytesTest {
   }
 
   @Test
-  void answersCompletedInOneTurnLeaveInOneBuffer() {
+  void responsesCompletedInOneLoopIterationAreWrittenInOneBuffer() {
     leader.holding();
     wire.send(Wire.request("PUT", "/v1/kv/k", "v").repeat(5));
     for (int version = 1; version <= 5; version++) {
@@ -176,7 +176,7 @@ final class AnswerBytesTest {
   }
 
   @Test
-  void completedAnswerIsSentBeforeABrokenConnectionCloses() {
+  void completedResponseIsSentBeforeABrokenConnectionCloses() {
     wire.send(Wire.request("PUT", "/v1/kv/k", "v"));
     assertThat(wire.response().status()).isEqualTo(200);
     wire.channel.pipeline().context(RequestDecoder.class).fireChannelRead(plainGet());

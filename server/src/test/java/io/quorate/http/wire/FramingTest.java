@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What counts as a request, and what is refused without being carried out. */
+/** Request framing: what is accepted, and what is refused without being executed. */
 @SuppressWarnings("StringConcatToTextBlock") // line ends are the point
 final class FramingTest {
 
@@ -139,7 +139,7 @@ final class FramingTest {
   }
 
   @Test
-  void halfClosedClientStillGetsItsAnswers() {
+  void halfClosedClientStillGetsItsResponses() {
     leader.holding();
     wire.send(Wire.request("PUT", "/v1/kv/a", "v") + Wire.request("PUT", "/v1/kv/b", "v"));
     wire.channel.pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
@@ -204,16 +204,16 @@ final class FramingTest {
   void ignoredBodyHasASizeLimitToo() {
     HttpOptions small = TestOptions.withMaxValueBytes(3);
     for (String method : List.of("GET", "DELETE")) {
-      Wire taken = new Wire(leader, small);
-      taken.askWith("PUT", "/v1/kv/k", "v");
-      assertThat(taken.askWith(method, "/v1/kv/k", "abc").status()).isEqualTo(200);
-      assertThat(taken.askWith(method, "/v1/kv/k", "abcd").status()).isEqualTo(413);
-      assertThat(taken.isOpen()).isFalse();
+      Wire connection = new Wire(leader, small);
+      connection.askWith("PUT", "/v1/kv/k", "v");
+      assertThat(connection.askWith(method, "/v1/kv/k", "abc").status()).isEqualTo(200);
+      assertThat(connection.askWith(method, "/v1/kv/k", "abcd").status()).isEqualTo(413);
+      assertThat(connection.isOpen()).isFalse();
     }
   }
 
   @Test
-  void internalErrorIsAnsweredWithoutItsTraceAndCloses() {
+  void internalErrorIsReportedWithoutItsTraceAndCloses() {
     leader.failure = new IllegalStateException("planted");
     ReceivedResponse failed = wire.put("/v1/kv/k", "v");
     assertThat(failed.status()).isEqualTo(500);

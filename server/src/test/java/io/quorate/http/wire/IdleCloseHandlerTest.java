@@ -60,7 +60,7 @@ public final class IdleCloseHandlerTest {
   }
 
   @Test
-  void clientWithinTheIdleTimeoutIsAlwaysAnswered() {
+  void clientWithinTheIdleTimeoutIsAlwaysServed() {
     assertThat(wire.ask("GET", "/livez").header("Keep-Alive")).isEqualTo("timeout=54");
     for (int seconds = 50; seconds <= 89; seconds++) {
       passSeconds(wire, seconds);

@@ -18,7 +18,7 @@ final class NodeLoadTest {
   private final Wire wire = new Wire(leader, FEW);
 
   @Test
-  void requestsBeyondTheNodesLimitAreRefusedUntilOneIsAnswered() {
+  void requestsBeyondTheNodesLimitAreRefusedUntilOneCompletes() {
     leader.holding();
     Wire first = wire.another();
     for (int i = 0; i < 3; i++) {
@@ -35,7 +35,7 @@ final class NodeLoadTest {
   }
 
   @Test
-  void overloadedNodeStillAnswersAboutItself() {
+  void overloadedNodeStillServesStatusAndReplication() {
     leader.holding();
     for (int i = 0; i < 3; i++) {
       wire.another().send(Wire.request("PUT", "/v1/kv/k" + i, "v"));
@@ -70,7 +70,7 @@ final class NodeLoadTest {
   }
 
   @Test
-  void waitingAnswersBeyondTheNodesLimitBlockNewRequests() {
+  void waitingResponsesBeyondTheNodesLimitBlockNewRequests() {
     wire.put("/v1/kv/k", "v".repeat(1000));
     leader.holding();
     Wire first = wire.another();

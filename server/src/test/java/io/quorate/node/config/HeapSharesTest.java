@@ -31,7 +31,7 @@ final class HeapSharesTest {
     assertThat(small.valueBytes(LARGEST)).isEqualTo(64 * MIB / 10);
     assertThat(small.warning(LARGEST, limits(MIB)).orElse(""))
         .contains("MAX_VALUE_BYTES is 16777216", "values of 6710886");
-    assertThat(new HeapShares(4L * MIB).valueBytes(MIB)).as("as ever").isEqualTo(MIB);
+    assertThat(new HeapShares(4L * MIB).valueBytes(MIB)).as("the default always fits").isEqualTo(MIB);
   }
 
   @Test

@@ -4,41 +4,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** How long a spare waits. */
+/** How long a spare waits before it replaces a node. */
 final class FailureDetectorTest {
 
-  private final FailureDetector patience = new FailureDetector(10);
+  private final FailureDetector detector = new FailureDetector(10);
 
   @Test
-  void eachAttemptIsWaitedFor() {
-    assertThat(looksBeforeItEnds()).isEqualTo(10);
-    assertThat(looksBeforeItEnds()).isEqualTo(10);
+  void countRestartsAfterEachAttempt() {
+    assertThat(pollsUntilFailure()).isEqualTo(10);
+    assertThat(pollsUntilFailure()).isEqualTo(10);
   }
 
   @Test
-  void otherLeadershipsAndOtherNodesDoNotCount() {
-    assertThat(patience.endsWith(1, "a")).isFalse();
-    assertThat(looksBeforeItEnds()).isEqualTo(10);
-    assertThat(patience.endsWith(2, "b")).isFalse();
-    assertThat(looksBeforeItEnds()).isEqualTo(10);
+  void countRestartsForAnotherEpochOrNode() {
+    assertThat(detector.endsWith(1, "a")).isFalse();
+    assertThat(pollsUntilFailure()).isEqualTo(10);
+    assertThat(detector.endsWith(2, "b")).isFalse();
+    assertThat(pollsUntilFailure()).isEqualTo(10);
   }
 
   @Test
-  void refusalsDoubleTheWaitUntilNoNodeIsMissed() {
-    for (int looks : new int[] {20, 40, 80, 160, 320, 320}) {
-      patience.refused();
-      assertThat(looksBeforeItEnds()).isEqualTo(looks);
+  void refusalsDoubleTheWaitUntilReset() {
+    for (int polls : new int[] {20, 40, 80, 160, 320, 320}) {
+      detector.refused();
+      assertThat(pollsUntilFailure()).isEqualTo(polls);
     }
-    assertThat(patience.endsWith(2, "a")).isFalse();
-    patience.reset();
-    assertThat(looksBeforeItEnds()).isEqualTo(10);
+    assertThat(detector.endsWith(2, "a")).isFalse();
+    detector.reset();
+    assertThat(pollsUntilFailure()).isEqualTo(10);
   }
 
-  private int looksBeforeItEnds() {
-    int looks = 0;
-    while (looks < 1_000 && !patience.endsWith(2, "a")) {
-      looks++;
+  private int pollsUntilFailure() {
+    int polls = 0;
+    while (polls < 1_000 && !detector.endsWith(2, "a")) {
+      polls++;
     }
-    return looks;
+    return polls;
   }
 }

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whose place a spare asks for. */
+/** Which node a spare requests to remove or replace. */
 final class StatusViewTest {
 
   @ParameterizedTest
@@ -21,32 +21,32 @@ final class StatusViewTest {
     "SPARE streaming; b probing learner, http://b",
     "a probing; SPARE probing learner, nobody",
   })
-  void anyNodeWantsALostLearnerGoneAndOnlyOneOutsideALostFollower(String followers, String lost) {
+  void anyNodeRemovesALostLearnerButOnlyANonMemberReplacesAFollower(String followers, String lost) {
     StringJoiner status =
         new StringJoiner(
             ",", "{'epoch':7,'access':{'followers':1},'leader_url':'http://l','followers':[", "]}");
     for (String follower : followers.split("; ", -1)) {
-      String[] words = follower.split(" ", -1);
+      String[] fields = follower.split(" ", -1);
       status.add(
           "{'url':'http://"
-              + words[0]
+              + fields[0]
               + "','more':{'url':2},'state':'"
-              + words[1]
+              + fields[1]
               + "','learner':"
-              + (words.length > 2)
+              + (fields.length > 2)
               + "}");
     }
-    StatusView sight = StatusView.read(status.toString().replace('\'', '"'));
-    assertThat(sight.epoch()).isEqualTo(7);
-    assertThat(sight.leader()).hasToString("http://l");
-    assertThat(sight.lostFor("http://spare").map(StatusView.Follower::url).orElse("nobody"))
+    StatusView view = StatusView.read(status.toString().replace('\'', '"'));
+    assertThat(view.epoch()).isEqualTo(7);
+    assertThat(view.leader()).hasToString("http://l");
+    assertThat(view.lostFor("http://spare").map(StatusView.Follower::url).orElse("nobody"))
         .isEqualTo(lost);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"", "<html>", "[1]", "{\"leader_url\":null}", "{\"leader_url\":\"http://l\","})
-  void otherAnswersNameNobody(String answer) {
-    assertThat(StatusView.read(answer)).isEqualTo(new StatusView(0, null, null));
+  void otherResponsesYieldAnEmptyView(String response) {
+    assertThat(StatusView.read(response)).isEqualTo(new StatusView(0, null, null));
   }
 }
