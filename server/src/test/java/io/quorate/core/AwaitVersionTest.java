@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A node whose readers wait for versions: while it follows, and when it stops. */
+/** Readers that wait for a version at a follower, including one that stops. */
 final class AwaitVersionTest {
 
   private static final Leadership FIRST = new Leadership(1, 11);
@@ -57,7 +57,7 @@ final class AwaitVersionTest {
   }
 
   @Test
-  void waiterIsToldWhenItsDeadlinePasses() {
+  void waiterTimesOutAtItsDeadline() {
     await(9, 10);
     node.tick(9);
     assertThat(results).isEmpty();
@@ -74,7 +74,7 @@ final class AwaitVersionTest {
   }
 
   @Test
-  void cancelledWaiterFreesItsPlace() {
+  void cancelledWaiterFreesItsSlot() {
     await(9, 10).run();
     await(1, 10);
     append(1);

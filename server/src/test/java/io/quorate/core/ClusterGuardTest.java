@@ -50,7 +50,7 @@ final class ClusterGuardTest {
   }
 
   @Test
-  void newClusterDoesNotTakeTheIdOfANodeThatHasGone() {
+  void newClusterDoesNotAdoptTheIdOfADisconnectedNode() {
     Node node = startFirstNode();
     var foreign = new ClusterHeader(new ClusterIdentity(7, 0, null, 0), 3, false, "");
     var reply =

@@ -20,17 +20,17 @@ final class ConfiguredSettingsTest {
 
   private static final LeaderLimits LIMITS = new TestLimits().make();
   private static final Leadership FOLLOWED = new Leadership(7, 11);
-  private static final Membership KEPT =
+  private static final Membership STORED =
       new Membership(List.of("http://b", "http://a", "http://c"), 1, 1, 0, 0);
   private static final Membership CONFIGURED =
       new Membership(List.of("http://a", "http://b", "http://c"), 0, 2, 3, 4);
 
   private static @Nullable Membership atStart(boolean automatic) {
     NodeState state = new NodeState(LIMITS.backlogBytes());
-    Replay kept = state.replay(LIMITS);
-    kept.voted(FOLLOWED);
-    kept.entered(new EpochState(FOLLOWED, 0, false, false, List.of()));
-    kept.membership(KEPT);
+    Replay replay = state.replay(LIMITS);
+    replay.voted(FOLLOWED);
+    replay.entered(new EpochState(FOLLOWED, 0, false, false, List.of()));
+    replay.membership(STORED);
     NodeSettings settings =
         new NodeSettings(
             new ProcessIdentity(1, 2),
@@ -49,12 +49,12 @@ final class ConfiguredSettingsTest {
   }
 
   @Test
-  void holdIfTheOthersElectIt() {
-    assertThat(atStart(true)).isEqualTo(new Membership(KEPT.urls(), KEPT.self(), 2, 3, 4));
+  void configuredSettingsApplyWithAutomaticElections() {
+    assertThat(atStart(true)).isEqualTo(new Membership(STORED.urls(), STORED.self(), 2, 3, 4));
   }
 
   @Test
-  void yieldToThePreviousLeadersIfAnOperatorPromotesIt() {
-    assertThat(atStart(false)).isEqualTo(KEPT);
+  void storedSettingsApplyWithManualPromotion() {
+    assertThat(atStart(false)).isEqualTo(STORED);
   }
 }

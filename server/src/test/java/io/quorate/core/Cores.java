@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes without disks, for the tests of other packages as well. Such a node answers without waiting
- * for anything, so these methods return its answers.
+ * Creates in-memory nodes for the tests of any package. Such a node replies synchronously, so these
+ * methods return its replies.
  */
 public final class Cores {
 
@@ -44,8 +44,8 @@ public final class Cores {
   }
 
   /**
-   * A node that follows whoever sends it a heartbeat, started at 0 ns. It stages no snapshot: each
-   * goes in place. One client may wait for a version.
+   * A node that follows the sender of any heartbeat, started at 0 ns. The node installs snapshots
+   * in place, without staging. One client may wait for a version.
    */
   public static Node follower(ProcessIdentity process) {
     LeaderLimits limits =
@@ -67,7 +67,7 @@ public final class Cores {
   }
 
   /**
-   * A node that leads as soon as {@code startQuorum} of its followers have answered, started at 0
+   * A node that leads as soon as {@code startQuorum} of its followers have responded, started at 0
    * ns.
    *
    * @param names one for each follower
@@ -112,7 +112,7 @@ public final class Cores {
         () -> LEADERSHIP_ID);
   }
 
-  /** The leader that the node is. */
+  /** The node's leader role; throws if the node does not lead. */
   public static Leader leading(Node node) {
     Leader leader = node.leader();
     if (leader == null) {
@@ -126,30 +126,30 @@ public final class Cores {
     return new Heartbeat(leadership, process, 0, false, false, 0, 0, 0, 0, MIN_WRITE_QUORUM, 0);
   }
 
-  /** What the node answers to a heartbeat. */
+  /** Sends a heartbeat to the node and returns the reply. */
   public static Reply answer(Node node, Heartbeat heartbeat, long nowNanos) {
-    return heard(
-        answer ->
+    return singleReply(
+        respond ->
             node.onHeartbeat(
-                heartbeat, new LeaderAddress("http://leader", null), null, answer, nowNanos));
+                heartbeat, new LeaderAddress("http://leader", null), null, respond, nowNanos));
   }
 
-  /** What the node answers to an append. */
+  /** Sends an append to the node and returns the reply. */
   public static Reply answer(Node node, Append append, long nowNanos) {
-    return heard(answer -> node.onAppend(append, answer, nowNanos));
+    return singleReply(respond -> node.onAppend(append, respond, nowNanos));
   }
 
-  /** What the node answers to a chunk of a snapshot. */
+  /** Sends a snapshot chunk to the node and returns the reply. */
   public static Reply answer(Node node, SnapshotChunk chunk, long nowNanos) {
-    return heard(answer -> node.onSnapshot(chunk, answer, nowNanos));
+    return singleReply(respond -> node.onSnapshot(chunk, respond, nowNanos));
   }
 
-  private static Reply heard(Consumer<Consumer<Reply>> asked) {
-    List<Reply> answers = new ArrayList<>();
-    asked.accept(answers::add);
-    if (answers.size() != 1) {
-      throw new AssertionError("answered " + answers.size() + " times");
+  private static Reply singleReply(Consumer<Consumer<Reply>> request) {
+    List<Reply> replies = new ArrayList<>();
+    request.accept(replies::add);
+    if (replies.size() != 1) {
+      throw new AssertionError("replied " + replies.size() + " times");
     }
-    return answers.get(0);
+    return replies.get(0);
   }
 }

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A follower whose store is full accepts what makes room, or replaces what it holds. */
+/** A follower with a full store accepts writes that free or replace what it holds. */
 final class FullFollowerTest {
 
   private static final ProcessIdentity PROCESS = new ProcessIdentity(7, 7);
@@ -28,7 +28,7 @@ final class FullFollowerTest {
   private static final int KEYS = 40;
   private static final int CHUNK_BYTES = 300;
 
-  /** Stages almost nothing, so that a full snapshot soon goes in place. */
+  /** Stages almost nothing, so that a full snapshot is soon installed in place. */
   private final NodeState state = new NodeState(1_000, STORE_BYTES);
 
   private final Follower follower = new Follower(PROCESS, state, 1, 0, 0, 0);
@@ -43,7 +43,7 @@ final class FullFollowerTest {
   }
 
   /** Versions 1 to 40, each of a key of its own. */
-  private void holdOld() {
+  private void fillWithOldKeys() {
     follower.onHeartbeat(Cores.heartbeat(FIRST, PROCESS), 0);
     for (int version = 1; version <= KEYS; version++) {
       assertThat(append(put("old" + version, 1, version))).isEqualTo(Reply.Verdict.ACCEPTED);
@@ -59,17 +59,17 @@ final class FullFollowerTest {
         leadership, 1, 200, 0, 100, new EpochState(leadership, 0, false, false, List.of()));
   }
 
-  private Reply.Verdict show(Leadership leadership, int number) {
-    Mutation shown = put("new" + number, leadership.epoch(), 101 + number);
+  private Reply.Verdict sendChunk(Leadership leadership, int number) {
+    Mutation entry = put("new" + number, leadership.epoch(), 101 + number);
     SnapshotHead head = ofOtherKeys(leadership);
     boolean last = number == KEYS - 1;
-    SnapshotChunk chunk = new SnapshotChunk(head, PROCESS, number, last, List.of(shown));
+    SnapshotChunk chunk = new SnapshotChunk(head, PROCESS, number, last, List.of(entry));
     return follower.onSnapshot(chunk, 1).verdict();
   }
 
   private void acceptsFullSnapshot(Leadership leadership) {
     for (int number = 0; number < KEYS; number++) {
-      assertThat(show(leadership, number)).as("%d", number).isEqualTo(Reply.Verdict.ACCEPTED);
+      assertThat(sendChunk(leadership, number)).as("%d", number).isEqualTo(Reply.Verdict.ACCEPTED);
       assertThat(state.store().sizeBytes()).isLessThan(STORE_BYTES + CHUNK_BYTES);
     }
     assertThat(state.isComplete()).isTrue();
@@ -80,57 +80,57 @@ final class FullFollowerTest {
 
   @Test
   void fullSnapshotReplacesOldKeysWithinTheStoreLimit() {
-    holdOld();
+    fillWithOldKeys();
     acceptsFullSnapshot(FIRST);
   }
 
   @Test
   void laterLeadersSnapshotReplacesOldKeysWithinTheStoreLimit() {
-    holdOld();
+    fillWithOldKeys();
     state.voteFor(LATER);
     acceptsFullSnapshot(LATER);
   }
 
   @Test
   void recoveryOfAFullSnapshotStaysWithinTheStoreLimit() {
-    Replay kept = state.replay();
-    kept.voted(FIRST);
-    kept.entered(new EpochState(FIRST, 0, false, false, List.of()));
+    Replay replay = state.replay();
+    replay.voted(FIRST);
+    replay.entered(new EpochState(FIRST, 0, false, false, List.of()));
     for (int version = 1; version <= KEYS; version++) {
-      kept.stored(put("old" + version, 1, version));
+      replay.stored(put("old" + version, 1, version));
     }
-    kept.installBegun(ofOtherKeys(FIRST));
-    kept.wentInPlace();
+    replay.installBegun(ofOtherKeys(FIRST));
+    replay.wentInPlace();
     for (int number = 0; number < KEYS; number++) {
-      kept.shown(put("new" + number, 1, 101 + number));
-      kept.chunkTaken(number);
+      replay.shown(put("new" + number, 1, 101 + number));
+      replay.chunkTaken(number);
       assertThat(state.store().sizeBytes()).isLessThan(STORE_BYTES + CHUNK_BYTES);
     }
-    kept.installed();
+    replay.installed();
     assertThat(state.store().keys()).isEqualTo(KEYS);
   }
 
   @Test
   void lateAppendDoesNotCompleteASnapshotThatDroppedOldKeys() {
-    holdOld();
+    fillWithOldKeys();
     for (int number = 0; number < KEYS - 1; number++) {
-      assertThat(show(FIRST, number)).isEqualTo(Reply.Verdict.ACCEPTED);
+      assertThat(sendChunk(FIRST, number)).isEqualTo(Reply.Verdict.ACCEPTED);
     }
     assertThat(append(put("late", 1, KEYS + 1))).isEqualTo(Reply.Verdict.OTHER_SNAPSHOT);
     assertThat(state.appliedVersion()).isEqualTo(KEYS);
   }
 
   @Test
-  void appendsDuringAFullSnapshotFindRoom() {
-    holdOld();
+  void appendsDuringAFullSnapshotFitInTheStore() {
+    fillWithOldKeys();
     for (int number = 0; number < 20; number++) {
-      assertThat(show(FIRST, number)).isEqualTo(Reply.Verdict.ACCEPTED);
+      assertThat(sendChunk(FIRST, number)).isEqualTo(Reply.Verdict.ACCEPTED);
       assertThat(append(put("beside" + number, 1, 201 + number))).isEqualTo(Reply.Verdict.ACCEPTED);
     }
   }
 
   @Test
-  void repeatedWritesOfOneKeyNeedRoomOnlyForTheLast() {
+  void repeatedWritesOfOneKeyNeedCapacityOnlyForTheLast() {
     List<Mutation> writes = new ArrayList<>();
     for (int version = 1; version <= 2 * STORE_BYTES / 100; version++) {
       writes.add(put("same", 1, version));

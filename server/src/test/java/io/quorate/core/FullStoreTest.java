@@ -47,7 +47,7 @@ final class FullStoreTest {
         .make();
   }
 
-  /** A leader with two followers, of which only the first has ever answered. */
+  /** A leader with two followers, of which only the first has ever responded. */
   private Leader leader(LeaderLimits limits) {
     Outbox outbox =
         new Nowhere() {
@@ -100,14 +100,14 @@ final class FullStoreTest {
   void fullStoreRefusesDeletesOfAbsentKeysAndCountsThemInTheReason() {
     Leader leader = leader(limits(1_000));
     write(leader, "held", 100);
-    int taken = 0;
-    while (delete(leader, "absent" + taken).refusals.isEmpty()) {
-      taken++;
+    int accepted = 0;
+    while (delete(leader, "absent" + accepted).refusals.isEmpty()) {
+      accepted++;
     }
     Refusal refusal = write(leader, "new", 1).refusals.get(0);
     assertThat(refusal.kind()).isEqualTo(Refusal.Kind.STORE_FULL);
-    assertThat(refusal.reason()).contains(taken + " deletes that not all followers have");
-    assertThat(delete(leader, "held").refusals).as("makes room").isEmpty();
+    assertThat(refusal.reason()).contains(accepted + " deletes that not all followers have");
+    assertThat(delete(leader, "held").refusals).as("frees capacity").isEmpty();
   }
 
   @Test
@@ -124,15 +124,15 @@ final class FullStoreTest {
   @Test
   void recoveryDropsTombstonesBeyondTheLimit() {
     NodeState state = new NodeState(1 << 20);
-    Replay kept = state.replay(limits(TOMBSTONES));
-    kept.entered(new EpochState(new Leadership(1, 1), 0, false, false, List.of()));
+    Replay replay = state.replay(limits(TOMBSTONES));
+    replay.entered(new EpochState(new Leadership(1, 1), 0, false, false, List.of()));
     for (int version = 1; version <= 100; version++) {
-      kept.stored(new Mutation(Key.of("key" + version), null, 1, version));
+      replay.stored(new Mutation(Key.of("key" + version), null, 1, version));
       assertThat(state.store().tombstones()).isLessThanOrEqualTo(TOMBSTONES);
     }
     state.attach(Disk.NONE);
     assertThat(state.appliedVersion()).isEqualTo(100);
-    assertThat(state.collected()).as("a follower behind it gets everything").isGreaterThan(90);
+    assertThat(state.collected()).as("a follower behind this version needs a full snapshot").isGreaterThan(90);
   }
 
   @Test
@@ -145,7 +145,7 @@ final class FullStoreTest {
     assertThat(append(small, leadership, process, 2, 1_000)).isEqualTo(Reply.Verdict.FULL);
     Mutation again = new Mutation(Key.of("key1"), new byte[1_000], 1, 2);
     assertThat(small.onAppend(new Append(leadership, process, 0, 0, List.of(again)), 1).verdict())
-        .as("takes the place of as much")
+        .as("replaces a value of the same size")
         .isEqualTo(Reply.Verdict.ACCEPTED);
   }
 

@@ -10,7 +10,7 @@ import io.quorate.core.data.Pull;
 import io.quorate.core.data.SnapshotChunk;
 import java.util.List;
 
-/** Loses everything that a node sends. */
+/** An outbox that discards every message. */
 public class Nowhere implements Outbox {
   @Override
   public void open(List<String> urls) {}

@@ -25,10 +25,10 @@ class OneNodeUnderTwoNamesTest {
   private static final long SECOND = 1_000_000_000;
   private static final ProcessIdentity LEADER = new ProcessIdentity(1, 1);
 
-  private final List<Sent> asked = new ArrayList<>();
+  private final List<Sent> sent = new ArrayList<>();
   private final Follower node =
       new Follower(new ProcessIdentity(7, 7), new NodeState(1 << 20), 1, 0, 0, 0);
-  private final List<String> ends = new ArrayList<>();
+  private final List<String> outcomes = new ArrayList<>();
   private final Leader leader =
       Leader.inMemory(
           new NodeState(1 << 20),
@@ -39,7 +39,7 @@ class OneNodeUnderTwoNamesTest {
           1,
           new TestLimits().linkTimeoutNanos(SECOND).heartbeatNanos(1, 1).make(),
           Cores.clock(),
-          new Asking(),
+          new RecordingOutbox(),
           new RequestNumbers(),
           0);
 
@@ -50,8 +50,8 @@ class OneNodeUnderTwoNamesTest {
     long now = 0;
     for (int round = 0; round < 6; round++) {
       leader.tick(now++);
-      for (Sent heartbeat : List.copyOf(asked)) {
-        asked.remove(heartbeat);
+      for (Sent heartbeat : List.copyOf(sent)) {
+        sent.remove(heartbeat);
         leader.onHeartbeatReply(
             heartbeat.follower(),
             heartbeat.heartbeatNumber(),
@@ -65,35 +65,35 @@ class OneNodeUnderTwoNamesTest {
     assertThat(views.stream().map(FollowerView::problem))
         .containsExactlyInAnyOrder(null, "is the same node as one");
     leader.put(
-        new WriteRequest(Key.of("k"), new byte[1], Condition.NONE, 2, now + SECOND, new Ends()),
+        new WriteRequest(Key.of("k"), new byte[1], Condition.NONE, 2, now + SECOND, new RecordingWaiter()),
         now);
-    assertThat(ends).containsExactly("TOO_FEW_CONNECTED");
+    assertThat(outcomes).containsExactly("TOO_FEW_CONNECTED");
   }
 
   @Test
   void leaderDoesNotCountItselfAsAFollower() {
     Follower itself = new Follower(LEADER, new NodeState(1 << 20), 1, 0, 0, 0);
     leader.tick(0);
-    for (Sent heartbeat : asked) {
-      Follower met = heartbeat.follower() == 0 ? itself : node;
+    for (Sent heartbeat : sent) {
+      Follower receiver = heartbeat.follower() == 0 ? itself : node;
       leader.onHeartbeatReply(
           heartbeat.follower(),
           heartbeat.heartbeatNumber(),
-          met.onHeartbeat(heartbeat.heartbeat(), 1),
+          receiver.onHeartbeat(heartbeat.heartbeat(), 1),
           1);
     }
     assertThat(leader.servingState().isServing())
-        .as("the other has answered, as one must")
+        .as("one real follower has responded, which is the start quorum")
         .isTrue();
     assertThat(leader.followers().views(1).stream().map(FollowerView::problem))
         .containsExactly("is this leader itself, which is none of its followers", null);
   }
 
   @Test
-  void leaderDoesNotCountItsOwnAnswers() {
+  void leaderDoesNotCountItsOwnReplies() {
     Follower itself = new Follower(LEADER, new NodeState(1 << 20), 1, 0, 0, 0);
     leader.tick(0);
-    for (Sent heartbeat : asked) {
+    for (Sent heartbeat : sent) {
       leader.onHeartbeatReply(
           heartbeat.follower(),
           heartbeat.heartbeatNumber(),
@@ -115,11 +115,11 @@ class OneNodeUnderTwoNamesTest {
             1,
             new TestLimits().linkTimeoutNanos(SECOND).heartbeatNanos(1, 1).make(),
             Cores.clock(),
-            new Asking(),
+            new RecordingOutbox(),
             new RequestNumbers(),
             0);
     wantsTwo.tick(0);
-    for (Sent heartbeat : asked) {
+    for (Sent heartbeat : sent) {
       wantsTwo.onHeartbeatReply(
           heartbeat.follower(),
           heartbeat.heartbeatNumber(),
@@ -129,22 +129,22 @@ class OneNodeUnderTwoNamesTest {
     assertThat(wantsTwo.servingState().isServing()).isFalse();
   }
 
-  private final class Asking extends Nowhere {
+  private final class RecordingOutbox extends Nowhere {
     @Override
     public void heartbeat(int follower, long heartbeatNumber, Heartbeat heartbeat) {
-      asked.add(new Sent(follower, heartbeatNumber, heartbeat));
+      sent.add(new Sent(follower, heartbeatNumber, heartbeat));
     }
   }
 
-  private final class Ends implements Waiter {
+  private final class RecordingWaiter implements Waiter {
     @Override
-    public void completed(Write write, Outcome answer) {
-      ends.add(answer.name());
+    public void completed(Write write, Outcome outcome) {
+      outcomes.add(outcome.name());
     }
 
     @Override
     public void refused(Refusal refusal) {
-      ends.add(refusal.kind().name());
+      outcomes.add(refusal.kind().name());
     }
   }
 }

@@ -45,7 +45,7 @@ final class OtherClusterTest {
           new Nowhere(),
           () -> {},
           0);
-  private final List<Reply> answers = new ArrayList<>();
+  private final List<Reply> replies = new ArrayList<>();
 
   private Reply.Verdict heartbeat(Leadership leadership, int minWriteQuorum, long leaseNanos) {
     Heartbeat heartbeat =
@@ -61,20 +61,20 @@ final class OtherClusterTest {
             0,
             minWriteQuorum,
             leaseNanos);
-    node.onHeartbeat(heartbeat, new LeaderAddress("http://leader", null), null, answers::add, 0);
-    return answers.get(answers.size() - 1).verdict();
+    node.onHeartbeat(heartbeat, new LeaderAddress("http://leader", null), null, replies::add, 0);
+    return replies.get(replies.size() - 1).verdict();
   }
 
-  private Reply.Verdict grant(int minWriteQuorum, long leaseNanos) {
+  private Reply.Verdict requestVote(int minWriteQuorum, long leaseNanos) {
     node.onVoteRequest(
         new VoteRequest(SECOND, Leadership.NONE, false, minWriteQuorum, leaseNanos, 0),
-        answers::add,
+        replies::add,
         0);
-    return answers.get(answers.size() - 1).verdict();
+    return replies.get(replies.size() - 1).verdict();
   }
 
   @Test
-  void followerRejectsALeaderWithOtherLeastQuorumOrLease() {
+  void followerRejectsALeaderWithAnotherMinWriteQuorumOrLease() {
     assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM + 1, LEASE_NANOS))
         .isEqualTo(Reply.Verdict.OTHER_MIN_WRITE_QUORUM);
     for (long other : new long[] {0, LEASE_NANOS - 1, LEASE_NANOS + 1}) {
@@ -86,12 +86,12 @@ final class OtherClusterTest {
   }
 
   @Test
-  void followerRefusesAGrantToACandidateWithOtherLeastQuorumOrLease() {
-    assertThat(grant(MIN_WRITE_QUORUM + 1, LEASE_NANOS))
+  void followerDoesNotVoteForACandidateWithAnotherMinWriteQuorumOrLease() {
+    assertThat(requestVote(MIN_WRITE_QUORUM + 1, LEASE_NANOS))
         .isEqualTo(Reply.Verdict.OTHER_MIN_WRITE_QUORUM);
-    assertThat(grant(MIN_WRITE_QUORUM, LEASE_NANOS - 1)).isEqualTo(Reply.Verdict.OTHER_LEASE);
+    assertThat(requestVote(MIN_WRITE_QUORUM, LEASE_NANOS - 1)).isEqualTo(Reply.Verdict.OTHER_LEASE);
     assertThat(state.votedFor()).isEqualTo(Leadership.NONE);
-    assertThat(grant(MIN_WRITE_QUORUM, LEASE_NANOS)).isEqualTo(Reply.Verdict.ACCEPTED);
+    assertThat(requestVote(MIN_WRITE_QUORUM, LEASE_NANOS)).isEqualTo(Reply.Verdict.ACCEPTED);
   }
 
   @Test
@@ -99,9 +99,9 @@ final class OtherClusterTest {
     heartbeat(FIRST, MIN_WRITE_QUORUM, LEASE_NANOS);
     assertThat(heartbeat(Leadership.NONE, MIN_WRITE_QUORUM, LEASE_NANOS + 1))
         .isEqualTo(Reply.Verdict.OTHER_LEASE);
-    assertThat(answers.get(1).counts()).isFalse();
+    assertThat(replies.get(1).counts()).isFalse();
     assertThat(heartbeat(Leadership.NONE, MIN_WRITE_QUORUM, LEASE_NANOS))
         .isEqualTo(Reply.Verdict.ACCEPTED);
-    assertThat(answers.get(2).counts()).isTrue();
+    assertThat(replies.get(2).counts()).isTrue();
   }
 }

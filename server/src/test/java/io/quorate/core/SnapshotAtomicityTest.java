@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A snapshot contains each batch completely, and counts only when it is complete. */
+/** A snapshot contains each batch completely, and takes effect only when it is complete. */
 final class SnapshotAtomicityTest {
 
   private static final Leadership FIRST = new Leadership(1, 11);
@@ -38,25 +38,25 @@ final class SnapshotAtomicityTest {
 
   private final NodeState state = new NodeState(1 << 20);
 
-  private void holdOne() {
-    holdOne(state);
+  private void applyFirstWrite() {
+    applyFirstWrite(state);
   }
 
-  private static void holdOne(NodeState node) {
+  private static void applyFirstWrite(NodeState node) {
     node.voteFor(FIRST);
     node.enter(LED);
     node.apply(mutation("a", "before", 1, 1));
   }
 
   /** Everything that the reader has yet to send. */
-  private static List<Mutation> rest(SnapshotReader reader) {
-    List<Mutation> shown = new ArrayList<>();
+  private static List<Mutation> remainingMutations(SnapshotReader reader) {
+    List<Mutation> sent = new ArrayList<>();
     SnapshotChunk next;
     do {
       next = reader.nextChunk(new ProcessIdentity(1, 1));
-      shown.addAll(next.mutations());
+      sent.addAll(next.mutations());
     } while (!next.last());
-    return shown;
+    return sent;
   }
 
   private long versionOf(Key key) {
@@ -65,8 +65,8 @@ final class SnapshotAtomicityTest {
   }
 
   @Test
-  void differenceTakesEffectWithItsLastChunk() {
-    holdOne();
+  void incrementalSnapshotTakesEffectWithItsLastChunk() {
+    applyFirstWrite();
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
     state.incoming().show(mutation("a", "after", 1, 2));
     state.incoming().takeChunk(0);
@@ -81,8 +81,8 @@ final class SnapshotAtomicityTest {
   }
 
   @Test
-  void incompleteDifferenceLeavesNoTrace() {
-    holdOne();
+  void incompleteIncrementalSnapshotLeavesNoTrace() {
+    applyFirstWrite();
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
     state.incoming().show(mutation("a", "after", 1, 2));
     state.voteFor(LATER);
@@ -93,8 +93,8 @@ final class SnapshotAtomicityTest {
   }
 
   @Test
-  void newerAppendSurvivesADifference() {
-    holdOne();
+  void newerAppendSurvivesAnIncrementalSnapshot() {
+    applyFirstWrite();
     state.incoming().begin(new SnapshotHead(FIRST, 1, 2, 1, 0, LED));
     state.incoming().show(mutation("a", "shown", 1, 2));
     state.apply(mutation("a", "beside", 1, 3));
@@ -104,13 +104,13 @@ final class SnapshotAtomicityTest {
 
   @Test
   void fullSnapshotKeepsAnEntryThatIsAlsoAppended() {
-    holdOne();
+    applyFirstWrite();
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 0, 0, LED));
     state.incoming().show(mutation("b", "shown", 1, 3));
     state.apply(mutation("b", "shown", 1, 3));
     state.incoming().complete();
     assertThat(versionOf(B)).isEqualTo(3);
-    assertThat(state.store().newest(A)).as("not shown").isNull();
+    assertThat(state.store().newest(A)).as("not in the snapshot").isNull();
   }
 
   @Test
@@ -142,36 +142,36 @@ final class SnapshotAtomicityTest {
   void followerRejectsASnapshotOlderThanItsState() {
     ProcessIdentity process = new ProcessIdentity(1, 1);
     Follower follower = new Follower(process, state, 1, 0, 0, 0);
-    holdOne();
+    applyFirstWrite();
     state.apply(mutation("a", null, 1, 2));
     state.mayCollect(2);
     state.collect();
     var old = new SnapshotHead(FIRST, 1, 1, 0, 0, LED);
     var chunk = new SnapshotChunk(old, process, 0, true, List.of(mutation("a", "before", 1, 1)));
     assertThat(follower.onSnapshot(chunk, 0).verdict()).isEqualTo(Reply.Verdict.OTHER_SNAPSHOT);
-    assertThat(state.store().newest(A)).as("deleted, and forgotten").isNull();
+    assertThat(state.store().newest(A)).as("deleted, and its tombstone collected").isNull();
     assertThat(state.incoming().isArriving()).isFalse();
   }
 
   @Test
   void readerSendsABatchWrittenMeanwhileCompletely() {
-    holdOne();
+    applyFirstWrite();
     state.apply(mutation("b", "before", 1, 2));
     var reader = new SnapshotReader(state, new SnapshotHead(FIRST, 1, 2, 0, 0, LED), 1);
-    List<Mutation> shown = new ArrayList<>(reader.nextChunk(new ProcessIdentity(1, 1)).mutations());
-    assertThat(shown).as("in the first chunk").hasSize(1);
+    List<Mutation> sent = new ArrayList<>(reader.nextChunk(new ProcessIdentity(1, 1)).mutations());
+    assertThat(sent).as("in the first chunk").hasSize(1);
     append(List.of(mutation("a", "x", 1, 3), mutation("b", "x", 1, 4)), reader);
-    shown.addAll(rest(reader));
-    assertThat(shown).extracting(Mutation::version).contains(3L, 4L);
-    assertThat(shown).extracting(Mutation::key).filteredOn(shown.get(0).key()::equals).hasSize(2);
+    sent.addAll(remainingMutations(reader));
+    assertThat(sent).extracting(Mutation::version).contains(3L, 4L);
+    assertThat(sent).extracting(Mutation::key).filteredOn(sent.get(0).key()::equals).hasSize(2);
   }
 
   /** In the end, the newest entry of each key was sent. */
   @Test
   void readerSplitsBatchesWrittenMeanwhileIntoBoundedChunks() {
-    holdOne();
+    applyFirstWrite();
     var reader = new SnapshotReader(state, new SnapshotHead(FIRST, 1, 1, 0, 0, LED), 1 << 16);
-    Map<Key, Long> shown = new HashMap<>();
+    Map<Key, Long> sent = new HashMap<>();
     for (int batch = 0; batch < 12; batch++) {
       append(batch(batch), reader);
     }
@@ -179,15 +179,15 @@ final class SnapshotAtomicityTest {
     int chunks = 0;
     do {
       next = reader.nextChunk(new ProcessIdentity(1, 1));
-      next.mutations().forEach(each -> shown.merge(each.key(), each.version(), Math::max));
+      next.mutations().forEach(each -> sent.merge(each.key(), each.version(), Math::max));
       assertThat(next.mutations().size()).as("of one chunk").isLessThan(2_000);
       if (chunks++ == 3) {
         append(
             List.of(mutation("key11999", "x", 1, 12_002), mutation("a", "x", 1, 12_003)), reader);
       }
     } while (!next.last());
-    assertThat(shown).hasSize(12_001);
-    shown.forEach((key, version) -> assertThat(version).as("%s", key).isEqualTo(versionOf(key)));
+    assertThat(sent).hasSize(12_001);
+    sent.forEach((key, version) -> assertThat(version).as("%s", key).isEqualTo(versionOf(key)));
   }
 
   private void append(List<Mutation> write, SnapshotReader reader) {
@@ -197,15 +197,15 @@ final class SnapshotAtomicityTest {
 
   @Test
   void readerSendsAWriteTogetherWithItsReceipt() {
-    holdOne();
+    applyFirstWrite();
     state.apply(mutation("b", "before", 1, 2));
     var reader = new SnapshotReader(state, new SnapshotHead(FIRST, 1, 2, 0, 0, LED), 1);
-    Key passed = reader.nextChunk(new ProcessIdentity(1, 1)).mutations().get(0).key();
-    Mutation marked = withReceipt(passed, 3);
-    append(List.of(marked), reader);
-    List<Mutation> shown = rest(reader);
-    assertThat(shown).extracting(Mutation::version).endsWith(3L, 3L);
-    assertThat(shown.get(2).attributes().receipt()).isEqualTo(marked.attributes().receipt());
+    Key alreadySent = reader.nextChunk(new ProcessIdentity(1, 1)).mutations().get(0).key();
+    Mutation idempotent = withReceipt(alreadySent, 3);
+    append(List.of(idempotent), reader);
+    List<Mutation> sent = remainingMutations(reader);
+    assertThat(sent).extracting(Mutation::version).endsWith(3L, 3L);
+    assertThat(sent.get(2).attributes().receipt()).isEqualTo(idempotent.attributes().receipt());
   }
 
   private static Mutation withReceipt(Key key, long version) {
@@ -217,7 +217,7 @@ final class SnapshotAtomicityTest {
   @Test
   void snapshotTooLargeToStageLeavesTheNodePartialUntilComplete() {
     NodeState small = new NodeState(1);
-    holdOne(small);
+    applyFirstWrite(small);
     small.incoming().begin(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
     small.incoming().show(mutation("a", "after", 1, 2));
     assertThat(small.store().isPartial()).isTrue();
@@ -231,15 +231,15 @@ final class SnapshotAtomicityTest {
   }
 
   @Test
-  void inPlaceSnapshotIsGivenUpOnceAppendsOvertakeIt() {
+  void inPlaceSnapshotIsAbandonedOnceAppendsOvertakeIt() {
     NodeState small = new NodeState(1);
-    holdOne(small);
+    applyFirstWrite(small);
     small.incoming().begin(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
     small.incoming().show(mutation("a", "after", 1, 4));
     small.apply(mutation("b", "beside", 1, 2));
     small.apply(mutation("b", "beside", 1, 3));
     assertThat(small.incoming().isArriving())
-        .as("lacks what may be written with what it has")
+        .as("the rest of a batch may still be missing")
         .isTrue();
     small.apply(mutation("a", "after", 1, 4));
     assertThat(small.incoming().isArriving()).isFalse();
@@ -247,16 +247,16 @@ final class SnapshotAtomicityTest {
     assertThat(small.store().isPartial()).isFalse();
   }
 
-  /** The node entered an epoch empty, and was being filled when its leader went away. */
+  /** The node entered an epoch empty, and was receiving a snapshot when its leader failed. */
   @Test
-  void takenOverStateReplacesRemainsOfAnInPlaceSnapshot() {
+  void pulledStateReplacesRemainsOfAnInPlaceSnapshot() {
     state.voteFor(FIRST);
     state.enter(LED);
     state.incoming().begin(new SnapshotHead(FIRST, 1, 1, 0, 0, LED));
     state.incoming().show(withReceipt(B, 5));
     state.apply(mutation("a", "cut", 1, 4));
     state.voteFor(LATER);
-    assertThat(versionOf(B)).as("all there is, should nobody else have more").isEqualTo(5);
+    assertThat(versionOf(B)).as("kept in case no other node has more").isEqualTo(5);
     assertThat(state.isComplete()).isFalse();
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 0, 0, LED));
     state.incoming().show(mutation("a", "of another", 1, 3));
@@ -272,8 +272,8 @@ final class SnapshotAtomicityTest {
   }
 
   /**
-   * A node with one entry: a difference went in place, and then the node granted another
-   * leadership.
+   * A node with one entry that began to install an incremental snapshot in place, and then voted
+   * for another leadership.
    */
   private static NodeState nodeWithLostState(EpochState entered) {
     NodeState small = new NodeState(1);
@@ -287,7 +287,7 @@ final class SnapshotAtomicityTest {
   }
 
   @Test
-  void takenOverStateReplacesRemainsOfAnInPlaceDifference() {
+  void pulledStateReplacesRemainsOfAnInPlaceIncrementalSnapshot() {
     NodeState small = nodeWithLostState(LED);
     small.incoming().begin(new SnapshotHead(FIRST, 1, 1, 0, 0, LED));
     small.incoming().show(mutation("a", "before", 1, 1));
@@ -296,9 +296,12 @@ final class SnapshotAtomicityTest {
     assertThat(small.appliedVersion()).isEqualTo(1);
   }
 
-  /** What others hold above the most advanced state is merged into it, and replaces nothing. */
+  /**
+   * Writes that other voters hold above the most up-to-date state are merged in, and replace
+   * nothing.
+   */
   @Test
-  void laterMergeAddsToTheTakenOverState() {
+  void laterMergeAddsToThePulledState() {
     NodeState small = nodeWithLostState(LED);
     small.incoming().begin(new SnapshotHead(FIRST, 1, 0, 0, 0, LED));
     small.incoming().show(mutation("a", "furthest", 1, 2));
@@ -333,10 +336,10 @@ final class SnapshotAtomicityTest {
   }
 
   @Test
-  void recoveryDiscardsAnAbandonedDifference() {
-    Replay kept = replayOfPartialDifference(state);
-    kept.chunkTaken(0);
-    kept.voted(LATER);
+  void recoveryDiscardsAnAbandonedIncrementalSnapshot() {
+    Replay replay = replayOfPartialSnapshot(state);
+    replay.chunkTaken(0);
+    replay.voted(LATER);
     state.attach(Disk.NONE);
     assertThat(state.incoming().isArriving()).isFalse();
     assertThat(versionOf(A)).isEqualTo(1);
@@ -344,30 +347,30 @@ final class SnapshotAtomicityTest {
   }
 
   @Test
-  void recoveryReadsFromTheLogWhetherASnapshotWentInPlace() {
+  void recoveryReadsFromTheLogWhetherASnapshotWasInstalledInPlace() {
     NodeState small = new NodeState(1);
-    replayOfPartialDifference(small).voted(LATER);
+    replayOfPartialSnapshot(small).voted(LATER);
     assertThat(small.isComplete()).isTrue();
     assertThat(small.epochState()).isEqualTo(LED);
-    Replay kept = replayOfPartialDifference(state);
-    kept.wentInPlace();
-    kept.voted(LATER);
+    Replay replay = replayOfPartialSnapshot(state);
+    replay.wentInPlace();
+    replay.voted(LATER);
     assertThat(state.isComplete()).isFalse();
     assertThat(state.epochState().isAbandoned()).isTrue();
     assertThat(versionOf(A)).isEqualTo(2);
   }
 
-  private static Replay replayOfPartialDifference(NodeState node) {
-    Replay kept = node.replay();
-    kept.voted(FIRST);
-    kept.entered(LED);
-    kept.stored(mutation("a", "before", 1, 1));
-    kept.installBegun(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
-    kept.shown(mutation("a", "after", 1, 2));
-    return kept;
+  private static Replay replayOfPartialSnapshot(NodeState node) {
+    Replay replay = node.replay();
+    replay.voted(FIRST);
+    replay.entered(LED);
+    replay.stored(mutation("a", "before", 1, 1));
+    replay.installBegun(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
+    replay.shown(mutation("a", "after", 1, 2));
+    return replay;
   }
 
-  /** The node asks to lead again after a restart, though it lost its state meanwhile. */
+  /** The node starts an election after a restart, although it has lost its state. */
   @Test
   void nodeThatLostItsStateRemembersThatItLed() {
     NodeState small = nodeWithLostState(new EpochState(FIRST, 0, true, false, List.of()));
@@ -377,11 +380,11 @@ final class SnapshotAtomicityTest {
     assertThat(small.epochState()).isEqualTo(new EpochState(FIRST, 0, true, false, List.of()));
   }
 
-  /** Attempt 1 goes in place, 2 takes over as a difference, and appends overtake both. */
+  /** Attempt 1 is installed in place, attempt 2 replaces it, and appends overtake both. */
   @Test
   void nodeIsCompleteOnceAppendsOvertakeBothSnapshotAttempts() {
     NodeState small = new NodeState(100);
-    holdOne(small);
+    applyFirstWrite(small);
     small.incoming().begin(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
     small.incoming().show(mutation("b", "x".repeat(200), 1, 2));
     small.incoming().begin(new SnapshotHead(FIRST, 2, 3, 1, 0, LED));
@@ -393,9 +396,9 @@ final class SnapshotAtomicityTest {
   }
 
   @Test
-  void historyRestartsWhenANodeThatLostItsStateIsForcedToLead() {
+  void historyRestartsAtTheForcedPromotionOfANodeThatLostItsState() {
     NodeState small = new NodeState(1);
-    holdOne(small);
+    applyFirstWrite(small);
     Leadership second = new Leadership(2, 20);
     small.voteFor(second);
     small.incoming().begin(new SnapshotHead(second, 1, 9, 0, 0, LED));
@@ -408,7 +411,7 @@ final class SnapshotAtomicityTest {
 
   @Test
   void leaderDropsAnInterruptedSnapshotAfterTooManyNewWrites() {
-    holdOne();
+    applyFirstWrite();
     FollowerProgress follower = new FollowerProgress(0, "f0", 10);
     var head = new SnapshotHead(FIRST, 1, 1, 0, 0, LED);
     follower.interrupted = new SnapshotReader(state, head, 1);

@@ -21,7 +21,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A leader and one follower that get each other's messages at once, one at a time. */
+/** A leader and one follower that exchange messages without delay, one at a time. */
 final class SnapshotUnderWritesTest extends Nowhere {
 
   private static final int KEYS = 400;
@@ -36,8 +36,8 @@ final class SnapshotUnderWritesTest extends Nowhere {
           .heartbeatNanos(10, 100)
           .make();
   private final ArrayDeque<Runnable> messages = new ArrayDeque<>();
-  private final NodeState followed = new NodeState(1 << 20);
-  private final Follower follower = new Follower(new ProcessIdentity(1, 1), followed, 1, 0, 0, 0);
+  private final NodeState followerState = new NodeState(1 << 20);
+  private final Follower follower = new Follower(new ProcessIdentity(1, 1), followerState, 1, 0, 0, 0);
   private final Leader leader =
       Leader.inMemory(
           new NodeState(limits.backlogBytes()),
@@ -96,7 +96,7 @@ final class SnapshotUnderWritesTest extends Nowhere {
 
   /** While one snapshot is sent, writes add up to several times the backlog and the window. */
   @Test
-  void oneSnapshotSufficesWhileWritesGoOn() {
+  void oneSnapshotSufficesWhileWritesContinue() {
     leader.tick(0);
     messages.remove().run();
     assertThat(leader.servingState().isServing()).isTrue();
@@ -107,7 +107,7 @@ final class SnapshotUnderWritesTest extends Nowhere {
     leader.tick(1);
     deliver(1);
     int writes = 0;
-    while (followed.head().appliedVersion() < KEYS) {
+    while (followerState.head().appliedVersion() < KEYS) {
       for (int i = 0; i < 3; i++) {
         write(writes % KEYS);
         writes++;
@@ -119,7 +119,7 @@ final class SnapshotUnderWritesTest extends Nowhere {
     assertThat(snapshots).isOne();
     assertThat(chunks).isGreaterThan(50);
     assertThat((long) writes * 100).isGreaterThan(4 * limits.backlogBytes());
-    assertThat(followed.head().appliedVersion()).isEqualTo(leader.lastVersion());
+    assertThat(followerState.head().appliedVersion()).isEqualTo(leader.lastVersion());
     assertThat(leader.followers().views(1).get(0).state()).isEqualTo(FollowerState.STREAMING);
   }
 }

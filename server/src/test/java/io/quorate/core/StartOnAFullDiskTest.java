@@ -20,7 +20,7 @@ import io.quorate.core.state.TestLimits;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A node that led last, and whose disk has no room to record its next epoch. */
+/** The last leader restarts on a disk that is too full to record its next epoch. */
 final class StartOnAFullDiskTest {
 
   private static final long TIMEOUT_NANOS = 1_000;
@@ -36,11 +36,11 @@ final class StartOnAFullDiskTest {
   private Node start(String... urls) {
     Membership members = new Membership(List.of(urls), 0, 0, 0, 0);
     NodeState state = new NodeState(1 << 20);
-    Replay kept = state.replay(LIMITS);
-    kept.voted(LED);
-    kept.entered(new EpochState(LED, 0, true, false, List.of()));
-    kept.membership(members);
-    kept.stored(new Mutation(KEY, new byte[3], 1, 1));
+    Replay replay = state.replay(LIMITS);
+    replay.voted(LED);
+    replay.entered(new EpochState(LED, 0, true, false, List.of()));
+    replay.membership(members);
+    replay.stored(new Mutation(KEY, new byte[3], 1, 1));
     state.attach(disk);
     NodeSettings settings =
         new NodeSettings(
@@ -51,7 +51,7 @@ final class StartOnAFullDiskTest {
   }
 
   @Test
-  void singleNodeStaysReadableAndLeadsOnceThereIsRoom() {
+  void singleNodeStaysReadableAndLeadsOnceSpaceIsFreed() {
     Node node = start("http://a");
     long now = 0;
     while (now < 100 * TIMEOUT_NANOS) {
@@ -64,7 +64,7 @@ final class StartOnAFullDiskTest {
     assertThat(node.store().newest(KEY)).isNotNull();
 
     disk.full = false;
-    for (int forces = 0; forces < 2; forces++) {
+    for (int fsyncs = 0; fsyncs < 2; fsyncs++) {
       node.onPersisted(disk.position, now);
       node.tick(now);
     }
@@ -77,7 +77,7 @@ final class StartOnAFullDiskTest {
   void nodeWithPeersIsNotReadableAndReportsItsFullDisk() {
     Node node = start("http://a", "http://b");
     node.tick(0);
-    node.onHeartbeatReply(0, heartbeats.number, standing(), 1);
+    node.onHeartbeatReply(0, heartbeats.number, caughtUpReply(), 1);
     node.tick(2);
     assertThat(node.state().votedFor()).isEqualTo(new Leadership(2, 22));
     assertThat(node.isCaughtUp()).isFalse();
@@ -85,7 +85,7 @@ final class StartOnAFullDiskTest {
   }
 
   /** The reply of a follower that has everything. */
-  private static Reply standing() {
+  private static Reply caughtUpReply() {
     return new Reply(
         Reply.Verdict.ACCEPTED,
         new ProcessIdentity(5, 5),

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 /** Writes and mutations for tests, of epoch 1. */
 public final class Writes {
 
-  /** Remembers how its writes ended. */
+  /** Records the outcomes of its writes. */
   public static final class RecordingWaiter implements Waiter {
     public final List<Outcome> answers = new ArrayList<>();
     final List<Refusal> refusals = new ArrayList<>();
 
     @Override
-    public void completed(Write write, Outcome answer) {
-      answers.add(answer);
+    public void completed(Write write, Outcome outcome) {
+      answers.add(outcome);
     }
 
     @Override

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A write of several keys becomes visible at one moment, for any thread that reads. */
+/** A batch becomes visible atomically to every reading thread. */
 final class WritesOfSeveralKeysTest {
 
   private static final int ROUNDS = 20_000;
@@ -71,17 +71,17 @@ final class WritesOfSeveralKeysTest {
 
   @Test
   void leadersNewestValuesNeverShowHalfABatch() {
-    nobodySeesHalf(store::newest, this::putAndConfirm);
+    assertNoPartialBatchIsVisible(store::newest, this::putAndConfirm);
   }
 
   @Test
   void leadersConfirmedValuesNeverShowHalfABatch() {
-    nobodySeesHalf(store::confirmed, this::putAndConfirm);
+    assertNoPartialBatchIsVisible(store::confirmed, this::putAndConfirm);
   }
 
   @Test
   void followersValuesNeverShowHalfABatch() {
-    nobodySeesHalf(store::newest, store::applyTogether);
+    assertNoPartialBatchIsVisible(store::newest, store::applyTogether);
   }
 
   private void putAndConfirm(List<Mutation> write) {
@@ -90,17 +90,17 @@ final class WritesOfSeveralKeysTest {
   }
 
   /**
-   * Each write sets the first key first. Who sees it there must see it, or a later one, at the last
-   * key.
+   * Each batch sets the first key first. A reader that sees a batch there must see the same or a
+   * later batch at the last key.
    */
-  private void nobodySeesHalf(
+  private void assertNoPartialBatchIsVisible(
       Function<Key, @Nullable Entry> reading, Consumer<List<Mutation>> writing) {
-    AtomicBoolean over = new AtomicBoolean();
+    AtomicBoolean done = new AtomicBoolean();
     CompletableFuture<List<String>> reader =
         CompletableFuture.supplyAsync(
             () -> {
               List<String> halves = new ArrayList<>();
-              while (!over.get()) {
+              while (!done.get()) {
                 long first = version(reading.apply(FIRST));
                 long last = version(reading.apply(LAST));
                 if (last < first + 1 && first > 0) {
@@ -112,7 +112,7 @@ final class WritesOfSeveralKeysTest {
     for (int round = 0; round < ROUNDS; round++) {
       writing.accept(write(1 + 2L * round, "x"));
     }
-    over.set(true);
+    done.set(true);
     assertThat(reader.join()).isEmpty();
   }
 
@@ -130,9 +130,9 @@ final class WritesOfSeveralKeysTest {
     store.applyTogether(write(1, "before"));
     StoreCopy copy = store.copy(1 << 20);
     store.applyTogether(write(3, "after"));
-    List<Long> shown = new ArrayList<>();
-    copy.forEachRemaining(mutation -> shown.add(mutation.version()));
-    assertThat(shown).containsExactlyInAnyOrder(1L, 2L);
+    List<Long> copied = new ArrayList<>();
+    copy.forEachRemaining(mutation -> copied.add(mutation.version()));
+    assertThat(copied).containsExactlyInAnyOrder(1L, 2L);
   }
 
   private static long version(@Nullable Entry entry) {

@@ -3,9 +3,9 @@ package io.quorate.mutant;
 import java.util.List;
 
 /**
- * A fault planted in the production sources.
+ * A fault injected into the production sources.
  *
- * @param caughtBy the promise, named invariant or test that must detect it; no other failure counts
+ * @param caughtBy the invariant or test that must detect the fault; no other failure counts
  * @param edits replacements of texts, each of which must occur exactly once, ignoring whitespace
  */
 public record Mutant(String name, String caughtBy, List<Edit> edits) {

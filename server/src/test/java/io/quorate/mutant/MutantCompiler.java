@@ -39,7 +39,7 @@ final class MutantCompiler {
 
   private final String layer;
 
-  /** By file name, which is unique among them. */
+  /** The layer's source files by name, which is unique within a layer. */
   private final Map<String, Path> sources = new HashMap<>();
 
   /**
@@ -93,14 +93,14 @@ final class MutantCompiler {
     Map<String, String> edited = editedSources(mutant);
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     Map<String, ByteArrayOutputStream> compiled = new HashMap<>();
-    DiagnosticCollector<JavaFileObject> complaints = new DiagnosticCollector<>();
+    DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
     JavaFileManager files = inMemory(compiler, compiled);
     List<String> options =
         List.of("--release", "17", "-proc:none", "-nowarn", "-implicit:none", "-cp", classPath());
     List<SimpleJavaFileObject> units =
         edited.entrySet().stream().map(file -> source(file.getKey(), file.getValue())).toList();
-    if (!compiler.getTask(null, files, complaints, options, null, units).call()) {
-      throw new IllegalStateException(mutant.name() + ": " + complaints.getDiagnostics());
+    if (!compiler.getTask(null, files, diagnostics, options, null, units).call()) {
+      throw new IllegalStateException(mutant.name() + ": " + diagnostics.getDiagnostics());
     }
     Map<String, byte[]> classes = new HashMap<>();
     compiled.forEach((name, bytes) -> classes.put(name, bytes.toByteArray()));

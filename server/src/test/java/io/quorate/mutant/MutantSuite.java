@@ -17,20 +17,19 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plants the mutants of one layer, and checks that its simulator detects each by the expected
- * promise.
+ * Injects the mutants of one layer, and checks that each violates the expected invariant in the
+ * layer's simulator.
  *
- * <p>By default it plants a sample: one mutant for each promise that they name. {@code
- * -Dquorate.mutant=all} plants all, and {@code -Dquorate.mutant=lease} those with that word in
- * their name.
+ * <p>The default is a sample with one mutant per invariant. {@code -Dquorate.mutant=all} selects
+ * all mutants, and {@code -Dquorate.mutant=lease} those with that word in their name.
  */
 public final class MutantSuite {
 
   /** How many seeds to search if a pin is stale. See {@link RareMutantsTest} for rarer mutants. */
-  private static final long SEARCHED = 10_000;
+  private static final long MAX_SEARCHED_SEEDS = 10_000;
 
-  /** The same for the sample, whose mutants show early. */
-  private static final long SEARCHED_FOR_SAMPLE = 2_000;
+  /** The search limit for the sample, whose mutants are caught in early seeds. */
+  private static final long MAX_SEARCHED_SEEDS_FOR_SAMPLE = 2_000;
 
   private final List<Mutant> mutants;
   private final LongFunction<@Nullable String> original;
@@ -39,15 +38,14 @@ public final class MutantSuite {
 
   /**
    * @param layer the package below {@code io.quorate}
-   * @param original runs one seed against the unchanged layer, and returns which promise was broken
-   *     or null; must be a test class of that layer, because it is loaded again for each mutant
+   * @param original runs one seed against the unchanged layer, and returns the violated invariant or null; must be a test class of that layer, because it is loaded again for each mutant
    */
   public MutantSuite(String layer, LongFunction<@Nullable String> original, List<Mutant> mutants)
       throws IOException {
     this(layer, layer + "-mutants.txt", original, mutants);
   }
 
-  /** The same for a further simulator of the layer, with pins of its own. */
+  /** Creates a suite for another simulator of the layer, with its own pin file. */
   public MutantSuite(
       String layer, String pinFile, LongFunction<@Nullable String> original, List<Mutant> mutants)
       throws IOException {
@@ -64,12 +62,12 @@ public final class MutantSuite {
     assertThat(mutants).allSatisfy(compiler::editedSources);
   }
 
-  /** Plants the mutants that {@code quorate.mutant} selects. */
+  /** Checks that the mutants selected by {@code quorate.mutant} are caught. */
   public void assertSelectedAreCaught() {
     String word = System.getProperty("quorate.mutant", "");
     List<Mutant> selected = word.isEmpty() ? sample() : named(word);
     assumeFalse(selected.isEmpty(), "no mutant of this layer has " + word + " in its name");
-    long limit = word.isEmpty() ? SEARCHED_FOR_SAMPLE : SEARCHED;
+    long limit = word.isEmpty() ? MAX_SEARCHED_SEEDS_FOR_SAMPLE : MAX_SEARCHED_SEEDS;
     List<String> misses =
         selected.parallelStream()
             .map(mutant -> miss(mutant, limit))
@@ -85,13 +83,13 @@ public final class MutantSuite {
         .toList();
   }
 
-  /** For each promise, the mutant with the lowest pinned seed, which is the quickest to find. */
+  /** For each invariant, the mutant with the lowest pinned seed, which is the quickest to find. */
   private List<Mutant> sample() {
     BinaryOperator<Mutant> quicker =
         BinaryOperator.minBy(Comparator.comparingLong(mutant -> pins.seedOf(mutant.name())));
-    Map<String, Mutant> byPromise = new LinkedHashMap<>();
-    mutants.forEach(mutant -> byPromise.merge(mutant.caughtBy(), mutant, quicker));
-    return List.copyOf(byPromise.values());
+    Map<String, Mutant> byInvariant = new LinkedHashMap<>();
+    mutants.forEach(mutant -> byInvariant.merge(mutant.caughtBy(), mutant, quicker));
+    return List.copyOf(byInvariant.values());
   }
 
   @SuppressWarnings("unchecked") // the original's own type, of another loader

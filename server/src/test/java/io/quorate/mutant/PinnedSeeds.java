@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * Remembers which seed shows an event or a mutant, so that tests need not search for it.
+ * Remembers which seed triggers an event or catches a mutant, so that tests need not search for it.
  *
  * <p>A pin only saves time. A change to the core or the simulator may alter what a seed does; the
  * search then starts again from seed 1, and {@code -Dquorate.pins=rewrite} saves its result. Each

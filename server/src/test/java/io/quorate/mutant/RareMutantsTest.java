@@ -15,7 +15,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /**
- * Mutants of the core that the simulator shows only once in thousands of seeds. Searching for such
+ * Mutants of the core that the simulator catches only once in thousands of seeds. Searching for such
  * a seed after each change would take hours, so each must fail a story or unit test that sets up
  * the situation directly.
  */
@@ -36,7 +36,7 @@ final class RareMutantsTest {
   private static final List<Mutant> MUTANTS =
       List.of(
           Mutant.of(
-              "the history goes on though the state is lost",
+              "the history survives the loss of the state",
               "SnapshotAtomicityTest#nodeThatLostItsStateAbandonsItsEpoch",
               "NodeState.java",
               "    history.dropAllAhead();\n    history.restart(epochState.leadership().epoch(), 0);\n",
@@ -48,14 +48,14 @@ final class RareMutantsTest {
               "      history.lose(lastVersion);\n",
               ""),
           Mutant.of(
-              "a follower counts as caught up by what an earlier process heard",
-              "older-read.txt",
+              "a heartbeat for an earlier process marks a follower as caught up",
+              "stale-read.txt",
               "Follower.java",
               "caughtUpVersion == UNKNOWN && heartbeat.process().equals(process)",
               "caughtUpVersion == UNKNOWN"),
           Mutant.of(
-              "a repeat of a write that missed its quorum is confirmed by one follower too few",
-              "repeated-write.txt",
+              "a retry of a write that missed its quorum is confirmed by one follower too few",
+              "retried-write.txt",
               "RepeatedWrites.java",
               "required() <= mostHolders;",
               "required() <= mostHolders + 1;"),
@@ -72,8 +72,8 @@ final class RareMutantsTest {
               "(newer && (heartbeat.granted() || state.isEmpty()))",
               "newer"),
           Mutant.of(
-              "a candidacy without progress never ends",
-              "ElectionTest#candidateGivesUpWhileAnUnreachableLeaderHoldsTooManyLeases",
+              "an election without progress never times out",
+              "election.ElectionTest#candidateGivesUpWhileAnUnreachableLeaderHoldsTooManyLeases",
               "Candidacy.java",
               "nowNanos - progressNanos > patienceNanos",
               "nowNanos < 0"),
@@ -84,37 +84,37 @@ final class RareMutantsTest {
               "follower.leaseFromNanos = follower.heartbeatSentNanos;",
               "follower.leaseFromNanos = follower.lastContactNanos;"),
           Mutant.of(
-              "a lease has no margin for the clocks",
-              "state.LeaseTest#followerGrantsNoEpochBeforeItsLeaseExpires",
+              "a lease has no margin for clock drift",
+              "state.LeaseTest#followerDoesNotVoteBeforeItsLeaseExpires",
               "Lease.java",
               "return leaseNanos + leaseNanos / RATE_PART;",
               "return leaseNanos;"),
           Mutant.of(
-              "what a snapshot has shown beyond its version does not count as seen",
+              "snapshot entries beyond its version do not raise the last version",
               "SnapshotBeyondItsVersionTest#versionOfTheWriteIsNotUsedAgain",
               "IncomingSnapshot.java",
               "    state.seenThrough(arriving.newestShown());\n    if (head.isFull()) {",
               "    if (head.isFull()) {"),
           Mutant.of(
               "a leader admits a wiped follower although another may lead",
-              "forgotten-grant.txt",
+              "forgotten-vote.txt",
               "Replicator.java",
               "return !settings.granted()\n",
               "return sinceNanos != 0\n        || !settings.granted()\n"),
           Mutant.of(
-              "a late chunk of an old snapshot is taken",
+              "a late chunk of an old snapshot is accepted",
               "SnapshotAtomicityTest#followerRejectsASnapshotOlderThanItsState",
               "Follower.java",
               "entered && head.version() <= state.applied().through();",
               "entered && head.version() < 0;"),
           Mutant.of(
-              "a snapshot shows a receipt of a write that it does not show",
+              "a snapshot contains a receipt without its write",
               "SnapshotAtomicityTest#readerSendsAWriteTogetherWithItsReceipt",
               "SnapshotReader.java",
               "write.size() == 1 && write.get(0).attributes().receipt() == null;",
               "write.size() == 1;"),
           Mutant.of(
-              "a second snapshot hides what the first showed beyond its version",
+              "a second snapshot hides the first one's entries beyond its version",
               "SnapshotBeyondItsVersionTest#historyHasAGapAfterPullingOlderWritesFromAVoter",
               "IncomingSnapshot.java",
               "entering ? 0 : shownThrough",

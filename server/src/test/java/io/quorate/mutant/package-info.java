@@ -1,4 +1,6 @@
-/** Faults planted in the production sources, which the simulators have to catch. */
+/**
+ * Mutation testing: faults injected into the production sources, which the simulators must catch.
+ */
 @NullMarked
 package io.quorate.mutant;
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How the nodes of a cluster come and go, one step after the other. */
+/** The steps by which nodes are added, removed and replaced. */
 final class MembershipTest {
 
   private static final String A = "http://a:1";
@@ -17,7 +17,7 @@ final class MembershipTest {
   private static final String C = "http://c:1";
   private static final String D = "http://d:1";
 
-  private static final int MOST = Long.SIZE;
+  private static final int MAX_NODES = Long.SIZE;
 
   /** The nodes a, b and c, of which c is this one. */
   private static final Membership THREE = new Membership(List.of(A, B, C), 2, 2, 5, 9);
@@ -27,12 +27,12 @@ final class MembershipTest {
     return new Membership(urls, 0, writeQuorum, 0, 0);
   }
 
-  private static Membership withOneMore(Membership members) {
+  private static Membership withAddedVoter(Membership members) {
     return members.withLearner(D, NOBODY).withLearnerCounting();
   }
 
   @Test
-  void allNodesOfANewClusterCount() {
+  void allNodesOfANewClusterAreVoters() {
     assertThat(THREE.config()).isEqualTo(new JointConfig(0, 0b111, 0b111, NOBODY, NOBODY));
     assertThat(THREE.config().size()).isEqualTo(3);
     assertThat(THREE.config().isChanging()).isFalse();
@@ -41,45 +41,45 @@ final class MembershipTest {
   }
 
   @Test
-  void learnerIsLastAndDoesNotCount() {
-    Membership learning = THREE.withLearner(D, NOBODY);
-    assertThat(learning.urls()).containsExactly(A, B, C, D);
-    assertThat(learning.config()).isEqualTo(new JointConfig(0, 0b111, 0b111, 3, NOBODY));
-    assertThat(learning.config().isSettled()).isTrue();
-    assertThat(learning.config().isChanging()).isTrue();
-    assertThat(learning.seenBy(D).isVoter()).isFalse();
-    assertThat(learning.seenBy(D).isRemoved()).isFalse();
-    assertThat(learning.writeQuorum()).isEqualTo(2);
-    assertThat(learning.hasNodesOf(THREE)).isFalse();
-    assertThat(learning.hasNodesOf(learning.at(8))).isTrue();
+  void learnerIsLastAndIsNoVoter() {
+    Membership withLearner = THREE.withLearner(D, NOBODY);
+    assertThat(withLearner.urls()).containsExactly(A, B, C, D);
+    assertThat(withLearner.config()).isEqualTo(new JointConfig(0, 0b111, 0b111, 3, NOBODY));
+    assertThat(withLearner.config().isSettled()).isTrue();
+    assertThat(withLearner.config().isChanging()).isTrue();
+    assertThat(withLearner.seenBy(D).isVoter()).isFalse();
+    assertThat(withLearner.seenBy(D).isRemoved()).isFalse();
+    assertThat(withLearner.writeQuorum()).isEqualTo(2);
+    assertThat(withLearner.hasNodesOf(THREE)).isFalse();
+    assertThat(withLearner.hasNodesOf(withLearner.at(8))).isTrue();
   }
 
   @Test
-  void nodeJoinsUntilItsComingCannotBeUndone() {
+  void nodeIsJoiningUntilTheChangeIsSettled() {
     assertThat(THREE.withLearner(D, NOBODY).seenBy(D).isJoining()).isTrue();
-    assertThat(withOneMore(THREE).seenBy(D).isJoining()).isTrue();
-    assertThat(withOneMore(THREE).settled().seenBy(D).isJoining()).isFalse();
-    assertThat(withOneMore(THREE).isJoining()).isFalse();
+    assertThat(withAddedVoter(THREE).seenBy(D).isJoining()).isTrue();
+    assertThat(withAddedVoter(THREE).settled().seenBy(D).isJoining()).isFalse();
+    assertThat(withAddedVoter(THREE).isJoining()).isFalse();
   }
 
   @Test
-  void learnerCountsInTheNextStep() {
-    Membership counting = withOneMore(THREE);
-    assertThat(counting.urls()).containsExactly(A, B, C, D);
-    assertThat(counting.config()).isEqualTo(new JointConfig(0, 0b1111, 0b0111, NOBODY, NOBODY));
-    assertThat(counting.config().isSettled()).isFalse();
-    assertThat(counting.config().isChanging()).isTrue();
-    assertThat(counting.settled().config()).isEqualTo(new JointConfig(0, 0b1111, 0b1111, NOBODY, NOBODY));
-    assertThat(counting.settled().config().isChanging()).isFalse();
+  void learnerBecomesAVoterInTheNextStep() {
+    Membership promoted = withAddedVoter(THREE);
+    assertThat(promoted.urls()).containsExactly(A, B, C, D);
+    assertThat(promoted.config()).isEqualTo(new JointConfig(0, 0b1111, 0b0111, NOBODY, NOBODY));
+    assertThat(promoted.config().isSettled()).isFalse();
+    assertThat(promoted.config().isChanging()).isTrue();
+    assertThat(promoted.settled().config()).isEqualTo(new JointConfig(0, 0b1111, 0b1111, NOBODY, NOBODY));
+    assertThat(promoted.settled().config().isChanging()).isFalse();
   }
 
   @Test
-  void replacedNodeLeavesWhenTheLearnerCounts() {
-    Membership learning = THREE.withLearner(D, 1);
-    assertThat(learning.config()).isEqualTo(new JointConfig(0, 0b111, 0b111, 3, 1));
-    assertThat(learning.find(B)).isEqualTo(1);
+  void replacedNodeIsRemovedWhenTheLearnerBecomesAVoter() {
+    Membership withLearner = THREE.withLearner(D, 1);
+    assertThat(withLearner.config()).isEqualTo(new JointConfig(0, 0b111, 0b111, 3, 1));
+    assertThat(withLearner.find(B)).isEqualTo(1);
 
-    Membership replaced = learning.withLearnerCounting();
+    Membership replaced = withLearner.withLearnerCounting();
     assertThat(replaced.urls()).containsExactly(A, C, D, B);
     assertThat(replaced.self()).isEqualTo(1);
     assertThat(replaced.config()).isEqualTo(new JointConfig(0, 0b0111, 0b1011, NOBODY, NOBODY));
@@ -88,12 +88,12 @@ final class MembershipTest {
   }
 
   @Test
-  void removedNodeIsToldOnceTheChangeIsSettled() {
+  void nodeSeesItsRemovalOnceTheChangeIsSettled() {
     Membership without = THREE.without(0);
     assertThat(without.urls()).containsExactly(B, C, A);
     assertThat(without.self()).isEqualTo(1);
     assertThat(without.config()).isEqualTo(new JointConfig(0, 0b011, 0b111, NOBODY, NOBODY));
-    assertThat(without.seenBy(A).self()).as("still has a say").isEqualTo(2);
+    assertThat(without.seenBy(A).self()).as("still an outgoing voter").isEqualTo(2);
     assertThat(without.seenBy(A).isVoter()).isFalse();
     assertThat(without.withoutGone()).isEqualTo(without);
 
@@ -105,7 +105,7 @@ final class MembershipTest {
   }
 
   @Test
-  void nodeThatHasLeftIsForgottenInTheNextStep() {
+  void removedNodeIsDroppedInTheNextStep() {
     Membership gone = THREE.without(0).settled();
     assertThat(gone.withLearner(D, 0).urls()).containsExactly(B, C, D);
     assertThat(gone.withLearner(D, 0).config()).isEqualTo(new JointConfig(0, 0b11, 0b11, 2, 0));
@@ -113,20 +113,20 @@ final class MembershipTest {
   }
 
   @Test
-  void learnerThatIsGivenUpIsGoneAtOnce() {
-    Membership learning = THREE.withLearner(D, 1);
-    Membership givenUp = learning.without(3);
-    assertThat(givenUp.config()).isEqualTo(THREE.config());
-    assertThat(givenUp.seenBy(D).isRemoved()).isTrue();
-    assertThat(givenUp.withoutGone()).isEqualTo(THREE);
+  void learnerIsRemovedInOneStep() {
+    Membership withLearner = THREE.withLearner(D, 1);
+    Membership cancelled = withLearner.without(3);
+    assertThat(cancelled.config()).isEqualTo(THREE.config());
+    assertThat(cancelled.seenBy(D).isRemoved()).isTrue();
+    assertThat(cancelled.withoutGone()).isEqualTo(THREE);
   }
 
   @Test
-  void eachNodeSeesItsOwnPlace() {
+  void eachNodeSeesItsOwnIndex() {
     assertThat(THREE.seenBy(A).self()).isZero();
     assertThat(THREE.seenBy("https://b:1").self()).isEqualTo(1);
     assertThat(THREE.seenBy(1).others()).containsExactly(A, C);
-    assertThat(THREE.seenBy(D).isRemoved()).as("a stranger").isTrue();
+    assertThat(THREE.seenBy(D).isRemoved()).as("not a member").isTrue();
     assertThat(THREE.seenBy(A).config()).isEqualTo(THREE.config());
   }
 
@@ -158,14 +158,14 @@ final class MembershipTest {
     "http://a:1, http://a.:1, true",
     "http://[::1], http://[::1]:80, true",
   })
-  void nodeIsFoundByHostAndPort(String known, String asked, boolean found) {
+  void nodeIsFoundByHostAndPort(String known, String lookedUp, boolean found) {
     Membership members = new Membership(List.of("http://first:7", known), 0, 1, 0, 0);
-    assertThat(members.find(asked)).isEqualTo(found ? 1 : NOBODY);
-    assertThat(members.seenBy(asked).isRemoved()).isNotEqualTo(found);
+    assertThat(members.find(lookedUp)).isEqualTo(found ? 1 : NOBODY);
+    assertThat(members.seenBy(lookedUp).isRemoved()).isNotEqualTo(found);
   }
 
   @Test
-  void onlyNodesThatStayAreFound() {
+  void outgoingNodesAreNotFound() {
     assertThat(THREE.withLearner(D, NOBODY).find(D)).isEqualTo(3);
     assertThat(THREE.without(0).find(A)).isEqualTo(NOBODY);
     assertThat(THREE.without(0).find(B)).isZero();
@@ -178,7 +178,7 @@ final class MembershipTest {
     "5, 1, 1", "5, 0, 0", "4, 2, 2", // a majority
     "3, 2, 1", "2, 1, 0",
   })
-  void quorumFitsTheFollowersThatStay(int nodes, int quorum, int afterwards) {
+  void quorumFitsTheRemainingFollowers(int nodes, int quorum, int afterwards) {
     assertThat(cluster(nodes, quorum).without(1).writeQuorum()).isEqualTo(afterwards);
   }
 
@@ -190,34 +190,34 @@ final class MembershipTest {
     "4, 3, 3", // all before
     "4, 1, 1",
   })
-  void majorityStaysOneWhenANodeComes(int nodes, int quorum, int afterwards) {
-    assertThat(withOneMore(cluster(nodes, quorum)).writeQuorum()).isEqualTo(afterwards);
+  void majorityQuorumStaysAMajorityWhenANodeIsAdded(int nodes, int quorum, int afterwards) {
+    assertThat(withAddedVoter(cluster(nodes, quorum)).writeQuorum()).isEqualTo(afterwards);
   }
 
   @Test
-  void settingsOfALargerClusterAreLoweredToTheFollowersThatCount() {
+  void quorumOfALargerClusterIsCappedAtTheVotingFollowers() {
     Membership other = new Membership(List.of(A), 0, 7, 11, 13);
     assertThat(THREE.withLearner(D, NOBODY).withSettingsOf(other))
         .isEqualTo(new Membership(List.of(A, B, C, D), 2, 2, 11, 13, new JointConfig(0, 7, 7, 3, -1)));
   }
 
   @Test
-  void lastOfTheMostNodesLeavesAndAnotherComes() {
-    Membership full = cluster(MOST, MOST - 1);
+  void lastNodeOfAFullClusterIsRemovedAndAnotherAdded() {
+    Membership full = cluster(MAX_NODES, MAX_NODES - 1);
     assertThat(full.config()).isEqualTo(new JointConfig(0, -1, -1, NOBODY, NOBODY));
-    assertThat(full.config().size()).isEqualTo(MOST);
-    assertThat(JointConfig.has(full.config().incoming(), MOST - 1)).isTrue();
-    assertThat(full.find("http://n63")).isEqualTo(MOST - 1);
+    assertThat(full.config().size()).isEqualTo(MAX_NODES);
+    assertThat(JointConfig.has(full.config().incoming(), MAX_NODES - 1)).isTrue();
+    assertThat(full.find("http://n63")).isEqualTo(MAX_NODES - 1);
 
-    Membership without = full.without(MOST - 1);
+    Membership without = full.without(MAX_NODES - 1);
     assertThat(without.config()).isEqualTo(new JointConfig(0, Long.MAX_VALUE, -1, NOBODY, NOBODY));
-    assertThat(without.writeQuorum()).isEqualTo(MOST - 2);
-    assertThat(without.settled().seenBy(MOST - 1).isRemoved()).isTrue();
+    assertThat(without.writeQuorum()).isEqualTo(MAX_NODES - 2);
+    assertThat(without.settled().seenBy(MAX_NODES - 1).isRemoved()).isTrue();
 
-    Membership learning = without.settled().withLearner(D, NOBODY);
-    assertThat(learning.find(D)).isEqualTo(MOST - 1);
-    assertThat(learning.config().learner()).isEqualTo(MOST - 1);
-    assertThat(learning.withLearnerCounting().config())
+    Membership withLearner = without.settled().withLearner(D, NOBODY);
+    assertThat(withLearner.find(D)).isEqualTo(MAX_NODES - 1);
+    assertThat(withLearner.config().learner()).isEqualTo(MAX_NODES - 1);
+    assertThat(withLearner.withLearnerCounting().config())
         .isEqualTo(new JointConfig(0, -1, Long.MAX_VALUE, NOBODY, NOBODY));
   }
 
@@ -229,7 +229,7 @@ final class MembershipTest {
   }
 
   @Test
-  void confirmationKeepsWhoCounts() {
+  void settingTheEpochKeepsTheVoters() {
     assertThat(THREE.withLearner(D, 1).at(8).config()).isEqualTo(new JointConfig(8, 0b111, 0b111, 3, 1));
     assertThat(THREE.at(8).without(1).config().epoch()).isEqualTo(8);
   }

@@ -9,9 +9,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RevisionTest {
 
   @Test
-  void tokenIsParsedFromItsText() {
-    Revision token = new Revision(3, Long.MAX_VALUE);
-    assertThat(Revision.parse(token.toString())).contains(token);
+  void revisionIsParsedFromItsText() {
+    Revision revision = new Revision(3, Long.MAX_VALUE);
+    assertThat(Revision.parse(revision.toString())).contains(revision);
     assertThat(Revision.parse("0.0")).contains(Revision.NONE);
   }
 
@@ -34,7 +34,7 @@ final class RevisionTest {
         "9223372036854775808.1",
         "1.9223372036854775808"
       })
-  void malformedTokenIsRefused(String text) {
+  void malformedRevisionIsRefused(String text) {
     assertThat(Revision.parse(text)).isEmpty();
   }
 

@@ -26,7 +26,7 @@ import io.quorate.core.state.TestLimits;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When a candidate goes on, and when it leaves everything as it was. */
+/** When a candidate proceeds to the vote, and when it gives up without side effects. */
 final class ElectionTest {
 
   private static final int MIN_WRITE_QUORUM = 1;
@@ -41,12 +41,12 @@ final class ElectionTest {
       new Follower(new ProcessIdentity(1, 1), state, MIN_WRITE_QUORUM, LEASE_NANOS, LEASE_NANOS, 0);
   private final SentRequests sent = new SentRequests();
 
-  /** A candidate among three nodes, which needs two grants. */
-  private Election candidacy(boolean force) {
-    return candidacy(ElectionSettings.Cause.PROMOTION, force);
+  /** A candidate among three nodes, which needs two votes. */
+  private Election election(boolean force) {
+    return election(ElectionSettings.Cause.PROMOTION, force);
   }
 
-  private Election candidacy(ElectionSettings.Cause cause, boolean force) {
+  private Election election(ElectionSettings.Cause cause, boolean force) {
     state.enter(new EpochState(HELD, 0, false, false, List.of()));
     return new Election(
         new ElectionSettings(
@@ -61,12 +61,12 @@ final class ElectionTest {
         0);
   }
 
-  private static Reply reply(int peer, Leadership granted, long version, long leaseLeftNanos) {
+  private static Reply reply(int peer, Leadership votedFor, long version, long leaseLeftNanos) {
     return new Reply(
         Reply.Verdict.ACCEPTED,
         new ProcessIdentity(10 + peer, 1),
         HELD,
-        granted,
+        votedFor,
         version,
         version,
         true,
@@ -76,67 +76,67 @@ final class ElectionTest {
         new VersionRanges());
   }
 
-  private void answerHeartbeat(Election candidacy, int peer, long leaseLeftNanos, long nowNanos) {
-    candidacy.onHeartbeatReply(
+  private void replyToPreVote(Election election, int peer, long leaseLeftNanos, long nowNanos) {
+    election.onHeartbeatReply(
         peer, sent.latest(peer), reply(peer, HELD, 5, leaseLeftNanos), nowNanos);
   }
 
-  /** Both answer that a leader still holds a lease from them. */
-  private void bothReportLeases(Election candidacy, long nowNanos) {
-    answerHeartbeat(candidacy, 0, 500, nowNanos);
-    answerHeartbeat(candidacy, 1, 500, nowNanos);
+  /** Both peers report an unexpired lease. */
+  private void bothReportLeases(Election election, long nowNanos) {
+    replyToPreVote(election, 0, 500, nowNanos);
+    replyToPreVote(election, 1, 500, nowNanos);
   }
 
   @Test
   void candidateGivesUpWhileAnUnreachableLeaderHoldsTooManyLeases() {
-    Election candidacy = candidacy(false);
-    candidacy.tick(0);
-    bothReportLeases(candidacy, 1);
-    long patienceNanos = 3 * TIMEOUT_NANOS + LEASE_NANOS + LEASE_NANOS / 20;
-    for (long now = 10; now <= patienceNanos; now += 10) {
-      askAgain(candidacy, now);
-      assertThat(candidacy.stage()).isEqualTo(Election.Stage.PRE_VOTE);
+    Election election = election(false);
+    election.tick(0);
+    bothReportLeases(election, 1);
+    long timeoutNanos = 3 * TIMEOUT_NANOS + LEASE_NANOS + LEASE_NANOS / 20;
+    for (long now = 10; now <= timeoutNanos; now += 10) {
+      repeatPreVote(election, now);
+      assertThat(election.stage()).isEqualTo(Election.Stage.PRE_VOTE);
     }
-    candidacy.tick(patienceNanos + 1);
-    assertThat(candidacy.stage()).isEqualTo(Election.Stage.LOST);
-    assertThat(candidacy.reason())
+    election.tick(timeoutNanos + 1);
+    assertThat(election.stage()).isEqualTo(Election.Stage.LOST);
+    assertThat(election.reason())
         .isEqualTo("a leader that does not answer still holds a lease from b, c");
     assertThat(state.votedFor()).isEqualTo(HELD);
-    assertThat(sent.grants).isZero();
+    assertThat(sent.voteRequests).isZero();
   }
 
-  private void askAgain(Election candidacy, long nowNanos) {
-    candidacy.tick(nowNanos);
-    bothReportLeases(candidacy, nowNanos);
+  private void repeatPreVote(Election election, long nowNanos) {
+    election.tick(nowNanos);
+    bothReportLeases(election, nowNanos);
   }
 
   @Test
   void lastLeaderWaitsUntilLeasesGivenToItExpire() {
-    Election candidacy = candidacy(ElectionSettings.Cause.LED_LAST, false);
-    candidacy.tick(0);
-    bothReportLeases(candidacy, 1);
+    Election election = election(ElectionSettings.Cause.LED_LAST, false);
+    election.tick(0);
+    bothReportLeases(election, 1);
     for (long now = 10; now < 50 * TIMEOUT_NANOS; now += 10) {
-      askAgain(candidacy, now);
+      repeatPreVote(election, now);
     }
-    assertThat(candidacy.stage()).isEqualTo(Election.Stage.PRE_VOTE);
-    assertThat(candidacy.reason()).isEqualTo("the leases that b, c gave are not over");
+    assertThat(election.stage()).isEqualTo(Election.Stage.PRE_VOTE);
+    assertThat(election.reason()).isEqualTo("the leases that b, c gave are not over");
   }
 
   @Test
-  void candidateIgnoresLeasesWhenTheirLeaderAnswersAndAsksItFirst() {
-    Election candidacy = candidacy(false);
-    candidacy.tick(0);
-    answerHeartbeat(candidacy, 0, 500, 1);
-    candidacy.onHeartbeatReply(1, sent.latest(1), reply(1, HELD, 5, 0).ofLeader(), 1);
-    assertThat(candidacy.stage()).isEqualTo(Election.Stage.VOTING);
-    assertThat(sent.grants).isEqualTo(1);
+  void candidateIgnoresLeasesWhenTheirLeaderRespondsAndRequestsItsVoteFirst() {
+    Election election = election(false);
+    election.tick(0);
+    replyToPreVote(election, 0, 500, 1);
+    election.onHeartbeatReply(1, sent.latest(1), reply(1, HELD, 5, 0).ofLeader(), 1);
+    assertThat(election.stage()).isEqualTo(Election.Stage.VOTING);
+    assertThat(sent.voteRequests).isEqualTo(1);
     assertThat(state.votedFor()).isEqualTo(HELD);
   }
 
   @Test
-  void answerFromAnotherLeaderDoesNotOverrideLeases() {
-    Election candidacy = candidacy(false);
-    candidacy.tick(0);
+  void replyFromAnotherLeaderDoesNotOverrideLeases() {
+    Election election = election(false);
+    election.tick(0);
     Reply ofAnother = reply(0, new Leadership(4, 44), 5, 500);
     Reply lostItsData =
         new Reply(
@@ -151,53 +151,53 @@ final class ElectionTest {
             0,
             Reply.Install.NONE,
             new VersionRanges());
-    candidacy.onHeartbeatReply(0, sent.latest(0), ofAnother, 1);
-    candidacy.onHeartbeatReply(1, sent.latest(1), lostItsData, 1);
-    assertThat(candidacy.stage()).isEqualTo(Election.Stage.PRE_VOTE);
+    election.onHeartbeatReply(0, sent.latest(0), ofAnother, 1);
+    election.onHeartbeatReply(1, sent.latest(1), lostItsData, 1);
+    assertThat(election.stage()).isEqualTo(Election.Stage.PRE_VOTE);
   }
 
   @Test
   void candidateProceedsOnceEnoughLeasesHaveExpired() {
-    Election candidacy = candidacy(false);
-    candidacy.tick(0);
-    bothReportLeases(candidacy, 1);
-    candidacy.tick(20);
-    answerHeartbeat(candidacy, 0, 0, 20);
-    assertThat(candidacy.stage()).isEqualTo(Election.Stage.VOTING);
+    Election election = election(false);
+    election.tick(0);
+    bothReportLeases(election, 1);
+    election.tick(20);
+    replyToPreVote(election, 0, 0, 20);
+    assertThat(election.stage()).isEqualTo(Election.Stage.VOTING);
     assertThat(state.votedFor().epoch()).isEqualTo(2);
   }
 
   @Test
   void forcedCandidateOverridesLeases() {
-    Election candidacy = candidacy(true);
-    candidacy.tick(0);
-    bothReportLeases(candidacy, 1);
-    assertThat(candidacy.stage()).isEqualTo(Election.Stage.VOTING);
+    Election election = election(true);
+    election.tick(0);
+    bothReportLeases(election, 1);
+    assertThat(election.stage()).isEqualTo(Election.Stage.VOTING);
     assertThat(state.votedFor().id()).isEqualTo(22);
   }
 
   @Test
-  void candidateGivesUpWhenItsDiskHasNoRoomForTheState() {
+  void candidateGivesUpWhenThePulledStateDoesNotFitOnItsDisk() {
     FullDisk disk = new FullDisk();
     state.attach(disk);
-    Election candidacy = candidacy(false);
-    candidacy.tick(0);
-    answerHeartbeat(candidacy, 0, 0, 1);
-    answerHeartbeat(candidacy, 1, 0, 1);
-    Leadership asked = state.votedFor();
-    candidacy.onVoteReply(0, sent.latest(0), reply(0, asked, 5, 0), 2);
-    candidacy.onVoteReply(1, sent.latest(1), reply(1, asked, 4, 0), 2);
-    assertThat(candidacy.stage()).isEqualTo(Election.Stage.PULLING);
-    candidacy.tick(20);
+    Election election = election(false);
+    election.tick(0);
+    replyToPreVote(election, 0, 0, 1);
+    replyToPreVote(election, 1, 0, 1);
+    Leadership candidate = state.votedFor();
+    election.onVoteReply(0, sent.latest(0), reply(0, candidate, 5, 0), 2);
+    election.onVoteReply(1, sent.latest(1), reply(1, candidate, 4, 0), 2);
+    assertThat(election.stage()).isEqualTo(Election.Stage.PULLING);
+    election.tick(20);
     Mutation mutation = new Mutation(Key.of("key"), new byte[10], 1, 5);
     SnapshotHead head =
         new SnapshotHead(HELD, 1, 5, 0, 0, new EpochState(HELD, 0, false, false, List.of()));
 
-    candidacy.onPulled(
+    election.onPulled(
         0, sent.latest(0), new SnapshotChunk(head, self.process(), 0, true, List.of(mutation)), 30);
 
-    assertThat(candidacy.stage()).isEqualTo(Election.Stage.LOST);
-    assertThat(candidacy.reason()).isEqualTo("this node's disk has no room for what b holds");
+    assertThat(election.stage()).isEqualTo(Election.Stage.LOST);
+    assertThat(election.reason()).isEqualTo("this node's disk has no room for what b holds");
     assertThat(state.incoming().isArriving()).isFalse();
     assertThat(state.lastVersion()).isZero();
   }
@@ -209,10 +209,10 @@ final class ElectionTest {
     }
   }
 
-  /** Notes the number of the latest request to each node. */
+  /** Records the number of the latest request to each node. */
   private static final class SentRequests extends Nowhere {
     private final long[] latest = new long[2];
-    private int grants;
+    private int voteRequests;
 
     private long latest(int peer) {
       return latest[peer];
@@ -226,7 +226,7 @@ final class ElectionTest {
     @Override
     public void requestVote(int follower, long number, VoteRequest request) {
       latest[follower] = number;
-      grants++;
+      voteRequests++;
     }
 
     @Override

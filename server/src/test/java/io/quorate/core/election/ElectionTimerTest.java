@@ -9,22 +9,22 @@ class ElectionTimerTest {
 
   private static final long LEASE = TimeUnit.SECONDS.toNanos(2);
 
-  private final ElectionTimer silence = new ElectionTimer(LEASE);
+  private final ElectionTimer timer = new ElectionTimer(LEASE);
 
   @Test
-  void leaderThatWasHeardIsLostAfterItsLease() {
-    silence.start(0);
-    silence.reset(LEASE);
+  void timerExpiresOneLeaseAfterTheLastLeaderContact() {
+    timer.start(0);
+    timer.reset(LEASE);
 
-    assertThat(silence.hasExpired(2 * LEASE)).isFalse();
-    assertThat(silence.hasExpired(2 * LEASE + LEASE / 10)).isTrue();
+    assertThat(timer.hasExpired(2 * LEASE)).isFalse();
+    assertThat(timer.hasExpired(2 * LEASE + LEASE / 10)).isTrue();
   }
 
   @Test
   void nodeThatHasJustStartedWaitsLongerForALeaderThatStartsSlowly() {
-    silence.start(0);
+    timer.start(0);
 
-    assertThat(silence.hasExpired(5 * LEASE)).isFalse();
-    assertThat(silence.hasExpired(5 * LEASE + LEASE / 2)).isTrue();
+    assertThat(timer.hasExpired(5 * LEASE)).isFalse();
+    assertThat(timer.hasExpired(5 * LEASE + LEASE / 2)).isTrue();
   }
 }

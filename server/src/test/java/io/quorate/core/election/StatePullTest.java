@@ -17,7 +17,7 @@ import io.quorate.core.state.RequestNumbers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a candidate does with its own state once it has its grants. */
+/** What a candidate does with its own state once it has enough votes. */
 final class StatePullTest {
 
   private static final Leadership OLD = new Leadership(1, 11);
@@ -29,16 +29,16 @@ final class StatePullTest {
   private final Follower self = new Follower(PROCESS, state, 1, 0, 0, 0);
 
   @Test
-  void candidateIsNotCaughtUpWhileItTakesOverAnotherState() {
+  void candidateIsNotCaughtUpWhileItPullsAnotherState() {
     self.onHeartbeat(Cores.heartbeat(OLD, PROCESS), 0);
     assertThat(self.isCaughtUp()).isTrue();
     state.voteFor(OWN);
-    StatePull taking = new StatePull(state, self, OWN, List.of(furthest()), new Nowhere());
+    StatePull pull = new StatePull(state, self, OWN, List.of(furthest()), new Nowhere());
     EpochState epochState = new EpochState(new Leadership(2, 7), 4, false, false, List.of());
     SnapshotHead head = new SnapshotHead(epochState.leadership(), 1, 4, 0, 0, epochState);
     SnapshotChunk first = new SnapshotChunk(head, PROCESS, 0, false, List.of());
-    assertThat(taking.awaits(first)).isTrue();
-    taking.take(first);
+    assertThat(pull.awaits(first)).isTrue();
+    pull.take(first);
     assertThat(self.isCaughtUp()).isFalse();
   }
 

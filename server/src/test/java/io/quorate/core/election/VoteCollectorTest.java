@@ -17,12 +17,12 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How long the grants of other nodes count for a candidate. */
+/** How long a vote stays valid for a candidate. */
 final class VoteCollectorTest {
 
   private static final int MIN_WRITE_QUORUM = 1;
   private static final long LEASE_NANOS = 1_000;
-  private static final long AGAIN_NANOS = 10;
+  private static final long RETRY_NANOS = 10;
   private static final Leadership HELD = new Leadership(1, 11);
   private static final Leadership CANDIDATE = new Leadership(2, 22);
 
@@ -37,7 +37,7 @@ final class VoteCollectorTest {
           MIN_WRITE_QUORUM,
           new RequestNumbers());
   private final Peer other = electorate.peer(0);
-  private final VoteCollector granting =
+  private final VoteCollector collector =
       new VoteCollector(
           new ElectionSettings(
               ElectionSettings.Cause.PROMOTION,
@@ -52,21 +52,21 @@ final class VoteCollectorTest {
           self,
           new PersistenceWaits(Disk.NONE),
           new Nowhere(),
-          AGAIN_NANOS);
+          RETRY_NANOS);
 
   @BeforeEach
-  void ask() {
+  void requestVotes() {
     other.lastReply = reply(HELD);
-    granting.request(0);
-    assertThat(granting.isSelfPersisted()).isTrue();
+    collector.request(0);
+    assertThat(collector.isSelfPersisted()).isTrue();
   }
 
-  private static Reply reply(Leadership granted) {
+  private static Reply reply(Leadership votedFor) {
     return new Reply(
         Reply.Verdict.ACCEPTED,
         new ProcessIdentity(2, 2),
         HELD,
-        granted,
+        votedFor,
         5,
         5,
         true,
@@ -76,27 +76,27 @@ final class VoteCollectorTest {
         new VersionRanges());
   }
 
-  private void grants(long nowNanos) {
-    assertThat(other.hears(other.number)).as("was asked").isTrue();
-    granting.onReply(other, reply(CANDIDATE), nowNanos);
+  private void receiveVote(long nowNanos) {
+    assertThat(other.hears(other.number)).as("vote request in flight").isTrue();
+    collector.onReply(other, reply(CANDIDATE), nowNanos);
   }
 
   @Test
-  void grantCountsForOneLeaseFromItsRequestEvenIfItComesLate() {
-    grants(LEASE_NANOS - 1);
-    assertThat(granting.counted(LEASE_NANOS)).containsExactly(other);
-    assertThat(granting.counted(LEASE_NANOS + 1)).isEmpty();
-    assertThat(granting.allGranted(LEASE_NANOS + 1)).isFalse();
+  void voteIsValidForOneLeaseFromItsRequestEvenIfItArrivesLate() {
+    receiveVote(LEASE_NANOS - 1);
+    assertThat(collector.counted(LEASE_NANOS)).containsExactly(other);
+    assertThat(collector.counted(LEASE_NANOS + 1)).isEmpty();
+    assertThat(collector.allGranted(LEASE_NANOS + 1)).isFalse();
   }
 
   @Test
-  void candidateRenewsAGrantBeforeItExpires() {
-    grants(1);
-    long again = LEASE_NANOS / 2 + 1;
-    granting.request(again - 1);
-    assertThat(other.hears(other.number)).as("asked while it is fresh").isFalse();
-    granting.request(again);
-    grants(again + 1);
-    assertThat(granting.counted(again + LEASE_NANOS)).containsExactly(other);
+  void candidateRenewsAVoteBeforeItExpires() {
+    receiveVote(1);
+    long renewalNanos = LEASE_NANOS / 2 + 1;
+    collector.request(renewalNanos - 1);
+    assertThat(other.hears(other.number)).as("renewed while the vote is fresh").isFalse();
+    collector.request(renewalNanos);
+    receiveVote(renewalNanos + 1);
+    assertThat(collector.counted(renewalNanos + LEASE_NANOS)).containsExactly(other);
   }
 }

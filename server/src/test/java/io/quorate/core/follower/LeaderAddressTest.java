@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 final class LeaderAddressTest {
 
   @Test
-  void nodeThatBeginsToEncryptStaysWhereItIs() {
+  void switchToTlsIsNotAnAddressChange() {
     LeaderAddress encrypted = new LeaderAddress("https://proxy/path", "https://n1:8080");
 
     assertThat(encrypted.isElsewhere("http://n1:8080")).isFalse();

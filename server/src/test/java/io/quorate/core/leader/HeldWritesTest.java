@@ -11,30 +11,30 @@ import org.junit.jupiter.api.Test;
 
 final class HeldWritesTest {
 
-  private static final int MOST_WRITES = 3;
-  private static final long MOST_BYTES = 100;
+  private static final int MAX_WRITES = 3;
+  private static final long MAX_BYTES = 100;
 
   private final HeldWrites held =
       new HeldWrites(
           new TestLimits()
-              .waitingWrites(MOST_WRITES)
-              .pendingBytes(MOST_BYTES)
+              .waitingWrites(MAX_WRITES)
+              .pendingBytes(MAX_BYTES)
               .linkTimeoutNanos(1_000_000_000)
               .heartbeatNanos(1, 1)
               .make());
-  private final List<String> ends = new ArrayList<>();
+  private final List<String> outcomes = new ArrayList<>();
 
   private void hold(String key, int valueBytes, long deadlineNanos) {
     Waiter waiter =
         new Waiter() {
           @Override
-          public void completed(Write write, Outcome answer) {
-            ends.add(key + " " + answer);
+          public void completed(Write write, Outcome outcome) {
+            outcomes.add(key + " " + outcome);
           }
 
           @Override
           public void refused(Refusal refusal) {
-            ends.add(key + " " + refusal.kind() + ": " + refusal.reason());
+            outcomes.add(key + " " + refusal.kind() + ": " + refusal.reason());
           }
         };
     held.hold(
@@ -47,22 +47,22 @@ final class HeldWritesTest {
     for (String key : List.of("a", "b", "c", "d")) {
       hold(key, 1, 10);
     }
-    assertThat(ends)
+    assertThat(outcomes)
         .containsExactly(
             "d TOO_MANY_WAITING: 3 writes wait for the change of leadership to end,"
                 + " which is the limit");
-    assertThat(held.size()).isEqualTo(MOST_WRITES);
+    assertThat(held.size()).isEqualTo(MAX_WRITES);
   }
 
   @Test
   void writeBeyondTheByteLimitIsRefused() {
     hold("a", 120, 10);
     hold("b", 1, 10);
-    assertThat(ends)
+    assertThat(outcomes)
         .containsExactly(
             "b TOO_MANY_WAITING: writes that wait for the change of leadership to end take 121"
                 + " bytes of "
-                + MOST_BYTES);
+                + MAX_BYTES);
   }
 
   @Test
@@ -71,7 +71,7 @@ final class HeldWritesTest {
     held.expire(10, "over");
     assertThat(held.sizeBytes()).isZero();
     hold("b", 1, 20);
-    assertThat(ends).containsExactly("a NOT_LEADING: over");
+    assertThat(outcomes).containsExactly("a NOT_LEADING: over");
     assertThat(held.sizeBytes()).isEqualTo(2);
   }
 

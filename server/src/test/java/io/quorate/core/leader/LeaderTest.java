@@ -30,23 +30,21 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/**
- * A leader of three followers that was granted its leadership, over the writes of an earlier one.
- */
+/** An elected leader with three followers, which inherits the writes of an earlier epoch. */
 final class LeaderTest {
 
   private static final Leadership EARLIER = new Leadership(1, 11);
-  private static final Leadership PRESENT = new Leadership(2, 22);
+  private static final Leadership CURRENT = new Leadership(2, 22);
   private static final long MILLI = 1_000_000L;
   private static final long BEGAN_MILLIS = 1_000;
-  private static final int KEPT_MILLIS = 60_000;
+  private static final int RECEIPT_MILLIS = 60_000;
   private static final int WAITING = 3;
   private static final int PENDING_BYTES = 4_000;
   private static final LeaderLimits LIMITS =
       new TestLimits()
           .waitingWrites(WAITING)
           .pendingBytes(PENDING_BYTES)
-          .receipts(9, KEPT_MILLIS)
+          .receipts(9, RECEIPT_MILLIS)
           .heartbeatNanos(MILLI, MILLI)
           .make();
   private static final Receipt.Payload PAYLOAD = new Receipt.Payload(1, 2);
@@ -63,10 +61,10 @@ final class LeaderTest {
   private long base;
   private long nowNanos;
 
-  /** Begins to lead with the present state. */
+  /** Starts leading with the current state. */
   private Leader lead() {
     base = state.lastVersion();
-    state.enter(new EpochState(PRESENT, base, true, false, List.of()));
+    state.enter(new EpochState(CURRENT, base, true, false, List.of()));
     Leader leader =
         Leader.elected(
             state,
@@ -81,11 +79,11 @@ final class LeaderTest {
     return leader;
   }
 
-  /** The same, and no follower had received the inherited writes. */
+  /** Starts leading followers that have received none of the inherited writes. */
   private Leader leadFollowersWithoutWrites() {
     Leader leader = lead();
     for (int follower = 0; follower < leader.followers().size(); follower++) {
-      answers(leader, follower, 1, EARLIER, 0);
+      replyToHeartbeat(leader, follower, 1, EARLIER, 0);
     }
     return leader;
   }
@@ -120,13 +118,13 @@ final class LeaderTest {
   }
 
   /**
-   * The follower answers, in this boot, that it has entered the epoch with all that was taken over.
+   * The follower reports, in this boot, that it has entered the epoch with all inherited writes.
    */
   private void enters(Leader leader, int follower, long boot) {
-    answers(leader, follower, boot, PRESENT, base);
+    replyToHeartbeat(leader, follower, boot, CURRENT, base);
   }
 
-  private void answers(
+  private void replyToHeartbeat(
       Leader leader, int follower, long boot, Leadership entered, long appliedVersion) {
     passMillis(leader, 2);
     long number = Objects.requireNonNull(heartbeats.remove(follower));
@@ -137,7 +135,7 @@ final class LeaderTest {
             Reply.Verdict.ACCEPTED,
             new ProcessIdentity(100 + follower, boot),
             entered,
-            PRESENT,
+            CURRENT,
             appliedVersion,
             appliedVersion,
             true,
@@ -153,7 +151,7 @@ final class LeaderTest {
     leader.tick(nowNanos);
   }
 
-  private RecordingWaiter repeat(Leader leader, String id, long timeoutMillis) {
+  private RecordingWaiter retry(Leader leader, String id, long timeoutMillis) {
     RecordingWaiter waiter = new RecordingWaiter();
     leader.put(
         new WriteRequest(
@@ -175,15 +173,15 @@ final class LeaderTest {
     return waiter;
   }
 
-  /** Remembers how its writes ended. */
+  /** Records the outcomes of its writes. */
   private static final class RecordingWaiter implements Waiter {
-    private final List<String> ends = new ArrayList<>();
+    private final List<String> outcomes = new ArrayList<>();
     private String reason = "";
 
     @Override
-    public void completed(Write write, Outcome answer) {
-      ends.add(
-          answer
+    public void completed(Write write, Outcome outcome) {
+      outcomes.add(
+          outcome
               + " "
               + write.last().revision()
               + ", "
@@ -194,46 +192,46 @@ final class LeaderTest {
 
     @Override
     public void refused(Refusal refusal) {
-      ends.add(refusal.kind().name());
+      outcomes.add(refusal.kind().name());
       reason = refusal.reason();
     }
   }
 
   @Test
-  void repeatOfAnInheritedWriteWaitsForItsOriginalQuorum() {
+  void retryOfAnInheritedWriteWaitsForItsOriginalQuorum() {
     applyInherited("two", 2, 1);
     Leader leader = leadFollowersWithoutWrites();
     enters(leader, 0, 1);
-    RecordingWaiter repeat = repeat(leader, "two", 100);
-    assertThat(repeat.ends).isEmpty();
+    RecordingWaiter retry = retry(leader, "two", 100);
+    assertThat(retry.outcomes).isEmpty();
     enters(leader, 2, 1);
-    assertThat(repeat.ends).containsExactly("CONFIRMED 1.1, 2 of 2");
+    assertThat(retry.outcomes).containsExactly("CONFIRMED 1.1, 2 of 2");
     assertThat(leader.lastVersion()).isEqualTo(base);
   }
 
   @Test
-  void repeatStaysConfirmedWhenFollowersTurnOutToLackItsWrite() {
+  void retryStaysConfirmedWhenFollowersTurnOutToLackItsWrite() {
     applyInherited("all", 3, 1);
     Leader leader = lead();
     enters(leader, 0, 1);
-    assertThat(repeat(leader, "all", 10).ends).containsExactly("CONFIRMED 1.1, 3 of 3");
-    answers(leader, 1, 1, EARLIER, 0);
-    assertThat(repeat(leader, "all", 10).ends).containsExactly("CONFIRMED 1.1, 3 of 3");
+    assertThat(retry(leader, "all", 10).outcomes).containsExactly("CONFIRMED 1.1, 3 of 3");
+    replyToHeartbeat(leader, 1, 1, EARLIER, 0);
+    assertThat(retry(leader, "all", 10).outcomes).containsExactly("CONFIRMED 1.1, 3 of 3");
   }
 
   @Test
-  void repeatOfAnInheritedWriteIsUnconfirmedAtItsDeadline() {
+  void retryOfAnInheritedWriteIsUnconfirmedAtItsDeadline() {
     applyInherited("two", 2, 1);
     Leader leader = leadFollowersWithoutWrites();
     enters(leader, 0, 1);
-    RecordingWaiter repeat = repeat(leader, "two", 10);
+    RecordingWaiter retry = retry(leader, "two", 10);
     passMillis(leader, 9);
-    assertThat(repeat.ends).isEmpty();
+    assertThat(retry.outcomes).isEmpty();
     passMillis(leader, 1);
-    assertThat(repeat.ends).containsExactly("UNCONFIRMED 1.1, 1 of 2");
+    assertThat(retry.outcomes).containsExactly("UNCONFIRMED 1.1, 1 of 2");
     enters(leader, 1, 1);
-    assertThat(repeat.ends).hasSize(1);
-    assertThat(repeat(leader, "two", 10).ends).containsExactly("CONFIRMED 1.1, 2 of 2");
+    assertThat(retry.outcomes).hasSize(1);
+    assertThat(retry(leader, "two", 10).outcomes).containsExactly("CONFIRMED 1.1, 2 of 2");
   }
 
   @Test
@@ -242,8 +240,8 @@ final class LeaderTest {
     Leader leader = lead();
     enters(leader, 0, 1);
     enters(leader, 1, 1);
-    answers(leader, 1, 2, Leadership.NONE, 0);
-    assertThat(repeat(leader, "two", 10).ends).containsExactly("CONFIRMED 1.1, 2 of 2");
+    replyToHeartbeat(leader, 1, 2, Leadership.NONE, 0);
+    assertThat(retry(leader, "two", 10).outcomes).containsExactly("CONFIRMED 1.1, 2 of 2");
   }
 
   @Test
@@ -251,25 +249,25 @@ final class LeaderTest {
     applyInherited("two", 2, 1);
     Leader leader = leadFollowersWithoutWrites();
     enters(leader, 0, 1);
-    RecordingWaiter repeat = repeat(leader, "two", 100);
-    answers(leader, 0, 2, Leadership.NONE, 0);
+    RecordingWaiter retry = retry(leader, "two", 100);
+    replyToHeartbeat(leader, 0, 2, Leadership.NONE, 0);
     enters(leader, 1, 1);
-    assertThat(repeat.ends).isEmpty();
+    assertThat(retry.outcomes).isEmpty();
     leader.stop();
-    assertThat(repeat.ends).containsExactly("UNKNOWN 1.1, 1 of 2");
+    assertThat(retry.outcomes).containsExactly("UNKNOWN 1.1, 1 of 2");
   }
 
   @Test
-  void repeatOfAWriteWithoutQuorumIsConfirmedAtOnce() {
+  void retryOfAWriteWithoutQuorumIsConfirmedAtOnce() {
     applyInherited("none", 0, 1);
     applyInherited("one", 1, 2);
     Leader leader = lead();
     enters(leader, 1, 1);
-    assertThat(repeat(leader, "none", 10).ends).containsExactly("CONFIRMED 1.1, 1 of 0");
-    assertThat(repeat(leader, "one", 10).ends).containsExactly("CONFIRMED 1.2, 1 of 1");
+    assertThat(retry(leader, "none", 10).outcomes).containsExactly("CONFIRMED 1.1, 1 of 0");
+    assertThat(retry(leader, "one", 10).outcomes).containsExactly("CONFIRMED 1.2, 1 of 1");
   }
 
-  /** More values than one turn looks at, and all of them before the one that can be deleted. */
+  /** More values are stuck than one pass scans, and all precede the one that can be deleted. */
   @Test
   void expiredValuesWithoutQuorumDoNotBlockDeletionOfOthers() {
     int stuck = 1_500;
@@ -292,34 +290,34 @@ final class LeaderTest {
   }
 
   @Test
-  void refusalTellsTheCountLimitFromTheByteLimit() {
+  void refusalDistinguishesTheCountLimitFromTheByteLimit() {
     Leader leader = lead();
     enters(leader, 0, 1);
     for (String key : List.of("a", "b", "c")) {
-      assertThat(put(leader, key, 900).ends).isEmpty();
+      assertThat(put(leader, key, 900).outcomes).isEmpty();
     }
     assertThat(put(leader, "d", 900).reason)
         .isEqualTo("3 writes wait for their quorum, which is the limit");
     passMillis(leader, 1);
-    assertThat(put(leader, "d", 2_000).ends).isEmpty();
-    assertThat(put(leader, "e", 1).ends).containsExactly("TOO_MANY_WAITING");
+    assertThat(put(leader, "d", 2_000).outcomes).isEmpty();
+    assertThat(put(leader, "e", 1).outcomes).containsExactly("TOO_MANY_WAITING");
     assertThat(put(leader, "e", 1).reason)
         .startsWith("unconfirmed writes take ")
         .endsWith(" bytes of 4000");
   }
 
   @Test
-  void waitingRepeatsHaveTheSameLimitAsWrites() {
+  void waitingRetriesHaveTheSameLimitAsWrites() {
     applyInherited("all", 3, 1);
     applyInherited("one", 1, 2);
     Leader leader = leadFollowersWithoutWrites();
     enters(leader, 1, 1);
     for (int i = 0; i < WAITING; i++) {
-      assertThat(repeat(leader, "all", 10).ends).isEmpty();
+      assertThat(retry(leader, "all", 10).outcomes).isEmpty();
     }
-    assertThat(repeat(leader, "all", 10).ends).containsExactly("TOO_MANY_WAITING");
-    assertThat(repeat(leader, "one", 10).ends).containsExactly("CONFIRMED 1.2, 1 of 1");
+    assertThat(retry(leader, "all", 10).outcomes).containsExactly("TOO_MANY_WAITING");
+    assertThat(retry(leader, "one", 10).outcomes).containsExactly("CONFIRMED 1.2, 1 of 1");
     passMillis(leader, 10);
-    assertThat(repeat(leader, "all", 10).ends).isEmpty();
+    assertThat(retry(leader, "all", 10).outcomes).isEmpty();
   }
 }

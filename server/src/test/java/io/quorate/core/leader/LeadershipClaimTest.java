@@ -14,7 +14,7 @@ final class LeadershipClaimTest {
 
   private final List<FollowerProgress> followers =
       Stream.of("f1:80", "f2:80", "f3:80").map(name -> new FollowerProgress(0, name, 1)).toList();
-  private final LeadershipClaim election = new LeadershipClaim(followers, 77, 2);
+  private final LeadershipClaim claim = new LeadershipClaim(followers, 77, 2);
 
   private static Reply reply(long epoch, long lastVersion) {
     return new Reply(
@@ -29,22 +29,22 @@ final class LeadershipClaimTest {
   @Test
   void claimWaitsForTheStartQuorum() {
     followers.get(0).lastReply = reply(0, 0);
-    assertThat(election.tryWin()).isFalse();
-    assertThat(election.isWon()).isFalse();
-    assertThat(election.leadership()).isEqualTo(Leadership.NONE);
-    assertThat(election.servingState().describe())
+    assertThat(claim.tryWin()).isFalse();
+    assertThat(claim.isWon()).isFalse();
+    assertThat(claim.leadership()).isEqualTo(Leadership.NONE);
+    assertThat(claim.servingState().describe())
         .contains("1 followers have answered, and 2 must");
     followers.get(2).lastReply = reply(0, 0);
-    assertThat(election.tryWin()).isTrue();
-    assertThat(election.leadership()).isEqualTo(new Leadership(1, 77));
+    assertThat(claim.tryWin()).isTrue();
+    assertThat(claim.leadership()).isEqualTo(new Leadership(1, 77));
   }
 
   @Test
   void newEpochIsAboveAllReportedOnes() {
     followers.get(0).lastReply = reply(4, 0);
     followers.get(1).lastReply = reply(9, 0);
-    assertThat(election.tryWin()).isTrue();
-    assertThat(election.leadership().epoch()).isEqualTo(10);
+    assertThat(claim.tryWin()).isTrue();
+    assertThat(claim.leadership().epoch()).isEqualTo(10);
     assertThat(followers.get(0).lastReply).isNull();
   }
 
@@ -53,14 +53,14 @@ final class LeadershipClaimTest {
     followers.get(0).lastReply = reply(0, 0);
     followers.get(1).lastReply = reply(5, 12);
     followers.get(2).lastReply = reply(0, 0);
-    assertThat(election.tryWin()).isFalse();
-    assertThat(election.servingState().describe()).contains("f2:80 holds mutations through 5.12");
+    assertThat(claim.tryWin()).isFalse();
+    assertThat(claim.servingState().describe()).contains("f2:80 holds mutations through 5.12");
     followers.get(1).lastReply = reply(0, 0);
-    assertThat(election.tryWin()).isTrue();
+    assertThat(claim.tryWin()).isTrue();
   }
 
   @Test
-  void claimNeedsAnAnswerOnlyIfThereAreFollowers() {
+  void claimNeedsAReplyOnlyIfThereAreFollowers() {
     LeadershipClaim eager = new LeadershipClaim(followers, 1, 0);
     assertThat(eager.tryWin()).isFalse();
     followers.get(1).lastReply = reply(0, 0);

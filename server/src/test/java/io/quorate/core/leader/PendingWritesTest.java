@@ -18,7 +18,7 @@ final class PendingWritesTest {
   private final Write second = Writes.waited("b", 10, 2, 1, 100, early);
 
   @Test
-  void writeIsAnsweredUnconfirmedExactlyAtItsDeadline() {
+  void writeCompletesAsUnconfirmedExactlyAtItsDeadline() {
     pending.add(first);
     pending.add(second);
     pending.expire(99);
@@ -85,8 +85,8 @@ final class PendingWritesTest {
           writes.remove(done);
           model.remove(done.version());
         }
-        long asked = random.nextLong(1, version + 2);
-        assertThat(writes.get(asked)).as("seed %s", seed).isSameAs(model.get(asked));
+        long lookedUp = random.nextLong(1, version + 2);
+        assertThat(writes.get(lookedUp)).as("seed %s", seed).isSameAs(model.get(lookedUp));
         assertThat(writes.waiting()).isEqualTo(model.size());
         assertThat(writes.oldest())
             .isSameAs(model.isEmpty() ? null : model.firstEntry().getValue());
@@ -96,7 +96,7 @@ final class PendingWritesTest {
   }
 
   @Test
-  void abandonAnswersEachWaitingWriteUnknownOnce() {
+  void abandonCompletesEachWaitingWriteOnceAsUnknown() {
     pending.add(first);
     pending.add(second);
     pending.expire(100);

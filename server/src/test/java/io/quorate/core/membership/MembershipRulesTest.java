@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which changes of a cluster's nodes are refused, and in which words. */
+/** Which membership changes are rejected, and with which message. */
 final class MembershipRulesTest {
 
   private static final MembershipRules RULES = new MembershipRules(true, 1);
@@ -37,7 +37,7 @@ final class MembershipRulesTest {
         IntStream.range(0, nodes).mapToObj(node -> "http://n" + node).toList(), 0, 1, 0, 0);
   }
 
-  /** The leader of a cluster, of whose followers only the first ones can be reached. */
+  /** A leader that reaches only its first {@code reached} followers. */
   private Leader leader(int nodes, int reached) {
     Nowhere outbox =
         new Nowhere() {
@@ -80,88 +80,88 @@ final class MembershipRulesTest {
     return leader;
   }
 
-  private @Nullable String obstacle(
-      @Nullable String comes, @Nullable String leaves, Membership members) {
+  private @Nullable String rejection(
+      @Nullable String added, @Nullable String removed, Membership members) {
     int nodes = members.config().size();
     return RULES.rejection(
-        new MembershipChangeRequest(comes, leaves), members, leader(nodes, nodes - 1), nowNanos);
+        new MembershipChangeRequest(added, removed), members, leader(nodes, nodes - 1), nowNanos);
   }
 
   @Test
-  void nodeMayComeLeaveOrTakeThePlaceOfAnother() {
-    assertThat(obstacle(NEW, null, cluster(3))).isNull();
-    assertThat(obstacle(null, "http://n2", cluster(3))).isNull();
-    assertThat(obstacle(NEW, "http://n2", cluster(3))).isNull();
+  void nodeCanBeAddedRemovedOrReplaced() {
+    assertThat(rejection(NEW, null, cluster(3))).isNull();
+    assertThat(rejection(null, "http://n2", cluster(3))).isNull();
+    assertThat(rejection(NEW, "http://n2", cluster(3))).isNull();
   }
 
   @Test
-  void nodeThatBeganAloneStaysAlone() {
-    assertThat(obstacle(NEW, null, cluster(1))).startsWith("a node without followers stays alone");
+  void singleNodeClusterCannotGrow() {
+    assertThat(rejection(NEW, null, cluster(1))).startsWith("a node without followers stays alone");
   }
 
   @Test
-  void nodesWithoutDisksStayTheSame() {
+  void inMemoryClusterCannotChangeItsMembership() {
     MembershipRules inMemory = new MembershipRules(false, 1);
     Leader leader = leader(3, 2);
-    for (MembershipChangeRequest order :
+    for (MembershipChangeRequest request :
         List.of(new MembershipChangeRequest(NEW, null), new MembershipChangeRequest(null, "http://n1"))) {
-      assertThat(inMemory.rejection(order, cluster(3), leader, nowNanos))
+      assertThat(inMemory.rejection(request, cluster(3), leader, nowNanos))
           .isEqualTo("nodes come and go only where all have a DATA_DIR");
     }
   }
 
   @Test
-  void learnerCanOnlyBeGivenUp() {
-    Membership learning = cluster(3).withLearner(NEW, JointConfig.NOBODY);
-    String underWay = "another change of the nodes is under way: new:8080 has not caught up yet";
-    assertThat(obstacle("http://newer", null, learning)).isEqualTo(underWay);
-    assertThat(obstacle(NEW, null, learning)).isEqualTo(underWay);
-    assertThat(obstacle(null, "http://n1", learning)).isEqualTo(underWay);
-    assertThat(obstacle("http://newer", NEW, learning)).isEqualTo(underWay);
-    assertThat(obstacle(null, NEW, learning)).isNull();
+  void onlyChangeAllowedWithALearnerIsItsRemoval() {
+    Membership withLearner = cluster(3).withLearner(NEW, JointConfig.NOBODY);
+    String inProgress = "another change of the nodes is under way: new:8080 has not caught up yet";
+    assertThat(rejection("http://newer", null, withLearner)).isEqualTo(inProgress);
+    assertThat(rejection(NEW, null, withLearner)).isEqualTo(inProgress);
+    assertThat(rejection(null, "http://n1", withLearner)).isEqualTo(inProgress);
+    assertThat(rejection("http://newer", NEW, withLearner)).isEqualTo(inProgress);
+    assertThat(rejection(null, NEW, withLearner)).isNull();
   }
 
   @Test
-  void strangerCannotLeave() {
-    String nobody = "no node of this cluster is at http://n7";
-    assertThat(obstacle(null, "http://n7", cluster(3))).isEqualTo(nobody);
-    assertThat(obstacle(NEW, "http://n7", cluster(3))).isEqualTo(nobody);
+  void unknownNodeCannotBeRemoved() {
+    String notAMember = "no node of this cluster is at http://n7";
+    assertThat(rejection(null, "http://n7", cluster(3))).isEqualTo(notAMember);
+    assertThat(rejection(NEW, "http://n7", cluster(3))).isEqualTo(notAMember);
   }
 
   @Test
-  void nodeCannotComeTwice() {
-    assertThat(obstacle("http://n1:80", null, cluster(3)))
+  void memberCannotBeAddedAgain() {
+    assertThat(rejection("http://n1:80", null, cluster(3)))
         .isEqualTo("http://n1:80 is in this cluster already");
-    assertThat(obstacle("http://n1", "http://n1", cluster(3)))
+    assertThat(rejection("http://n1", "http://n1", cluster(3)))
         .isEqualTo("http://n1 is in this cluster already");
   }
 
   @Test
   void leaderDoesNotRemoveItself() {
     String leads = "this node leads: move the leadership first";
-    assertThat(obstacle(null, "http://n0", cluster(3))).isEqualTo(leads);
-    assertThat(obstacle(NEW, "http://n0", cluster(3))).isEqualTo(leads);
+    assertThat(rejection(null, "http://n0", cluster(3))).isEqualTo(leads);
+    assertThat(rejection(NEW, "http://n0", cluster(3))).isEqualTo(leads);
   }
 
   @Test
   void clusterHasAtMostSixtyFourNodes() {
-    assertThat(obstacle(NEW, null, cluster(63))).isNull();
-    assertThat(obstacle(NEW, null, cluster(64)))
+    assertThat(rejection(NEW, null, cluster(63))).isNull();
+    assertThat(rejection(NEW, null, cluster(64)))
         .isEqualTo("the leader has 63 followers, which is the limit");
   }
 
   @Test
-  void asManyFollowersStayAsTheLeastQuorumNeeds() {
+  void removalLeavesEnoughFollowersForTheMinWriteQuorum() {
     MembershipRules two = new MembershipRules(true, 2);
-    MembershipChangeRequest order = new MembershipChangeRequest(null, "http://n1");
-    assertThat(two.rejection(order, cluster(3), leader(3, 2), nowNanos))
+    MembershipChangeRequest request = new MembershipChangeRequest(null, "http://n1");
+    assertThat(two.rejection(request, cluster(3), leader(3, 2), nowNanos))
         .isEqualTo("1 follower would be left, and MIN_WRITE_QUORUM is 2");
-    assertThat(two.rejection(order, cluster(4), leader(4, 3), nowNanos)).isNull();
+    assertThat(two.rejection(request, cluster(4), leader(4, 3), nowNanos)).isNull();
   }
 
   @ParameterizedTest
   @CsvSource({
-    "5, 3, true", // 4 of 5 elect a leader, and there are as many
+    "5, 3, true", // an election needs 4 of 5 nodes, and 4 are reachable
     "5, 2, false",
     "4, 2, true",
     "4, 1, false",
@@ -178,14 +178,14 @@ final class MembershipRulesTest {
         .isEqualTo(possible ? null : tooFew);
     assertThat(RULES.rejection(new MembershipChangeRequest(NEW, null), members, leader, nowNanos))
         .isEqualTo(possible ? null : tooFew);
-    Membership learning = members.withLearner(NEW, JointConfig.NOBODY);
-    assertThat(RULES.rejection(new MembershipChangeRequest(null, NEW), learning, leader, nowNanos))
-        .as("the learner is given up")
+    Membership withLearner = members.withLearner(NEW, JointConfig.NOBODY);
+    assertThat(RULES.rejection(new MembershipChangeRequest(null, NEW), withLearner, leader, nowNanos))
+        .as("removing the learner")
         .isEqualTo(possible ? null : tooFew);
   }
 
   @Test
-  void enoughOfTheNodesThatStayCanBeReached() {
+  void removalNeedsAReachableQuorumOfTheRemainingNodes() {
     MembershipChangeRequest reached = new MembershipChangeRequest(null, "http://n1");
     assertThat(RULES.rejection(reached, cluster(3), leader(3, 1), nowNanos))
         .isEqualTo("too few nodes can be reached to elect a leader: it takes 1 more");

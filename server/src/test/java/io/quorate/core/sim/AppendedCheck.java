@@ -9,7 +9,7 @@ import io.quorate.core.sim.PromiseBroken.Promise;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Every version that a leader assigns is for a requested write or deletes an expired value. */
+/** Checks that every version a leader assigns belongs to a client's write or to an expiry. */
 final class AppendedCheck {
 
   private final SimWorld world;
@@ -24,7 +24,7 @@ final class AppendedCheck {
     this.expiries = expiries;
   }
 
-  /** A leader may have assigned versions. */
+  /** Records the versions that the leader has assigned since the last call. */
   void notice(SimNode node, Leader leader, Ledger ledger) {
     while (ledger.appended() < leader.lastVersion()) {
       WriteView first = view(leader, ledger, ledger.appended() + 1);
@@ -45,7 +45,7 @@ final class AppendedCheck {
   private static WriteView view(Leader leader, Ledger ledger, long version) {
     WriteView view = leader.write(new Revision(ledger.leadership.epoch(), version));
     if (view == null) {
-      throw new PromiseBroken(Promise.LIMITS, "version " + version + " is nowhere");
+      throw new PromiseBroken(Promise.LIMITS, "version " + version + " is neither pending nor in the backlog");
     }
     return view;
   }
@@ -81,7 +81,7 @@ final class AppendedCheck {
     }
   }
 
-  /** The matching request; of two equal ones, the one that was made first. */
+  /** Finds the request for these mutations. Of two equal requests, the older one matches. */
   private static ClientRequest find(SimNode node, List<Mutation> mutations, int required) {
     Receipt receipt = mutations.get(mutations.size() - 1).attributes().receipt();
     for (ClientRequest request : node.asked) {
@@ -89,6 +89,6 @@ final class AppendedCheck {
         return request;
       }
     }
-    throw new PromiseBroken(Promise.ONLY_WHAT_WAS_WRITTEN, "nobody asked for " + mutations);
+    throw new PromiseBroken(Promise.ONLY_WHAT_WAS_WRITTEN, "no client requested " + mutations);
   }
 }

@@ -13,32 +13,32 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One request for a write, as its client knows it. A repeat is a separate request. */
+/** A write request, as its client sees it. A retry is a separate request. */
 final class ClientRequest implements Waiter {
 
   final List<Change> changes;
 
-  /** The idempotency key and payload; null if the request is never repeated. */
+  /** The idempotency key and payload hash; null if the request is never retried. */
   final WriteRequest.@Nullable Once once;
 
   final int required;
 
-  /** By the clock of the node that got the request. */
+  /** The deadline, on the clock of the node that received the request. */
   final long deadlineNanos;
 
   final SimNode node;
 
-  /** Which process of that node. */
+  /** The boot number of the process that received the request. */
   final int boot;
 
-  /** By the timeline. */
+  /** When the request was sent, in simulated time. */
   final long askedNanos;
 
   private final Oracle oracle;
 
   /**
-   * The write that this request led to; null until it is seen in the log. For a request with an
-   * idempotency key, the write it was answered with, which may come from another request.
+   * The resulting write; null until it appears in the log. With an idempotency key, this is the
+   * write named in the response, which may come from another request.
    */
   @Nullable ClientWrite appended;
 
@@ -70,7 +70,7 @@ final class ClientRequest implements Waiter {
     return answer != null || refusal != null;
   }
 
-  /** Whether these mutations of one write are what it asks for. */
+  /** Whether the mutations of one write match this request. */
   boolean asksFor(List<Mutation> mutations, int quorum, @Nullable Receipt receipt) {
     if (quorum != required || mutations.size() != changes.size()) {
       return false;
@@ -96,49 +96,49 @@ final class ClientRequest implements Waiter {
   }
 
   @Override
-  public void completed(Write write, Outcome newAnswer) {
-    requireFirst(newAnswer);
+  public void completed(Write write, Outcome newOutcome) {
+    requireNotDone(newOutcome);
     oracle.noticeAppended(node);
-    answer = newAnswer;
-    if (newAnswer == Outcome.CONFIRMED && write.acknowledgements() < write.required()) {
+    answer = newOutcome;
+    if (newOutcome == Outcome.CONFIRMED && write.acknowledgements() < write.required()) {
       throw new PromiseBroken(
           Promise.ANSWERS, this + " confirmed with " + write.acknowledgements());
     }
-    Revision token = write.last().revision();
+    Revision revision = write.last().revision();
     ClientWrite known = appended;
     if (once != null) {
       node.asked.remove(this);
-      appended = oracle.repeats.answered(this, token, newAnswer);
-    } else if (known == null || !known.last().token.equals(token)) {
-      throw new PromiseBroken(Promise.ANSWERS, this + " was answered with version " + token);
+      appended = oracle.repeats.answered(this, revision, newOutcome);
+    } else if (known == null || !known.last().token.equals(revision)) {
+      throw new PromiseBroken(Promise.ANSWERS, this + " completed with the wrong revision " + revision);
     }
-    oracle.onAnswer(this, newAnswer);
+    oracle.onAnswer(this, newOutcome);
   }
 
   @Override
   public void refused(Refusal newRefusal) {
-    requireFirst(newRefusal);
+    requireNotDone(newRefusal);
     oracle.noticeAppended(node);
     refusal = newRefusal;
     node.asked.remove(this);
     oracle.onRefused(this, newRefusal);
   }
 
-  private void requireFirst(Object next) {
+  private void requireNotDone(Object next) {
     if (isOver()) {
-      throw new PromiseBroken(Promise.ANSWERS, this + " was answered again: " + next);
+      throw new PromiseBroken(Promise.ANSWERS, this + " completed twice: " + next);
     }
   }
 
   @Override
   public String toString() {
-    String mark = once == null ? "" : " marked " + once.id() + "/" + once.payload().high();
+    String idempotencyKey = once == null ? "" : " id=" + once.id() + "/" + once.payload().high();
     return changes.stream()
             .map(change -> (change.value() == null ? "-" : "+") + change.key())
             .toList()
         + " w="
         + required
-        + mark
+        + idempotencyKey
         + (appended == null ? "" : ", appended as " + appended);
   }
 }

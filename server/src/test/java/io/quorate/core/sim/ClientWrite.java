@@ -16,28 +16,28 @@ final class ClientWrite {
   final int required;
   final Revision token;
 
-  /** When it expires according to its leader; 0 if it does not. */
+  /** The expiry time in cluster time; 0 if the value does not expire. */
   final long expiresAtMillis;
 
-  /** When it really should expire, by the timeline; 0 if it does not. */
+  /** The expected expiry time in simulated time; 0 if the value does not expire. */
   long overMillis;
 
-  /** Whether it is the delete of an expired value, which no client asked for. */
+  /** Whether the leader generated this delete for an expired value. */
   final boolean isExpiry;
 
-  /** The leadership that appended it. */
+  /** The leadership that appended the mutation. */
   final Ledger ledger;
 
   /** All mutations of the same write, including this one, in version order. */
   final List<ClientWrite> together;
 
-  /** Whether at some time its quorum really held the complete write in the followers' stores. */
+  /** Whether the stores of a quorum of followers ever held the complete write. */
   boolean hadQuorum;
 
-  /** Whether a client got the answer that it is confirmed. */
+  /** Whether the write was reported to a client as confirmed. */
   boolean toldConfirmed;
 
-  /** Whether its client got the answer that it was not confirmed in time. */
+  /** Whether the write was reported to its client as unconfirmed at the deadline. */
   boolean toldUnconfirmed;
 
   private ClientWrite(
@@ -63,7 +63,7 @@ final class ClientWrite {
     return together;
   }
 
-  /** The last mutation, whose version stands for the complete write in answers. */
+  /** The last mutation, whose version identifies the complete write in responses. */
   ClientWrite last() {
     return together.get(together.size() - 1);
   }
@@ -94,6 +94,6 @@ final class ClientWrite {
         + " w="
         + required
         + (expiresAtMillis == 0 ? "" : " until " + expiresAtMillis)
-        + (together.size() == 1 ? "" : " with " + last().token + " in the end");
+        + (together.size() == 1 ? "" : " in the batch ending at " + last().token);
   }
 }

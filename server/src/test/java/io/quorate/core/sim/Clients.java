@@ -12,19 +12,19 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and reads at random moments, on few keys. */
+/** Simulated clients, which write and read a few keys at random times. */
 final class Clients {
 
-  private static final int MOST_MARKED = 12;
+  private static final int MAX_RETRYABLE = 12;
 
   private final SimWorld world;
   private final SplittableRandom random;
   private long requests;
   private boolean stopped;
-  private final List<ClientRequest> asked = new ArrayList<>();
+  private final List<ClientRequest> outstanding = new ArrayList<>();
 
-  /** The latest requests that may be repeated, as they were first made. */
-  private final List<ClientRequest> marked = new ArrayList<>();
+  /** The first attempts of the latest requests that have an idempotency key. */
+  private final List<ClientRequest> retryable = new ArrayList<>();
 
   Clients(SimWorld world) {
     this.world = world;
@@ -36,13 +36,13 @@ final class Clients {
     stopped = true;
   }
 
-  /** Unanswered requests whose node has not crashed since they were made. */
+  /** Counts the requests without a response whose node has not crashed since they were sent. */
   long unanswered() {
-    asked.removeIf(request -> request.isOver() || !isThere(request));
-    return asked.size();
+    outstanding.removeIf(request -> request.isOver() || !isProcessAlive(request));
+    return outstanding.size();
   }
 
-  private static boolean isThere(ClientRequest request) {
+  private static boolean isProcessAlive(ClientRequest request) {
     return request.node.isRunning() && request.node.boot() == request.boot;
   }
 
@@ -79,47 +79,47 @@ final class Clients {
     return node;
   }
 
-  /** Sends a new request, or repeats one that has an idempotency key. */
+  /** Sends a new request, or retries one that has an idempotency key. */
   private void write(SimNode node, int key) {
-    if (!marked.isEmpty() && random.nextInt(12) == 0) {
-      repeat(node, marked.get(random.nextInt(marked.size())));
+    if (!retryable.isEmpty() && random.nextInt(12) == 0) {
+      retry(node, retryable.get(random.nextInt(retryable.size())));
       return;
     }
     requests++;
     List<Change> changes = drawChanges(node, key);
-    WriteRequest.@Nullable Once once =
+    WriteRequest.@Nullable Once idempotency =
         random.nextInt(6) == 0
             ? new WriteRequest.Once("r" + requests, new Receipt.Payload(requests, 0))
             : null;
     ClientRequest request =
-        new ClientRequest(world, node, changes, once, drawQuorum(), drawDeadline(node));
-    ask(node, request);
-    if (once != null) {
-      marked.add(request);
-      if (marked.size() > MOST_MARKED) {
-        marked.remove(0);
+        new ClientRequest(world, node, changes, idempotency, drawQuorum(), drawDeadline(node));
+    send(node, request);
+    if (idempotency != null) {
+      retryable.add(request);
+      if (retryable.size() > MAX_RETRYABLE) {
+        retryable.remove(0);
       }
-      repeatSoon(node, request);
+      maybeRetry(node, request);
     }
   }
 
-  private void ask(SimNode node, ClientRequest request) {
+  private void send(SimNode node, ClientRequest request) {
     node.asked.add(request);
-    asked.add(request);
+    outstanding.add(request);
     boolean leads = node.node().leader() != null;
     node.node().put(request.asked(), node.nowNanos());
     world.oracle.noticeAppended(node);
     if (leads && request.once == null && node.asked.contains(request)) {
-      boolean free =
+      boolean unconditional =
           request.changes.stream().allMatch(each -> each.condition().equals(Condition.NONE));
-      world.tally.note(free ? Happening.WRITE_HELD : Happening.CONDITION_WAITED);
+      world.tally.note(unconditional ? Happening.WRITE_HELD : Happening.CONDITION_WAITED);
     }
   }
 
-  /** Repeats at once at the same node, and later at whichever node leads then. */
-  private void repeatSoon(SimNode node, ClientRequest first) {
+  /** May retry immediately at the same node, and later at whichever node leads by then. */
+  private void maybeRetry(SimNode node, ClientRequest first) {
     if (random.nextInt(3) == 0) {
-      repeat(node, first);
+      retry(node, first);
     }
     if (random.nextBoolean()) {
       world.timeline.after(
@@ -127,32 +127,32 @@ final class Clients {
           () -> {
             SimNode leader = world.leader();
             if (!stopped && leader != null) {
-              leader.run(() -> repeat(leader, first));
+              leader.run(() -> retry(leader, first));
             }
           });
     }
   }
 
-  /** Repeats the request, or by mistake uses its idempotency key for something else. */
-  private void repeat(SimNode node, ClientRequest first) {
-    WriteRequest.Once once = first.once;
-    if (once == null || !node.isRunning()) {
+  /** Retries the request, or reuses its idempotency key for another payload by mistake. */
+  private void retry(SimNode node, ClientRequest first) {
+    WriteRequest.Once idempotency = first.once;
+    if (idempotency == null || !node.isRunning()) {
       return;
     }
     boolean same = random.nextInt(8) > 0;
     requests++;
-    ask(
+    send(
         node,
         new ClientRequest(
             world,
             node,
             same ? first.changes : drawChanges(node, random.nextInt(world.plan.keys())),
-            same ? once : new WriteRequest.Once(once.id(), new Receipt.Payload(requests, 0)),
+            same ? idempotency : new WriteRequest.Once(idempotency.id(), new Receipt.Payload(requests, 0)),
             first.required,
             drawDeadline(node)));
   }
 
-  /** Changes of one key or of several. */
+  /** Draws changes to one or several keys. */
   private List<Change> drawChanges(SimNode node, int first) {
     int all = world.plan.keys();
     int count = random.nextInt(7) == 0 ? random.nextInt(2, Math.min(Plan.MOST_KEYS, all) + 1) : 1;
@@ -163,14 +163,14 @@ final class Clients {
     return changes;
   }
 
-  private Change drawChange(SimNode node, int key, int mostPadding) {
-    byte @Nullable [] value = random.nextInt(4) == 0 ? null : value(mostPadding);
-    boolean ends = value != null && random.nextInt(5) == 0;
+  private Change drawChange(SimNode node, int key, int maxPadding) {
+    byte @Nullable [] value = random.nextInt(4) == 0 ? null : value(maxPadding);
+    boolean expires = value != null && random.nextInt(5) == 0;
     return new Change(
         world.oracle.keys.get(key),
         value,
         value == null ? Condition.NONE : drawCondition(node, key),
-        ends ? drawTimeToLive() : 0);
+        expires ? drawTimeToLive() : 0);
   }
 
   private long drawTimeToLive() {
@@ -216,8 +216,8 @@ final class Clients {
   }
 
   /** A value of random size that contains the number of its request. */
-  private byte[] value(int mostPadding) {
-    String text = "value " + requests + " ".repeat(random.nextInt(mostPadding));
+  private byte[] value(int maxPadding) {
+    String text = "value " + requests + " ".repeat(random.nextInt(maxPadding));
     return text.getBytes(StandardCharsets.UTF_8);
   }
 }

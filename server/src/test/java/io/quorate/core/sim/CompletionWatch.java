@@ -4,10 +4,9 @@ import io.quorate.core.leader.Leader;
 import io.quorate.core.sim.PromiseBroken.Promise;
 
 /**
- * Checks a leader's counts of which follower completed the quorums. Without disks, it compares them
- * with the follower whose reply was being delivered when a client got the answer that its write is
- * confirmed. Once all followers are caught up, it compares the sums with the number of writes for
- * each quorum.
+ * Checks a leader's counters of which follower completed each quorum. Without disks, the counters
+ * must match the follower whose reply was being delivered when a write was confirmed. Once all
+ * followers have caught up, their sums must equal the number of writes for each quorum.
  */
 final class CompletionWatch {
 
@@ -15,37 +14,37 @@ final class CompletionWatch {
 
   private final int followers;
 
-  /** Per quorum and follower: answers "confirmed" that a reply of this follower caused. */
-  private final long[][] answered;
+  /** Per quorum and follower: how many confirmations the follower's replies caused. */
+  private final long[][] confirmations;
 
   CompletionWatch(int followers) {
     this.followers = followers;
-    this.answered = new long[followers + 1][followers];
+    this.confirmations = new long[followers + 1][followers];
   }
 
   /**
-   * A client gets the answer that its write is confirmed.
+   * Records that a write was confirmed to its client.
    *
-   * @param reporting the follower whose reply is being delivered
+   * @param replying the follower whose reply is being delivered
    */
-  void onConfirmed(ClientWrite write, int reporting) {
+  void onConfirmed(ClientWrite write, int replying) {
     if (write.required > 0) {
-      if (reporting == NOBODY) {
+      if (replying == NOBODY) {
         throw new PromiseBroken(Promise.COMPLETIONS, write + " confirmed without a reply");
       }
-      answered[write.required][reporting]++;
+      confirmations[write.required][replying]++;
     }
   }
 
   /**
-   * Called after each step of the leader: it must have counted each follower whose reply caused an
-   * answer.
+   * Runs after each step of the leader, which must have counted every reply that caused a
+   * confirmation.
    */
   void check(Leader leader) {
     for (int required = 1; required <= followers; required++) {
       for (int follower = 0; follower < followers; follower++) {
-        if (leader.completions(required, follower) < answered[required][follower]) {
-          throw new PromiseBroken(Promise.COMPLETIONS, counts(leader, required, follower));
+        if (leader.completions(required, follower) < confirmations[required][follower]) {
+          throw new PromiseBroken(Promise.COMPLETIONS, describeMismatch(leader, required, follower));
         }
       }
     }
@@ -71,7 +70,7 @@ final class CompletionWatch {
     }
   }
 
-  private String counts(Leader leader, int required, int follower) {
+  private String describeMismatch(Leader leader, int required, int follower) {
     return "f"
         + follower
         + " completed "
@@ -79,7 +78,7 @@ final class CompletionWatch {
         + " writes with w="
         + required
         + ", but its replies confirmed "
-        + answered[required][follower]
+        + confirmations[required][follower]
         + " to clients";
   }
 }

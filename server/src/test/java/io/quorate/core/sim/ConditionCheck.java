@@ -10,9 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A write gets a version only if its condition holds for the newest appended write of its key. It
- * is refused because of its condition only once the write that violates it is confirmed, or
- * superseded by a confirmed one.
+ * Checks conditional writes. A write gets a version only if its condition holds for the newest
+ * appended write of its key. A condition fails only once the write that violates it is confirmed,
+ * or superseded by a confirmed one.
  */
 final class ConditionCheck {
 
@@ -22,7 +22,7 @@ final class ConditionCheck {
     this.oracle = oracle;
   }
 
-  /** The write is about to be added to the ledger. */
+  /** Checks a write before it is added to the ledger. */
   void appended(Ledger ledger, ClientWrite write, Condition condition) {
     if (condition.equals(Condition.NONE)) {
       return;
@@ -49,28 +49,28 @@ final class ConditionCheck {
   }
 
   /** Evaluated independently of the core's own implementation. */
-  private static boolean holds(Condition condition, @Nullable Revision token) {
+  private static boolean holds(Condition condition, @Nullable Revision revision) {
     EntityTags match = condition.match();
     EntityTags noneMatch = condition.noneMatch();
-    boolean matches = match == null || isNamed(match, token);
-    return matches && (noneMatch == null || !isNamed(noneMatch, token));
+    boolean matches = match == null || containsRevision(match, revision);
+    return matches && (noneMatch == null || !containsRevision(noneMatch, revision));
   }
 
-  private static boolean isNamed(EntityTags tags, @Nullable Revision token) {
-    return token != null && (tags.any() || tags.tokens().contains(token));
+  private static boolean containsRevision(EntityTags tags, @Nullable Revision revision) {
+    return revision != null && (tags.any() || tags.tokens().contains(revision));
   }
 
-  /** The request was refused because one of its conditions does not hold. */
+  /** Checks a request that was refused for an unmet condition. */
   void unmet(@Nullable Ledger ledger, ClientRequest request) {
     if (ledger == null
-        || request.changes.stream().anyMatch(change -> isUnmetForSure(ledger, change))) {
+        || request.changes.stream().anyMatch(change -> isCertainlyUnmet(ledger, change))) {
       return;
     }
     throw new PromiseBroken(
         Promise.CONDITIONS, request + " refused, but no confirmed write violates its conditions");
   }
 
-  private boolean isUnmetForSure(Ledger ledger, Change change) {
+  private boolean isCertainlyUnmet(Ledger ledger, Change change) {
     int key = oracle.keys.indexOf(change.key());
     Condition condition = change.condition();
     if (!holds(condition, inherited(ledger, key))) {

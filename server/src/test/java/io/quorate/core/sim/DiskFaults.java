@@ -3,7 +3,7 @@ package io.quorate.core.sim;
 import io.quorate.core.data.Membership;
 import java.util.SplittableRandom;
 
-/** Disk faults, and what operators do to disks. */
+/** Injects disk faults, and wipes disks as an operator would. */
 final class DiskFaults {
 
   private final SimWorld world;
@@ -60,11 +60,11 @@ final class DiskFaults {
   boolean wipe(SimNode node) {
     Membership members = world.members();
     for (SimNode other : world.nodes) {
-      NodeWatch watch = other.watchOrNull();
+      NodeWatch monitor = other.watchOrNull();
       if (other != node
           && other.isIn(members, members.config().incoming() & members.config().outgoing())
-          && watch != null
-          && !watch.kept().isUninitialised()) {
+          && monitor != null
+          && !monitor.kept().isUninitialised()) {
         node.wipe();
         return true;
       }

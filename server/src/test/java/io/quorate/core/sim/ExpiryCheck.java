@@ -8,10 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value expires when its time to live is over, whoever leads by then and whatever the wall clocks
- * show. It is exact to the millisecond by the leader's clock, and in real time except for the delay
- * of passing the time from one node to another. The delete of an expired value requires the same
- * quorum as the write of the value, and nothing else is deleted without a request.
+ * Checks that a value expires after its time to live, regardless of leader changes and wall clocks.
+ * Expiry is exact to the millisecond on the leader's clock. In real time, the only error is the
+ * delay of propagating the cluster time between nodes. The delete of an expired value requires the
+ * same quorum as its write, and nothing else is deleted without a request.
  */
 final class ExpiryCheck {
 
@@ -35,39 +35,39 @@ final class ExpiryCheck {
     return !oracle.hasTwins() || ledger.leadership.epoch() == 1;
   }
 
-  /** A client's write was appended: its values must expire when the client asked. */
+  /** Checks that the values of a client's write expire after the requested time to live. */
   void appended(Ledger ledger, ClientRequest request, List<ClientWrite> writes) {
     for (int i = 0; i < writes.size(); i++) {
       Change change = request.changes.get(i);
       ClientWrite write = writes.get(i);
-      boolean ends = write.expiresAtMillis != 0;
-      if (ends != change.ttlMillis() > 0
-          || (ends && !ledger.isNow(write.expiresAtMillis - change.ttlMillis()))) {
+      boolean expires = write.expiresAtMillis != 0;
+      if (expires != change.ttlMillis() > 0
+          || (expires && !ledger.isNow(write.expiresAtMillis - change.ttlMillis()))) {
         throw new PromiseBroken(
-            Promise.ENDS, write + " at " + ledger.millis() + ", lives " + change.ttlMillis());
+            Promise.ENDS, write + " at " + ledger.millis() + ", ttl " + change.ttlMillis());
       }
-      write.overMillis = ends ? nowMillis() + change.ttlMillis() : 0;
+      write.overMillis = expires ? nowMillis() + change.ttlMillis() : 0;
     }
   }
 
-  /** A delete without a request was appended. */
+  /** Checks a delete that the leader appended without a request. */
   void appended(Ledger ledger, Mutation delete, int required) {
     int key = oracle.keys.indexOf(delete.key());
-    ClientWrite ended = newest(ledger, key);
-    if (ended == null
-        || ended.expiresAtMillis == 0
-        || ended.expiresAtMillis > ledger.millis() + 1
-        || Math.min(ended.required, ledger.members.config().size() - 1) != required
+    ClientWrite expired = newest(ledger, key);
+    if (expired == null
+        || expired.expiresAtMillis == 0
+        || expired.expiresAtMillis > ledger.millis() + 1
+        || Math.min(expired.required, ledger.members.config().size() - 1) != required
         || !delete.isDelete()) {
       throw new PromiseBroken(
           Promise.ENDS,
-          delete + " w=" + required + " at " + ledger.millis() + ", the newest is " + ended);
+          delete + " w=" + required + " at " + ledger.millis() + ", the newest is " + expired);
     }
-    long earlyMillis = ended.overMillis - nowMillis();
+    long earlyMillis = expired.overMillis - nowMillis();
     if (earlyMillis > Plan.TOLD_LATE_MILLIS && hasOneClock(ledger)) {
-      throw new PromiseBroken(Promise.ENDS, ended + " has ended " + earlyMillis + " ms early");
+      throw new PromiseBroken(Promise.ENDS, expired + " expired " + earlyMillis + " ms early");
     }
-    boolean inherited = ended.ledger != ledger;
+    boolean inherited = expired.ledger != ledger;
     oracle.tally().note(inherited ? Happening.ENDED_INHERITED : Happening.ENDED);
   }
 
@@ -76,7 +76,7 @@ final class ExpiryCheck {
     Entry inherited = ledger.inherited(key);
     return newest != null || inherited == null
         ? newest
-        : oracle.require(key, inherited, "what the leader took over");
+        : oracle.require(key, inherited, "the inherited state");
   }
 
   /** A value that a healthy leader should have deleted long ago; null if there is none. */
@@ -86,11 +86,11 @@ final class ExpiryCheck {
       if (held == null || held.expiresAtMillis() == 0) {
         continue;
       }
-      long overMillis = oracle.require(key, held, "the leader").overMillis;
+      long expectedMillis = oracle.require(key, held, "the leader").overMillis;
       if (held.expiresAtMillis() < ledger.millis() - Plan.LATE_MILLIS
-          || (overMillis < nowMillis() - Plan.TOLD_LATE_MILLIS - Plan.LATE_MILLIS
+          || (expectedMillis < nowMillis() - Plan.TOLD_LATE_MILLIS - Plan.LATE_MILLIS
               && hasOneClock(ledger))) {
-        return "key" + key + " has ended at " + held.expiresAtMillis() + " and is there still";
+        return "key" + key + " expired at " + held.expiresAtMillis() + " and is still stored";
       }
     }
     return null;

@@ -6,14 +6,14 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Which faults and orders there are, how often each comes, and their end. */
+/** Schedules random faults and operator commands, and stops them when the storm ends. */
 final class Faults {
 
   private final SimWorld world;
   private final Operator operator;
   private final DiskFaults disks;
   private final Plots plots;
-  private boolean over;
+  private boolean stopped;
 
   Faults(SimWorld world, Operator operator) {
     this.world = world;
@@ -21,19 +21,19 @@ final class Faults {
     this.disks = new DiskFaults(world);
     this.plots = new Plots(world, operator, disks);
     recur("clock", 1, 1, this::setClock);
-    int all = world.plan.durable() ? 18 : 10;
-    recur("cut one way", 2, all, this::cutOneWay);
-    recur("cut both ways", 2, all, this::cutBothWays);
-    recur("isolation", 1, all, this::isolate);
-    recur("pause", 2, all, random -> pause(mostlyFirst(random), random));
-    recur("pause of the leader", 1, all, random -> pause(world.leader(), random));
-    recur("crash", 2, all, this::crash);
+    int total = world.plan.durable() ? 18 : 10;
+    recur("cut one way", 2, total, this::cutOneWay);
+    recur("cut both ways", 2, total, this::cutBothWays);
+    recur("isolation", 1, total, this::isolate);
+    recur("pause", 2, total, random -> pause(mostlyFirst(random), random));
+    recur("pause of the leader", 1, total, random -> pause(world.leader(), random));
+    recur("crash", 2, total, this::crash);
     if (world.plan.durable()) {
-      recur("copy of a state", 4, all, random -> disks.copy(mostlyFirst(random)));
-      recur("failing force", 1, all, random -> disks.failForce(mostlyFirst(random)));
-      recur("full disk", 1, all, random -> disks.fill(mostlyFirst(random), random));
-      recur("rotten disk", 1, all, random -> disks.rot(mostlyFirst(random), random));
-      recur("crash of all", 1, 3 * all, random -> disks.crashAll());
+      recur("copy of a state", 4, total, random -> disks.copy(mostlyFirst(random)));
+      recur("failing force", 1, total, random -> disks.failForce(mostlyFirst(random)));
+      recur("full disk", 1, total, random -> disks.fill(mostlyFirst(random), random));
+      recur("rotten disk", 1, total, random -> disks.rot(mostlyFirst(random), random));
+      recur("crash of all", 1, 3 * total, random -> disks.crashAll());
       recur("promotion", 1, 11, this::promote);
       recur("two promotions", 1, 33, this::promoteTwo);
       recur("switchover", 2, 33, this::switchOver);
@@ -53,21 +53,22 @@ final class Faults {
   }
 
   /**
-   * One kind of fault comes again and again, at moments that do not depend on the other kinds.
+   * Schedules a recurring fault, at times that are independent of the other kinds.
    *
-   * @param parts how many of so many faults are of this kind, counted by the plan's mean time
-   *     between two
+   * @param kind seeds the random stream, so changing this text invalidates the pinned seeds
+   * @param weight this kind occurs {@code weight} times in {@code total} of the plan's mean
+   *     intervals between faults
    */
-  private void recur(String kind, int parts, int of, Consumer<SplittableRandom> fault) {
-    recur(world.randomFor(kind), world.plan.faultEveryNanos() * of / parts, fault);
+  private void recur(String kind, int weight, int total, Consumer<SplittableRandom> fault) {
+    recur(world.randomFor(kind), world.plan.faultEveryNanos() * total / weight, fault);
   }
 
   private void recur(SplittableRandom random, long meanNanos, Consumer<SplittableRandom> fault) {
-    double waits = -StrictMath.log(1 - random.nextDouble());
+    double intervals = -StrictMath.log(1 - random.nextDouble());
     world.timeline.after(
-        1 + (long) (waits * meanNanos),
+        1 + (long) (intervals * meanNanos),
         () -> {
-          if (!over) {
+          if (!stopped) {
             fault.accept(random);
             recur(random, meanNanos, fault);
           }
@@ -76,7 +77,7 @@ final class Faults {
 
   /** Ends all faults: no link is cut, and all nodes run. */
   void end() {
-    over = true;
+    stopped = true;
     world.network.heal();
     disks.end();
     for (SimNode node : world.nodes) {
@@ -86,7 +87,7 @@ final class Faults {
     operator.calm();
   }
 
-  /** The first node leads first, and is hit more often. */
+  /** Picks a random node, with a bias towards the initial leader. */
   private SimNode mostlyFirst(SplittableRandom random) {
     return random.nextInt(3) == 0 ? world.nodes.get(0) : world.anyNode(random);
   }
@@ -117,9 +118,9 @@ final class Faults {
     world.timeline.after(drawDurationNanos(random), () -> cut(one, other, false));
   }
 
-  private void cut(SimNode one, SimNode other, boolean whether) {
-    world.network.cut(one.index, other.index, whether);
-    world.network.cut(other.index, one.index, whether);
+  private void cut(SimNode one, SimNode other, boolean isCut) {
+    world.network.cut(one.index, other.index, isCut);
+    world.network.cut(other.index, one.index, isCut);
   }
 
   /** Cuts off a node, usually the leader, which continues as if it still led. */
@@ -182,29 +183,29 @@ final class Faults {
     }
   }
 
-  /** Mostly, a node that is not there comes or one that is there leaves; but operators err. */
+  /** Requests a membership change. Most requests are valid, but some name an arbitrary node. */
   private void changeMembers(SplittableRandom random) {
     SimNode leader = world.leader();
     if (leader == null) {
       return;
     }
     Membership members = world.members();
-    List<SimNode> in =
+    List<SimNode> voters =
         world.nodes.stream().filter(node -> node.isIn(members, members.config().incoming())).toList();
-    List<SimNode> out = world.nodes.stream().filter(node -> !in.contains(node)).toList();
-    SimNode comes = out.isEmpty() ? null : out.get(random.nextInt(out.size()));
-    SimNode leaves = in.get(random.nextInt(in.size()));
+    List<SimNode> spares = world.nodes.stream().filter(node -> !voters.contains(node)).toList();
+    SimNode added = spares.isEmpty() ? null : spares.get(random.nextInt(spares.size()));
+    SimNode removed = voters.get(random.nextInt(voters.size()));
     switch (random.nextInt(4)) {
-      case 0 -> operator.changeMembers(leader, comes, leaves);
-      case 1 -> operator.changeMembers(leader, null, leaves);
-      case 2 -> operator.changeMembers(leader, comes, null);
+      case 0 -> operator.changeMembers(leader, added, removed);
+      case 1 -> operator.changeMembers(leader, null, removed);
+      case 2 -> operator.changeMembers(leader, added, null);
       default -> operator.changeMembers(leader, null, world.anyNode(random));
     }
   }
 
   private void restartLeader(SplittableRandom random) {
     SimNode leader = world.nodes.get(0);
-    if (over || !leader.isRunning()) {
+    if (stopped || !leader.isRunning()) {
       return;
     }
     if (random.nextBoolean()) {

@@ -4,7 +4,7 @@ import io.quorate.core.sim.PromiseBroken.Promise;
 import io.quorate.mutant.Mutant;
 import java.util.List;
 
-/** Faults planted in what watches get, and in the history that they read. */
+/** Mutants of the change feed and of the history behind it. */
 final class FeedMutants {
 
   private FeedMutants() {}
@@ -24,49 +24,49 @@ final class FeedMutants {
             "feed.show(serving.confirmedVersion());",
             "feed.show(serving.lastVersion());"),
         Mutant.of(
-            "a leader tells that what it took over is confirmed before it serves",
+            "a leader reports inherited writes as confirmed before it serves",
             Promise.WATCHED,
             "AppendedWrites.java",
             "return serves ? confirmedVersion() : 0;",
             "return confirmedVersion();"),
         Mutant.of(
-            "a snapshot of the newest of each key counts as every write",
+            "a snapshot of the newest entries is treated as a complete history",
             Promise.WATCHED,
             "IncomingSnapshot.java",
             "head.everyWrite() && head.since() == state.applied().through();",
             "head.since() == state.applied().through();"),
         Mutant.of(
-            "what was skipped for something newer is missing in the history",
+            "a superseded write is missing from the history",
             Promise.WATCHED,
             "NodeState.java",
             "history.applied(List.of(mutation), epochState",
             "if (newer) history.applied(List.of(mutation), epochState"),
         Mutant.of(
-            "the history goes on though a snapshot has replaced the state",
+            "the history survives a snapshot that replaces the state",
             Promise.WATCHED,
             "IncomingSnapshot.java",
             "      if (entering) {\n        history.restart(epoch, head.version());\n      }\n",
             ""),
         Mutant.of(
-            "a follower enters write by write though the history has lost some meanwhile",
+            "a follower catches up from a history that has been truncated meanwhile",
             Promise.APPLIED_IS_A_PREFIX,
             "SnapshotReader.java",
             " && !writes.holds(nextVersion);",
             " && nextVersion < 0;"),
         Mutant.of(
-            "what was applied before its turn is not put in its place",
+            "a write applied out of order is not moved into the history",
             Promise.WATCHED,
             "History.java",
             "while (!ahead.isEmpty() && ahead.firstKey() <= through) {",
             "while (!ahead.isEmpty() && ahead.firstKey() < through) {"),
         Mutant.of(
-            "a watch passes over what did not fit",
+            "a watch skips the events that did not fit",
             Promise.WATCHED,
             "Feed.java",
             "later(after, history.tokenAt(version)));",
             "later(after, shownToken));"),
         Mutant.of(
-            "a watch goes on behind what it has waited for",
+            "a watch resumes after the event that woke it",
             Promise.WATCHED,
             "FeedWaits.java",
             "        tell(each, behind);\n",
@@ -78,7 +78,7 @@ final class FeedMutants {
             "token.compareTo(each.after) > 0",
             "token.compareTo(each.after) < 0"),
         Mutant.of(
-            "a watch goes on though its place is gone",
+            "a watch continues although its position is no longer in the history",
             Promise.WATCHED,
             "History.java",
             "return beginning().compareTo(after) <= 0;",

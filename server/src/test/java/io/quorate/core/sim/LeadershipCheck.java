@@ -16,7 +16,7 @@ final class LeadershipCheck {
 
   private LeadershipCheck() {}
 
-  /** A leadership begins; {@code before} are all earlier ones. */
+  /** Checks a new leadership against all earlier ones. */
   static void begins(SimWorld world, Ledger begun, Collection<Ledger> before) {
     Leadership leadership = begun.leadership;
     if (!before.isEmpty()) {
@@ -46,16 +46,16 @@ final class LeadershipCheck {
             Promise.ONE_LEADERSHIP, leadership + " and " + other.leadership + " have begun");
       }
     }
-    requireGrants(world, begun);
+    requireVotes(world, begun);
     begun.late = before.stream().anyMatch(other -> !other.unclean && isEarlier(begun, other));
     requireNoLease(world, begun);
   }
 
   /**
-   * A node asks for grants because it has lost its leader. Only one that has just come back may
-   * still be there: the others may have answered before they heard it again. That also holds if the
-   * leader kept its lease meanwhile, through followers that took turns, or if the candidate was
-   * paused after its pre-vote.
+   * Checks a node that requests votes after an election timeout: no leader may have had steady
+   * followers. A leader that has only just recovered is allowed, because the voters may have sent
+   * their pre-votes before its next heartbeat arrived. So is a leader that kept its lease through
+   * alternating followers, and any leader if the candidate was paused after its pre-vote.
    */
   static void standsByItself(SimWorld world, SimNode candidate) {
     Long pausedNanos = candidate.pausedNanos;
@@ -65,12 +65,12 @@ final class LeadershipCheck {
     for (SimNode node : world.nodes) {
       if (node != candidate && node.isHeardFor(STEADY_NANOS) && hasSteadyFollowers(world, node)) {
         throw new PromiseBroken(
-            Promise.LEADER_STAYS, candidate + " stands, and enough nodes still hear " + node);
+            Promise.LEADER_STAYS, candidate + " starts an election, but a quorum still follows " + node);
       }
     }
   }
 
-  /** Whether so many voters have heard the leader throughout that the rest cannot elect another. */
+  /** Whether so many voters had uninterrupted leader contact that the rest cannot elect another. */
   private static boolean hasSteadyFollowers(SimWorld world, SimNode leader) {
     Membership members = Objects.requireNonNull(leader.node().state().membership());
     long steady =
@@ -82,7 +82,10 @@ final class LeadershipCheck {
     return steady >= voters - world.plan.grantsNeeded(voters);
   }
 
-  /** A leadership begins to serve. One that was replaced before it began must never do so. */
+  /**
+   * Checks a leadership that starts serving. One that was superseded before it began must never
+   * serve.
+   */
   static void serves(SimWorld world, Ledger serving) {
     if (!world.plan.durable() || serving.unclean) {
       return;
@@ -114,48 +117,48 @@ final class LeadershipCheck {
     }
   }
 
-  /** Enough of the nodes after the latest change, and of those before it if it is not settled. */
-  private static void requireGrants(SimWorld world, Ledger begun) {
-    requireGrants(world, begun, begun.members.config().incoming());
-    requireGrants(world, begun, begun.members.config().outgoing());
+  /** Requires an election quorum in both the incoming and the outgoing configuration. */
+  private static void requireVotes(SimWorld world, Ledger begun) {
+    requireVotes(world, begun, begun.members.config().incoming());
+    requireVotes(world, begun, begun.members.config().outgoing());
   }
 
-  private static void requireGrants(SimWorld world, Ledger begun, long voters) {
-    int answered = 0;
-    int counted = 0;
+  private static void requireVotes(SimWorld world, Ledger begun, long voters) {
+    int responses = 0;
+    int eligible = 0;
     for (SimNode node : world.nodes) {
       boolean self = node == begun.leader;
-      boolean votes = node.isIn(begun.members, voters);
-      boolean granted = votes && (node.everAnswered(begun.leadership) || self);
-      answered += granted ? 1 : 0;
-      counted += granted && node.everCountedFor(begun.leadership) ? 1 : 0;
+      boolean isVoter = node.isIn(begun.members, voters);
+      boolean voted = isVoter && (node.everAnswered(begun.leadership) || self);
+      responses += voted ? 1 : 0;
+      eligible += voted && node.everCountedFor(begun.leadership) ? 1 : 0;
     }
     int nodes = Long.bitCount(voters);
-    if (answered < nodes && counted < world.plan.grantsNeeded(nodes)) {
+    if (responses < nodes && eligible < world.plan.grantsNeeded(nodes)) {
       throw new PromiseBroken(
           Promise.GRANTS_NEEDED,
           begun.leadership
               + " began with "
-              + answered
-              + " grants, "
-              + counted
-              + " of them counted");
+              + responses
+              + " votes, "
+              + eligible
+              + " of them from nodes with complete state");
     }
   }
 
-  /** Without disks, enough nodes must have answered, and none of them may hold anything. */
+  /** Without disks, the start quorum must have responded, and all responders must be empty. */
   private static void requireEmpty(SimWorld world, Ledger begun) {
-    int answered = 0;
-    for (Reply standing : begun.leader.standings()) {
-      answered++;
-      if (!standing.isEmpty() || standing.votedFor().epoch() >= begun.leadership.epoch()) {
+    int responses = 0;
+    for (Reply reply : begun.leader.standings()) {
+      responses++;
+      if (!reply.isEmpty() || reply.votedFor().epoch() >= begun.leadership.epoch()) {
         throw new PromiseBroken(
-            Promise.OTHER_LEADERSHIP, begun.leadership + " began over " + standing);
+            Promise.OTHER_LEADERSHIP, begun.leadership + " began over " + reply);
       }
     }
-    if (answered < Math.max(1, world.plan.startQuorum())) {
+    if (responses < Math.max(1, world.plan.startQuorum())) {
       throw new PromiseBroken(
-          Promise.OTHER_LEADERSHIP, begun.leadership + " began with " + answered + " answers");
+          Promise.OTHER_LEADERSHIP, begun.leadership + " began with " + responses + " responses");
     }
   }
 }

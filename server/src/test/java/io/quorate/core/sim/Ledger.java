@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One leadership: what it began with, and all writes that it appended. */
+/** The oracle's record of one leadership: its initial state and all writes that it appended. */
 final class Ledger {
 
-  /** The cluster's time, and the moment by the leader's monotonic clock. */
-  private record Stated(long millis, long nanos) {}
+  /** A cluster time, and the leader's monotonic clock at that instant. */
+  private record ClockSample(long millis, long nanos) {}
 
   final Leadership leadership;
   final long base;
@@ -27,15 +27,15 @@ final class Ledger {
   /** The node that leads. */
   final SimNode leader;
 
-  /** The nodes that it leads. */
+  /** The membership of this leadership. */
   final Membership members;
 
   private final List<EpochState.Ancestor> ancestors;
 
-  /** The cluster's time when its leader first stated it; null before. */
-  private @Nullable Stated clock;
+  /** The leader's first cluster time; null until it is sampled. */
+  private @Nullable ClockSample clock;
 
-  /** Per key: what its leader held when it began. */
+  /** Per key: the leader's entry when the leadership began. */
   private final List<@Nullable Entry> inherited;
 
   private final List<ClientWrite> byVersion = new ArrayList<>();
@@ -44,13 +44,13 @@ final class Ledger {
   /** Writes whose quorum is not yet known to have held them. */
   final List<ClientWrite> open = new ArrayList<>();
 
-  /** Per node: the newest incarnation whose reply to a question has reached the leader. */
+  /** Per node: the newest incarnation whose heartbeat reply has reached the leader. */
   final @Nullable NodeWatch[] known;
 
-  /** Nodes whose disks at some time showed that they had entered it. */
+  /** Nodes that have persisted their entry into this epoch. */
   final Set<Integer> entered = new HashSet<>();
 
-  /** Incarnations of nodes that have entered it. */
+  /** Incarnations that have entered this epoch. */
   final Set<NodeWatch> processes = new HashSet<>();
 
   /** Per key: no confirmed read of this leadership may return anything older. */
@@ -62,10 +62,10 @@ final class Ledger {
   /** Whether a later leadership, not a forced one, began before this one. */
   boolean late;
 
-  /** Newest version answered as confirmed by at least one follower. */
+  /** Newest version reported as confirmed with a quorum of at least one follower. */
   long newestConfirmed;
 
-  /** All versions through it were seen to be confirmed. */
+  /** The highest confirmed prefix observed. */
   long confirmedThrough;
 
   Ledger(
@@ -97,9 +97,9 @@ final class Ledger {
   }
 
   /**
-   * Writes of epochs below this one may have been taken over in part: this leadership, or one that
-   * it builds on, was forced on a node that had lost its state, and no other node had it. 0 if that
-   * never happened.
+   * The epoch below which batches may have been inherited in part, or 0. That happens if this
+   * leadership or an ancestor began with the forced promotion of a node that had lost its state,
+   * and no other node had that state.
    */
   long losesPartsBelow() {
     long epoch = leadership.epoch();
@@ -112,39 +112,39 @@ final class Ledger {
     return 0;
   }
 
-  /** How many of its writes need this many followers. */
+  /** Counts the writes that require this many followers. */
   long appendedWith(int required) {
     return byVersion.stream()
         .filter(write -> write.required == required && write == write.last())
         .count();
   }
 
-  /** Its leader leads: from now on its clock must continue from the time that it states. */
+  /** Samples the leader's cluster time on the first call. The clock must continue from there. */
   void noteTime() {
     if (clock == null) {
       long nowNanos = leader.nowNanos();
-      clock = new Stated(leader.node().clusterMillis(nowNanos), nowNanos);
+      clock = new ClockSample(leader.node().clusterMillis(nowNanos), nowNanos);
     }
   }
 
-  /** The cluster's time as its leader's clock must show it; 0 before the leader has stated any. */
+  /** The cluster time that the leader's clock must show now; 0 before the first sample. */
   long millis() {
-    Stated stated = clock;
-    return stated == null ? 0 : stated.millis() + (leader.nowNanos() - stated.nanos()) / Plan.MILLI;
+    ClockSample sample = clock;
+    return sample == null ? 0 : sample.millis() + (leader.nowNanos() - sample.nanos()) / Plan.MILLI;
   }
 
-  /** Whether that is now, apart from rounding. */
+  /** Whether this cluster time is the current one, apart from rounding. */
   boolean isNow(long millis) {
     return Math.abs(millis - millis()) <= 1;
   }
 
-  /** The cluster's time when it began, by its leader's clock. */
+  /** The cluster time when the leadership began. */
   long beganMillis() {
-    Stated stated = clock;
-    return stated == null ? 0 : stated.millis();
+    ClockSample sample = clock;
+    return sample == null ? 0 : sample.millis();
   }
 
-  /** Which nodes count, in a new set. */
+  /** Returns the voters' URLs in a new set. */
   Set<String> voters() {
     Set<String> voters = new HashSet<>();
     for (String url : members.urls()) {
@@ -155,18 +155,18 @@ final class Ledger {
     return voters;
   }
 
-  /** Whether it is of a node that counts for writes. */
+  /** Whether the incarnation belongs to a voter. */
   boolean counts(NodeWatch process) {
     return leader.world().nodes.get(process.node).isIn(members, members.config().incoming());
   }
 
   /**
-   * Whether it must hold the write: because it appended it, took it over, or must keep it as
-   * confirmed.
+   * Whether this leadership must hold the write, because it appended or inherited the write, or
+   * because the write was confirmed earlier.
    */
   boolean holds(ClientWrite write) {
-    boolean promised = durable && write.toldConfirmed && write.required > 0;
-    boolean kept = promised && !unclean && !write.ledger.unclean && isAfter(write.ledger);
+    boolean guaranteed = durable && write.toldConfirmed && write.required > 0;
+    boolean kept = guaranteed && !unclean && !write.ledger.unclean && isAfter(write.ledger);
     return write.ledger == this
         || kept
         || ancestors.stream()

@@ -50,7 +50,8 @@ final class LimitWatch {
   }
 
   /**
-   * If the floor is above what a follower has applied, the limit on tombstones has taken effect.
+   * Records that the tombstone limit took effect if the floor is above a follower's applied
+   * version.
    */
   static void noteFloor(SimWorld world, SimNode node, long floor) {
     for (SimNode other : world.nodes) {

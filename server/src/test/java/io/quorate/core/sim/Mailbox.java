@@ -2,7 +2,7 @@ package io.quorate.core.sim;
 
 import java.util.ArrayDeque;
 
-/** The tasks of a running process. While it is paused, all of them wait. */
+/** The task queue of a simulated process. Tasks wait while the process is paused. */
 final class Mailbox {
 
   private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
@@ -24,7 +24,7 @@ final class Mailbox {
     paused = true;
   }
 
-  /** The process has ended: drops the waiting tasks. */
+  /** Drops the waiting tasks when the process crashes. */
   void discard() {
     waiting.clear();
     paused = false;

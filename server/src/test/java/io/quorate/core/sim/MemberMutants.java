@@ -4,7 +4,7 @@ import io.quorate.core.sim.PromiseBroken.Promise;
 import io.quorate.mutant.Mutant;
 import java.util.List;
 
-/** Faults planted in how nodes come and go. */
+/** Mutants of membership changes. */
 final class MemberMutants {
 
   private MemberMutants() {}
@@ -12,13 +12,13 @@ final class MemberMutants {
   static List<Mutant> all() {
     return List.of(
         Mutant.of(
-            "a node that learns counts for writes",
+            "a learner counts towards write quorums",
             Promise.CONFIRMED_IS_A_PREFIX,
             "AppendedWrites.java",
             "if ((counting >> follower & 1) != 0) {",
             "if (follower >= 0) {"),
         Mutant.of(
-            "a node that learns has a say in elections",
+            "a learner votes",
             Promise.GRANTS_NEEDED,
             "Electorate.java",
             List.of(
@@ -26,37 +26,37 @@ final class MemberMutants {
                 "nodes += voters != 0 ? 1 : 0;",
                 "&& votes(peer) && reply.counts() && which", "&& reply.counts() && which")),
         Mutant.of(
-            "a node that was removed votes",
+            "a removed node votes",
             Promise.GRANTS_NEEDED,
             "Electorate.java",
             "nodes += Votes.has(voters, members.nodeOf(peer.follower)) ? 1 : 0;",
             "nodes += Votes.has(voters | members.votes().before(), members.nodeOf(peer.follower)) ? 1 : 0;"),
         Mutant.of(
-            "two nodes leave at once",
+            "two nodes are removed at once",
             Promise.ONE_CHANGE,
             "Membership.java",
             "return changed(votes.now() & ~(1L << node), node);",
             "return changed(votes.now() & ~(1L << node) & ~(1L << (node + 1)), node);"),
         Mutant.of(
-            "the nodes before a change have no say",
+            "an election ignores the outgoing voters",
             Promise.GRANTS_NEEDED,
             "Electorate.java",
             "tally(votes.before(), withSelf, others)",
             "tally(votes.now(), withSelf, others)"),
         Mutant.of(
-            "a change counts before enough nodes know of it",
+            "a new configuration serves before enough nodes know it",
             Promise.CHANGE_STAYS,
             "Leader.java",
             "\n        && followers.isChangeKnown()",
             ""),
         Mutant.of(
-            "a candidate that has missed a change is granted an epoch",
+            "a candidate with an outdated configuration gets a vote",
             Promise.CHANGE_STAYS,
             "Answers.java",
             "members.votes().epoch() > request.membersEpoch()",
             "request.membersEpoch() < 0"),
         Mutant.of(
-            "a node that was removed goes on serving",
+            "a removed node keeps serving",
             Promise.REMOVED,
             "Node.java",
             "return !roles.isRemoved()\n        && (",

@@ -10,10 +10,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks how nodes come and go. */
+/** Checks the safety of membership changes. */
 final class MembersCheck {
 
-  /** By node: the latest epoch whose nodes it has ever known. */
+  /** Per node: the epoch of the newest configuration that the node has ever known. */
   private final Map<Integer, Long> known = new HashMap<>();
 
   private static long membersEpoch(Node node) {
@@ -21,7 +21,7 @@ final class MembersCheck {
     return members == null ? 0 : members.config().epoch();
   }
 
-  /** Called after each step of a node. One that was removed serves nothing and does not stand. */
+  /** Runs after each step of a node. A removed node must neither serve nor start an election. */
   void notice(SimNode node) {
     long epoch = membersEpoch(node.node());
     if (epoch > 0) {
@@ -33,36 +33,37 @@ final class MembersCheck {
           || node.node().isCaughtUp()
           || node.node().role().isCandidate()
           || node.node().view().reconfiguring()) {
-        throw new PromiseBroken(Promise.REMOVED, node + " serves, or asks to lead");
+        throw new PromiseBroken(Promise.REMOVED, node + " was removed, but serves or is a candidate");
       }
     }
   }
 
-  /** A node has granted an epoch, which it must not to a candidate that has missed a change. */
+  /** Checks that a node did not vote for a candidate with an outdated configuration. */
   static void granted(Node node, VoteRequest request) {
     if (request.membersEpoch() < membersEpoch(node)) {
-      throw new PromiseBroken(Promise.CHANGE_STAYS, "granted, with outdated nodes: " + request);
+      throw new PromiseBroken(Promise.CHANGE_STAYS, "voted for an outdated configuration: " + request);
     }
   }
 
   /**
-   * A leadership begins to serve. Those who have not heard of its nodes must be too few to elect.
+   * Checks a leadership that starts serving. The outgoing voters that do not know its configuration
+   * must be too few to elect a leader.
    */
   void serves(SimWorld world, Ledger serving) {
     requireOneChange(serving, world.oracle.ledgers());
-    JointConfig votes = serving.members.config();
+    JointConfig config = serving.members.config();
     long unaware =
         world.nodes.stream()
-            .filter(node -> node.isIn(serving.members, votes.outgoing()))
-            .filter(node -> known.getOrDefault(node.index, 0L) < votes.epoch())
+            .filter(node -> node.isIn(serving.members, config.outgoing()))
+            .filter(node -> known.getOrDefault(node.index, 0L) < config.epoch())
             .count();
-    if (!votes.isSettled() && unaware >= world.plan.grantsNeeded(Long.bitCount(votes.outgoing()))) {
+    if (!config.isSettled() && unaware >= world.plan.grantsNeeded(Long.bitCount(config.outgoing()))) {
       throw new PromiseBroken(
           Promise.CHANGE_STAYS, serving.leadership + " serves, and " + unaware + " could undo it");
     }
   }
 
-  /** Nodes come and go one at a time: at most one of each since the last leadership that served. */
+  /** Allows at most one added and one removed voter since the last leadership that served. */
   private static void requireOneChange(Ledger serving, Collection<Ledger> others) {
     Ledger last = null;
     for (Ledger other : others) {
@@ -75,14 +76,14 @@ final class MembersCheck {
     if (last == null) {
       return;
     }
-    Set<String> came = serving.voters();
-    Set<String> left = last.voters();
-    came.removeAll(last.voters());
-    left.removeAll(serving.voters());
-    if (came.size() > 1 || left.size() > 1) {
+    Set<String> added = serving.voters();
+    Set<String> removed = last.voters();
+    added.removeAll(last.voters());
+    removed.removeAll(serving.voters());
+    if (added.size() > 1 || removed.size() > 1) {
       throw new PromiseBroken(
           Promise.ONE_CHANGE,
-          serving.leadership + " serves, " + came + " came and " + left + " left");
+          serving.leadership + " serves, " + added + " were added and " + removed + " removed");
     }
   }
 }

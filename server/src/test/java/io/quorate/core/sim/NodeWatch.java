@@ -16,8 +16,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches one incarnation of a node from beginning to end: its store, what it says it has applied,
- * and what its disk has persisted.
+ * Monitors one incarnation of a node: its store, the versions that it reports as applied, and what
+ * its disk has persisted.
  */
 final class NodeWatch {
 
@@ -34,23 +34,23 @@ final class NodeWatch {
 
   private StateChanges changes;
   private StoreWatch store;
-  private TogetherWatch together;
+  private TogetherWatch atomicity;
 
-  /** Watches what it would hold if it crashed now. */
-  private final @Nullable TogetherWatch persistedTogether;
+  /** Checks the state that would survive a crash now. */
+  private final @Nullable TogetherWatch persistedAtomicity;
 
-  /** How much the disk had persisted when {@link #persistedTogether} last checked. */
+  /** How much the disk had persisted when {@link #persistedAtomicity} last checked. */
   private long persistedChecked;
 
-  /** The leadership granted in its replies, for each epoch. */
-  private final Map<Long, Leadership> answeredGrants = new HashMap<>();
+  /** Per epoch: the candidate that received this incarnation's vote reply. */
+  private final Map<Long, Leadership> sentVotes = new HashMap<>();
 
-  private Leadership granted = Leadership.NONE;
+  private Leadership votedFor = Leadership.NONE;
 
-  /** Per leadership granted: whether it then held all that it had ever acknowledged. */
-  private final Map<Leadership, Boolean> countedGrants = new HashMap<>();
+  /** Per vote: whether the node still held everything that it had ever acknowledged. */
+  private final Map<Leadership, Boolean> completeAtVote = new HashMap<>();
 
-  /** Per key: what was read here, and in which epoch. */
+  /** Per key: the last local read, and its epoch. */
   private final Revision[] readLocally;
 
   private final long[] readInEpoch;
@@ -65,32 +65,32 @@ final class NodeWatch {
     this.readInEpoch = new long[keys];
     this.changes = new StateChanges(state, world.oracle.keys);
     this.store = new StoreWatch(world, state, toString());
-    this.together = new TogetherWatch(world, state, toString());
-    this.persistedTogether =
+    this.atomicity = new TogetherWatch(world, state, toString());
+    this.persistedAtomicity =
         disk == null ? null : new TogetherWatch(world, disk.shadow(), this + ", persisted,");
   }
 
-  /** Another process starts with this incarnation's data. */
+  /** Starts monitoring a new process that has recovered this incarnation's data. */
   void begin(NodeState recovered) {
     state = recovered;
     changes = new StateChanges(recovered, world.oracle.keys);
     store = new StoreWatch(world, recovered, toString());
-    together = new TogetherWatch(world, recovered, toString());
-    granted = recovered.votedFor();
+    atomicity = new TogetherWatch(world, recovered, toString());
+    votedFor = recovered.votedFor();
     if (disk != null) {
       checkRecovered(disk.shadow(), recovered);
     }
   }
 
   private void checkRecovered(NodeState persisted, NodeState recovered) {
-    StateHead kept = persisted.head();
+    StateHead durable = persisted.head();
     StateHead found = recovered.head();
-    if (!kept.epochState().equals(found.epochState())
-        || !kept.votedFor().equals(found.votedFor())
-        || kept.appliedVersion() != found.appliedVersion()
-        || !kept.appliedAbove().equals(found.appliedAbove())
-        || kept.complete() != found.complete()) {
-      throw new PromiseBroken(Promise.RECOVERY, this + " recovered " + found + " of " + kept);
+    if (!durable.epochState().equals(found.epochState())
+        || !durable.votedFor().equals(found.votedFor())
+        || durable.appliedVersion() != found.appliedVersion()
+        || !durable.appliedAbove().equals(found.appliedAbove())
+        || durable.complete() != found.complete()) {
+      throw new PromiseBroken(Promise.RECOVERY, this + " recovered " + found + " of " + durable);
     }
     for (Key key : world.oracle.keys) {
       Entry had = persisted.store().newest(key);
@@ -103,7 +103,7 @@ final class NodeWatch {
       if (!collected && (had == null ? has != null : has == null || !isSame(had, has))) {
         throw new PromiseBroken(
             Promise.RECOVERY,
-            this + " recovered " + key + ": " + tokenOf(has) + " of " + tokenOf(had));
+            this + " recovered " + key + ": " + revisionOf(has) + " of " + revisionOf(had));
       }
     }
   }
@@ -112,46 +112,49 @@ final class NodeWatch {
     return had.revision().equals(has.revision()) && had.expiresAtMillis() == has.expiresAtMillis();
   }
 
-  private static @Nullable Revision tokenOf(@Nullable Entry entry) {
+  private static @Nullable Revision revisionOf(@Nullable Entry entry) {
     return entry == null ? null : entry.revision();
   }
 
-  /** What it would hold after a crash now; without a disk, what it holds in memory. */
+  /** The state that would survive a crash now; without a disk, the state in memory. */
   NodeState kept() {
     return disk == null ? state : disk.shadow();
   }
 
-  /** To be called after each step of the node. */
+  /** Runs after each step of the node. */
   void check() {
     Leadership now = state.votedFor();
-    if (!now.equals(granted)) {
-      granted = now;
+    if (!now.equals(votedFor)) {
+      votedFor = now;
       boolean own = state.epochState().leadership().equals(now);
       if (!own) {
-        countedGrants.put(now, !state.isUninitialised() && state.isComplete());
+        completeAtVote.put(now, !state.isUninitialised() && state.isComplete());
       }
     }
     if (changes.poll()) {
       store.check();
-      together.check();
+      atomicity.check();
     }
-    if (persistedTogether != null && disk != null && disk.persisted() != persistedChecked) {
+    if (persistedAtomicity != null && disk != null && disk.persisted() != persistedChecked) {
       persistedChecked = disk.persisted();
-      persistedTogether.check();
+      persistedAtomicity.check();
     }
-  }
-
-  /** Whether it granted this leadership while it held all that it had ever acknowledged. */
-  boolean countsFor(Leadership leadership) {
-    return countedGrants.getOrDefault(leadership, false);
-  }
-
-  boolean hasAnswered(Leadership leadership) {
-    return leadership.equals(answeredGrants.get(leadership.epoch()));
   }
 
   /**
-   * It replies to a grant request. A leadership that has already begun no longer needs the grant.
+   * Whether the node voted for this leadership while it held everything it had ever acknowledged.
+   */
+  boolean countsFor(Leadership leadership) {
+    return completeAtVote.getOrDefault(leadership, false);
+  }
+
+  boolean hasAnswered(Leadership leadership) {
+    return leadership.equals(sentVotes.get(leadership.epoch()));
+  }
+
+  /**
+   * Checks a reply to a vote request. A second vote in an epoch is allowed only for a leadership
+   * that has already begun.
    */
   void answersGrant(Leadership candidate, Reply reply) {
     if (reply.verdict() != Reply.Verdict.ACCEPTED) {
@@ -161,40 +164,40 @@ final class NodeWatch {
       return;
     }
     world.tally.note(Happening.GRANTED);
-    Leadership before = answeredGrants.putIfAbsent(candidate.epoch(), candidate);
+    Leadership before = sentVotes.putIfAbsent(candidate.epoch(), candidate);
     boolean begun = world.oracle.ledger(candidate) != null;
     if (before != null && !before.equals(candidate) && !begun) {
       throw new PromiseBroken(
-          Promise.GRANTED_ONCE, this + " granted " + candidate + " and " + before);
+          Promise.GRANTED_ONCE, this + " voted for " + candidate + " and " + before);
     }
   }
 
-  /** It replies to an append. */
+  /** Checks a reply to an append. */
   void answersAppend(Append append, Reply reply) {
     answers(reply);
-    long newest = answeredGrants.keySet().stream().mapToLong(Long::longValue).max().orElse(0);
+    long newest = sentVotes.keySet().stream().mapToLong(Long::longValue).max().orElse(0);
     if (reply.verdict() == Reply.Verdict.ACCEPTED && newest > append.leadership().epoch()) {
       throw new PromiseBroken(
-          Promise.OLDER_REFUSED, this + " granted " + newest + " and takes " + append.leadership());
+          Promise.OLDER_REFUSED, this + " voted in epoch " + newest + " and accepts an append of " + append.leadership());
     }
   }
 
-  /** It replies: its disk must have persisted what the reply says. */
+  /** Checks that the disk has persisted everything that the reply reports. */
   void answers(Reply reply) {
     if (disk == null || reply.leading() || reply.verdict() != Reply.Verdict.ACCEPTED) {
       return;
     }
     StateHead persisted = disk.shadow().head();
     long epochOfState = persisted.epochState().leadership().epoch();
-    boolean less =
+    boolean notPersisted =
         persisted.votedFor().epoch() < reply.votedFor().epoch()
             || epochOfState < reply.leadership().epoch()
             || (persisted.epochState().leadership().equals(reply.leadership())
                 && (persisted.appliedVersion() < reply.appliedVersion()
                     || !covers(persisted, reply.acknowledged())));
-    if (less) {
+    if (notPersisted) {
       throw new PromiseBroken(
-          Promise.PERSISTED_FIRST, this + " answers " + reply + ", persisted is " + persisted);
+          Promise.PERSISTED_FIRST, this + " replies " + reply + ", persisted is " + persisted);
     }
   }
 
@@ -218,7 +221,7 @@ final class NodeWatch {
     return false;
   }
 
-  /** Whether it would still hold the complete write, or something newer, if it crashed now. */
+  /** Whether the complete write, or something newer, would survive a crash now. */
   boolean coversAll(ClientWrite write) {
     for (ClientWrite each : write.together) {
       if (!covers(each)) {
@@ -228,22 +231,22 @@ final class NodeWatch {
     return true;
   }
 
-  /** Whether it would still hold this mutation, or something newer, if it crashed now. */
+  /** Whether this mutation, or something newer, would survive a crash now. */
   boolean covers(ClientWrite write) {
-    NodeState kept = kept();
-    Entry held = kept.store().newest(world.oracle.keys.get(write.key));
+    NodeState durable = kept();
+    Entry held = durable.store().newest(world.oracle.keys.get(write.key));
     if (held != null) {
       return write.isIn(held);
     }
-    Leadership epochState = kept.epochState().leadership();
+    Leadership epochState = durable.epochState().leadership();
     boolean passed =
         epochState.epoch() > write.token.epoch()
             || (epochState.epoch() == write.token.epoch()
-                && kept.head().appliedVersion() >= write.token.version());
+                && durable.head().appliedVersion() >= write.token.version());
     return passed && world.oracle.mayBeAbsent(write);
   }
 
-  /** An append is about to be applied. */
+  /** Records the mutations of an incoming append that a newer entry supersedes. */
   void noteSkipped(Append append) {
     if (!append.leadership().equals(state.epochState().leadership())) {
       return;
@@ -260,7 +263,7 @@ final class NodeWatch {
     }
   }
 
-  /** A client reads here: within an epoch, it never sees anything older than before. */
+  /** Checks that local reads are monotonic within an epoch. */
   void readLocally(int key, @Nullable Entry entry) {
     Revision read = entry == null ? Revision.NONE : entry.revision();
     long epoch = state.epochState().leadership().epoch();
@@ -270,7 +273,7 @@ final class NodeWatch {
         && read.compareTo(before) < 0
         && !(entry == null && world.oracle.hasDelete(key, before))) {
       throw new PromiseBroken(
-          Promise.NEWER_STAYS, this + " showed key" + key + " @" + before + ", then @" + read);
+          Promise.NEWER_STAYS, this + " returned key" + key + " @" + before + ", then @" + read);
     }
     readLocally[key] = read;
     readInEpoch[key] = epoch;

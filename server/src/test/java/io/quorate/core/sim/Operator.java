@@ -15,22 +15,22 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does what docs/operations.md says. If a leader without a disk came back empty, it restarts, with
- * empty memory, each follower that the leader names. With disks, it promotes a node when there has
- * been no leader for a while. It knows only what the nodes say.
+ * A simulated operator who follows docs/operations.md and knows only what the nodes report. If a
+ * leader without a disk restarts empty, the operator restarts each follower that the leader names.
+ * With disks, the operator promotes a node when there has been no leader for a while.
  */
 final class Operator {
 
   private static final long ROUND_NANOS = 25 * Plan.MILLI;
 
-  /** After this many rounds without a leader, it promotes a node. */
-  private static final int MOST_ROUNDS = 8;
+  /** After this many rounds without a leader, the operator promotes a node. */
+  private static final int MAX_LEADERLESS_ROUNDS = 8;
 
   /** Longer than the longest lease, which a new leader may have to wait for. */
-  private static final int PATIENT_ROUNDS = 12;
+  private static final int LEASE_WAIT_ROUNDS = 12;
 
-  /** After this many refusals once faults are over, it promotes by force. */
-  private static final int MOST_REFUSALS = 3;
+  /** After this many refusals in the calm phase, the operator forces the promotion. */
+  private static final int MAX_REFUSALS = 3;
 
   /** Once faults are over, the nodes must have elected a leader within this many rounds. */
   private static final int ELECTION_ROUNDS = 60;
@@ -39,16 +39,16 @@ final class Operator {
   private final SplittableRandom random;
 
   /**
-   * If not all followers are caught up after this many rounds, they have lost too much for their
-   * leader to accept them.
+   * After this many calm rounds, a follower that has not caught up has lost too much data for its
+   * leader to accept it.
    */
-  private static final int LONG_CALM = 60;
+  private static final int CATCH_UP_ROUNDS = 60;
 
   private int roundsCalm;
   private int roundsWithoutLeader;
   private int refusals;
 
-  /** Whether faults are over, so that it needs a leader at any price. */
+  /** Whether the faults have stopped, so that a forced promotion is justified. */
   private boolean calm;
 
   Operator(SimWorld world) {
@@ -64,18 +64,18 @@ final class Operator {
 
   private void round() {
     if (!world.plan.durable()) {
-      restartNamed();
+      restartBlockingFollowers();
     }
     if (world.plan.durable() || (calm && world.plan.leaderRestarts())) {
-      watchLeader();
+      checkLeader();
     }
     world.timeline.after(ROUND_NANOS, this::round);
   }
 
-  private void watchLeader() {
+  private void checkLeader() {
     roundsCalm += calm ? 1 : 0;
     SimNode leader = world.leader();
-    if (roundsCalm > LONG_CALM && leader != null && isAlone(leader)) {
+    if (roundsCalm > CATCH_UP_ROUNDS && leader != null && hasFollowerThatLostData(leader)) {
       roundsCalm = 0;
       promote(leader, true);
     }
@@ -86,10 +86,10 @@ final class Operator {
       }
       return;
     }
-    if (roundsWithoutLeader > (calm ? PATIENT_ROUNDS : MOST_ROUNDS)) {
+    if (roundsWithoutLeader > (calm ? LEASE_WAIT_ROUNDS : MAX_LEADERLESS_ROUNDS)) {
       roundsWithoutLeader = 0;
-      boolean force = calm && refusals > MOST_REFUSALS;
-      promote(force ? furthest() : world.anyNode(random), force);
+      boolean force = calm && refusals > MAX_REFUSALS;
+      promote(force ? mostUpToDate() : world.anyNode(random), force);
     }
   }
 
@@ -108,48 +108,45 @@ final class Operator {
     if (!couldElect(members, members.config().incoming())
         || !couldElect(members, members.config().outgoing())) {
       roundsWithoutLeader = 0;
-      promote(furthest(), true);
+      promote(mostUpToDate(), true);
     } else if (roundsCalm > ELECTION_ROUNDS) {
-      throw new PromiseBroken(Promise.ELECTED, "nobody leads, and enough could grant: " + members);
+      throw new PromiseBroken(Promise.ELECTED, "no leader, although a quorum could vote: " + members);
     }
   }
 
   private boolean couldElect(Membership members, long voters) {
-    long counts =
+    long eligible =
         world.nodes.stream()
             .filter(node -> node.isRunning() && node.isIn(members, voters))
             .map(node -> node.node().state())
             .filter(state -> state.isComplete() && !state.isUninitialised())
             .count();
-    return counts >= world.plan.grantsNeeded(Long.bitCount(voters));
+    return eligible >= world.plan.grantsNeeded(Long.bitCount(voters));
   }
 
-  /**
-   * The node to promote by force: the one that seems to hold most among those that know their
-   * cluster.
-   */
-  private SimNode furthest() {
-    SimNode furthest = world.anyNode(random);
+  /** Picks the node for a forced promotion: the most up-to-date one that knows it is a voter. */
+  private SimNode mostUpToDate() {
+    SimNode best = world.anyNode(random);
     for (SimNode node : world.nodes) {
-      if (knowsCluster(node)
-          && (!knowsCluster(furthest) || reach(node).compareTo(reach(furthest)) > 0)) {
-        furthest = node;
+      if (isKnownVoter(node)
+          && (!isKnownVoter(best) || appliedRevision(node).compareTo(appliedRevision(best)) > 0)) {
+        best = node;
       }
     }
-    return furthest;
+    return best;
   }
 
-  private static boolean knowsCluster(SimNode node) {
+  private static boolean isKnownVoter(SimNode node) {
     Membership members = node.isRunning() ? node.node().state().membership() : null;
     return members != null && members.isVoter();
   }
 
-  private static Revision reach(SimNode node) {
+  private static Revision appliedRevision(SimNode node) {
     NodeState state = node.node().state();
     return new Revision(state.epochState().leadership().epoch(), state.appliedVersion());
   }
 
-  private static boolean isAlone(SimNode leader) {
+  private static boolean hasFollowerThatLostData(SimNode leader) {
     return leader.leader().followers().views(leader.nowNanos()).stream()
         .anyMatch(view -> view.problem() != null && view.problem().startsWith("has lost"));
   }
@@ -162,11 +159,11 @@ final class Operator {
                 .promote(
                     force,
                     node.nowNanos() + random.nextLong(50, 500) * Plan.MILLI,
-                    outcome -> note(node, outcome),
+                    outcome -> onPromotionOutcome(node, outcome),
                     node.nowNanos()));
   }
 
-  private void note(SimNode node, PromotionOutcome outcome) {
+  private void onPromotionOutcome(SimNode node, PromotionOutcome outcome) {
     world.trace(() -> node + ": promotion " + outcome);
     refusals += outcome.kind() == PromotionOutcome.Kind.DONE ? 0 : 1;
     world.tally.note(
@@ -177,7 +174,7 @@ final class Operator {
         });
   }
 
-  /** Hands leadership over from the leader to one of its followers, by index. */
+  /** Transfers leadership to the follower with this index. */
   void switchOver(SimNode from, int to) {
     world.trace(() -> "operator switches from " + from + " to its follower " + to);
     from.run(
@@ -196,28 +193,28 @@ final class Operator {
                     from.nowNanos()));
   }
 
-  /** Has a node come, leave, or take the place of another. */
-  void changeMembers(SimNode leader, @Nullable SimNode comes, @Nullable SimNode leaves) {
-    MembershipChangeRequest order =
+  /** Adds, removes or replaces a node. */
+  void changeMembers(SimNode leader, @Nullable SimNode added, @Nullable SimNode removed) {
+    MembershipChangeRequest request =
         new MembershipChangeRequest(
-            comes == null ? null : SimNode.url(comes.index),
-            leaves == null ? null : SimNode.url(leaves.index));
-    world.trace(() -> "operator asks " + leader + " for " + order);
+            added == null ? null : SimNode.url(added.index),
+            removed == null ? null : SimNode.url(removed.index));
+    world.trace(() -> "operator sends " + leader + " " + request);
     leader.run(
         () ->
             leader
                 .node()
                 .changeMembers(
-                    order,
+                    request,
                     leader.nowNanos() + random.nextLong(50, 500) * Plan.MILLI,
                     outcome -> {
-                      world.trace(() -> leader + ": " + order + ": " + outcome);
+                      world.trace(() -> leader + ": " + request + ": " + outcome);
                       world.tally.note(
                           switch (outcome.kind()) {
                             case DONE ->
-                                comes == null
+                                added == null
                                     ? Happening.MEMBER_REMOVED
-                                    : leaves == null
+                                    : removed == null
                                         ? Happening.MEMBER_ADDED
                                         : Happening.MEMBER_REPLACED;
                             case REFUSED -> Happening.MEMBERS_REFUSED;
@@ -227,16 +224,16 @@ final class Operator {
                     leader.nowNanos()));
   }
 
-  private void restartNamed() {
+  private void restartBlockingFollowers() {
     for (SimNode node : world.nodes) {
       Leader leader = node.isRunning() ? node.node().leader() : null;
       if (leader != null && !node.mailbox().isPaused()) {
-        restartNamed(node, leader);
+        restartBlockingFollowers(node, leader);
       }
     }
   }
 
-  private void restartNamed(SimNode node, Leader leader) {
+  private void restartBlockingFollowers(SimNode node, Leader leader) {
     ServingState serving = leader.servingState();
     List<FollowerView> views = leader.followers().views(node.nowNanos());
     for (SimNode other : world.nodes) {

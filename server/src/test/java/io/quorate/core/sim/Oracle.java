@@ -23,16 +23,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the promises of the design against the answers that clients get and what the nodes' stores
- * and disks hold. It never asks a leader what was acknowledged.
+ * Checks the invariants against the responses that clients receive and against the nodes' stores
+ * and disks. The oracle never relies on the leader's record of acknowledgements.
  *
- * <p>A quorum is counted over known incarnations: for each node, the newest one whose reply to a
- * question has reached the leader. An incarnation that ended counts with what it held at its end,
- * until the leader can know of the next one; no leader can do better.
+ * <p>A quorum is counted over known incarnations: for each node, the newest one whose heartbeat
+ * reply has reached the leader. A dead incarnation counts with its final state until the leader can
+ * know of its successor, because no leader can do better.
  */
 final class Oracle {
 
-  private static final Set<Refusal.Kind> MARKS =
+  private static final Set<Refusal.Kind> IDEMPOTENCY_REFUSALS =
       EnumSet.of(Refusal.Kind.OTHER_PAYLOAD, Refusal.Kind.TOO_MANY_RECEIPTS);
 
   private final SimWorld world;
@@ -51,8 +51,8 @@ final class Oracle {
   private final AppendedCheck appended;
   final OwnReads ownReads;
 
-  private @Nullable SimNode reportingTo;
-  private int reporting = CompletionWatch.NOBODY;
+  private @Nullable SimNode replyReceiver;
+  private int replyingFollower = CompletionWatch.NOBODY;
 
   Oracle(SimWorld world) {
     this.world = world;
@@ -70,7 +70,7 @@ final class Oracle {
     return ledgers.get(leadership);
   }
 
-  /** The leadership of this node; null if it does not lead. */
+  /** The ledger of this node's leadership; null if the node does not lead. */
   @Nullable Ledger ledgerOf(SimNode node) {
     Leader leader = node.isRunning() ? node.node().leader() : null;
     Ledger ledger = leader == null ? null : ledgers.get(leader.leadership());
@@ -92,16 +92,16 @@ final class Oracle {
     node.watch().check();
     Ledger ledger = ledgerOf(node);
     if (ledger != null) {
-      noteServing(node, ledger);
+      observeServing(node, ledger);
       checkLeader(node.leader(), ledger);
       if (ledger.served) {
         together.confirmed(node.leader(), ledger);
       }
     }
-    noteEntered(node);
+    observeEntered(node);
   }
 
-  /** A node may have begun to lead. */
+  /** Opens a ledger if the node has just become leader. */
   void noticeLeadership(SimNode node) {
     NodeState state = node.node().state();
     EpochState epochState = state.epochState();
@@ -132,8 +132,8 @@ final class Oracle {
 
   private void requireInherited(Ledger later, ClientWrite confirmed) {
     Entry inherited = later.inherited(confirmed.key);
-    boolean there = inherited == null ? mayBeAbsent(confirmed) : confirmed.isIn(inherited);
-    if (!there) {
+    boolean present = inherited == null ? mayBeAbsent(confirmed) : confirmed.isIn(inherited);
+    if (!present) {
       throw new PromiseBroken(
           Promise.CONFIRMED_STAYS,
           later.leadership
@@ -144,13 +144,13 @@ final class Oracle {
     }
   }
 
-  /** A leader may have assigned versions. */
+  /** Records the versions that a leader has assigned since the last call. */
   void noticeAppended(SimNode node) {
     Leader leader = node.node().leader();
     Ledger ledger = ledgerOf(node);
     if (leader != null && ledger != null && ledger.appended() < leader.lastVersion()) {
       if (!ledger.served) {
-        noteServing(node, ledger);
+        observeServing(node, ledger);
       }
       appended.notice(node, leader, ledger);
     }
@@ -165,7 +165,7 @@ final class Oracle {
     }
   }
 
-  private void noteServing(SimNode node, Ledger ledger) {
+  private void observeServing(SimNode node, Ledger ledger) {
     if (!ledger.served && node.leader().servingState().isServing()) {
       ledger.served = true;
       world.tally.note(Happening.LEADERSHIP_SERVED);
@@ -185,8 +185,8 @@ final class Oracle {
     }
   }
 
-  /** Judges by the state that the node would have if it crashed now. */
-  private void noteEntered(SimNode node) {
+  /** Records the epoch that the node has durably entered. */
+  private void observeEntered(SimNode node) {
     Ledger entered = ledgers.get(node.watch().kept().epochState().leadership());
     if (entered != null) {
       entered.entered.add(node.index);
@@ -194,7 +194,7 @@ final class Oracle {
     }
   }
 
-  /** A node's reply to the leader's latest question is about to reach the leader. */
+  /** Records the sender's incarnation just before a current heartbeat reply reaches the leader. */
   void leaderHears(SimNode leader, SimNode from, Reply reply) {
     Ledger ledger = ledgerOf(leader);
     NodeWatch process = from.watchOrNull();
@@ -213,9 +213,7 @@ final class Oracle {
     }
   }
 
-  /**
-   * A node may be about to lose data: notes which writes have a quorum while it still holds them.
-   */
+  /** Records which writes have a quorum now. Runs before any node may lose data. */
   void noteQuorums() {
     ledgers.values().forEach(ledger -> ledger.open.removeIf(this::hasHadQuorum));
   }
@@ -237,19 +235,19 @@ final class Oracle {
     return holders;
   }
 
-  void reportBegins(SimNode home, int peer) {
-    reportingTo = home;
-    reporting = peer;
+  void reportBegins(SimNode receiver, int peer) {
+    replyReceiver = receiver;
+    replyingFollower = peer;
   }
 
   void reportEnds() {
-    reportingTo = null;
-    reporting = CompletionWatch.NOBODY;
+    replyReceiver = null;
+    replyingFollower = CompletionWatch.NOBODY;
   }
 
-  void onAnswer(ClientRequest request, Waiter.Outcome answer) {
+  void onAnswer(ClientRequest request, Waiter.Outcome outcome) {
     ClientWrite write = Objects.requireNonNull(request.appended);
-    switch (answer) {
+    switch (outcome) {
       case CONFIRMED -> write.together.forEach(each -> onConfirmed(request, each));
       case UNCONFIRMED -> {
         world.tally.note(Happening.UNCONFIRMED);
@@ -280,7 +278,7 @@ final class Oracle {
     if (refusal.kind() == Refusal.Kind.CONDITION_UNMET) {
       conditions.unmet(ledgerOf(request.node), request);
     }
-    if (request.once != null || MARKS.contains(refusal.kind())) {
+    if (request.once != null || IDEMPOTENCY_REFUSALS.contains(refusal.kind())) {
       repeats.refused(request, refusal);
     }
     if (request.appended != null) {
@@ -307,8 +305,8 @@ final class Oracle {
     }
     write.toldConfirmed = true;
     if (!world.plan.durable() && request.once == null && write == write.last()) {
-      boolean heard = reportingTo == request.node;
-      ledger.completions.onConfirmed(write, heard ? reporting : CompletionWatch.NOBODY);
+      boolean causedByReply = replyReceiver == request.node;
+      ledger.completions.onConfirmed(write, causedByReply ? replyingFollower : CompletionWatch.NOBODY);
     }
     ledger.readFloor[write.key] = newer(ledger.readFloor[write.key], write);
     ownReads.onConfirmed(write);
@@ -323,7 +321,7 @@ final class Oracle {
     }
   }
 
-  /** Every leadership later than the one that confirmed it or took it over must have it. */
+  /** Requires the write in every leadership after the one that confirmed or inherited it. */
   void promise(ClientWrite write, Ledger by) {
     raiseFloor(write);
     for (Ledger later : ledgers.values()) {
@@ -337,7 +335,9 @@ final class Oracle {
     return ledgers.values();
   }
 
-  /** Whether a token may stand for two writes: without disks, after all nodes were restarted. */
+  /**
+   * Whether two writes may share a revision. That happens without disks, after all nodes restart.
+   */
   boolean hasTwins() {
     return ledgers.keySet().stream().map(Leadership::epoch).distinct().count() < ledgers.size();
   }
@@ -346,7 +346,7 @@ final class Oracle {
     return before == null || before.token.compareTo(write.token) < 0 ? write : before;
   }
 
-  /** The write was confirmed, or returned by a confirmed read. */
+  /** Records a write that was confirmed, or returned by a confirmed read. */
   void raiseFloor(ClientWrite write) {
     if (!world.plan.durable()) {
       return;
@@ -393,7 +393,7 @@ final class Oracle {
     return write.isDelete() || hasDelete(write.key, write.token);
   }
 
-  /** Whether a delete of the key was appended at or after this token. */
+  /** Whether a delete of the key was appended at or after this revision. */
   boolean hasDelete(int key, Revision after) {
     for (Ledger ledger : ledgers.values()) {
       if (ledger.leadership.epoch() >= after.epoch()) {

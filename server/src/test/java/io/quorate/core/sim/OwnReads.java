@@ -9,12 +9,12 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients whose write was confirmed read its key at any node. The node waits until it has that
- * write, and they see it or something newer.
+ * Checks read-your-writes. A client reads the key of its confirmed write at any node, which waits
+ * for that revision and must then return the write or something newer.
  */
 final class OwnReads {
 
-  private static final int MOST_REMEMBERED = 16;
+  private static final int MAX_REMEMBERED = 16;
 
   private final SimWorld world;
   private final SplittableRandom random;
@@ -28,7 +28,7 @@ final class OwnReads {
   void onConfirmed(ClientWrite write) {
     if (write.required > 0 && world.plan.durable()) {
       confirmed.add(write);
-      if (confirmed.size() > MOST_REMEMBERED) {
+      if (confirmed.size() > MAX_REMEMBERED) {
         confirmed.remove(0);
       }
     }
@@ -55,15 +55,15 @@ final class OwnReads {
       return;
     }
     world.tally.note(Happening.OWN_READ);
-    @Nullable Entry shown =
+    @Nullable Entry result =
         node.node().leader() != null
             ? node.leader().store().confirmed(world.oracle.keys.get(write.key))
             : node.node().store().newest(world.oracle.keys.get(write.key));
-    boolean seen = shown == null ? world.oracle.mayBeAbsent(write) : write.isIn(shown);
+    boolean seen = result == null ? world.oracle.mayBeAbsent(write) : write.isIn(result);
     if (!seen) {
       throw new PromiseBroken(
           Promise.OWN_WRITES,
-          node + " waited for " + write + " and shows " + (shown == null ? null : shown.revision()));
+          node + " waited for " + write + " and returns " + (result == null ? null : result.revision()));
     }
   }
 }

@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
  *     docs/operations.md says
  * @param forces whether the operator may promote by force
  * @param wipes whether nodes lose their data
- * @param spares further nodes, which may join the first ones, or replace them
+ * @param spares additional nodes that may be added to the cluster or replace a member
  */
 record Plan(
     int followers,
@@ -51,21 +51,21 @@ record Plan(
 
   static final long TICK_NANOS = 2 * MILLI;
 
-  /** Most keys of one write. */
+  /** Maximum number of keys in one write. */
   static final int MOST_KEYS = 5;
 
   static final long YEAR_MILLIS = 365L * 24 * 3_600 * 1_000;
 
   /**
-   * Leaders send others the time, and a node that was paused or cut off gets it late. So a value
-   * may expire at most this much earlier or later than it should.
+   * A node that was paused or partitioned receives the cluster time late, so a value may expire
+   * this much early or late.
    */
   static final long TOLD_LATE_MILLIS = 400;
 
-  /** Something that must be gone by some time may still be there for this long. */
+  /** How long an expired value or receipt may outlive its expiry time. */
   static final long LATE_MILLIS = 15;
 
-  /** Largest deviation of a clock's rate from real time; two clocks may differ by 4 %. */
+  /** Maximum clock drift from real time; two clocks may differ by 4 %. */
   static final double MOST_RATE = 0.0195;
 
   static Plan draw(SplittableRandom random) {
@@ -126,18 +126,18 @@ record Plan(
     return durable;
   }
 
-  /** With how many nodes the cluster begins. */
+  /** The initial cluster size. */
   int nodes() {
     return followers + 1;
   }
 
-  /** How many nodes there are, spare ones included. */
+  /** The number of nodes, including spares. */
   int places() {
     return nodes() + spares;
   }
 
-  /** Computed as docs/design/leadership.md says. */
-  int grantsNeeded(int ofNodes) {
-    return Math.max(ofNodes - minWriteQuorum, ofNodes / 2 + 1);
+  /** The election quorum, as docs/design/leadership.md defines it. */
+  int grantsNeeded(int voters) {
+    return Math.max(voters - minWriteQuorum, voters / 2 + 1);
   }
 }

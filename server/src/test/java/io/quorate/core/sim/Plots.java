@@ -3,14 +3,14 @@ package io.quorate.core.sim;
 import io.quorate.core.data.Membership;
 import java.util.SplittableRandom;
 
-/** Sequences of faults and orders that chance alone would produce too rarely. */
+/** Sequences of faults and operator commands that are too rare to occur by chance. */
 final class Plots {
 
   private final SimWorld world;
   private final Operator operator;
   private final DiskFaults disks;
 
-  /** Of the latest change of the nodes that was hidden. */
+  /** The epoch of the latest hidden membership change. */
   private long hiddenEpoch;
 
   Plots(SimWorld world, Operator operator, DiskFaults disks) {
@@ -36,55 +36,58 @@ final class Plots {
     if (leader == null) {
       return;
     }
-    SimNode heir = other(leader, leader, random);
+    SimNode successor = other(leader, leader, random);
     world.tally.note(Happening.REPLACED_BEHIND_A_CUT);
-    world.trace(() -> leader + " is cut off, for " + heir + " to replace it");
+    world.trace(() -> leader + " is cut off, for " + successor + " to replace it");
     cut(leader, true);
-    world.timeline.after(upTo(30, random), () -> operator.promote(heir, false));
+    world.timeline.after(upTo(30, random), () -> operator.promote(successor, false));
     world.timeline.after(
         upTo(160, random),
         () -> {
           cut(leader, false);
           world.timeline.after(
-              upTo(20, random), () -> operator.promote(other(heir, heir, random), false));
+              upTo(20, random), () -> operator.promote(other(successor, successor, random), false));
         });
   }
 
   /**
-   * While another node is granted an epoch, a leader that is cut off can reach only one node, which
-   * then loses its data, including its grant.
+   * While a successor collects votes, the old leader reaches only one node. That node then loses
+   * its data, including its vote.
    */
   void replaceAndWipe(SplittableRandom random) {
     SimNode leader = world.leader();
     if (leader == null || !world.plan.wipes()) {
       return;
     }
-    SimNode heir = other(leader, leader, random);
-    SimNode wiped = other(leader, heir, random);
+    SimNode successor = other(leader, leader, random);
+    SimNode wiped = other(leader, successor, random);
     world.tally.note(Happening.GRANT_LOST);
-    world.trace(() -> leader + " hears only " + wiped + ", which is to be wiped");
+    world.trace(() -> leader + " reaches only " + wiped + ", which is to be wiped");
     cut(leader, true);
     cut(leader, wiped, false);
-    cut(heir, wiped, true);
-    world.timeline.after(upTo(20, random), () -> operator.promote(heir, false));
-    world.timeline.after(upTo(40, random), () -> cut(heir, wiped, false));
+    cut(successor, wiped, true);
+    world.timeline.after(upTo(20, random), () -> operator.promote(successor, false));
+    world.timeline.after(upTo(40, random), () -> cut(successor, wiped, false));
     world.timeline.after(
         40 * Plan.MILLI + upTo(100, random),
         () -> {
           if (disks.wipe(wiped)) {
             wiped.start();
           }
-          cut(heir, wiped, random.nextBoolean());
+          cut(successor, wiped, random.nextBoolean());
         });
     world.timeline.after(
         200 * Plan.MILLI + upTo(150, random),
         () -> {
           cut(leader, false);
-          cut(heir, false);
+          cut(successor, false);
         });
   }
 
-  /** Cuts a node that has just won with a newcomer off from all others, before it can tell them. */
+  /**
+   * Partitions a candidate that has just won with a new node, before the outgoing voters receive
+   * its configuration.
+   */
   void hideChange(SplittableRandom random) {
     for (SimNode winner : world.nodes) {
       Membership members =
@@ -96,7 +99,7 @@ final class Plots {
           && (members.config().incoming() & ~members.config().outgoing()) != 0) {
         hiddenEpoch = members.config().epoch();
         world.tally.note(Happening.CHANGE_HIDDEN);
-        world.trace(() -> winner + " reaches only the node that comes");
+        world.trace(() -> winner + " reaches only the new node");
         world.nodes.forEach(
             other -> cut(winner, other, other.isIn(members, members.config().outgoing())));
         world.timeline.after(upTo(160, random), () -> cut(winner, false));
@@ -104,16 +107,16 @@ final class Plots {
     }
   }
 
-  private static long upTo(int mostMillis, SplittableRandom random) {
-    return 1 + random.nextLong(mostMillis * Plan.MILLI);
+  private static long upTo(int maxMillis, SplittableRandom random) {
+    return 1 + random.nextLong(maxMillis * Plan.MILLI);
   }
 
-  private void cut(SimNode node, boolean whether) {
-    world.nodes.forEach(other -> cut(node, other, whether));
+  private void cut(SimNode node, boolean isCut) {
+    world.nodes.forEach(other -> cut(node, other, isCut));
   }
 
-  private void cut(SimNode one, SimNode other, boolean whether) {
-    world.network.cut(one.index, other.index, whether);
-    world.network.cut(other.index, one.index, whether);
+  private void cut(SimNode one, SimNode other, boolean isCut) {
+    world.network.cut(one.index, other.index, isCut);
+    world.network.cut(other.index, one.index, isCut);
   }
 }

@@ -1,13 +1,13 @@
 package io.quorate.core.sim;
 
-/** The oracle found a broken promise of the design. */
+/** Thrown when the oracle finds a violated invariant. */
 final class PromiseBroken extends AssertionError {
 
   private static final long serialVersionUID = 1;
 
-  /** The promises of the design, by subject. */
+  /** The invariants that the simulator checks. */
   enum Promise {
-    /** A write answered 200 with w is on w followers, and stays. */
+    /** A write confirmed with quorum w is on w followers, and stays there. */
     CONFIRMED_IS_HELD,
     /** The follower's store has all versions through the applied one, or newer entries. */
     APPLIED_IS_A_PREFIX,
@@ -20,26 +20,26 @@ final class PromiseBroken extends AssertionError {
     /** All versions through the confirmed one reached their quorum; it never decreases. */
     CONFIRMED_IS_A_PREFIX,
     /**
-     * A write is carried out only if its condition holds, and refused for it only if it does not.
+     * A conditional write is applied only if its condition holds, and fails only if it does not.
      */
     CONDITIONS,
-    /** A value expires when its time is over and not before, whatever the wall clocks show. */
+    /** A value expires after its time to live and not before, regardless of wall clocks. */
     ENDS,
-    /** A write of several keys is visible completely or not at all. */
+    /** A batch is visible completely or not at all. */
     TOGETHER,
-    /** A write with an idempotency key is carried out once. */
+    /** A write with an idempotency key is applied once. */
     ONCE,
-    /** A client that lets a node wait for a write sees that write there. */
+    /** A node that has waited for a write's revision returns that write or a newer one. */
     OWN_WRITES,
     /** A watch gets every confirmed write once, in order, and nothing else. */
     WATCHED,
-    /** Each write gets one answer, and "unconfirmed" not before the deadline. */
+    /** Each write gets one response, and "unconfirmed" not before the deadline. */
     ANSWERS,
     /** Exactly the follower that completed a quorum is counted for it. */
     COMPLETIONS,
     /** All nodes catch up when faults are over. */
     CONVERGENCE,
-    /** Data of another leadership is never merged, wiped or led over. */
+    /** Data of another leadership is never merged, wiped or ignored by a new leader. */
     OTHER_LEADERSHIP,
     /** A listing shows exactly the keys that have a value, in byte order. */
     LISTED,
@@ -53,39 +53,39 @@ final class PromiseBroken extends AssertionError {
     RECOVERY,
     /** No node begins to lead while another leader may serve confirmed reads. */
     LEASE,
-    /** A node that has granted an epoch acknowledges nothing of an older one. */
+    /** A node that has voted in an epoch acknowledges nothing of an older one. */
     OLDER_REFUSED,
-    /** A node grants an epoch once. */
+    /** A node votes once per epoch. */
     GRANTED_ONCE,
-    /** Enough nodes that have lost nothing grant a leadership. */
+    /** A leadership needs the votes of a quorum of nodes that have lost no data. */
     GRANTS_NEEDED,
-    /** After faults, the nodes elect a leader by themselves if enough of them have lost nothing. */
+    /** After faults, a leader is elected without an operator if enough nodes have lost no data. */
     ELECTED,
-    /** No node asks for grants by itself while enough others hear a leader. */
+    /** No election timeout leads to a vote request while a quorum still follows a leader. */
     LEADER_STAYS,
     /** An epoch has only one leadership. */
     ONE_LEADERSHIP,
-    /** A node that knows that it was removed serves nothing and does not ask to lead. */
+    /** A node that knows of its removal neither serves nor starts an election. */
     REMOVED,
-    /** Between two leaderships that serve, at most one node comes and one leaves. */
+    /** Between two leaderships that serve, at most one voter is added and one removed. */
     ONE_CHANGE,
-    /** Once changed nodes serve, nobody who has missed the change can be elected. */
+    /** Once a new configuration serves, no node with an older one can be elected. */
     CHANGE_STAYS,
-    /** A leadership begins above all versions that it takes over. */
+    /** A leadership begins above all versions that it inherits. */
     VERSIONS_RISE,
     /** A node that has entered an epoch holds nothing that the epoch's leader did not. */
     ENTERED_EXACTLY,
     /** A leader serves nothing before enough followers have entered its epoch. */
     ENTERED_BEFORE_SERVICE,
-    /** The outbox's rules for its caller. */
+    /** The core follows the contract of its outbox. */
     OUTBOX
   }
 
   private final Promise promise;
 
-  PromiseBroken(Promise promise, String message) {
-    super(promise + ": " + message);
-    this.promise = promise;
+  PromiseBroken(Promise violated, String message) {
+    super(violated + ": " + message);
+    this.promise = violated;
   }
 
   Promise promise() {

@@ -5,8 +5,8 @@ import io.quorate.core.store.Entry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A confirmed read returns a write that reached its quorum or was taken over by the leadership. It
- * never returns anything older than what was confirmed or read before, under any leader.
+ * Checks that a confirmed read returns a write that reached its quorum or was inherited, and never
+ * anything older than what was confirmed or read before, under any leader.
  */
 final class ReadCheck {
 
@@ -26,19 +26,19 @@ final class ReadCheck {
       return;
     }
     ClientWrite read;
-    boolean promised = true;
+    boolean guaranteed = true;
     if (entry.epoch() == ledger.leadership.epoch()) {
       read = ledger.require(key, entry, "a confirmed read");
       if (!oracle.hasHadQuorum(read)) {
         throw new PromiseBroken(
             Promise.CONFIRMED_READS, "read " + read + ", held by " + oracle.holders(read));
       }
-      promised = read.required > 0;
+      guaranteed = read.required > 0;
     } else {
       read = oracle.require(key, entry, "a confirmed read");
     }
     ledger.readFloor[key] = read;
-    if (promised && !ledger.unclean) {
+    if (guaranteed && !ledger.unclean) {
       oracle.raiseFloor(read);
     }
   }

@@ -16,8 +16,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A write with an idempotency key is carried out once in each leadership that holds it, however
- * often it is requested while its receipt must be kept. A repeat is answered with the first write.
+ * Checks that a write with an idempotency key is applied once in each leadership that holds it,
+ * however often it is retried before its receipt expires. A retry gets the original result.
  */
 final class RepeatCheck {
 
@@ -26,7 +26,7 @@ final class RepeatCheck {
   private final SimWorld world;
   private final Oracle oracle;
 
-  /** Newest first. Without disks, two leaderships may use the same token. */
+  /** Writes by idempotency key, newest first. Without disks, two of them may share a revision. */
   private final Map<String, List<Appended>> byId = new HashMap<>();
 
   RepeatCheck(SimWorld world, Oracle oracle) {
@@ -38,19 +38,16 @@ final class RepeatCheck {
     return byId.computeIfAbsent(id, first -> new ArrayList<>());
   }
 
-  /**
-   * Whether every node must still remember it, whatever its wall clock shows and however fast its
-   * clock is.
-   */
-  private boolean isKept(Appended appended) {
+  /** Whether every node must still have the receipt, regardless of wall clocks and drift. */
+  private boolean isUnexpired(Appended appended) {
     double fastNanos = (world.timeline.nowNanos() - appended.atNanos()) * (1 + Plan.MOST_RATE);
     return fastNanos + Plan.MILLI < world.plan.limits().receiptMillis() * Plan.MILLI;
   }
 
-  /** A write with an idempotency key was appended. */
+  /** Checks and records an appended write that has an idempotency key. */
   void appended(Ledger ledger, ClientWrite last, Receipt receipt) {
     for (Appended earlier : of(receipt.id())) {
-      if (isKept(earlier) && ledger.holds(earlier.last())) {
+      if (isUnexpired(earlier) && ledger.holds(earlier.last())) {
         throw new PromiseBroken(
             Promise.ONCE, last + " repeats " + earlier.last() + ", as " + receipt.id());
       }
@@ -69,25 +66,25 @@ final class RepeatCheck {
   }
 
   /**
-   * A request with an idempotency key was answered.
+   * Checks the response to a request with an idempotency key.
    *
-   * @return the write whose version the answer had
+   * @return the write whose revision is in the response
    */
-  ClientWrite answered(ClientRequest request, Revision token, Waiter.Outcome answer) {
-    WriteRequest.Once once = request.once;
-    for (Appended appended : once == null ? List.<Appended>of() : of(once.id())) {
-      if (appended.last().token.equals(token)) {
-        if (once == null || !appended.receipt().payload().equals(once.payload())) {
+  ClientWrite answered(ClientRequest request, Revision revision, Waiter.Outcome outcome) {
+    WriteRequest.Once idempotency = request.once;
+    for (Appended appended : idempotency == null ? List.<Appended>of() : of(idempotency.id())) {
+      if (appended.last().token.equals(revision)) {
+        if (idempotency == null || !appended.receipt().payload().equals(idempotency.payload())) {
           throw new PromiseBroken(
-              Promise.ONCE, request + " answered with another's: " + appended.last());
+              Promise.ONCE, request + " got the result of another payload: " + appended.last());
         }
         Ledger ledger = oracle.ledgerOf(request.node);
-        if (answer == Waiter.Outcome.CONFIRMED && ledger != null) {
-          note(appended, request, ledger);
+        if (outcome == Waiter.Outcome.CONFIRMED && ledger != null) {
+          recordEvent(appended, request, ledger);
           requireHeld(appended.last(), ledger);
         } else if (ledger != null
             && ledger != appended.last().ledger
-            && answer == Waiter.Outcome.UNCONFIRMED) {
+            && outcome == Waiter.Outcome.UNCONFIRMED) {
           world.tally.note(Happening.REPEAT_LACKED_HOLDERS);
           if (appended.last().toldConfirmed && ledger.holds(appended.last())) {
             throw new PromiseBroken(
@@ -97,10 +94,10 @@ final class RepeatCheck {
         return appended.last();
       }
     }
-    throw new PromiseBroken(Promise.ONCE, request + " answered with " + token);
+    throw new PromiseBroken(Promise.ONCE, request + " completed with the unknown revision " + revision);
   }
 
-  private void note(Appended appended, ClientRequest request, Ledger ledger) {
+  private void recordEvent(Appended appended, ClientRequest request, Ledger ledger) {
     if (appended.last().ledger != ledger) {
       world.tally.note(Happening.REPEAT_OF_INHERITED);
     } else if (appended.atNanos() < request.askedNanos) {
@@ -109,40 +106,40 @@ final class RepeatCheck {
     }
   }
 
-  /** A write that was taken over counts as confirmed. Then the leadership must hold it. */
+  /** Checks that a leadership that confirms a write of an earlier epoch has inherited it. */
   private void requireHeld(ClientWrite last, Ledger ledger) {
     for (ClientWrite write : last.ledger == ledger ? List.<ClientWrite>of() : last.together) {
       Entry inherited = ledger.inherited(write.key);
       if (write.ledger.leadership.epoch() >= ledger.leadership.epoch()
           || (inherited == null ? !oracle.mayBeAbsent(write) : !write.isIn(inherited))) {
         throw new PromiseBroken(
-            Promise.ONCE, ledger.leadership + " confirms " + write + " and took over " + inherited);
+            Promise.ONCE, ledger.leadership + " confirms " + write + " but inherited " + inherited);
       }
     }
   }
 
-  /** A request with an idempotency key was refused. */
+  /** Checks the refusal of a request with an idempotency key. */
   void refused(ClientRequest request, Refusal refusal) {
-    WriteRequest.Once once = request.once;
-    if (once == null) {
-      throw new PromiseBroken(Promise.ONCE, request + " is not marked: " + refusal);
+    WriteRequest.Once idempotency = request.once;
+    if (idempotency == null) {
+      throw new PromiseBroken(Promise.ONCE, request + " has no idempotency key: " + refusal);
     }
     Ledger ledger = oracle.ledgerOf(request.node);
     boolean others = false;
-    for (Appended appended : of(once.id())) {
-      boolean same = appended.receipt().payload().equals(once.payload());
+    for (Appended appended : of(idempotency.id())) {
+      boolean same = appended.receipt().payload().equals(idempotency.payload());
       others |= !same;
       if (same
           && appended.last().ledger == ledger
           && appended.atNanos() < request.askedNanos
-          && isKept(appended)
-          && !isOfItsNode(refusal.kind())) {
+          && isUnexpired(appended)
+          && !appliesToAllWrites(refusal.kind())) {
         throw new PromiseBroken(
             Promise.ONCE, request + " repeats " + appended.last() + ", refused: " + refusal);
       }
     }
     if (refusal.kind() == Refusal.Kind.OTHER_PAYLOAD && !others) {
-      throw new PromiseBroken(Promise.ONCE, request + " asks for no other: " + refusal);
+      throw new PromiseBroken(Promise.ONCE, request + " has the original payload: " + refusal);
     }
     if (refusal.kind() == Refusal.Kind.TOO_MANY_RECEIPTS
         && receipts(request.node.node().state()).size() < world.plan.limits().receipts()) {
@@ -150,8 +147,8 @@ final class RepeatCheck {
     }
   }
 
-  /** Whether this refusal means that the node cannot take any writes now. */
-  private static boolean isOfItsNode(Refusal.Kind kind) {
+  /** Whether this refusal means that the node accepts no writes at present. */
+  private static boolean appliesToAllWrites(Refusal.Kind kind) {
     return switch (kind) {
       case NOT_LEADING, MOVED, TOO_MANY_WAITING -> true;
       case IMPOSSIBLE_QUORUM,
@@ -166,19 +163,19 @@ final class RepeatCheck {
     };
   }
 
-  /** A node must have all receipts that the leadership it has entered must keep. */
+  /** Checks that a node has all unexpired receipts of the leadership that it has entered. */
   void kept(NodeState state, Ledger entered, String where) {
     Map<String, Revision> found = receipts(state);
     for (List<Appended> all : byId.values()) {
       for (Appended appended : all) {
         ClientWrite last = appended.last();
-        Revision token = found.get(appended.receipt().id());
+        Revision revision = found.get(appended.receipt().id());
         boolean due =
-            isKept(appended)
+            isUnexpired(appended)
                 && (last.ledger == entered
                     ? last.token.version() <= state.appliedVersion()
                     : entered.holds(last));
-        if (due && (token == null || token.compareTo(last.token) < 0)) {
+        if (due && (revision == null || revision.compareTo(last.token) < 0)) {
           throw new PromiseBroken(
               Promise.ONCE, where + " has forgotten " + appended.receipt().id() + " of " + last);
         }
@@ -186,7 +183,7 @@ final class RepeatCheck {
     }
   }
 
-  /** A leadership begins: it must have the receipt of each write that it has taken over. */
+  /** Checks that a new leadership has the receipt of each write that it inherited. */
   void inherited(Ledger begun) {
     if (oracle.hasTwins()) {
       return;
@@ -196,19 +193,19 @@ final class RepeatCheck {
     for (List<Appended> all : byId.values()) {
       for (Appended appended : all) {
         ClientWrite last = appended.last();
-        Revision token = found.get(appended.receipt().id());
-        if (isKept(appended)
+        Revision revision = found.get(appended.receipt().id());
+        if (isUnexpired(appended)
             && last.token.epoch() >= sinceEpoch
-            && last.together.stream().anyMatch(write -> isTakenOver(write, begun))
-            && (token == null || token.compareTo(last.token) < 0)) {
+            && last.together.stream().anyMatch(write -> isInherited(write, begun))
+            && (revision == null || revision.compareTo(last.token) < 0)) {
           throw new PromiseBroken(
-              Promise.ONCE, begun.leadership + " has taken over " + last + " without its receipt");
+              Promise.ONCE, begun.leadership + " inherited " + last + " without its receipt");
         }
       }
     }
   }
 
-  private static boolean isTakenOver(ClientWrite write, Ledger begun) {
+  private static boolean isInherited(ClientWrite write, Ledger begun) {
     Entry inherited = begun.inherited(write.key);
     return inherited != null && inherited.revision().equals(write.token);
   }
@@ -225,8 +222,8 @@ final class RepeatCheck {
   }
 
   /**
-   * A receipt that a caught-up node should have forgotten long ago; null if there is none. Receipts
-   * that a leader took over count as appended when it began, or earlier.
+   * Describes a receipt that a caught-up node should have dropped long ago; null if there is none.
+   * Inherited receipts date from the start of the leadership at the latest.
    */
   @Nullable String overdue(SimNode node, Ledger ledger) {
     long earliestMillis = ledger.millis() - Plan.LATE_MILLIS - world.plan.limits().receiptMillis();

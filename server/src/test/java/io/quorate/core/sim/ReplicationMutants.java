@@ -4,7 +4,7 @@ import io.quorate.core.sim.PromiseBroken.Promise;
 import io.quorate.mutant.Mutant;
 import java.util.List;
 
-/** Faults planted in how writes reach their quorum, and in how followers catch up. */
+/** Mutants of quorum replication and follower catch-up. */
 final class ReplicationMutants {
 
   private ReplicationMutants() {}
@@ -25,7 +25,7 @@ final class ReplicationMutants {
             "if (follower.hasLeft(reply.process())) {\n"
                 + "      return reply.verdict() == Reply.Verdict.ACCEPTED;"),
         Mutant.of(
-            "a dead incarnation is believed, and a lost heartbeat",
+            "replies of a dead incarnation and to a lost heartbeat are accepted",
             Promise.OUTBOX,
             "Replicator.java",
             List.of(
@@ -34,31 +34,31 @@ final class ReplicationMutants {
                 "if (follower.hasLeft(reply.process())) {\n      lose(follower, nowNanos);",
                 "if (heartbeatNumber < 0) {\n      lose(follower, nowNanos);")),
         Mutant.of(
-            "a condition is not looked at",
+            "conditions are ignored",
             Promise.CONDITIONS,
             "AppendedWrites.java",
             "if (change.condition().isNone()) {",
             "if (change != null) {"),
         Mutant.of(
-            "a condition is checked against the newest confirmed",
+            "a condition is checked against the confirmed entry",
             Promise.CONDITIONS,
             "AppendedWrites.java",
             "Entry newest = store.newest(change.key());",
             "Entry newest = store.confirmed(change.key());"),
         Mutant.of(
-            "a condition counts as unmet before what it saw is certain",
+            "a condition fails before the conflicting write is confirmed",
             Promise.CONDITIONS,
             "AppendedWrites.java",
             "if (newest == null || !isPending(newest)) {",
             "if (newest == null || asked != null) {"),
         Mutant.of(
-            "a condition counts as unmet when an older write of the key is confirmed",
+            "a condition fails when an older write of the key is confirmed",
             Promise.CONDITIONS,
             "UnmetConditions.java",
             "if (unmet.seenVersion > mutation.version()) {",
             "if (unmet.seenVersion < 0) {"),
         Mutant.of(
-            "a reader who waits for a version is answered when it was only seen",
+            "a reader is released when its version is seen but not applied",
             Promise.OWN_WRITES,
             "NodeState.java",
             "token.version() <= applied.through()",
@@ -76,13 +76,13 @@ final class ReplicationMutants {
             "Math.min(tombstoneFloor, state.applied().through())",
             "tombstoneFloor"),
         Mutant.of(
-            "a tombstone goes while an older write of its key is pending",
+            "a tombstone is collected while an older write of its key is pending",
             Promise.CONFIRMED_READS,
             "Retention.java",
             "\n        && !writes.pending().hasOlder(delete.key, delete.version())",
             ""),
         Mutant.of(
-            "a tombstone goes that a snapshot under way has still to show",
+            "a tombstone is collected while a snapshot still needs it",
             Promise.APPLIED_IS_A_PREFIX,
             "Retention.java",
             "\n        && !neededBySnapshot.test(oldest.version())",
@@ -110,13 +110,13 @@ final class ReplicationMutants {
             "unconfirmed.setConfirmed(held == null ? null : confirmed(held));",
             "unconfirmed.setConfirmed(unconfirmed);"),
         Mutant.of(
-            "an older write, confirmed later, is shown to confirmed readers",
+            "confirmed reads return an older write that was confirmed later",
             Promise.CONFIRMED_READS,
             "Store.java",
             "if (confirmed == null || confirmed.isOlderThan(mutation)) {",
             "if (confirmed == null || !confirmed.is(mutation)) {"),
         Mutant.of(
-            "a snapshot leaves out pending writes",
+            "a snapshot omits pending writes",
             Promise.ENTERED_EXACTLY,
             "SnapshotReader.java",
             "Entry newest = store.newest(key);",
@@ -152,31 +152,31 @@ final class ReplicationMutants {
             "acknowledged.clear();",
             ""),
         Mutant.of(
-            "the applied version runs over gaps",
+            "the applied version skips gaps",
             Promise.APPLIED_IS_A_PREFIX,
             "NodeState.java",
             "disk.skipped(mutation.version());\n    }\n    applied.add(mutation.version());",
             "disk.skipped(mutation.version());\n    }\n    applied.addThrough(mutation.version());"),
         Mutant.of(
-            "what was lost with a session is not sent again",
+            "writes lost with a session are not resent",
             Promise.CONVERGENCE,
             "Replicator.java",
             "follower.next = follower.acknowledged.through() + 1;",
             "follower.next = writes.lastVersion() + 1;"),
         Mutant.of(
-            "a restarted leader leads over data of others",
+            "a restarted leader ignores its followers' data",
             Promise.OTHER_LEADERSHIP,
             "LeadershipClaim.java",
             "answered() < needed || !holders().isEmpty()",
             "answered() < needed"),
         Mutant.of(
-            "a write is given up before its deadline",
+            "a write times out before its deadline",
             Promise.ANSWERS,
             "PendingWrites.java",
             "if (write.deadlineNanos() <= nowNanos) {",
             "if (write.deadlineNanos() <= nowNanos + 2_000_000) {"),
         Mutant.of(
-            "a waiter is answered again",
+            "a waiter is completed twice",
             Promise.ANSWERS,
             "Write.java",
             "    waiter = null;\n",
@@ -194,25 +194,25 @@ final class ReplicationMutants {
             "if (write.required() > 0) {",
             "if (write.required() > 0 && !write.isOverdue()) {"),
         Mutant.of(
-            "a snapshot begins beside a full window",
+            "a snapshot begins without resetting a full window",
             Promise.OUTBOX,
             "CatchUp.java",
             "    openSession(follower);\n",
             ""),
         Mutant.of(
-            "the window knows no limit",
+            "the window is unbounded",
             Promise.LIMITS,
             "CatchUp.java",
             "return inFlight == 0",
             "return inFlight >= 0"),
         Mutant.of(
-            "the backlog knows no limit",
+            "the backlog is unbounded",
             Promise.LIMITS,
             "Backlog.java",
             "    dropBeyond(limitBytes);\n",
             ""),
         Mutant.of(
-            "a range of acknowledgements runs over a gap",
+            "a range of acknowledgements spans a gap",
             Promise.PERSISTED_FIRST,
             "VersionRanges.java",
             "bounds[used - 1] + 1 == first",
@@ -224,25 +224,25 @@ final class ReplicationMutants {
             "before >= 0 && lasts[before] == version - 1;",
             "before >= 0;"),
         Mutant.of(
-            "a pending write is taken for another of its slot",
+            "a pending write is confused with another in its slot",
             Promise.CONFIRMED_IS_HELD,
             "PendingWrites.java",
             "while (write != null && write.version() != version) {",
             "while (write != null && write.version() < 0) {"),
         Mutant.of(
-            "a full chunk of the backlog is written over",
+            "a full chunk of the backlog is overwritten",
             Promise.WATCHED,
             "Backlog.java",
             "chunk = new Chunk(Math",
             "chunk = bytes <= chunk.array.length ? chunk : new Chunk(Math"),
         Mutant.of(
-            "the backlog's rings grow and move nothing",
+            "the backlog's rings grow without moving their entries",
             Promise.CONVERGENCE,
             "Backlog.java",
             "if (to != from) {",
             "if (to < 0) {"),
         Mutant.of(
-            "a batch is sent one version short where two chunks of the backlog meet",
+            "a batch is sent one version short at a backlog chunk boundary",
             Promise.TOGETHER,
             "Backlog.java",
             "while (version < to && chunks[slot(version + 1)] == holding) {",

@@ -4,9 +4,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one seed and returns which promise was broken, as a string so that it can cross class
- * loaders; null if none was. Any other failure is returned as its description, which names no
- * promise.
+ * Runs one seed and returns the name of the violated invariant, or null. The result is a string so
+ * that it can cross class loaders. Any other failure is returned as its description.
  */
 public final class SeedRun implements LongFunction<@Nullable String> {
 
@@ -18,8 +17,8 @@ public final class SeedRun implements LongFunction<@Nullable String> {
     try {
       new Simulation(seed, new Tally(), false).run();
       return null;
-    } catch (PromiseBroken broken) {
-      return broken.promise().name();
+    } catch (PromiseBroken violation) {
+      return violation.promise().name();
     } catch (RuntimeException | AssertionError bug) {
       return bug.toString();
     }

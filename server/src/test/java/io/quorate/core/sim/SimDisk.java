@@ -18,24 +18,23 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk of one incarnation: a log of which everything through {@link #persisted} survives a
- * crash. It also maintains a state built only from what is persisted: the node's state if it
- * crashed now.
+ * The disk of one incarnation: a log in which everything through {@link #persisted} survives a
+ * crash. A shadow state, built only from persisted records, is what the node would recover now.
  */
 final class SimDisk implements Disk {
 
   /** The stored state is the same under any limits of the process that reads it. */
   private static final long OTHER_LIMIT = 1;
 
-  /** A copy of the state in progress: its head, and the entries as they were somewhat later. */
-  private record Copy(StateHead head, long position, List<Mutation> held) {}
+  /** A checkpoint: the state's head, and its entries as they were read somewhat later. */
+  private record Checkpoint(StateHead head, long position, List<Mutation> held) {}
 
   private final SimWorld world;
   private final SimNode node;
   private final NodeState shadow;
   private final Replay toShadow;
 
-  private @Nullable Copy kept;
+  private @Nullable Checkpoint checkpoint;
   private ClusterIdentity cluster = ClusterIdentity.NONE;
 
   /** The log after {@link #before}. */
@@ -47,13 +46,13 @@ final class SimDisk implements Disk {
   /** Grows with each crash. Whatever was in progress before a crash never completes. */
   private int crashes;
 
-  private boolean forcing;
-  private boolean fails;
-  private long roomBytes = Long.MAX_VALUE;
-  private @Nullable Copy copying;
+  private boolean fsyncRunning;
+  private boolean nextFsyncFails;
+  private long freeBytes = Long.MAX_VALUE;
+  private @Nullable Checkpoint pendingCheckpoint;
 
-  /** A complete copy becomes valid once everything through this position is persisted. */
-  private long copiedAt;
+  /** A complete checkpoint becomes valid once the log is persisted through this position. */
+  private long checkpointValidAt;
 
   SimDisk(SimWorld world, SimNode node) {
     this.world = world;
@@ -79,30 +78,30 @@ final class SimDisk implements Disk {
 
   @Override
   public long freeBytes() {
-    return roomBytes;
+    return freeBytes;
   }
 
   void setRoomBytes(long bytes) {
-    roomBytes = bytes;
+    freeBytes = bytes;
   }
 
   /** Repairs all faults of the disk. */
   void mend() {
-    fails = false;
-    roomBytes = Long.MAX_VALUE;
+    nextFsyncFails = false;
+    freeBytes = Long.MAX_VALUE;
   }
 
-  /** The next force fails, and its process crashes. */
+  /** Makes the next fsync fail, which crashes the process. */
   void failNext() {
-    fails = true;
+    nextFsyncFails = true;
   }
 
   /** Loses everything that is not persisted, or all but the first part of it. */
   void crash() {
     crashes++;
-    forcing = false;
-    fails = false;
-    copying = null;
+    fsyncRunning = false;
+    nextFsyncFails = false;
+    pendingCheckpoint = null;
     long unpersisted = position() - persisted;
     long survives =
         persisted + (node.random.nextBoolean() ? 0 : node.random.nextLong(unpersisted + 1));
@@ -120,7 +119,7 @@ final class SimDisk implements Disk {
   NodeState load() {
     NodeState state = new NodeState(world.plan.limits().backlogBytes());
     Replay replay = state.replay(world.plan.limits());
-    Copy base = kept;
+    Checkpoint base = checkpoint;
     if (base != null) {
       world.tally.note(Happening.RECOVERED_FROM_COPY);
       replay.head(base.head());
@@ -137,59 +136,59 @@ final class SimDisk implements Disk {
       throw new PromiseBroken(
           PromiseBroken.Promise.RECOVERY, node + " replaces " + cluster + " by " + next);
     }
-    boolean fits = roomBytes == Long.MAX_VALUE;
+    boolean fits = freeBytes == Long.MAX_VALUE;
     cluster = fits ? next : cluster;
     return fits;
   }
 
-  /** Copies the state in two parts while changes continue. */
-  @SuppressWarnings("ReferenceEquality") // the same copy, not one that is alike
+  /** Writes a checkpoint in two parts while changes continue. */
+  @SuppressWarnings("ReferenceEquality") // compares checkpoints by identity
   void beginCopy(NodeState state) {
-    if (state.incoming().isArriving() || copying != null) {
+    if (state.incoming().isArriving() || pendingCheckpoint != null) {
       return;
     }
-    Copy copy = new Copy(state.head(), position(), new ArrayList<>());
-    Iterator<Mutation> entries = new CheckpointEntries(copy.head(), state.store());
-    copying = copy;
-    int present = crashes;
+    Checkpoint begun = new Checkpoint(state.head(), position(), new ArrayList<>());
+    Iterator<Mutation> entries = new CheckpointEntries(begun.head(), state.store());
+    pendingCheckpoint = begun;
+    int crashesAtStart = crashes;
     world.timeline.after(
         node.random.nextLong(10 * Plan.MILLI),
         () -> {
-          read(entries, copy, world.plan.keys() / 2);
+          read(entries, begun, world.plan.keys() / 2);
           world.timeline.after(
               node.random.nextLong(10 * Plan.MILLI),
               () -> {
-                if (copying == copy && present == crashes) {
-                  read(entries, copy, Long.MAX_VALUE);
-                  copiedAt = position();
+                if (pendingCheckpoint == begun && crashesAtStart == crashes) {
+                  read(entries, begun, Long.MAX_VALUE);
+                  checkpointValidAt = position();
                   publish();
                 }
               });
         });
-    copiedAt = Long.MAX_VALUE;
+    checkpointValidAt = Long.MAX_VALUE;
   }
 
-  private static void read(Iterator<Mutation> entries, Copy copy, long most) {
-    while (entries.hasNext() && copy.held().size() < most) {
-      copy.held().add(entries.next());
+  private static void read(Iterator<Mutation> entries, Checkpoint begun, long maxEntries) {
+    while (entries.hasNext() && begun.held().size() < maxEntries) {
+      begun.held().add(entries.next());
     }
   }
 
   private void publish() {
-    Copy copied = copying;
-    if (copied != null && persisted >= copiedAt) {
-      kept = copied;
-      copying = null;
-      records.subList(0, (int) (copied.position() - before)).clear();
-      before = copied.position();
+    Checkpoint completed = pendingCheckpoint;
+    if (completed != null && persisted >= checkpointValidAt) {
+      checkpoint = completed;
+      pendingCheckpoint = null;
+      records.subList(0, (int) (completed.position() - before)).clear();
+      before = completed.position();
     }
   }
 
   private void append(Consumer<Replay> record) {
     records.add(record);
-    if (!forcing) {
-      forcing = true;
-      later(node.random.nextLong(100 * Plan.MICRO), this::force);
+    if (!fsyncRunning) {
+      fsyncRunning = true;
+      later(node.random.nextLong(100 * Plan.MICRO), this::fsync);
     }
   }
 
@@ -203,34 +202,34 @@ final class SimDisk implements Disk {
   }
 
   private void later(long nanos, Runnable action) {
-    int present = crashes;
+    int crashesAtStart = crashes;
     world.timeline.after(
         nanos,
         () -> {
-          if (present == crashes) {
+          if (crashesAtStart == crashes) {
             action.run();
           }
         });
   }
 
-  private void force() {
+  private void fsync() {
     long through = position();
-    later(1 + node.random.nextLong(world.plan.persistNanos()), () -> forced(through));
+    later(1 + node.random.nextLong(world.plan.persistNanos()), () -> onFsyncDone(through));
   }
 
-  private void forced(long through) {
-    if (fails) {
+  private void onFsyncDone(long through) {
+    if (nextFsyncFails) {
       world.tally.note(Happening.FORCE_FAILED);
-      world.trace(() -> "n" + node.index + ": a force failed");
+      world.trace(() -> "n" + node.index + ": fsync failed");
       node.crashAndReturn();
       return;
     }
     persist(through);
     node.run(() -> node.node().onPersisted(through, node.nowNanos()));
     if (position() > through) {
-      force();
+      fsync();
     } else {
-      forcing = false;
+      fsyncRunning = false;
     }
   }
 

@@ -27,15 +27,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process's link to another node. It delays each write by its own injected delay, sends all
- * writes that are due as one batch, allows several requests in flight, and gives up on each after
- * the link timeout.
+ * A process's link to another node. The link delays each write by a random injected delay, sends
+ * all due writes as one batch, allows several requests in flight, and fails each after the link
+ * timeout.
  */
 final class SimLink {
 
   private static final class Request {
     final long session;
-    boolean over;
+    boolean done;
 
     Request(long session) {
       this.session = session;
@@ -44,8 +44,8 @@ final class SimLink {
 
   private record Delayed(long dueNanos, List<Mutation> write) {}
 
-  private final SimNode home;
-  private final int grantsAtOpening;
+  private final SimNode owner;
+  private final int votesCastAtOpen;
   private final int boot;
   private final SimWorld world;
   private final SimNode target;
@@ -53,21 +53,21 @@ final class SimLink {
   private final List<Delayed> delayed = new ArrayList<>();
 
   /** Sent in this session and not acknowledged: version to bytes. */
-  private final TreeMap<Long, Integer> handed = new TreeMap<>();
+  private final TreeMap<Long, Integer> unacknowledged = new TreeMap<>();
 
-  private long handedBytes;
+  private long unacknowledgedBytes;
   private long session = 1;
   private boolean closed;
   private @Nullable ProcessIdentity process;
 
-  /** A heartbeat, a grant request or a pull. */
-  private @Nullable Request question;
+  /** The latest heartbeat, vote request or pull. Only one may be in flight per session. */
+  private @Nullable Request controlRequest;
 
-  private long questionNumber;
+  private long controlRequestNumber;
   private @Nullable Request chunkRequest;
-  private boolean snapshotUnderWay;
+  private boolean snapshotInProgress;
 
-  /** Whether this session interrupted a snapshot, and has done nothing else yet. */
+  /** Whether this session interrupted a snapshot and has sent no heartbeat yet. */
   private boolean snapshotInterrupted;
 
   private int snapshots;
@@ -75,10 +75,10 @@ final class SimLink {
   /** The last reply to a heartbeat in this session. */
   @Nullable Reply standing;
 
-  SimLink(SimNode home, SimWorld world, SimNode target, int peer) {
-    this.home = home;
-    this.grantsAtOpening = home.grantsToOthers;
-    this.boot = home.boot();
+  SimLink(SimNode owner, SimWorld world, SimNode target, int peer) {
+    this.owner = owner;
+    this.votesCastAtOpen = owner.grantsToOthers;
+    this.boot = owner.boot();
     this.world = world;
     this.target = target;
     this.peer = peer;
@@ -96,57 +96,57 @@ final class SimLink {
     }
     session = newSession;
     delayed.clear();
-    handed.clear();
-    handedBytes = 0;
+    unacknowledged.clear();
+    unacknowledgedBytes = 0;
     process = null;
-    snapshotInterrupted = snapshotUnderWay;
-    snapshotUnderWay = false;
+    snapshotInterrupted = snapshotInProgress;
+    snapshotInProgress = false;
     standing = null;
   }
 
   void heartbeat(long number, Heartbeat message) {
-    if (home.node().view().electionTimedOut() && home.grantsToOthers > grantsAtOpening) {
+    if (owner.node().view().electionTimedOut() && owner.grantsToOthers > votesCastAtOpen) {
       throw new PromiseBroken(
-          PromiseBroken.Promise.LEADER_STAYS, home + " goes on asking, and has granted another");
+          PromiseBroken.Promise.LEADER_STAYS, owner + " continues its pre-vote after voting for another");
     }
     snapshotInterrupted = false;
-    Request request = asks(number);
-    String url = SimNode.url(home.index);
+    Request request = newControlRequest(number);
+    String url = SimNode.url(owner.index);
     LeaderAddress address = new LeaderAddress(url, url);
-    Membership members = Objects.requireNonNull(home.node().state().membership());
-    Membership told = members.seenBy(members.urls().indexOf(SimNode.url(target.index)));
-    long sentMillis = home.node().clusterMillis(home.nowNanos());
+    Membership members = Objects.requireNonNull(owner.node().state().membership());
+    Membership sentMembers = members.seenBy(members.urls().indexOf(SimNode.url(target.index)));
+    long sentMillis = owner.node().clusterMillis(owner.nowNanos());
     ClusterHeader sender = requestHeader();
     this.<Reply>transmit(
         request,
-        (node, answer) -> {
-          if (node.guard().checkList(sender, told) != null) {
-            throw new PromiseBroken(Promise.CONVERGENCE, target + " refuses the list " + told);
+        (node, respond) -> {
+          if (node.guard().checkList(sender, sentMembers) != null) {
+            throw new PromiseBroken(Promise.CONVERGENCE, target + " refuses the list " + sentMembers);
           }
           long now = target.nowNanos();
-          node.onHeartbeat(message, address, told, answer, now);
+          node.onHeartbeat(message, address, sentMembers, respond, now);
           node.onTime(message.leadership(), sentMillis, now);
           node.guard().onHeartbeat(sender, message.leadership());
         },
         target::answers,
         reply -> {
-          if (!request.over && request.session == session && number == questionNumber) {
+          if (!request.done && request.session == session && number == controlRequestNumber) {
             standing = reply;
-            world.oracle.leaderHears(home, target, reply);
+            world.oracle.leaderHears(owner, target, reply);
           }
-          request.over = true;
-          noteAcknowledged(reply);
-          home.node().onHeartbeatReply(peer, number, reply, home.nowNanos());
+          request.done = true;
+          recordAcknowledged(reply);
+          owner.node().onHeartbeatReply(peer, number, reply, owner.nowNanos());
         });
   }
 
   void grant(long number, VoteRequest message) {
-    Request request = asks(number);
+    Request request = newControlRequest(number);
     this.<Reply>transmit(
         request,
-        (node, answer) -> {
+        (node, respond) -> {
           Leadership before = node.state().votedFor();
-          node.onVoteRequest(message, answer, target.nowNanos());
+          node.onVoteRequest(message, respond, target.nowNanos());
           if (!before.equals(message.candidate())
               && node.state().votedFor().equals(message.candidate())) {
             target.grantsToOthers++;
@@ -158,81 +158,81 @@ final class SimLink {
           target.watch().answersGrant(message.candidate(), reply);
         },
         reply -> {
-          request.over = true;
-          home.node().onVoteReply(peer, number, reply, home.nowNanos());
+          request.done = true;
+          owner.node().onVoteReply(peer, number, reply, owner.nowNanos());
         });
   }
 
   void pull(long number, Pull message) {
-    Request request = asks(number);
+    Request request = newControlRequest(number);
     this.<@Nullable SnapshotChunk>transmit(
         request,
-        (node, answer) -> node.onPull(message, answer, target.nowNanos()),
+        (node, respond) -> node.onPull(message, respond, target.nowNanos()),
         chunk -> {},
         chunk -> {
-          request.over = true;
+          request.done = true;
           if (chunk != null) {
             world.tally.note(Happening.STATE_PULLED);
           }
-          home.node().onPulled(peer, number, chunk, home.nowNanos());
+          owner.node().onPulled(peer, number, chunk, owner.nowNanos());
         });
   }
 
   void invite(Leadership leadership) {
     this.<Reply>transmit(
         new Request(session),
-        (node, answer) -> node.onInvite(leadership, answer, target.nowNanos()),
+        (node, respond) -> node.onInvite(leadership, respond, target.nowNanos()),
         reply -> {},
-        reply -> home.node().onInviteReply(reply, home.nowNanos()));
+        reply -> owner.node().onInviteReply(reply, owner.nowNanos()));
   }
 
   private @Nullable ClusterHeader requestHeader() {
     return world.clusterHeaders
-        ? home.node().guard().requestHeader(SimNode.url(target.index), home.nowNanos())
+        ? owner.node().guard().requestHeader(SimNode.url(target.index), owner.nowNanos())
         : null;
   }
 
-  private Request asks(long number) {
-    requireOver(question, "question");
+  private Request newControlRequest(long number) {
+    requireDone(controlRequest, "control request");
     Request request = new Request(session);
-    question = request;
-    questionNumber = number;
+    controlRequest = request;
+    controlRequestNumber = number;
     return request;
   }
 
-  void append(ProcessIdentity meant, List<Mutation> write) {
-    if (process != null && !process.equals(meant)) {
+  void append(ProcessIdentity receiver, List<Mutation> write) {
+    if (process != null && !process.equals(receiver)) {
       throw new PromiseBroken(Promise.OUTBOX, "two processes in one session");
     }
-    process = meant;
+    process = receiver;
     long delayNanos = world.network.drawInjectedDelayNanos();
     delayed.add(new Delayed(world.timeline.nowNanos() + delayNanos, write));
     int writeBytes = 0;
     for (Mutation mutation : write) {
-      handed.put(mutation.version(), mutation.sizeBytes());
+      unacknowledged.put(mutation.version(), mutation.sizeBytes());
       writeBytes += mutation.sizeBytes();
     }
-    handedBytes += writeBytes;
+    unacknowledgedBytes += writeBytes;
     checkWindow(write.size(), writeBytes);
-    world.timeline.after(delayNanos, () -> atHome(this::sendDue));
+    world.timeline.after(delayNanos, () -> runOnOwner(this::sendDue));
   }
 
   /** The window never splits a write. */
   private void checkWindow(int latest, int latestBytes) {
-    if (handed.size() >= world.plan.limits().windowVersions()) {
+    if (unacknowledged.size() >= world.plan.limits().windowVersions()) {
       world.tally.note(Happening.WINDOW_FULL);
     }
-    if (handed.size() - latest >= world.plan.limits().windowVersions()
-        || handedBytes - latestBytes > world.plan.limits().windowBytes()) {
+    if (unacknowledged.size() - latest >= world.plan.limits().windowVersions()
+        || unacknowledgedBytes - latestBytes > world.plan.limits().windowBytes()) {
       throw new PromiseBroken(
           Promise.LIMITS,
-          handed.size() + " mutations, " + handedBytes + " bytes in the window: " + handed);
+          unacknowledged.size() + " mutations, " + unacknowledgedBytes + " bytes in the window: " + unacknowledged);
     }
   }
 
   private void sendDue() {
-    ProcessIdentity meant = process;
-    Leader leader = home.node().leader();
+    ProcessIdentity receiver = process;
+    Leader leader = owner.node().leader();
     List<Mutation> batch = new ArrayList<>();
     Iterator<Delayed> each = delayed.iterator();
     while (each.hasNext()) {
@@ -242,70 +242,70 @@ final class SimLink {
         each.remove();
       }
     }
-    if (closed || meant == null || leader == null || batch.isEmpty()) {
+    if (closed || receiver == null || leader == null || batch.isEmpty()) {
       return;
     }
-    Append message = leader.append(meant, SimEncoder.asSent(leader, batch));
+    Append message = leader.append(receiver, SimEncoder.asSent(leader, batch));
     world.oracle.together.sent(message);
-    LimitWatch.noteFloor(world, home, message.tombstoneFloor());
+    LimitWatch.noteFloor(world, owner, message.tombstoneFloor());
     this.<Reply>transmit(
         new Request(session),
-        (node, answer) -> {
+        (node, respond) -> {
           target.watch().noteSkipped(message);
-          node.onAppend(message, answer, target.nowNanos());
+          node.onAppend(message, respond, target.nowNanos());
         },
         reply -> target.watch().answersAppend(message, reply),
         reply -> {
-          noteAcknowledged(reply);
-          home.node().onAppendReply(peer, reply, home.nowNanos());
+          recordAcknowledged(reply);
+          owner.node().onAppendReply(peer, reply, owner.nowNanos());
         });
   }
 
-  private void noteAcknowledged(Reply reply) {
+  private void recordAcknowledged(Reply reply) {
     if (reply.process().equals(process) && reply.verdict() == Reply.Verdict.ACCEPTED) {
       VersionRanges acknowledged = reply.acknowledged();
       for (int range = 0; range < acknowledged.size(); range++) {
         for (long v = acknowledged.first(range); v <= acknowledged.last(range); v++) {
-          unhand(v);
+          releaseFromWindow(v);
         }
       }
-      while (!handed.isEmpty() && handed.firstKey() <= reply.appliedVersion()) {
-        unhand(handed.firstKey());
+      while (!unacknowledged.isEmpty() && unacknowledged.firstKey() <= reply.appliedVersion()) {
+        releaseFromWindow(unacknowledged.firstKey());
       }
     }
   }
 
-  private void unhand(long version) {
-    Integer bytes = handed.remove(version);
-    handedBytes -= bytes == null ? 0 : bytes;
+  private void releaseFromWindow(long version) {
+    Integer bytes = unacknowledged.remove(version);
+    unacknowledgedBytes -= bytes == null ? 0 : bytes;
   }
 
   void snapshot(SnapshotChunk chunk) {
-    requireOver(chunkRequest, "chunk");
+    requireDone(chunkRequest, "chunk");
     if (chunk.number() == 0) {
       if (snapshotInterrupted) {
         world.tally.note(Happening.SNAPSHOT_RESTARTED);
       }
-      snapshotUnderWay = true;
+      snapshotInProgress = true;
       snapshots++;
-    } else if (!snapshotUnderWay) {
+    } else if (!snapshotInProgress) {
       world.tally.note(Happening.SNAPSHOT_RESUMED);
-      snapshotUnderWay = true;
+      snapshotInProgress = true;
     }
-    Ledger ledger = world.oracle.ledgerOf(home);
+    Ledger ledger = world.oracle.ledgerOf(owner);
     boolean underWrites = chunk.last() && ledger != null && ledger.appended() > chunk.version();
     Request request = new Request(session);
     chunkRequest = request;
     this.<Reply>transmit(
         request,
-        (node, answer) -> {
+        (node, respond) -> {
           world.oracle.noteQuorums();
-          node.onSnapshot(chunk, answer, target.nowNanos());
+          node.onSnapshot(chunk, respond, target.nowNanos());
         },
         target::answers,
         reply -> {
           if (chunk.last() && request.session == session) {
-            snapshotUnderWay = false;
+            snapshotInProgress = false;
             if (reply.verdict() == Reply.Verdict.ACCEPTED) {
               world.tally.note(
                   chunk.head().isFull() ? Happening.SNAPSHOT_WHOLE : Happening.SNAPSHOT_DIFFERENCE);
@@ -314,55 +314,55 @@ final class SimLink {
               }
             }
           }
-          request.over = true;
-          noteAcknowledged(reply);
-          home.node().onSnapshotReply(peer, chunk, reply, home.nowNanos());
+          request.done = true;
+          recordAcknowledged(reply);
+          owner.node().onSnapshotReply(peer, chunk, reply, owner.nowNanos());
         });
   }
 
-  private void requireOver(@Nullable Request earlier, String what) {
-    if (earlier != null && !earlier.over && earlier.session == session) {
-      throw new PromiseBroken(Promise.OUTBOX, "a second " + what + " under way to " + target);
+  private void requireDone(@Nullable Request earlier, String what) {
+    if (earlier != null && !earlier.done && earlier.session == session) {
+      throw new PromiseBroken(Promise.OUTBOX, "a second " + what + " in flight to " + target);
     }
   }
 
   /**
    * Sends a request.
    *
-   * @param ask runs at the target when the request arrives
-   * @param answered checks the reply when the target sends it
-   * @param hear runs here when the reply arrives
+   * @param handler runs at the target when the request arrives
+   * @param checkReply runs at the target when it sends the reply
+   * @param onReply runs at the sender when the reply arrives
    */
   private <T> void transmit(
-      Request request, BiConsumer<Node, Consumer<T>> ask, Consumer<T> answered, Consumer<T> hear) {
+      Request request, BiConsumer<Node, Consumer<T>> handler, Consumer<T> checkReply, Consumer<T> onReply) {
     ClusterHeader sender = requestHeader();
-    boolean ofElection = request.equals(question);
-    Consumer<T> answer =
+    boolean isControlRequest = request.equals(controlRequest);
+    Consumer<T> respond =
         value -> {
-          answered.accept(value);
+          checkReply.accept(value);
           NodeWatch from = target.watch();
           long sentMillis = target.node().clusterMillis(target.nowNanos());
           ClusterHeader responder =
               world.clusterHeaders ? target.node().guard().responseHeader() : null;
           Runnable arrives =
               () -> {
-                if (ofElection
+                if (isControlRequest
                     && !closed
                     && value instanceof Reply reply
-                    && home.node().guard().checkResponse(peer, responder, reply) != null) {
+                    && owner.node().guard().checkResponse(peer, responder, reply) != null) {
                   fail(request);
                 } else {
-                  hearTime(value, sentMillis);
-                  deliver(request, from, value, hear);
+                  receiveClusterTime(value, sentMillis);
+                  deliver(request, from, value, onReply);
                 }
               };
-          world.network.send(target.index, home.index, () -> atHome(arrives));
+          world.network.send(target.index, owner.index, () -> runOnOwner(arrives));
         };
-    Runnable refuse = () -> world.network.send(target.index, home.index, () -> fail(request));
+    Runnable refuse = () -> world.network.send(target.index, owner.index, () -> fail(request));
     Runnable handle =
         () -> {
           if (target.node().guard().checkRequest(sender) == null) {
-            ask.accept(target.node(), answer);
+            handler.accept(target.node(), respond);
           } else {
             refuse.run();
           }
@@ -375,17 +375,17 @@ final class SimLink {
             refuse.run();
           }
         };
-    world.network.send(home.index, target.index, arrives);
+    world.network.send(owner.index, target.index, arrives);
     world.timeline.after(Plan.LINK_TIMEOUT_NANOS, () -> fail(request));
   }
 
-  private void hearTime(@Nullable Object answer, long sentMillis) {
-    if (answer instanceof Reply reply) {
-      home.node().onTime(reply, sentMillis, home.nowNanos());
+  private void receiveClusterTime(@Nullable Object response, long sentMillis) {
+    if (response instanceof Reply reply) {
+      owner.node().onTime(reply, sentMillis, owner.nowNanos());
     }
   }
 
-  private <T> void deliver(Request request, NodeWatch from, T value, Consumer<T> hear) {
+  private <T> void deliver(Request request, NodeWatch from, T value, Consumer<T> onReply) {
     if (request.session != session || closed) {
       world.tally.note(Happening.LATE_ANSWER);
     }
@@ -398,26 +398,26 @@ final class SimLink {
     if (value instanceof Reply reply && reply.verdict() == Reply.Verdict.OTHER_PROCESS) {
       world.tally.note(Happening.OTHER_PROCESS_MET);
     }
-    world.oracle.reportBegins(home, peer);
-    hear.accept(value);
+    world.oracle.reportBegins(owner, peer);
+    onReply.accept(value);
     world.oracle.reportEnds();
-    request.over = true;
+    request.done = true;
   }
 
   private void fail(Request request) {
-    atHome(
+    runOnOwner(
         () -> {
-          if (!closed && !request.over && request.session == session) {
-            request.over = true;
-            home.node().onLost(peer, session, home.nowNanos());
+          if (!closed && !request.done && request.session == session) {
+            request.done = true;
+            owner.node().onLost(peer, session, owner.nowNanos());
           }
         });
   }
 
   /** Runs the task on the event loop of the process that owns this link. */
-  private void atHome(Runnable task) {
-    if (home.isRunning() && home.boot() == boot) {
-      home.run(task);
+  private void runOnOwner(Runnable task) {
+    if (owner.isRunning() && owner.boot() == boot) {
+      owner.run(task);
     }
   }
 
@@ -428,7 +428,7 @@ final class SimLink {
   void checkFollower() {
     if (target.isRunning() && target.node().leader() == null) {
       StateHead head = target.node().state().head();
-      boolean entered = head.epochState().leadership().equals(home.leader().leadership());
+      boolean entered = head.epochState().leadership().equals(owner.leader().leadership());
       int ranges = entered ? head.appliedAbove().size() : 0;
       if (ranges > (snapshots + 3) * (world.plan.limits().windowVersions() + Plan.MOST_KEYS)) {
         throw new PromiseBroken(Promise.LIMITS, ranges + " ranges beyond the prefix of " + target);

@@ -2,11 +2,11 @@ package io.quorate.core.sim;
 
 import java.util.SplittableRandom;
 
-/** Carries messages between nodes, unreliably. */
+/** An unreliable network that drops, duplicates, delays and reorders messages. */
 final class SimNetwork {
 
   /** One direction between two nodes. */
-  private static final class Way {
+  private static final class Channel {
     boolean cut;
     long sent;
     long newestDelivered;
@@ -15,19 +15,19 @@ final class SimNetwork {
   private final Timeline timeline;
   private final SplittableRandom random;
   private final Plan plan;
-  private final Tally tally;
-  private final Way[][] ways;
+  private final Tally events;
+  private final Channel[][] channels;
   private boolean healed;
 
-  SimNetwork(Timeline timeline, SplittableRandom random, Plan plan, Tally tally) {
+  SimNetwork(Timeline timeline, SplittableRandom random, Plan plan, Tally events) {
     this.timeline = timeline;
     this.random = random;
     this.plan = plan;
-    this.tally = tally;
-    this.ways = new Way[plan.places()][plan.places()];
-    for (Way[] from : ways) {
+    this.events = events;
+    this.channels = new Channel[plan.places()][plan.places()];
+    for (Channel[] from : channels) {
       for (int to = 0; to < from.length; to++) {
-        from[to] = new Way();
+        from[to] = new Channel();
       }
     }
   }
@@ -35,48 +35,48 @@ final class SimNetwork {
   /** From now on no message is lost, duplicated or very late. */
   void heal() {
     healed = true;
-    for (Way[] from : ways) {
-      for (Way way : from) {
-        way.cut = false;
+    for (Channel[] from : channels) {
+      for (Channel channel : from) {
+        channel.cut = false;
       }
     }
   }
 
-  void cut(int from, int to, boolean whether) {
-    ways[from][to].cut = whether && !healed;
+  void cut(int from, int to, boolean isCut) {
+    channels[from][to].cut = isCut && !healed;
   }
 
   void send(int from, int to, Runnable delivery) {
-    Way way = ways[from][to];
-    if (way.cut) {
+    Channel channel = channels[from][to];
+    if (channel.cut) {
       return;
     }
     if (!healed && random.nextDouble() < plan.dropRate()) {
-      tally.note(Happening.DROPPED);
+      events.note(Happening.DROPPED);
       return;
     }
-    carry(way, delivery);
+    scheduleDelivery(channel, delivery);
     if (!healed && random.nextDouble() < plan.duplicateRate()) {
-      tally.note(Happening.DUPLICATED);
-      carry(way, delivery);
+      events.note(Happening.DUPLICATED);
+      scheduleDelivery(channel, delivery);
     }
   }
 
-  private void carry(Way way, Runnable delivery) {
-    way.sent++;
-    long number = way.sent;
+  private void scheduleDelivery(Channel channel, Runnable delivery) {
+    channel.sent++;
+    long number = channel.sent;
     timeline.after(
         delayNanos(),
         () -> {
-          if (number < way.newestDelivered) {
-            tally.note(Happening.REORDERED);
+          if (number < channel.newestDelivered) {
+            events.note(Happening.REORDERED);
           }
-          way.newestDelivered = Math.max(number, way.newestDelivered);
+          channel.newestDelivered = Math.max(number, channel.newestDelivered);
           delivery.run();
         });
   }
 
-  /** What a leader waits before it sends a mutation to one follower. */
+  /** Draws the delay that a leader injects before it sends a write to one follower. */
   long drawInjectedDelayNanos() {
     return plan.maxInjectedDelayNanos() == 0
         ? 0

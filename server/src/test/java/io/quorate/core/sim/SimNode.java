@@ -23,13 +23,10 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The place of a node, where one process runs after another, each with the core in a simulated
- * server.
- */
+/** A simulated machine that runs one process after another, each hosting the core. */
 final class SimNode implements Outbox {
 
-  private static final int RECEIPTS_LOOKED_AT_EVERY = 16;
+  private static final int RECEIPT_CHECK_INTERVAL_TICKS = 16;
 
   private static final List<String> URLS =
       IntStream.range(0, Long.SIZE).mapToObj(index -> "sim://n" + index).toList();
@@ -43,7 +40,7 @@ final class SimNode implements Outbox {
   private final Mailbox mailbox = new Mailbox();
 
   /**
-   * Requests made here that have no version yet or, with an idempotency key, no answer; oldest
+   * Requests to this node that have no version yet or, with an idempotency key, no response; oldest
    * first.
    */
   final List<ClientRequest> asked = new ArrayList<>();
@@ -52,25 +49,25 @@ final class SimNode implements Outbox {
   private @Nullable Node node;
   private @Nullable SimDisk disk;
   private @Nullable NodeWatch watch;
-  private final List<NodeWatch> watches = new ArrayList<>();
+  private final List<NodeWatch> monitors = new ArrayList<>();
   private long incarnation;
   private int incarnations;
   private int boots;
   private int ticks;
 
-  /** Since when, by its clock, enough followers have heard this leader; null if they do not. */
-  private @Nullable Long heardSinceNanos;
+  /** Since when this leader has held its lease, on its own clock; null if it holds none. */
+  private @Nullable Long leaseSinceNanos;
 
-  /** Since when, by its clock, this follower has heard a leader without a break; else null. */
-  private @Nullable Long hearsSinceNanos;
+  /** Since when this follower has had uninterrupted leader contact, on its own clock; or null. */
+  private @Nullable Long leaderContactSinceNanos;
 
-  /** How many epochs it has granted to candidates. */
+  /** How many votes this node has cast for other candidates. */
   int grantsToOthers;
 
-  /** When it last sent a chunk of a snapshot, in simulated time. */
+  /** When this node last sent a snapshot chunk, in simulated time. */
   long chunkSentNanos;
 
-  /** When it was last seen paused, in simulated time; null if it never was. */
+  /** When this node was last seen paused, in simulated time; null if it never was. */
   @Nullable Long pausedNanos;
 
   SimNode(SimWorld world, int index) {
@@ -84,7 +81,7 @@ final class SimNode implements Outbox {
     world.timeline.after(1 + random.nextLong(Plan.TICK_NANOS), this::tick);
   }
 
-  /** By this node's own clock. */
+  /** The time on this node's monotonic clock, which drifts. */
   long nowNanos() {
     return startOfClockNanos + (long) (world.timeline.nowNanos() * rate);
   }
@@ -135,28 +132,30 @@ final class SimNode implements Outbox {
     return incarnation;
   }
 
-  /** The replies of other nodes in the current sessions. */
+  /** The last heartbeat reply from each peer in the current sessions. */
   List<Reply> standings() {
-    List<Reply> standings = new ArrayList<>();
+    List<Reply> replies = new ArrayList<>();
     for (SimLink link : links) {
       if (link.standing != null) {
-        standings.add(link.standing);
+        replies.add(link.standing);
       }
     }
-    return standings;
+    return replies;
   }
 
-  /** Whether any incarnation has replied that it grants this leadership. */
+  /** Whether any incarnation has sent a vote for this leadership. */
   boolean everAnswered(Leadership leadership) {
-    return watches.stream().anyMatch(each -> each.hasAnswered(leadership));
+    return monitors.stream().anyMatch(each -> each.hasAnswered(leadership));
   }
 
-  /** Whether an incarnation granted it that held all it had ever acknowledged. */
+  /**
+   * Whether any incarnation voted for this leadership while it held everything it had acknowledged.
+   */
   boolean everCountedFor(Leadership leadership) {
-    return watches.stream().anyMatch(each -> each.countsFor(leadership));
+    return monitors.stream().anyMatch(each -> each.countsFor(leadership));
   }
 
-  /** It replies to a leader. */
+  /** Checks a reply that this node sends. */
   void answers(Reply reply) {
     watch().answers(reply);
   }
@@ -167,19 +166,19 @@ final class SimNode implements Outbox {
       return;
     }
     boots++;
-    boolean born = watch == null || !world.plan.durable();
+    boolean newIncarnation = watch == null || !world.plan.durable();
     if (world.plan.durable() && disk == null) {
       disk = new SimDisk(world, this);
-      born = true;
+      newIncarnation = true;
     }
     SimDisk present = disk;
     NodeState state =
         present == null ? new NodeState(world.plan.limits().backlogBytes()) : present.load();
-    if (born) {
+    if (newIncarnation) {
       incarnation = random.nextLong();
       incarnations++;
       watch = new NodeWatch(world, index, incarnations, present);
-      watches.add(watch());
+      monitors.add(watch());
     } else {
       world.tally.note(Happening.RESTARTED_WITH_DISK);
     }
@@ -203,13 +202,13 @@ final class SimNode implements Outbox {
     run(() -> started.start(nowNanos()));
   }
 
-  /** The nodes with which the cluster begins. */
+  /** The initial membership. */
   static Membership firstMembers(Plan plan, int self) {
     List<String> urls = IntStream.range(0, plan.nodes()).mapToObj(SimNode::url).toList();
     return new Membership(urls, self, 1, 0, 0);
   }
 
-  /** Whether it counts in this cluster. */
+  /** Whether this node is in the given set of voters. */
   boolean isIn(Membership members, long voters) {
     return JointConfig.has(voters, members.urls().indexOf(url(index)));
   }
@@ -218,13 +217,13 @@ final class SimNode implements Outbox {
     return URLS.get(index);
   }
 
-  /** The process ends and loses its waiting tasks and, without a disk, its data. */
+  /** Kills the process, which loses its waiting tasks and, without a disk, its data. */
   void crash() {
     if (node != null) {
       world.trace(() -> this + " crashes");
       node = null;
-      heardSinceNanos = null;
-      hearsSinceNanos = null;
+      leaseSinceNanos = null;
+      leaderContactSinceNanos = null;
       links = List.of();
       asked.clear();
       mailbox.discard();
@@ -259,13 +258,13 @@ final class SimNode implements Outbox {
         () -> {
           if (node != null && present == boots) {
             task.run();
-            noticed();
+            afterStep();
           }
         });
   }
 
   /** Called after each step of the node. */
-  private void noticed() {
+  private void afterStep() {
     if (node != null) {
       world.oracle.notice(this);
     }
@@ -279,14 +278,14 @@ final class SimNode implements Outbox {
         () -> {
           node().tick(nowNanos());
           // At least until the next tick, so that no break in between is missed.
-          boolean heard = serves() && leader().readableUntilNanos() - nowNanos() > Plan.TICK_NANOS;
-          heardSinceNanos = since(heard, heardSinceNanos);
-          hearsSinceNanos =
-              since(node().hearsLeader(nowNanos() + 2 * Plan.TICK_NANOS), hearsSinceNanos);
+          boolean holdsLease = serves() && leader().readableUntilNanos() - nowNanos() > Plan.TICK_NANOS;
+          leaseSinceNanos = since(holdsLease, leaseSinceNanos);
+          leaderContactSinceNanos =
+              since(node().hearsLeader(nowNanos() + 2 * Plan.TICK_NANOS), leaderContactSinceNanos);
           LimitWatch.check(world, this, links);
         });
     ticks++;
-    if (node != null && ticks % RECEIPTS_LOOKED_AT_EVERY == 0) {
+    if (node != null && ticks % RECEIPT_CHECK_INTERVAL_TICKS == 0) {
       world.oracle.checkReceipts(this);
     }
     world.timeline.after(Plan.TICK_NANOS, this::tick);
@@ -296,14 +295,14 @@ final class SimNode implements Outbox {
     return !holds ? null : before == null ? (Long) nowNanos() : before;
   }
 
-  /** Whether it leads, and enough followers have heard it without a break for this long. */
+  /** Whether this node leads and has held its lease without interruption for this long. */
   boolean isHeardFor(long nanos) {
-    return hasLasted(heardSinceNanos, nanos);
+    return hasLasted(leaseSinceNanos, nanos);
   }
 
-  /** Whether it follows, and has heard a leader without a break for this long. */
+  /** Whether this node has had uninterrupted leader contact for this long. */
   boolean hasHeardLeaderFor(long nanos) {
-    return hasLasted(hearsSinceNanos, nanos);
+    return hasLasted(leaderContactSinceNanos, nanos);
   }
 
   private boolean hasLasted(@Nullable Long since, long nanos) {
@@ -315,8 +314,8 @@ final class SimNode implements Outbox {
     if (node != null && !mailbox.isPaused() && node.leader() == null) {
       if (node.isCaughtUp()) {
         world.tally.note(Happening.LOCAL_READ);
-        Key asks = world.oracle.keys.get(key);
-        watch().readLocally(key, node.store().newest(asks));
+        Key readKey = world.oracle.keys.get(key);
+        watch().readLocally(key, node.store().newest(readKey));
       } else {
         world.tally.note(Happening.LOCAL_READ_REFUSED);
       }
@@ -381,7 +380,7 @@ final class SimNode implements Outbox {
       world.tally.note(Happening.STOOD_BY_ITSELF);
       LeadershipCheck.standsByItself(world, this);
     }
-    world.trace(() -> this + ": asks " + links.get(follower) + " for " + request);
+    world.trace(() -> this + ": requests the vote of " + links.get(follower) + ": " + request);
     links.get(follower).grant(number, request);
   }
 
@@ -393,7 +392,7 @@ final class SimNode implements Outbox {
 
   @Override
   public void invite(int follower, Leadership leadership) {
-    world.trace(() -> this + ": invites " + links.get(follower));
+    world.trace(() -> this + ": transfers leadership to " + links.get(follower));
     links.get(follower).invite(leadership);
   }
 

@@ -5,24 +5,24 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's wall clock. It runs at the right rate, but is wrong and is set, sometimes by years. The
- * machine keeps running while the node's process is down, so it knows how long ago something was
- * noted.
+ * A node's wall clock, which runs at the right rate but has an offset that jumps, sometimes by
+ * years. The machine keeps running while the process is down, so the age of the saved cluster time
+ * is known.
  */
 final class SimWallClock implements WallClock {
 
-  /** What was noted, and when. */
-  private record Noted(long clusterMillis, long atMillis) {}
+  /** The saved cluster time, and when it was saved. */
+  private record Saved(long clusterMillis, long atMillis) {}
 
   /** Long after 1970, so that nothing is near 0. */
   private static final long ZERO_MILLIS = 1_000_000_000_000L;
 
-  private static final long MOST_WRONG_MILLIS = 10 * Plan.YEAR_MILLIS;
+  private static final long MAX_OFFSET_MILLIS = 10 * Plan.YEAR_MILLIS;
 
   private final SimWorld world;
   private final SplittableRandom random;
-  private long wrongMillis;
-  private @Nullable Noted noted;
+  private long offsetMillis;
+  private @Nullable Saved saved;
 
   SimWallClock(SimWorld world, SplittableRandom random) {
     this.world = world;
@@ -30,15 +30,15 @@ final class SimWallClock implements WallClock {
     set();
   }
 
-  /** Sets the clock to another time, which is only slightly wrong about half the time. */
+  /** Draws a new offset, which is small about half the time. */
   void set() {
-    long most = random.nextBoolean() ? MOST_WRONG_MILLIS : 20;
-    wrongMillis = random.nextLong(-most, most);
+    long max = random.nextBoolean() ? MAX_OFFSET_MILLIS : 20;
+    offsetMillis = random.nextLong(-max, max);
   }
 
-  /** Forgets what was noted. */
+  /** Discards the saved cluster time. */
   void forget() {
-    noted = null;
+    saved = null;
   }
 
   private long timeMillis() {
@@ -47,21 +47,21 @@ final class SimWallClock implements WallClock {
 
   @Override
   public long millis(long nowNanos) {
-    return timeMillis() + wrongMillis;
+    return timeMillis() + offsetMillis;
   }
 
   @Override
   public Known known(long nowNanos) {
-    Noted kept = noted;
+    Saved kept = saved;
     return kept == null
         ? new Known(0, false)
         : new Known(kept.clusterMillis() + timeMillis() - kept.atMillis() - millis(nowNanos), true);
   }
 
   @Override
-  public void note(long clusterMillis, long aheadMillis, boolean counts) {
+  public void note(long clusterMillis, long aheadMillis, boolean hasExpiringValues) {
     if (world.plan.durable()) {
-      noted = new Noted(clusterMillis, timeMillis());
+      saved = new Saved(clusterMillis, timeMillis());
     }
   }
 }

@@ -20,7 +20,7 @@ final class SimWorld {
   private final boolean traced;
 
   /**
-   * Whether nodes send the cluster header. Earlier releases do not, and must be safe without it.
+   * Whether nodes send the cluster header. Older releases do not, and must be safe without it.
    */
   final boolean clusterHeaders;
 
@@ -40,8 +40,8 @@ final class SimWorld {
   }
 
   /**
-   * A stream of its own for each kind of thing that is left to chance: what a new kind draws
-   * changes nothing that the others do in the same seed.
+   * A separate random stream for each kind of decision, so that adding a kind does not change what
+   * the others draw from the same seed.
    */
   SplittableRandom randomFor(String kind) {
     return new SplittableRandom(seed ^ ((long) kind.hashCode() << 32));
@@ -60,14 +60,14 @@ final class SimWorld {
     return found;
   }
 
-  /** The nodes of the cluster, as the latest leader that changed them has stored them. */
+  /** The newest membership that any node has persisted. */
   Membership members() {
     Membership latest = SimNode.firstMembers(plan, 0);
     for (SimNode node : nodes) {
-      NodeWatch watch = node.watchOrNull();
-      Membership kept = watch == null ? null : watch.kept().membership();
-      if (kept != null && kept.config().epoch() > latest.config().epoch()) {
-        latest = kept;
+      NodeWatch monitor = node.watchOrNull();
+      Membership persisted = monitor == null ? null : monitor.kept().membership();
+      if (persisted != null && persisted.config().epoch() > latest.config().epoch()) {
+        latest = persisted;
       }
     }
     return latest;

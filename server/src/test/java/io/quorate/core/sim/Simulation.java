@@ -14,9 +14,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one seed: first a storm of writes and faults, then a calm phase until all nodes have caught
- * up. After each event it checks the promises for what the event touched, and at the end all of
- * them.
+ * Runs one seed: a storm of writes and faults, then a calm phase until all nodes have caught up.
+ * The invariants that an event affects are checked after that event, and all of them at the end.
  */
 final class Simulation {
 
@@ -28,18 +27,18 @@ final class Simulation {
   private final Faults faults;
   private final WatchCheck watches;
 
-  Simulation(long seed, Tally tally, boolean traced) {
-    this.world = new SimWorld(seed, tally, traced);
+  Simulation(long seed, Tally events, boolean traced) {
+    this.world = new SimWorld(seed, events, traced);
     this.clients = new Clients(world);
     this.watches = new WatchCheck(world);
     this.faults = new Faults(world, new Operator(world));
   }
 
   /**
-   * Runs it.
+   * Runs the simulation.
    *
-   * @return how many events there were
-   * @throws PromiseBroken if a promise of the design is broken
+   * @return the number of events
+   * @throws PromiseBroken if an invariant is violated
    */
   long run() {
     storm();
@@ -59,16 +58,16 @@ final class Simulation {
 
   private void calm() {
     long endNanos = world.timeline.nowNanos() + CONVERGENCE_NANOS;
-    String difference = difference();
-    while (difference != null) {
+    String divergence = divergence();
+    while (divergence != null) {
       if (world.timeline.nowNanos() > endNanos) {
-        throw new PromiseBroken(Promise.CONVERGENCE, difference);
+        throw new PromiseBroken(Promise.CONVERGENCE, divergence);
       }
-      long nextLookNanos = world.timeline.nowNanos() + 5 * Plan.MILLI;
-      while (world.timeline.nowNanos() < nextLookNanos) {
+      long nextPollNanos = world.timeline.nowNanos() + 5 * Plan.MILLI;
+      while (world.timeline.nowNanos() < nextPollNanos) {
         world.timeline.step();
       }
-      difference = difference();
+      divergence = divergence();
     }
     SimNode leader = world.leader();
     if (leader != null) {
@@ -82,8 +81,8 @@ final class Simulation {
     }
   }
 
-  /** What is still missing until all nodes have caught up; null if nothing is. */
-  private @Nullable String difference() {
+  /** Describes why the cluster has not converged yet; null if it has. */
+  private @Nullable String divergence() {
     for (SimNode each : world.nodes) {
       if (!each.isRunning()) {
         return each + " does not run";
@@ -92,23 +91,23 @@ final class Simulation {
     SimNode node = world.leader();
     Ledger ledger = node == null ? null : world.oracle.ledgerOf(node);
     if (node == null || ledger == null) {
-      StringBuilder obstacles = new StringBuilder("nobody leads");
+      StringBuilder states = new StringBuilder("no leader");
       for (SimNode each : world.nodes) {
-        obstacles
+        states
             .append(", ")
             .append(each)
             .append(": ")
             .append(each.node().servingState().describe());
       }
-      return obstacles.toString();
+      return states.toString();
     }
     if (clients.unanswered() > 0) {
-      return clients.unanswered() + " requests have no answer";
+      return clients.unanswered() + " requests have no response";
     }
     Leader leader = node.leader();
     Membership members = Objects.requireNonNull(node.node().state().membership());
     if (members.config().isChanging()) {
-      return "the nodes are still changing: " + members;
+      return "a membership change is in progress: " + members;
     }
     List<FollowerView> views = leader.followers().views(node.nowNanos());
     if (leader.confirmedVersion() != ledger.appended() || leader.status().heldBackBy() != null) {
@@ -120,11 +119,11 @@ final class Simulation {
           + views;
     }
     for (SimNode other : world.nodes) {
-      int place = members.find(SimNode.url(other.index));
-      if (other == node || place == JointConfig.NOBODY) {
+      int position = members.find(SimNode.url(other.index));
+      if (other == node || position == JointConfig.NOBODY) {
         continue;
       }
-      FollowerView view = views.get(members.followerOf(place));
+      FollowerView view = views.get(members.followerOf(position));
       if (view.state() != FollowerState.STREAMING || view.inFlight() > 0 || !view.connected()) {
         return other + " is " + view;
       }
@@ -136,22 +135,22 @@ final class Simulation {
       }
       other.watch().check();
     }
-    for (SimNode each : in(members)) {
+    for (SimNode each : votersOf(members)) {
       world.oracle.checkReceipts(each);
       String kept = world.oracle.repeats.overdue(each, ledger);
       if (kept != null) {
         return kept;
       }
     }
-    String ended = world.oracle.expiries.overdue(node, ledger);
+    String expired = world.oracle.expiries.overdue(node, ledger);
     WatchClient behind = watches.behind(ledger.appended());
-    if (ended != null || behind != null) {
-      return ended == null ? behind + " is not caught up" : ended;
+    if (expired != null || behind != null) {
+      return expired == null ? behind + " is not caught up" : expired;
     }
-    return differingStores(node, ledger, in(members));
+    return differingStores(node, ledger, votersOf(members));
   }
 
-  private List<SimNode> in(Membership members) {
+  private List<SimNode> votersOf(Membership members) {
     return world.nodes.stream().filter(node -> node.isIn(members, members.config().incoming())).toList();
   }
 
@@ -164,16 +163,16 @@ final class Simulation {
       int live = 0;
       for (int key = 0; key < world.plan.keys(); key++) {
         ClientWrite own = ledger.newest(key);
-        Entry taken = own == null ? ledger.inherited(key) : null;
-        Revision due =
+        Entry inherited = own == null ? ledger.inherited(key) : null;
+        Revision expected =
             own != null && !own.isDelete()
                 ? own.token
-                : taken != null && !taken.isTombstone() ? taken.revision() : null;
+                : inherited != null && !inherited.isTombstone() ? inherited.revision() : null;
         Entry held = node.node().store().newest(world.oracle.keys.get(key));
-        if (due == null ? held != null : held == null || !held.revision().equals(due)) {
-          return node + " has " + (held == null ? null : held.revision()) + ", due " + due;
+        if (expected == null ? held != null : held == null || !held.revision().equals(expected)) {
+          return node + " has " + (held == null ? null : held.revision()) + ", expected " + expected;
         }
-        live += due == null ? 0 : 1;
+        live += expected == null ? 0 : 1;
       }
       if (live != node.node().store().keys()) {
         return node + " counts " + node.node().store().keys() + " keys of " + live;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the promises of the design over many seeds, and that planted faults are detected.
+ * Checks the invariants over many seeds, and that the mutants are caught.
  *
  * <p>{@code -Dquorate.seeds=100000} runs that many seeds, from {@code -Dquorate.firstSeed} or 1 on.
  * {@code -Dquorate.seed=12345} runs only this one, exactly as before, and {@code
@@ -25,9 +25,9 @@ final class SimulationTest {
   private static final long SEEDS = 200;
 
   /** How many seeds to search for an event whose pin is missing or stale. */
-  private static final long SEARCHED = 5_000;
+  private static final long MAX_SEARCHED_SEEDS = 5_000;
 
-  private static final long LEAST_EVENTS = 2_000;
+  private static final long MIN_EVENTS = 2_000;
 
   private final Tally total = new Tally();
   private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
@@ -55,15 +55,15 @@ final class SimulationTest {
     List<String> names = Stream.of(Happening.values()).map(Happening::name).toList();
     PinnedSeeds pins = PinnedSeeds.load("core-events.txt", names);
     for (Happening event : total.missing()) {
-      pins.find(event.name(), SEARCHED, seed -> run(seed).of(event) > 0);
+      pins.find(event.name(), MAX_SEARCHED_SEEDS, seed -> run(seed).of(event) > 0);
     }
   }
 
   private Tally run(long seed) {
-    Tally tally = new Tally();
-    long events = LEAST_EVENTS;
+    Tally counts = new Tally();
+    long events = MIN_EVENTS;
     try {
-      events = new Simulation(seed, tally, Boolean.getBoolean("quorate.trace")).run();
+      events = new Simulation(seed, counts, Boolean.getBoolean("quorate.trace")).run();
     } catch (RuntimeException | AssertionError failure) {
       failures.add(
           failure
@@ -72,15 +72,15 @@ final class SimulationTest {
               + seed
               + ")");
     }
-    assertThat(events).isGreaterThanOrEqualTo(LEAST_EVENTS);
+    assertThat(events).isGreaterThanOrEqualTo(MIN_EVENTS);
     synchronized (total) {
-      total.add(tally);
+      total.add(counts);
     }
-    return tally;
+    return counts;
   }
 
   @Test
-  void mutantsAreCaughtByTheExpectedPromises() throws IOException {
+  void mutantsAreCaughtByTheExpectedInvariants() throws IOException {
     mutants().assertSelectedAreCaught();
   }
 

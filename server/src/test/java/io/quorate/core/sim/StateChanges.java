@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class StateChanges {
 
   private record Summary(
-      Leadership entered, Leadership granted, long applied, boolean complete, boolean partial) {}
+      Leadership entered, Leadership votedFor, long applied, boolean complete, boolean partial) {}
 
   private final NodeState state;
   private final List<Key> keys;

@@ -13,9 +13,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the store of one process with the ledger of the leadership that it has entered. The
- * store must have all versions through the applied one, and nothing that the leadership does not
- * hold. A listing of its keys must show those that have a value.
+ * Compares the store of one process with the ledger of the leadership that the process has entered.
+ * The store must have all versions through the applied one, and nothing that the leadership does
+ * not hold. A listing must return exactly the keys that have a value.
  */
 final class StoreWatch {
 
@@ -89,16 +89,16 @@ final class StoreWatch {
     int listed = 0;
     for (Key key : keysInOrder) {
       Entry held = store.newest(key);
-      boolean due = held != null && !held.isTombstone();
-      boolean shown = listed < page.items().size() && page.items().get(listed).key().equals(key);
-      if (due != shown) {
-        String done = shown ? " lists " : " does not list ";
-        throw new PromiseBroken(Promise.LISTED, name + done + key + ", of all: " + names(page));
+      boolean expected = held != null && !held.isTombstone();
+      boolean isListed = listed < page.items().size() && page.items().get(listed).key().equals(key);
+      if (expected != isListed) {
+        String verb = isListed ? " lists " : " does not list ";
+        throw new PromiseBroken(Promise.LISTED, name + verb + key + ", of all: " + names(page));
       }
-      listed += shown ? 1 : 0;
+      listed += isListed ? 1 : 0;
     }
     if (listed < page.items().size()) {
-      throw new PromiseBroken(Promise.LISTED, name + " lists what is no key: " + names(page));
+      throw new PromiseBroken(Promise.LISTED, name + " lists an unknown key: " + names(page));
     }
   }
 
@@ -134,58 +134,58 @@ final class StoreWatch {
     }
     ClientWrite own = passed[key] == 0 ? null : writes.get(passed[key] - 1);
     Entry inherited = own == null ? present.inherited(key) : null;
-    Revision due = own != null ? own.token : inherited != null ? inherited.revision() : Revision.NONE;
-    boolean dueThere =
+    Revision expected = own != null ? own.token : inherited != null ? inherited.revision() : Revision.NONE;
+    boolean expectedPresent =
         own != null ? !own.isDelete() : inherited != null && !inherited.isTombstone();
     Entry held = state.store().newest(keys.get(key));
     if (held == null) {
-      checkAbsent(key, due, dueThere, present);
+      checkAbsent(key, expected, expectedPresent, present);
     } else {
-      checkHeld(key, due, held, present, exact);
+      checkHeld(key, expected, held, present, exact);
     }
   }
 
   /** A missing key was never written, or was deleted at or below the applied version. */
-  private void checkAbsent(int key, Revision due, boolean dueThere, Ledger present) {
-    if (dueThere) {
+  private void checkAbsent(int key, Revision expected, boolean expectedPresent, Ledger present) {
+    if (expectedPresent) {
       throw new PromiseBroken(
           Promise.APPLIED_IS_A_PREFIX,
-          name + ", applied through " + applied + ", lacks key" + key + " @" + due);
+          name + ", applied through " + applied + ", lacks key" + key + " @" + expected);
     }
     boolean oldDelete = tombstone[key] && newest[key].epoch() < present.leadership.epoch();
-    if (newest[key].compareTo(due) > 0 && !oldDelete) {
+    if (newest[key].compareTo(expected) > 0 && !oldDelete) {
       throw new PromiseBroken(
-          Promise.NEWER_STAYS, name + " lost key" + key + " @" + newest[key] + ", due @" + due);
+          Promise.NEWER_STAYS, name + " lost key" + key + " @" + newest[key] + ", expected @" + expected);
     }
-    newest[key] = due;
+    newest[key] = expected;
     if (tombstone[key]) {
       world.tally.note(Happening.TOMBSTONE_COLLECTED);
     }
     tombstone[key] = false;
   }
 
-  private void checkHeld(int key, Revision due, Entry held, Ledger present, boolean exact) {
-    Revision token = held.revision();
-    if (token.compareTo(newest[key]) < 0) {
+  private void checkHeld(int key, Revision expected, Entry held, Ledger present, boolean exact) {
+    Revision revision = held.revision();
+    if (revision.compareTo(newest[key]) < 0) {
       throw new PromiseBroken(
-          Promise.NEWER_STAYS, name + " had key" + key + " @" + newest[key] + ", now @" + token);
+          Promise.NEWER_STAYS, name + " had key" + key + " @" + newest[key] + ", now @" + revision);
     }
-    if (token.compareTo(due) < 0) {
+    if (revision.compareTo(expected) < 0) {
       throw new PromiseBroken(
           Promise.APPLIED_IS_A_PREFIX,
-          name + ", applied through " + applied + ", has @" + token + " and lacks @" + due);
+          name + ", applied through " + applied + ", has @" + revision + " and lacks @" + expected);
     }
-    if (exact && token.epoch() == present.leadership.epoch()) {
+    if (exact && revision.epoch() == present.leadership.epoch()) {
       present.require(key, held, name);
     } else {
       world.oracle.require(key, held, name);
-      if (exact && !token.equals(due) && !held.isTombstone()) {
+      if (exact && !revision.equals(expected) && !held.isTombstone()) {
         throw new PromiseBroken(
             Promise.ENTERED_EXACTLY,
-            name + " in " + present.leadership + " has key" + key + " @" + token + ", due @" + due);
+            name + " in " + present.leadership + " has key" + key + " @" + revision + ", expected @" + expected);
       }
     }
-    newest[key] = token;
+    newest[key] = revision;
     tombstone[key] = held.isTombstone();
   }
 }

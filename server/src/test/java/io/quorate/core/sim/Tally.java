@@ -7,33 +7,33 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** How often each thing happened. */
+/** Counts how often each event occurred. */
 final class Tally {
 
   private final Map<Happening, AtomicLong> counts = new EnumMap<>(Happening.class);
 
-  void note(Happening happening) {
-    count(happening).incrementAndGet();
+  void note(Happening event) {
+    count(event).incrementAndGet();
   }
 
-  long of(Happening happening) {
-    return count(happening).get();
+  long of(Happening event) {
+    return count(event).get();
   }
 
   void add(Tally other) {
-    other.counts.forEach((happening, count) -> count(happening).addAndGet(count.get()));
+    other.counts.forEach((event, count) -> count(event).addAndGet(count.get()));
   }
 
-  private AtomicLong count(Happening happening) {
-    return counts.computeIfAbsent(happening, any -> new AtomicLong());
+  private AtomicLong count(Happening event) {
+    return counts.computeIfAbsent(event, any -> new AtomicLong());
   }
 
-  /** Whatever never happened. */
+  /** The events that never occurred. */
   List<Happening> missing() {
     List<Happening> missing = new ArrayList<>();
-    for (Happening happening : Happening.values()) {
-      if (of(happening) == 0) {
-        missing.add(happening);
+    for (Happening event : Happening.values()) {
+      if (of(event) == 0) {
+        missing.add(event);
       }
     }
     return missing;
@@ -41,8 +41,8 @@ final class Tally {
 
   String table() {
     StringBuilder table = new StringBuilder();
-    for (Happening happening : Happening.values()) {
-      table.append(String.format(Locale.ROOT, "  %,12d  %s%n", of(happening), happening.text()));
+    for (Happening event : Happening.values()) {
+      table.append(String.format(Locale.ROOT, "  %,12d  %s%n", of(event), event.text()));
     }
     return table.toString();
   }

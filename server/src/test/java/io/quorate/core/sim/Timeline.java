@@ -3,8 +3,8 @@ package io.quorate.core.sim;
 import java.util.PriorityQueue;
 
 /**
- * All future events: one queue in virtual nanoseconds. Events of the same moment happen in the
- * order in which they were planned.
+ * The event queue, in virtual nanoseconds. Simultaneous events run in the order in which they were
+ * scheduled.
  */
 final class Timeline {
 
@@ -17,7 +17,7 @@ final class Timeline {
   }
 
   private final PriorityQueue<Event> events = new PriorityQueue<>();
-  private long planned;
+  private long scheduled;
   private long happened;
   private long nowNanos;
 
@@ -25,17 +25,17 @@ final class Timeline {
     return nowNanos;
   }
 
-  /** How many events have happened. */
+  /** How many events have run. */
   long happened() {
     return happened;
   }
 
   void after(long delayNanos, Runnable action) {
-    planned++;
-    events.add(new Event(nowNanos + delayNanos, planned, action));
+    scheduled++;
+    events.add(new Event(nowNanos + delayNanos, scheduled, action));
   }
 
-  /** Lets the next event happen. */
+  /** Runs the next event. */
   void step() {
     Event event = events.remove();
     nowNanos = event.atNanos();

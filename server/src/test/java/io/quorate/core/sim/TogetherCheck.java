@@ -10,8 +10,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A write of several keys stays together: in messages, in each node's state, and in what confirmed
- * reads show, between any two steps.
+ * Checks that a batch is atomic in messages, in each node's state and in confirmed reads, between
+ * any two steps.
  */
 final class TogetherCheck {
 
@@ -21,29 +21,29 @@ final class TogetherCheck {
     this.oracle = oracle;
   }
 
-  /** An append leaves its leader. */
+  /** Checks that an append contains only complete batches. */
   void sent(Append append) {
     Ledger ledger = oracle.ledger(append.leadership());
     List<Mutation> mutations = append.mutations();
-    int rest = 0;
+    int remaining = 0;
     for (Mutation mutation : mutations) {
       ClientWrite write = ledger == null ? null : ledger.get(mutation.version());
       if (write == null) {
         throw new PromiseBroken(Promise.ONLY_WHAT_WAS_WRITTEN, "sent, not appended: " + mutation);
       }
-      int place = write.together.indexOf(write);
-      rest = place == 0 && rest == 0 ? write.together.size() : rest;
-      if (rest + place != write.together.size()) {
+      int position = write.together.indexOf(write);
+      remaining = position == 0 && remaining == 0 ? write.together.size() : remaining;
+      if (remaining + position != write.together.size()) {
         throw new PromiseBroken(Promise.TOGETHER, write + " is sent alone: " + mutations);
       }
-      rest--;
+      remaining--;
     }
-    if (rest != 0) {
+    if (remaining != 0) {
       throw new PromiseBroken(Promise.TOGETHER, "the end of a write is missing: " + mutations);
     }
   }
 
-  /** Checks what confirmed reads show at a leader that serves. */
+  /** Checks the confirmed state of a serving leader. */
   void confirmed(Leader leader, Ledger ledger) {
     shown(
         ledger.leadership + " confirmed",
@@ -53,10 +53,10 @@ final class TogetherCheck {
   }
 
   /**
-   * If a part of a write of this leadership above this version is shown, all of it must be, or
-   * something newer.
+   * Checks that if part of one of this leadership's batches above the given version is visible,
+   * then all of it is visible or superseded.
    *
-   * @param entries the entry shown for a key
+   * @param entries the visible entry of each key
    */
   void shown(String where, IntFunction<@Nullable Entry> entries, Ledger ledger, long above) {
     for (int key = 0; key < oracle.keys.size(); key++) {
@@ -70,7 +70,7 @@ final class TogetherCheck {
     }
   }
 
-  /** A leadership begins: each write that it has taken over must be complete. */
+  /** Checks that each batch that a new leadership inherited is complete. */
   void inherited(Ledger begun) {
     if (oracle.hasTwins()) {
       return;
@@ -80,8 +80,8 @@ final class TogetherCheck {
       Entry entry = begun.inherited(key);
       if (entry != null && entry.epoch() >= sinceEpoch) {
         require(
-            begun.leadership + " has taken over",
-            oracle.require(key, entry, "what is taken over"),
+            begun.leadership + " at its start",
+            oracle.require(key, entry, "the inherited state"),
             begun::inherited);
       }
     }

@@ -3,7 +3,7 @@ package io.quorate.core.sim;
 import io.quorate.core.sim.PromiseBroken.Promise;
 import io.quorate.core.state.NodeState;
 
-/** Checks that a state shows each write of several keys completely. */
+/** Checks that no batch is partly visible in a node's state. */
 final class TogetherWatch {
 
   private final SimWorld world;

@@ -12,8 +12,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Each write that a watch gets had its quorum, or was taken over by a leadership that serves. It is
- * never lost again, and the watch misses none.
+ * Checks that every write sent to a watch had its quorum or was inherited by a serving leadership,
+ * that such a write is never lost, and that the watch misses none.
  */
 final class WatchCheck {
 
@@ -40,22 +40,22 @@ final class WatchCheck {
     return null;
   }
 
-  /** A node that has entered this leadership sends a write to a watch. */
+  /** Checks a write that a node in the given leadership sends to a watch. */
   void received(String where, Leadership entered, Mutation event, Revision after) {
-    List<ClientWrite> alike = writes(event);
-    if (alike.isEmpty() || event.revision().compareTo(after) <= 0) {
+    List<ClientWrite> matching = writes(event);
+    if (matching.isEmpty() || event.revision().compareTo(after) <= 0) {
       throw new PromiseBroken(Promise.WATCHED, where + ": " + event);
     }
-    if (alike.stream().noneMatch(this::isConfirmed)) {
-      throw new PromiseBroken(Promise.WATCHED, where + ": not confirmed: " + alike);
+    if (matching.stream().noneMatch(this::isConfirmed)) {
+      throw new PromiseBroken(Promise.WATCHED, where + ": not confirmed: " + matching);
     }
     if (world.plan.durable()) {
-      promise(alike.get(0), world.oracle.ledger(entered));
+      requireInLaterEpochs(matching.get(0), world.oracle.ledger(entered));
     }
   }
 
   /** No leadership later than that of the sending node may lose the write. */
-  private void promise(ClientWrite write, @Nullable Ledger by) {
+  private void requireInLaterEpochs(ClientWrite write, @Nullable Ledger by) {
     if (write.required > 0 && by != null && !write.ledger.unclean && !by.unclean) {
       world.oracle.promise(write, by);
     }
@@ -65,7 +65,7 @@ final class WatchCheck {
     if (world.oracle.hasHadQuorum(write)) {
       return true;
     }
-    if (takenOverBy(write) == null) {
+    if (inheritedBy(write) == null) {
       return false;
     }
     world.tally.note(Happening.WATCHED_TAKEN_OVER);
@@ -74,7 +74,7 @@ final class WatchCheck {
 
   /** Without disks, an epoch may have two leaderships after all nodes were restarted. */
   private List<ClientWrite> writes(Mutation event) {
-    List<ClientWrite> alike = new ArrayList<>();
+    List<ClientWrite> matching = new ArrayList<>();
     for (Ledger ledger : world.oracle.ledgers()) {
       if (ledger.leadership.epoch() == event.epoch()
           && event.version() > ledger.base
@@ -83,14 +83,14 @@ final class WatchCheck {
         if (world.oracle.keys.get(write.key).equals(event.key())
             && Arrays.equals(write.value, event.value())
             && write.isExpiry == event.attributes().expiry()) {
-          alike.add(write);
+          matching.add(write);
         }
       }
     }
-    return alike;
+    return matching;
   }
 
-  private @Nullable Ledger takenOverBy(ClientWrite write) {
+  private @Nullable Ledger inheritedBy(ClientWrite write) {
     for (Ledger later : world.oracle.ledgers()) {
       if (later.served && later.leadership.epoch() > write.token.epoch()) {
         Entry inherited = later.inherited(write.key);
@@ -103,11 +103,11 @@ final class WatchCheck {
   }
 
   /**
-   * A write between these two tokens that no watch may miss. That is a confirmed write that cannot
-   * have been lost or, while there is no later leadership, any write, because writes are shown in
+   * Finds a write between these revisions that no watch may miss: a confirmed write that cannot
+   * have been lost or, while there is no later leadership, any write, because events arrive in
    * order.
    *
-   * @param only the index of the wanted key; all keys if negative
+   * @param only the index of the watched key; all keys if negative
    */
   @Nullable ClientWrite missedBetween(Revision after, Revision next, int only) {
     if (world.oracle.hasTwins()) {

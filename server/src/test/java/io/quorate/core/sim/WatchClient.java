@@ -12,15 +12,15 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that watches at changing nodes, and continues at each one where it was. It must get
- * every confirmed write of its keys once, in order, and nothing else.
+ * A watch client that reconnects to random nodes and resumes at its last revision. The client must
+ * receive every confirmed write of its keys once, in order, and nothing else.
  */
 final class WatchClient {
 
   private final SimWorld world;
   private final SplittableRandom random;
 
-  /** Index of the key that it watches; all keys if negative. */
+  /** Index of the watched key; all keys if negative. */
   private final int only;
 
   private final Key prefix;
@@ -28,10 +28,10 @@ final class WatchClient {
   private SimNode node;
   private int boot;
 
-  /** It has seen all writes that it wants through this token. */
+  /** The client has received all matching writes through this revision. */
   private Revision after = Revision.NONE;
 
-  /** Not null while it waits for the node to have more. */
+  /** Not null while the client waits for new events. */
   private FeedWaits.@Nullable Waiting waiting;
 
   WatchClient(SimWorld world, SplittableRandom random, WatchCheck check, int only) {
@@ -41,10 +41,10 @@ final class WatchClient {
     this.only = only;
     this.prefix = only < 0 ? Key.of("key") : world.oracle.keys.get(only);
     this.node = world.anyNode(random);
-    later();
+    scheduleStep();
   }
 
-  private void later() {
+  private void scheduleStep() {
     world.timeline.after(1 + random.nextLong(3 * Plan.MILLI), this::step);
   }
 
@@ -56,10 +56,10 @@ final class WatchClient {
     at.run(
         () -> {
           if (node == at && isConnected() && waiting == null) {
-            ask();
+            poll();
           }
         });
-    later();
+    scheduleStep();
   }
 
   private boolean isConnected() {
@@ -76,7 +76,7 @@ final class WatchClient {
     boot = to.boot();
   }
 
-  private void ask() {
+  private void poll() {
     Feed feed = node.node().feed();
     FeedPart part = feed.next(after, prefix, 1 + random.nextInt(600));
     switch (part.kind()) {
@@ -84,25 +84,25 @@ final class WatchClient {
         world.tally.note(Happening.WATCH_LOST);
         after = feed.now();
       }
-      case MORE -> take(part);
+      case MORE -> receive(part);
       case CAUGHT_UP -> {
-        pass(part.reached());
+        advanceTo(part.reached());
         SimNode at = node;
-        waiting = feed.await(after, prefix, reached -> woken(at, reached));
+        waiting = feed.await(after, prefix, reached -> onWoken(at, reached));
       }
     }
   }
 
-  private void woken(SimNode at, Revision reached) {
+  private void onWoken(SimNode at, Revision reached) {
     if (node == at && isConnected()) {
       waiting = null;
-      pass(reached);
+      advanceTo(reached);
     }
   }
 
-  private void take(FeedPart part) {
-    for (Revision token : part.events()) {
-      Mutation event = Objects.requireNonNull(node.node().feed().read(token));
+  private void receive(FeedPart part) {
+    for (Revision revision : part.events()) {
+      Mutation event = Objects.requireNonNull(node.node().feed().read(revision));
       check.received(
           node + ", to " + this, node.node().state().epochState().leadership(), event, after);
       if (!event.key().toString().startsWith(prefix.toString())) {
@@ -115,22 +115,22 @@ final class WatchClient {
               ? Happening.WATCHED_AT_LEADER
               : Happening.WATCHED_AT_FOLLOWER);
     }
-    pass(part.reached());
+    advanceTo(part.reached());
   }
 
-  private void pass(Revision reached) {
+  private void advanceTo(Revision reached) {
     if (reached.compareTo(after) > 0) {
       skip(new Revision(reached.epoch(), reached.version() + 1));
       after = reached;
     }
   }
 
-  /** It wants none of the writes between its position and this token. */
+  /** Checks that no matching write lies between the client's position and this revision. */
   private void skip(Revision next) {
     ClientWrite missed = check.missedBetween(after, next, only);
     if (missed != null) {
       throw new PromiseBroken(
-          Promise.WATCHED, this + " at " + node + " came to " + next + " without " + missed);
+          Promise.WATCHED, this + " at " + node + " reached " + next + " without " + missed);
     }
     if (next.epoch() > after.epoch() && after.epoch() > 0) {
       world.tally.note(Happening.WATCHED_IN_LATER_EPOCH);
@@ -138,13 +138,14 @@ final class WatchClient {
   }
 
   /**
-   * Whether it has seen everything through this version. If it waits, there must be nothing for it.
+   * Whether the client has received everything through this version. A waiting client must have no
+   * undelivered events.
    */
   boolean hasReached(long newest) {
     FeedWaits.Waiting present = waiting;
     if (present != null && isConnected()) {
       Feed feed = node.node().feed();
-      pass(feed.reached(present));
+      advanceTo(feed.reached(present));
       FeedPart part = feed.next(after, prefix, 1);
       if (!part.events().isEmpty()) {
         throw new PromiseBroken(

@@ -4,7 +4,7 @@ import io.quorate.core.sim.PromiseBroken.Promise;
 import io.quorate.mutant.Mutant;
 import java.util.List;
 
-/** Faults planted in expiry, in writes of several keys, and in repeated writes. */
+/** Mutants of expiry, batches and idempotent retries. */
 final class WriteMutants {
 
   private WriteMutants() {}
@@ -12,31 +12,31 @@ final class WriteMutants {
   static List<Mutant> all() {
     return List.of(
         Mutant.of(
-            "values end early",
+            "values expire early",
             Promise.ENDS,
             "Leader.java",
             "expiries().due(clock.millis(nowNanos), ",
             "expiries().due(clock.millis(nowNanos) + 3, "),
         Mutant.of(
-            "values never end",
+            "values never expire",
             Promise.CONVERGENCE,
             "Leader.java",
             "expiries().due(clock.millis(nowNanos), MOST_ENDED_LOOKED_AT)",
             "expiries().due(clock.millis(nowNanos), 0)"),
         Mutant.of(
-            "the end of a value outlives its replacement",
+            "a replaced value's expiry stays scheduled",
             Promise.ENDS,
             "Expiries.java",
             "earliestFirst.remove(new End(ended.expiresAtMillis(), key));",
             "earliestFirst.size();"),
         Mutant.of(
-            "the leader's clock stands still",
+            "the leader's clock stops",
             Promise.ENDS,
             "ClusterClock.java",
             "return setMillis + (nowNanos - setNanos) / NANOS_PER_MILLI;",
             "return setMillis + nowNanos - nowNanos;"),
         Mutant.of(
-            "a new leader goes by its own wall clock",
+            "a new leader uses its own wall clock",
             Promise.ENDS,
             "ClusterClock.java",
             "    look(nowNanos);\n    certain = true;",
@@ -48,13 +48,13 @@ final class WriteMutants {
             "clock.follow(clusterMillis, nowNanos);",
             ""),
         Mutant.of(
-            "a leader that knows no time asks nobody",
+            "a leader without the cluster time ignores that of its peers",
             Promise.CONVERGENCE,
             "ClusterClock.java",
             "    if (!certain) {\n      follow(",
             "    if (clusterMillis == 0) {\n      follow("),
         Mutant.of(
-            "the time that was kept is forgotten at a restart",
+            "the saved cluster time is ignored at a restart",
             Promise.CONVERGENCE,
             "ClusterClock.java",
             "set(wall.millis(nowNanos) + known.aheadMillis(), nowNanos);",
@@ -78,7 +78,7 @@ final class WriteMutants {
             "ttlMillis == 0 ? 0 : timeMillis + ttlMillis;",
             "0;"),
         Mutant.of(
-            "a write is handed to a follower in parts",
+            "a batch is sent to a follower in parts",
             Promise.TOGETHER,
             "CatchUp.java",
             "outbox.append(follower.follower, processOf(follower), write);",
@@ -86,43 +86,43 @@ final class WriteMutants {
                 + "            outbox.append(follower.follower, processOf(follower),"
                 + " List.of(each)));"),
         Mutant.of(
-            "a follower stores the mutations of a write apart",
+            "a follower logs the mutations of a batch separately",
             Promise.TOGETHER,
             "NodeState.java",
             "applied.through());\n      disk.storedTogether(write);",
             "applied.through());\n      write.forEach(disk::stored);"),
         Mutant.of(
-            "a leader stores the mutations of a write apart",
+            "a leader logs the mutations of a batch separately",
             Promise.TOGETHER,
             "NodeState.java",
             "    } else {\n      disk.storedTogether(write);",
             "    } else {\n      write.forEach(disk::stored);"),
         Mutant.of(
-            "a follower applies the end of a write only",
+            "a follower applies only the last mutation of a batch",
             Promise.TOGETHER,
             "Follower.java",
             "state.apply(write);",
             "state.apply(write.subList(write.size() - 1, write.size()));"),
         Mutant.of(
-            "only the last mutation of a write is confirmed",
+            "only the last mutation of a batch is confirmed",
             Promise.TOGETHER,
             "AppendedWrites.java",
             "store.confirmTogether(mutations);",
             "store.confirm(write.last());"),
         Mutant.of(
-            "a difference is held before it is complete",
+            "an incremental snapshot is visible before it is complete",
             Promise.TOGETHER,
             "IncomingSnapshot.java",
             "      arriving.stage(mutation);\n",
             "      arriving.stage(mutation);\n      state.store().apply(mutation);\n"),
         Mutant.of(
-            "a part of what is written together while a snapshot is read is shown",
+            "a snapshot contains part of a concurrent batch",
             Promise.TOGETHER,
             "SnapshotReader.java",
             "      for (Key key : keysAgain) {",
             "      for (Key key : Set.<Key>of()) {"),
         Mutant.of(
-            "too much to stage is there before it is complete",
+            "a snapshot too large to stage leaves the state marked complete",
             Promise.TOGETHER,
             "IncomingSnapshot.java",
             "    state.setComplete(false);\n    arriving.putStaged(state.store());",
@@ -147,37 +147,37 @@ final class WriteMutants {
             "if (receipt.version() > head.since()) {",
             "if (receipt.version() < head.since()) {"),
         Mutant.of(
-            "receipts of a copy of the state are left out",
+            "recovery omits the receipts of a checkpoint",
             Promise.ONCE,
             "StateReplay.java",
             "      state.store().receipts().add(mutation);\n    } else {",
             "      state.isUninitialised();\n    } else {"),
         Mutant.of(
-            "a repeat is carried out again under a later leadership",
+            "a retry is applied again under a later leadership",
             Promise.ONCE,
             "AppendedWrites.java",
             "if (once == null || first == null || receipt == null) {",
             "if (once == null || first == null || receipt == null || first.epoch() != epoch()) {"),
         Mutant.of(
-            "a repeat is carried out again once its write is confirmed",
+            "a retry is applied again once its write is confirmed",
             Promise.ONCE,
             "AppendedWrites.java",
             "      RepeatedWrites.answerConfirmed(first, followers.holding(first.version()), asked);",
             "      return false;"),
         Mutant.of(
-            "a repeat of a confirmed write waits for followers that are gone",
+            "a retry of a confirmed write waits for failed followers",
             Promise.ONCE,
             "RepeatedWrites.java",
             "&& followers.missedQuorum(first)",
             ""),
         Mutant.of(
-            "a repeat is answered before its write is confirmed",
+            "a retry completes before its write is confirmed",
             Promise.CONFIRMED_IS_HELD,
             "AppendedWrites.java",
             "    if (write != null) {\n      repeated",
             "    if (write != null && asked.required() < 0) {\n      repeated"),
         Mutant.of(
-            "what a repeat asks for is not compared",
+            "the payload of a retry is not compared",
             Promise.ONCE,
             "AppendedWrites.java",
             "if (!receipt.payload().equals(once.payload())) {",
@@ -207,7 +207,7 @@ final class WriteMutants {
             "nextMillis - writtenMillis(taken)",
             "nextMillis - writtenMillis(taken) - keptMillis"),
         Mutant.of(
-            "receipts know no limit",
+            "receipts exceed their limit",
             Promise.LIMITS,
             "Admission.java",
             "kept >= limits.receipts()",

@@ -78,10 +78,10 @@ final class BacklogTest {
       long from = random.nextLong(Math.max(1, backlog.first() - 2), version + 1);
       long to = random.nextLong(from, version + 2);
       List<Mutation> read = new ArrayList<>();
-      boolean handed =
+      boolean available =
           backlog.encoded(from, to, (array, at, bytes) -> read(array, at, bytes, read));
-      assertThat(handed).isEqualTo(from >= backlog.first() && to <= version);
-      assertThat(read).hasSize(handed ? (int) (to - from + 1) : 0);
+      assertThat(available).isEqualTo(from >= backlog.first() && to <= version);
+      assertThat(read).hasSize(available ? (int) (to - from + 1) : 0);
       for (int i = 0; i < read.size(); i++) {
         Mutation held = held(backlog, from + i);
         assertThat(held.key()).isEqualTo(Key.of("key" + (from + i)));
@@ -91,7 +91,7 @@ final class BacklogTest {
   }
 
   @Test
-  void chunksThatAreWrittenAgainShowNothingOfBefore() {
+  void reusedChunksExposeNoStaleData() {
     for (long seed = 1; seed <= 20; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       Backlog backlog = new Backlog(20_000, 0);
@@ -137,7 +137,7 @@ final class BacklogTest {
   }
 
   @Test
-  void fullBacklogMakesNoNewChunks() {
+  void fullBacklogAllocatesNoNewChunks() {
     Backlog backlog = new Backlog(20_000, 0);
     Set<byte[]> arrays = Collections.newSetFromMap(new IdentityHashMap<>());
     for (long version = 1; version <= 10_000; version++) {

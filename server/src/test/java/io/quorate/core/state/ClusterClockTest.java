@@ -32,17 +32,17 @@ final class ClusterClockTest {
   private static final long TTL_MILLIS = 100;
   private static final Key KEY = Key.of("k");
 
-  /** A machine whose wall clock the test sets, and what the cluster clock notes there. */
+  /** A wall clock that the test sets, and that records what the cluster clock saves. */
   private static final class Machine implements WallClock {
-    long wrongMillis;
+    long offsetMillis;
     long sleptMillis;
     Known known = new Known(0, false);
-    long notedMillis;
-    long notedAheadMillis;
+    long savedMillis;
+    long savedAheadMillis;
 
     @Override
     public long millis(long nowNanos) {
-      return BEGAN_MILLIS + nowNanos / MILLI + sleptMillis + wrongMillis;
+      return BEGAN_MILLIS + nowNanos / MILLI + sleptMillis + offsetMillis;
     }
 
     @Override
@@ -56,9 +56,9 @@ final class ClusterClockTest {
     }
 
     @Override
-    public void note(long clusterMillis, long aheadMillis, boolean counts) {
-      notedMillis = clusterMillis;
-      notedAheadMillis = aheadMillis;
+    public void note(long clusterMillis, long aheadMillis, boolean hasExpiringValues) {
+      savedMillis = clusterMillis;
+      savedAheadMillis = aheadMillis;
     }
   }
 
@@ -104,7 +104,7 @@ final class ClusterClockTest {
   void changedWallClockExpiresNoValueEarlyOrLate(long byMillis) {
     Node node = node();
     putWithTimeToLive(node);
-    machine.wrongMillis = byMillis;
+    machine.offsetMillis = byMillis;
     node.tick((TTL_MILLIS - 1) * MILLI);
     assertThat(node.store().keys()).isOne();
     node.tick(TTL_MILLIS * MILLI);
@@ -117,31 +117,31 @@ final class ClusterClockTest {
     Node node = node();
     putWithTimeToLive(node);
     Entry entry = Objects.requireNonNull(node.store().newest(KEY));
-    long end = BEGAN_MILLIS + TTL_MILLIS;
-    assertThat(node.store().wallMillis(entry.expiresAtMillis())).isEqualTo(end);
-    machine.wrongMillis = YEAR_MILLIS;
+    long expiryMillis = BEGAN_MILLIS + TTL_MILLIS;
+    assertThat(node.store().wallMillis(entry.expiresAtMillis())).isEqualTo(expiryMillis);
+    machine.offsetMillis = YEAR_MILLIS;
     node.tick(MILLI);
-    assertThat(node.store().wallMillis(entry.expiresAtMillis())).isEqualTo(end + YEAR_MILLIS);
+    assertThat(node.store().wallMillis(entry.expiresAtMillis())).isEqualTo(expiryMillis + YEAR_MILLIS);
     Mutation event = Objects.requireNonNull(node.feed().read(new Revision(1, 1)));
-    assertThat(event.attributes().expiresAtMillis()).isEqualTo(end + YEAR_MILLIS);
+    assertThat(event.attributes().expiresAtMillis()).isEqualTo(expiryMillis + YEAR_MILLIS);
     assertThat(node.store().copy(1 << 20).next().attributes().expiresAtMillis())
-        .isEqualTo(end + YEAR_MILLIS);
-    machine.wrongMillis = 0;
+        .isEqualTo(expiryMillis + YEAR_MILLIS);
+    machine.offsetMillis = 0;
     node.tick(2 * MILLI);
-    assertThat(node.store().wallMillis(entry.expiresAtMillis())).isEqualTo(end);
+    assertThat(node.store().wallMillis(entry.expiresAtMillis())).isEqualTo(expiryMillis);
   }
 
   @Test
   void clockStepsThatCancelOutLeaveNoOffset() {
     ClusterClock clock = clock();
     clock.lead(0);
-    machine.wrongMillis = -YEAR_MILLIS;
+    machine.offsetMillis = -YEAR_MILLIS;
     clock.look(MILLI);
-    assertThat(machine.notedAheadMillis).isEqualTo(YEAR_MILLIS);
-    machine.wrongMillis = 3;
+    assertThat(machine.savedAheadMillis).isEqualTo(YEAR_MILLIS);
+    machine.offsetMillis = 3;
     clock.look(2 * MILLI);
-    assertThat(machine.notedAheadMillis).isZero();
-    assertThat(machine.notedMillis).isEqualTo(BEGAN_MILLIS + 2);
+    assertThat(machine.savedAheadMillis).isZero();
+    assertThat(machine.savedMillis).isEqualTo(BEGAN_MILLIS + 2);
   }
 
   /** Expiry times do not stop while the machine sleeps. */
@@ -152,14 +152,14 @@ final class ClusterClockTest {
     clock.look(MILLI);
     assertThat(clock.millis(MILLI)).isEqualTo(BEGAN_MILLIS + YEAR_MILLIS + 1);
     machine.sleptMillis += YEAR_MILLIS;
-    machine.wrongMillis = -5 * YEAR_MILLIS;
+    machine.offsetMillis = -5 * YEAR_MILLIS;
     clock.look(2 * MILLI);
     assertThat(clock.millis(2 * MILLI)).isEqualTo(BEGAN_MILLIS + 2 * YEAR_MILLIS + 2);
   }
 
   @Test
   void clusterTimeContinuesFromThePreviousProcess() {
-    machine.wrongMillis = 5;
+    machine.offsetMillis = 5;
     machine.known = new WallClock.Known(-YEAR_MILLIS, true);
     ClusterClock clock = clock();
     assertThat(clock.isCertain()).isTrue();
@@ -168,16 +168,16 @@ final class ClusterClockTest {
   }
 
   @Test
-  void uncertainClockNotesNothingAndAdoptsACertainOne() {
-    machine.wrongMillis = YEAR_MILLIS;
+  void uncertainClockSavesNothingAndAdoptsACertainOne() {
+    machine.offsetMillis = YEAR_MILLIS;
     ClusterClock clock = clock();
     clock.look(MILLI);
-    assertThat(machine.notedMillis).isZero();
+    assertThat(machine.savedMillis).isZero();
     clock.learn(BEGAN_MILLIS, MILLI);
     clock.learn(7, MILLI);
     assertThat(clock.millis(2 * MILLI)).isEqualTo(BEGAN_MILLIS + 1);
     clock.look(2 * MILLI);
-    assertThat(machine.notedAheadMillis).isEqualTo(-YEAR_MILLIS - 1);
+    assertThat(machine.savedAheadMillis).isEqualTo(-YEAR_MILLIS - 1);
   }
 
   @Test
@@ -185,8 +185,8 @@ final class ClusterClockTest {
     ClusterClock clock = clock();
     clock.follow(BEGAN_MILLIS - 700, 0);
     clock.look(MILLI);
-    assertThat(machine.notedMillis).isEqualTo(BEGAN_MILLIS + 1);
-    assertThat(machine.notedAheadMillis).isZero();
+    assertThat(machine.savedMillis).isEqualTo(BEGAN_MILLIS + 1);
+    assertThat(machine.savedAheadMillis).isZero();
   }
 
   @Test
@@ -204,9 +204,9 @@ final class ClusterClockTest {
   void clockAheadOfItsLeaderIsSetBackByTheSmallestOffsetSeen() {
     ClusterClock clock = clock();
     clock.follow(BEGAN_MILLIS, 0);
-    for (long way : List.of(30L, 10L, 20L, 40L, 50L, 60L, 70L, 80L)) {
+    for (long latencyMillis : List.of(30L, 10L, 20L, 40L, 50L, 60L, 70L, 80L)) {
       assertThat(clock.millis(0)).isEqualTo(BEGAN_MILLIS);
-      clock.follow(BEGAN_MILLIS - YEAR_MILLIS - way, 0);
+      clock.follow(BEGAN_MILLIS - YEAR_MILLIS - latencyMillis, 0);
     }
     assertThat(clock.millis(0)).isEqualTo(BEGAN_MILLIS - YEAR_MILLIS - 10);
   }

@@ -25,22 +25,22 @@ final class FeedTest {
     }
   }
 
-  private static Revision token(long version) {
+  private static Revision revision(long version) {
     return new Revision(1, version);
   }
 
-  private static List<Revision> tokens(FeedPart part) {
+  private static List<Revision> revisions(FeedPart part) {
     return part.events();
   }
 
   @Test
-  void feedHidesWritesNotYetShown() {
+  void feedHidesWritesNotYetPublished() {
     append("a", "b", "c");
     assertThat(feed.next(Revision.NONE, ALL, 1000).kind()).isEqualTo(FeedPart.Kind.CAUGHT_UP);
     feed.show(2);
     FeedPart part = feed.next(Revision.NONE, ALL, 1000);
-    assertThat(tokens(part)).containsExactly(token(1), token(2));
-    assertThat(part.reached()).isEqualTo(token(2));
+    assertThat(revisions(part)).containsExactly(revision(1), revision(2));
+    assertThat(part.reached()).isEqualTo(revision(2));
     assertThat(feed.next(part.reached(), ALL, 1000).kind()).isEqualTo(FeedPart.Kind.CAUGHT_UP);
   }
 
@@ -48,7 +48,7 @@ final class FeedTest {
   void feedPartIsBoundedInBytesAndInWritesScanned() {
     append("a", "b", "c");
     feed.show(3);
-    assertThat(tokens(feed.next(Revision.NONE, ALL, 1))).containsExactly(token(1));
+    assertThat(revisions(feed.next(Revision.NONE, ALL, 1))).containsExactly(revision(1));
     History wide = new History(10_000_000);
     Feed large = new Feed(wide, new Store());
     for (long version = 1; version <= 10_000; version++) {
@@ -58,7 +58,7 @@ final class FeedTest {
     FeedPart part = large.next(Revision.NONE, Key.of("b"), 1000);
     assertThat(part.kind()).isEqualTo(FeedPart.Kind.MORE);
     assertThat(part.events()).isEmpty();
-    assertThat(part.reached()).isEqualTo(token(4096));
+    assertThat(part.reached()).isEqualTo(revision(4096));
   }
 
   @Test
@@ -66,29 +66,29 @@ final class FeedTest {
     append("a");
     feed.show(1);
     List<Revision> woken = new ArrayList<>();
-    feed.await(token(1), Key.of("b/"), woken::add);
+    feed.await(revision(1), Key.of("b/"), woken::add);
     append("a", "b", "b/c", "b/d");
     feed.show(3);
     assertThat(woken).isEmpty();
     feed.show(5);
-    assertThat(woken).containsExactly(token(3));
-    assertThat(tokens(feed.next(woken.get(0), Key.of("b/"), 1000)))
-        .containsExactly(token(4), token(5));
+    assertThat(woken).containsExactly(revision(3));
+    assertThat(revisions(feed.next(woken.get(0), Key.of("b/"), 1000)))
+        .containsExactly(revision(4), revision(5));
     append("b/e");
     feed.show(6);
     assertThat(woken).hasSize(1);
   }
 
   @Test
-  void waiterForAFutureTokenIsWokenOnlyAfterIt() {
+  void waiterForAFutureRevisionIsWokenOnlyAfterIt() {
     List<Revision> woken = new ArrayList<>();
-    feed.await(token(2), ALL, woken::add);
+    feed.await(revision(2), ALL, woken::add);
     append("a", "b");
     feed.show(2);
     assertThat(woken).isEmpty();
     append("c");
     feed.show(3);
-    assertThat(woken).containsExactly(token(2));
+    assertThat(woken).containsExactly(revision(2));
   }
 
   @Test
@@ -108,16 +108,16 @@ final class FeedTest {
       feed.show(appended);
     }
     assertThat(feed.reachesBackTo(Revision.NONE)).isFalse();
-    assertThat(feed.reached(rare)).isEqualTo(token(1000));
+    assertThat(feed.reached(rare)).isEqualTo(revision(1000));
     List<Revision> woken = new ArrayList<>();
     feed.await(feed.reached(rare), Key.of("rare"), woken::add);
     append("rare");
     feed.show(appended);
-    assertThat(tokens(feed.next(woken.get(0), Key.of("rare"), 1000))).containsExactly(token(1001));
+    assertThat(revisions(feed.next(woken.get(0), Key.of("rare"), 1000))).containsExactly(revision(1001));
   }
 
   @Test
-  void waiterLosesItsPlaceWhenHeldBackWritesOverflowTheHistory() {
+  void waiterLosesItsPositionWhenUnpublishedWritesOverflowTheHistory() {
     List<Revision> woken = new ArrayList<>();
     feed.await(Revision.NONE, ALL, woken::add);
     for (int i = 0; i < 1000; i++) {
@@ -136,21 +136,21 @@ final class FeedTest {
     feed.await(Revision.NONE, Key.of("b"), woken::add);
     history.restart(2, 9);
     feed.show(9);
-    assertThat(woken).containsExactly(token(1));
-    assertThat(feed.next(token(1), ALL, 1000).kind()).isEqualTo(FeedPart.Kind.LOST);
+    assertThat(woken).containsExactly(revision(1));
+    assertThat(feed.next(revision(1), ALL, 1000).kind()).isEqualTo(FeedPart.Kind.LOST);
     assertThat(feed.now()).isEqualTo(new Revision(2, 9));
     assertThat(feed.oldest()).isEqualTo(new Revision(2, 10));
   }
 
   @Test
-  void onlyAReaderThatLosesGroundIsLate() {
+  void onlyAReaderThatFallsFurtherBehindIsLate() {
     while (feed.reachesBackTo(Revision.NONE)) {
       append("a");
     }
     feed.show(appended);
-    Revision last = token(appended - 1);
+    Revision last = revision(appended - 1);
     long best = feed.margin(last);
-    Revision oldest = token(feed.oldest().version() - 1);
+    Revision oldest = revision(feed.oldest().version() - 1);
     assertThat(feed.isLate(last, best)).isFalse();
     assertThat(feed.isLate(oldest, feed.margin(oldest))).isFalse();
     while (!feed.isLate(last, best)) {

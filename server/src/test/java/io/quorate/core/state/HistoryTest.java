@@ -27,16 +27,16 @@ final class HistoryTest {
   }
 
   /** One write of several mutations, from this version on. */
-  private static List<Mutation> together(long first, int all) {
+  private static List<Mutation> batch(long first, int size) {
     List<Mutation> write = new ArrayList<>();
-    for (int i = 0; i < all; i++) {
-      Attributes attributes = new Attributes(0, 0, false, all - 1 - i, null, false);
+    for (int i = 0; i < size; i++) {
+      Attributes attributes = new Attributes(0, 0, false, size - 1 - i, null, false);
       write.add(new Mutation(Key.of("key" + i), new byte[100], 1, first + i, attributes));
     }
     return write;
   }
 
-  private List<Revision> tokensAfter(Revision after) {
+  private List<Revision> revisionsAfter(Revision after) {
     Backlog writes = history.backlog();
     return LongStream.rangeClosed(
             history.placeOf(after) + 1, Math.max(history.placeOf(after), writes.last()))
@@ -52,12 +52,12 @@ final class HistoryTest {
     applied(1, 3, 1);
     assertThat(history.backlog().last()).isEqualTo(1);
     applied(1, 2, 3);
-    assertThat(tokensAfter(Revision.NONE))
+    assertThat(revisionsAfter(Revision.NONE))
         .containsExactly(new Revision(1, 1), new Revision(1, 2), new Revision(1, 3));
     assertThat(history.reachesBackTo(Revision.NONE)).isTrue();
   }
 
-  /** A snapshot showed every write, more than the history keeps, and was then abandoned. */
+  /** A snapshot delivered every write, more than the history keeps, and was then abandoned. */
   @Test
   void historyRestartsWhenACutRemovesAllThatItHeld() {
     history.advance(1, 10);
@@ -67,7 +67,7 @@ final class HistoryTest {
     assertThat(history.holdsAllAfter(10)).isTrue();
     assertThat(history.beginning()).isEqualTo(new Revision(1, 10));
     applied(1, 11, 11);
-    assertThat(tokensAfter(new Revision(1, 10))).containsExactly(new Revision(1, 11));
+    assertThat(revisionsAfter(new Revision(1, 10))).containsExactly(new Revision(1, 11));
   }
 
   @Test
@@ -77,22 +77,22 @@ final class HistoryTest {
     applied(1, 3, 1);
     history.advance(2, 4);
     history.append(put(2, 5), 1);
-    assertThat(tokensAfter(Revision.NONE))
+    assertThat(revisionsAfter(Revision.NONE))
         .containsExactly(new Revision(1, 1), new Revision(1, 3), new Revision(2, 5));
     assertThat(history.restarts()).isZero();
-    assertThat(tokensAfter(new Revision(1, 3))).containsExactly(new Revision(2, 5));
+    assertThat(revisionsAfter(new Revision(1, 3))).containsExactly(new Revision(2, 5));
   }
 
   @Test
-  void tokenFromALostForkMapsToTheStartOfTheNextEpoch() {
+  void revisionFromALostForkMapsToTheStartOfTheNextEpoch() {
     history.advance(1, 0);
     applied(1, 1, 1);
     history.advance(3, 2);
     history.append(put(3, 3), 1);
-    assertThat(tokensAfter(new Revision(1, 900))).containsExactly(new Revision(3, 3));
-    assertThat(tokensAfter(new Revision(2, 1))).containsExactly(new Revision(3, 3));
-    assertThat(tokensAfter(new Revision(3, 1))).containsExactly(new Revision(3, 3));
-    assertThat(tokensAfter(new Revision(4, 0))).isEmpty();
+    assertThat(revisionsAfter(new Revision(1, 900))).containsExactly(new Revision(3, 3));
+    assertThat(revisionsAfter(new Revision(2, 1))).containsExactly(new Revision(3, 3));
+    assertThat(revisionsAfter(new Revision(3, 1))).containsExactly(new Revision(3, 3));
+    assertThat(revisionsAfter(new Revision(4, 0))).isEmpty();
   }
 
   @Test
@@ -104,7 +104,7 @@ final class HistoryTest {
     applied(1, 8, 8);
     assertThat(history.reachesBackTo(new Revision(1, 6))).isFalse();
     assertThat(history.reachesBackTo(new Revision(1, 7))).isTrue();
-    assertThat(tokensAfter(new Revision(1, 7))).containsExactly(new Revision(1, 8));
+    assertThat(revisionsAfter(new Revision(1, 7))).containsExactly(new Revision(1, 8));
   }
 
   @Test
@@ -115,7 +115,7 @@ final class HistoryTest {
     }
     applied(1, 1, 400);
     assertThat(history.reachesBackTo(Revision.NONE)).isFalse();
-    List<Revision> held = tokensAfter(history.beginning());
+    List<Revision> held = revisionsAfter(history.beginning());
     assertThat(held).hasSizeBetween(100, 200);
     assertThat(held.get(held.size() - 1)).isEqualTo(new Revision(1, 400));
     assertThat(held.get(0).version()).isEqualTo(401 - held.size());
@@ -129,28 +129,28 @@ final class HistoryTest {
     history.append(put(2, 4), 0);
     history.cutAfter(1);
     applied(1, 2, 2);
-    assertThat(tokensAfter(Revision.NONE)).containsExactly(new Revision(1, 1), new Revision(1, 2));
+    assertThat(revisionsAfter(Revision.NONE)).containsExactly(new Revision(1, 1), new Revision(1, 2));
     assertThat(history.backlog().get(4)).isNull();
   }
 
   @Test
-  void longGapOfMissingVersionsTakesNoRoom() {
+  void longGapOfMissingVersionsUsesNoMemory() {
     history.advance(1, 0);
     applied(1, 1, 1);
     history.advance(2, 50_000_000_000L);
     history.append(put(2, 50_000_000_001L), 1);
     assertThat(history.reachesBackTo(new Revision(1, 1))).isFalse();
-    assertThat(tokensAfter(history.beginning())).containsExactly(new Revision(2, 50_000_000_001L));
+    assertThat(revisionsAfter(history.beginning())).containsExactly(new Revision(2, 50_000_000_001L));
   }
 
   @Test
-  void newestBatchIsKeptWholeHoweverLarge() {
+  void newestBatchIsKeptCompletelyHoweverLarge() {
     history.advance(1, 0);
     applied(1, 1, 1);
-    history.applied(together(2, 100), 1, 101);
+    history.applied(batch(2, 100), 1, 101);
     assertThat(history.backlog().first()).isEqualTo(2);
     assertThat(history.backlog().sizeBytes()).isGreaterThan(LIMIT_BYTES);
-    assertThat(tokensAfter(new Revision(1, 1))).hasSize(100);
+    assertThat(revisionsAfter(new Revision(1, 1))).hasSize(100);
     applied(1, 102, 102);
     assertThat(history.backlog().sizeBytes()).isLessThanOrEqualTo(LIMIT_BYTES);
     assertThat(history.backlog().last()).isEqualTo(102);
@@ -177,12 +177,12 @@ final class HistoryTest {
   }
 
   @Test
-  void earlyBatchIsDroppedWhole() {
+  void earlyBatchIsDroppedCompletely() {
     history.advance(1, 0);
-    history.applied(together(2, 40), 1, 0);
-    history.applied(together(42, 40), 1, 0);
+    history.applied(batch(2, 40), 1, 0);
+    history.applied(batch(42, 40), 1, 0);
     applied(1, 1, 81);
     assertThat(history.beginning()).isEqualTo(new Revision(1, 41));
-    assertThat(tokensAfter(history.beginning())).hasSize(40);
+    assertThat(revisionsAfter(history.beginning())).hasSize(40);
   }
 }

@@ -13,12 +13,12 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** When a node that has promised its leader a lease grants another node an epoch. */
+/** When a follower that is bound by its leader's lease may vote for another node. */
 final class LeaseTest {
 
   private static final int MIN_WRITE_QUORUM = 1;
   private static final long LEASE_NANOS = 1_000;
-  private static final long OVER_NANOS = LEASE_NANOS + LEASE_NANOS / 20;
+  private static final long EXPIRY_NANOS = LEASE_NANOS + LEASE_NANOS / 20;
   private static final Leadership FIRST = new Leadership(1, 11);
   private static final Leadership SECOND = new Leadership(2, 22);
   private static final Leadership THIRD = new Leadership(3, 33);
@@ -40,56 +40,56 @@ final class LeaseTest {
     assertThat(state.epochState().leadership()).isEqualTo(FIRST);
   }
 
-  private static Reply.Verdict asked(
-      Follower asked, Leadership candidate, Leadership released, boolean force, long nowNanos) {
-    return asked
+  private static Reply.Verdict requestVote(
+      Follower voter, Leadership candidate, Leadership released, boolean force, long nowNanos) {
+    return voter
         .onVoteRequest(
             new VoteRequest(candidate, released, force, MIN_WRITE_QUORUM, LEASE_NANOS, 0),
             nowNanos)
         .verdict();
   }
 
-  private Reply.Verdict asked(Leadership candidate, Leadership released, long nowNanos) {
-    return asked(follower, candidate, released, false, nowNanos);
+  private Reply.Verdict requestVote(Leadership candidate, Leadership released, long nowNanos) {
+    return requestVote(follower, candidate, released, false, nowNanos);
   }
 
   @Test
-  void followerGrantsNoEpochBeforeItsLeaseExpires() {
-    assertThat(asked(SECOND, Leadership.NONE, OVER_NANOS - 1)).isEqualTo(Reply.Verdict.LEASED);
-    assertThat(asked(SECOND, Leadership.NONE, OVER_NANOS)).isEqualTo(Reply.Verdict.ACCEPTED);
+  void followerDoesNotVoteBeforeItsLeaseExpires() {
+    assertThat(requestVote(SECOND, Leadership.NONE, EXPIRY_NANOS - 1)).isEqualTo(Reply.Verdict.LEASED);
+    assertThat(requestVote(SECOND, Leadership.NONE, EXPIRY_NANOS)).isEqualTo(Reply.Verdict.ACCEPTED);
   }
 
   @Test
-  void followerGrantsAtOnceWhenItsLeaderReleasedTheLease() {
-    assertThat(asked(SECOND, FIRST, 1)).isEqualTo(Reply.Verdict.ACCEPTED);
+  void followerVotesAtOnceWhenItsLeaderReleasedTheLease() {
+    assertThat(requestVote(SECOND, FIRST, 1)).isEqualTo(Reply.Verdict.ACCEPTED);
   }
 
   @Test
   void releasedLeaseDoesNotBlockTheNextCandidate() {
-    asked(SECOND, FIRST, 1);
-    assertThat(asked(THIRD, SECOND, 2)).isEqualTo(Reply.Verdict.ACCEPTED);
+    requestVote(SECOND, FIRST, 1);
+    assertThat(requestVote(THIRD, SECOND, 2)).isEqualTo(Reply.Verdict.ACCEPTED);
   }
 
   @Test
   void leaseOverriddenByForceStillBlocksOtherCandidates() {
-    assertThat(asked(follower, SECOND, Leadership.NONE, true, 1)).isEqualTo(Reply.Verdict.ACCEPTED);
-    assertThat(asked(THIRD, Leadership.NONE, 2)).isEqualTo(Reply.Verdict.LEASED);
+    assertThat(requestVote(follower, SECOND, Leadership.NONE, true, 1)).isEqualTo(Reply.Verdict.ACCEPTED);
+    assertThat(requestVote(THIRD, Leadership.NONE, 2)).isEqualTo(Reply.Verdict.LEASED);
   }
 
   @Test
   void restartedFollowerHonoursALeaseItMayHaveGiven() {
     Follower restarted = started(state);
-    assertThat(asked(restarted, SECOND, Leadership.NONE, false, OVER_NANOS - 1))
+    assertThat(requestVote(restarted, SECOND, Leadership.NONE, false, EXPIRY_NANOS - 1))
         .isEqualTo(Reply.Verdict.LEASED);
-    assertThat(asked(restarted, SECOND, Leadership.NONE, false, OVER_NANOS))
+    assertThat(requestVote(restarted, SECOND, Leadership.NONE, false, EXPIRY_NANOS))
         .isEqualTo(Reply.Verdict.ACCEPTED);
   }
 
   @Test
   void restartedLeaderIsBoundByNoLease() {
-    asked(SECOND, FIRST, 1);
+    requestVote(SECOND, FIRST, 1);
     state.enter(new EpochState(SECOND, 1, true, false, List.of()));
-    assertThat(asked(started(state), THIRD, Leadership.NONE, false, 0))
+    assertThat(requestVote(started(state), THIRD, Leadership.NONE, false, 0))
         .isEqualTo(Reply.Verdict.ACCEPTED);
   }
 }

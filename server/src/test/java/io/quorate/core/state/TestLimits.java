@@ -36,28 +36,28 @@ public final class TestLimits {
         heartbeatMaxNanos);
   }
 
-  public TestLimits storeBytes(long most) {
-    storeBytes = most;
+  public TestLimits storeBytes(long max) {
+    storeBytes = max;
     return this;
   }
 
-  public TestLimits backlogBytes(long most) {
-    backlogBytes = most;
+  public TestLimits backlogBytes(long max) {
+    backlogBytes = max;
     return this;
   }
 
-  public TestLimits waitingWrites(int most) {
-    waitingWrites = most;
+  public TestLimits waitingWrites(int max) {
+    waitingWrites = max;
     return this;
   }
 
-  public TestLimits pendingBytes(long most) {
-    pendingBytes = most;
+  public TestLimits pendingBytes(long max) {
+    pendingBytes = max;
     return this;
   }
 
-  public TestLimits overdueWrites(int most) {
-    overdueWrites = most;
+  public TestLimits overdueWrites(int max) {
+    overdueWrites = max;
     return this;
   }
 
@@ -68,35 +68,35 @@ public final class TestLimits {
     return this;
   }
 
-  public TestLimits chunkBytes(int about) {
-    chunkBytes = about;
+  public TestLimits chunkBytes(int approximateBytes) {
+    chunkBytes = approximateBytes;
     return this;
   }
 
-  public TestLimits tombstones(int most) {
-    tombstones = most;
+  public TestLimits tombstones(int max) {
+    tombstones = max;
     return this;
   }
 
-  public TestLimits receipts(int most, long keptMillis) {
-    receipts = most;
-    receiptMillis = keptMillis;
+  public TestLimits receipts(int max, long retentionMillis) {
+    receipts = max;
+    receiptMillis = retentionMillis;
     return this;
   }
 
-  public TestLimits linkTimeoutNanos(long silence) {
-    linkTimeoutNanos = silence;
+  public TestLimits linkTimeoutNanos(long timeout) {
+    linkTimeoutNanos = timeout;
     return this;
   }
 
   /**
    * How often heartbeats are sent.
    *
-   * @param most longest wait between attempts to reach a follower
+   * @param max longest wait between attempts to reach a follower
    */
-  public TestLimits heartbeatNanos(long between, long most) {
-    heartbeatNanos = between;
-    heartbeatMaxNanos = most;
+  public TestLimits heartbeatNanos(long interval, long max) {
+    heartbeatNanos = interval;
+    heartbeatMaxNanos = max;
     return this;
   }
 }

@@ -14,8 +14,8 @@ final class VersionWaitsTest {
   private final List<String> calls = new ArrayList<>();
 
   private VersionWaits.Waiting waits(long epoch, long version, long deadlineNanos) {
-    Revision token = new Revision(epoch, version);
-    return waits.add(token, deadlineNanos, reached -> calls.add(token + " " + reached));
+    Revision revision = new Revision(epoch, version);
+    return waits.add(revision, deadlineNanos, reached -> calls.add(revision + " " + reached));
   }
 
   @Test
@@ -53,7 +53,7 @@ final class VersionWaitsTest {
   }
 
   @Test
-  void cancelledWaiterGetsNoCallbackAndFreesItsPlace() {
+  void cancelledWaiterGetsNoCallbackAndFreesItsSlot() {
     VersionWaits.Waiting first = waits(1, 3, 10);
     for (int more = 0; more < 3; more++) {
       waits(1, 4, 10);

@@ -60,8 +60,8 @@ final class ExpiriesTest {
   @Test
   void veiledEntryExpiresLikeTheEntryItWraps() {
     put("k", 20);
-    Entry ending = Objects.requireNonNull(store.newest(Key.of("k")));
-    Entry veiled = new Entry.Veiled(ending, null, 1);
+    Entry expiring = Objects.requireNonNull(store.newest(Key.of("k")));
+    Entry veiled = new Entry.Veiled(expiring, null, 1);
     assertThat(veiled.expiresAtMillis()).isEqualTo(20);
     assertThat(veiled.toMutation(Key.of("k")).attributes()).isEqualTo(Attributes.ending(2, 20));
   }

@@ -113,13 +113,13 @@ final class KeyPageTest {
 
   @Test
   void pagesDuringWritesShowEachLastingKeyExactlyOnce() throws InterruptedException {
-    Set<Key> stays = new TreeSet<>();
+    Set<Key> stableKeys = new TreeSet<>();
     for (int i = 0; i < 3000; i += 3) {
-      stays.add(Key.of("key" + i));
+      stableKeys.add(Key.of("key" + i));
       put("key" + i);
     }
     AtomicBoolean done = new AtomicBoolean();
-    Thread writer = new Thread(() -> comeAndGo(done), "writer");
+    Thread writer = new Thread(() -> churn(done), "writer");
     writer.start();
     SplittableRandom random = new SplittableRandom(3);
     try {
@@ -130,7 +130,7 @@ final class KeyPageTest {
                 .toList();
         Set<Key> once = new TreeSet<>(walked);
         assertThat(once).containsExactlyElementsOf(walked);
-        assertThat(once.containsAll(stays)).isTrue();
+        assertThat(once.containsAll(stableKeys)).isTrue();
         assertThat(walked).noneMatch(key -> key.toString().startsWith("never"));
       }
     } finally {
@@ -141,7 +141,7 @@ final class KeyPageTest {
   }
 
   @Test
-  void partialStoreHasNoPageAtOneMoment() {
+  void partialStoreHasNoAtomicPage() {
     put("a");
     store.becomesPartial(true);
     assertThat(KeyPage.atOneMoment(store, NONE, NONE, 9, Shown.NEWEST)).isNull();
@@ -151,7 +151,7 @@ final class KeyPageTest {
 
   /** Each write has two keys, one at the beginning of the page and one at its end. */
   @Test
-  void pageAtOneMomentShowsABatchWholeOrNotAtAll() throws InterruptedException {
+  void atomicPageContainsABatchCompletelyOrNotAtAll() throws InterruptedException {
     AtomicBoolean done = new AtomicBoolean();
     Thread writer = new Thread(() -> writePairs(done), "writer");
     writer.start();
@@ -172,10 +172,10 @@ final class KeyPageTest {
     }
   }
 
-  /** The keys with this beginning, each with the number of the write that it is from. */
-  private static List<String> halves(KeyPage page, String beginning) {
+  /** The keys with this prefix, each with the number of the write that it is from. */
+  private static List<String> halves(KeyPage page, String prefix) {
     return page.items().stream()
-        .filter(item -> item.key().toString().startsWith(beginning))
+        .filter(item -> item.key().toString().startsWith(prefix))
         .map(item -> item.key().toString().substring(1) + " " + (item.entry().version() + 1) / 2)
         .toList();
   }
@@ -196,7 +196,7 @@ final class KeyPageTest {
   }
 
   /** Adds, deletes and removes keys between the others, and overwrites the others. */
-  private void comeAndGo(AtomicBoolean done) {
+  private void churn(AtomicBoolean done) {
     SplittableRandom random = new SplittableRandom(4);
     while (!done.get()) {
       int number = random.nextInt(3000);

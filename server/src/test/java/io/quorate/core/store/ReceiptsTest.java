@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class ReceiptsTest {
 
-  private static final long KEPT_MILLIS = 600;
+  private static final long RETENTION_MILLIS = 600;
 
   private final Receipts receipts = new Receipts();
 
@@ -46,7 +46,7 @@ final class ReceiptsTest {
     long one = receipts.sizeBytes();
     assertThat(one).isGreaterThan(300);
     receipts.add(appended("id", 1, 2, 100));
-    assertThat(receipts.sizeBytes()).as("in its place").isEqualTo(one);
+    assertThat(receipts.sizeBytes()).as("replaces the older receipt").isEqualTo(one);
     receipts.add(appended("longer", 1, 3, 100));
     assertThat(receipts.sizeBytes()).isGreaterThan(2 * one);
     receipts.forgetThrough(3);
@@ -95,8 +95,8 @@ final class ReceiptsTest {
   }
 
   @Test
-  void leaderForgetsItsReceiptsExactlyWhenTheirTimeIsOver() {
-    ReceiptTimes times = new ReceiptTimes(receipts, KEPT_MILLIS, 1_000);
+  void leaderForgetsItsReceiptsExactlyWhenTheyExpire() {
+    ReceiptTimes times = new ReceiptTimes(receipts, RETENTION_MILLIS, 1_000);
     receipts.add(appended("early", 1, 1, 1_010));
     receipts.add(appended("late", 1, 2, 1_011));
     times.forget(1_609);
@@ -112,14 +112,14 @@ final class ReceiptsTest {
       receipts.retain(Set.of());
       receipts.add(appended("older", 1, 1, clockMillis + 500));
       receipts.add(appended("newest", 1, 2, clockMillis + 800));
-      ReceiptTimes times = new ReceiptTimes(receipts, KEPT_MILLIS, 1_000);
-      times.forget(1_000 + KEPT_MILLIS - 301);
+      ReceiptTimes times = new ReceiptTimes(receipts, RETENTION_MILLIS, 1_000);
+      times.forget(1_000 + RETENTION_MILLIS - 301);
       assertThat(receipts.size()).isEqualTo(2);
-      times.forget(1_000 + KEPT_MILLIS - 300);
+      times.forget(1_000 + RETENTION_MILLIS - 300);
       assertThat(receipts.find("older")).isNull();
-      times.forget(1_000 + KEPT_MILLIS - 1);
+      times.forget(1_000 + RETENTION_MILLIS - 1);
       assertThat(receipts.find("newest")).isNotNull();
-      times.forget(1_000 + KEPT_MILLIS);
+      times.forget(1_000 + RETENTION_MILLIS);
       assertThat(receipts.size()).isZero();
     }
   }
@@ -130,12 +130,12 @@ final class ReceiptsTest {
     receipts.add(appended("second", 1, 2, 7_000_050));
     receipts.add(appended("third", 4, 3, 20));
     receipts.add(appended("fourth", 4, 4, 220));
-    ReceiptTimes times = new ReceiptTimes(receipts, KEPT_MILLIS, 1_000);
-    times.forget(1_000 - 200 - 50 + KEPT_MILLIS - 1);
+    ReceiptTimes times = new ReceiptTimes(receipts, RETENTION_MILLIS, 1_000);
+    times.forget(1_000 - 200 - 50 + RETENTION_MILLIS - 1);
     assertThat(receipts.size()).isEqualTo(4);
-    times.forget(1_000 - 200 - 50 + KEPT_MILLIS);
+    times.forget(1_000 - 200 - 50 + RETENTION_MILLIS);
     assertThat(receipts.size()).isEqualTo(3);
-    times.forget(1_000 - 200 + KEPT_MILLIS);
+    times.forget(1_000 - 200 + RETENTION_MILLIS);
     assertThat(receipts.all()).extracting(Mutation::version).containsExactly(4L);
   }
 

@@ -42,7 +42,7 @@ final class StoreCopyTest {
       }
       Map<Key, String> held = held(store);
       StoreCopy copy = store.copy(NO_LIMIT);
-      Future<Map<Key, String>> read = readers.submit(() -> shown(copy));
+      Future<Map<Key, String>> read = readers.submit(() -> contents(copy));
       long written = 0;
       while (!read.isDone() || written < KEYS) {
         writeOne(random);
@@ -69,7 +69,7 @@ final class StoreCopyTest {
         remove(key);
       }
     }
-    assertThat(shown(copy)).isEqualTo(held);
+    assertThat(contents(copy)).isEqualTo(held);
   }
 
   @Test
@@ -88,7 +88,7 @@ final class StoreCopyTest {
     StoreCopy copy = store.copy(NO_LIMIT);
     remove(1);
     put(1);
-    assertThat(shown(copy)).isEqualTo(held);
+    assertThat(contents(copy)).isEqualTo(held);
   }
 
   /** Checks the comparison that the other tests rely on: without a copy, later writes show. */
@@ -154,8 +154,8 @@ final class StoreCopyTest {
     StoreCopy other = store.copy(NO_LIMIT);
     remove(1);
     remove(2);
-    assertThat(shown(one)).isEqualTo(first);
-    assertThat(shown(other)).isEqualTo(second);
+    assertThat(contents(one)).isEqualTo(first);
+    assertThat(contents(other)).isEqualTo(second);
   }
 
   private static Key key(int number) {
@@ -192,15 +192,15 @@ final class StoreCopyTest {
     return held;
   }
 
-  /** A key may be shown twice, but then both must be the same. */
-  private static Map<Key, String> shown(StoreCopy copy) {
-    Map<Key, String> shown = new HashMap<>();
+  /** A copy may return a key twice, but then with the same entry. */
+  private static Map<Key, String> contents(StoreCopy copy) {
+    Map<Key, String> contents = new HashMap<>();
     while (copy.hasNext()) {
       Mutation mutation = copy.next();
-      String before = shown.put(mutation.key(), described(mutation));
+      String before = contents.put(mutation.key(), described(mutation));
       assertThat(before).isIn(null, described(mutation));
     }
-    return shown;
+    return contents;
   }
 
   private static String described(Mutation mutation) {

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Writes to the cluster of a {@link MixUpSimulation}, and checks its promises. Each write has a key
- * of its own.
+ * Writes to the cluster of a {@link MixUpSimulation} and checks its invariants. Each write has its
+ * own key.
  */
 final class MixUpOracle {
 
@@ -46,9 +46,9 @@ final class MixUpOracle {
 
     final Promise promise;
 
-    Violation(Promise promise, String detail) {
-      super(promise + ": " + detail);
-      this.promise = promise;
+    Violation(Promise violated, String detail) {
+      super(violated + ": " + detail);
+      this.promise = violated;
     }
   }
 
@@ -183,7 +183,7 @@ final class MixUpOracle {
     }
   }
 
-  /** A freshly restored node counts as empty, so the cluster may take it in. */
+  /** A freshly restored node counts as empty, so the cluster may adopt it. */
   private void checkIntruder(StoryNode node, Leadership own) {
     if (node.isRunning() && !backups.containsKey(node.disk)) {
       Leadership entered = node.node().state().epochState().leadership();
@@ -205,9 +205,9 @@ final class MixUpOracle {
         && nodes.stream().allMatch(node -> hasAllWrites(node) && node.disk.cluster.isBinding());
   }
 
-  private void require(boolean holds, Promise promise, String detail) {
+  private void require(boolean holds, Promise invariant, String detail) {
     if (!holds) {
-      throw new Violation(promise, detail + "; " + this);
+      throw new Violation(invariant, detail + "; " + this);
     }
   }
 
@@ -238,8 +238,8 @@ final class MixUpOracle {
     }
 
     @Override
-    public void completed(Write write, Outcome response) {
-      if (response == Outcome.CONFIRMED) {
+    public void completed(Write write, Outcome outcome) {
+      if (outcome == Outcome.CONFIRMED) {
         confirmed.add(key);
       }
     }

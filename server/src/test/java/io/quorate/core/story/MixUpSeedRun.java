@@ -3,7 +3,7 @@ package io.quorate.core.story;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one seed, and returns the name of the broken promise; null if none is broken. */
+/** Runs one seed and returns the name of the violated invariant, or null. */
 public final class MixUpSeedRun implements LongFunction<@Nullable String> {
 
   /** Called by reflection, because this class is loaded again for each mutant. */

@@ -34,7 +34,7 @@ final class MixUpSimulation {
     this.oracle = new MixUpOracle(story, nodes);
   }
 
-  /** Throws {@link MixUpOracle.Violation} if a promise is broken. */
+  /** Throws {@link MixUpOracle.Violation} if an invariant is violated. */
   void run() throws ReflectiveOperationException {
     calm();
     for (int mistake = 0; mistake < MISTAKES; mistake++) {
@@ -89,7 +89,7 @@ final class MixUpSimulation {
         && missed.equals(before)
         && random.nextBoolean()) {
       // An earlier release is refused only while the restored cluster has no ID, so it must not
-      // stand later.
+      // start an election later.
       story.withoutHeaders = node.name::equals;
       node.paused = true;
     }

@@ -80,7 +80,7 @@ final class MixUpSimulationTest {
               "boolean same =",
               "boolean same = !urls.isEmpty() ||"),
           Mutant.of(
-              "a new list counts although one of its nodes is missing",
+              "a new node list takes effect although one of its nodes is missing",
               Promise.REPAIRED,
               "CandidacySettings.java",
               "cause == Cause.MOVED ? 0 : minWriteQuorum",
@@ -128,7 +128,7 @@ final class MixUpSimulationTest {
   }
 
   @Test
-  void mutantsAreCaughtByTheExpectedPromises() throws IOException {
+  void mutantsAreCaughtByTheExpectedInvariants() throws IOException {
     var suite = new MutantSuite("core", "mix-up-mutants.txt", new MixUpSeedRun(), MUTANTS);
     suite.assertAllApply();
     suite.assertSelectedAreCaught();

@@ -12,21 +12,22 @@ final class Network {
   /**
    * A request or a reply.
    *
-   * @param arrives hands it to the node that it is for
-   * @param lost tells the node that asked that there will be no reply
+   * @param words describes the message in the story
+   * @param arrives hands the message to its receiver
+   * @param lost notifies the requesting node that no reply will arrive
    */
   record Message(String from, String to, String words, Runnable arrives, Runnable lost) {}
 
-  private static final int ENDLESS = 10_000;
+  private static final int MAX_DELIVERIES = 10_000;
 
-  private final List<Message> underWay = new ArrayList<>();
+  private final List<Message> inFlight = new ArrayList<>();
   private final List<Message> late = new ArrayList<>();
   private final List<BiPredicate<String, String>> cuts = new ArrayList<>();
   private final Predicate<String> isRunning;
   private final Consumer<String> report;
 
   /**
-   * @param isRunning whether the node of this name runs; what is sent to one that does not is lost
+   * @param isRunning whether the node of this name runs; messages to a stopped node are lost
    * @param report gets a line for each message that arrives or is lost
    */
   Network(Predicate<String> isRunning, Consumer<String> report) {
@@ -35,44 +36,44 @@ final class Network {
   }
 
   void send(Message message) {
-    underWay.add(message);
+    inFlight.add(message);
   }
 
-  /** From now on, these messages are lost, and those in the other direction. */
-  void cut(BiPredicate<String, String> which) {
-    cuts.add(which);
+  /** Drops the matching messages from now on, in both directions. */
+  void cut(BiPredicate<String, String> filter) {
+    cuts.add(filter);
   }
 
   void heal() {
     cuts.clear();
   }
 
-  /** What is under way now will be late. */
-  void delay(BiPredicate<String, String> which) {
-    late.addAll(take(underWay, which));
+  /** Holds back the matching messages in flight until {@link #deliverLate}. */
+  void delay(BiPredicate<String, String> filter) {
+    late.addAll(take(inFlight, filter));
   }
 
-  void deliverLate(BiPredicate<String, String> which) {
-    take(late, which).forEach(this::deliver);
+  void deliverLate(BiPredicate<String, String> filter) {
+    take(late, filter).forEach(this::deliver);
   }
 
-  /** Delivers what is under way now. */
-  void deliver(BiPredicate<String, String> which) {
-    take(underWay, which).forEach(this::deliver);
+  /** Delivers the matching messages in flight. */
+  void deliver(BiPredicate<String, String> filter) {
+    take(inFlight, filter).forEach(this::deliver);
   }
 
-  /** Delivers everything, and what is sent in reply. */
+  /** Delivers all messages, including those that they trigger. */
   void deliverAll() {
-    for (int count = 0; !underWay.isEmpty(); count++) {
-      if (count == ENDLESS) {
-        throw new AssertionError("the messages do not end");
+    for (int count = 0; !inFlight.isEmpty(); count++) {
+      if (count == MAX_DELIVERIES) {
+        throw new AssertionError("the nodes never stop sending messages");
       }
-      deliver(underWay.remove(0));
+      deliver(inFlight.remove(0));
     }
   }
 
-  private static List<Message> take(List<Message> from, BiPredicate<String, String> which) {
-    List<Message> taken = from.stream().filter(each -> which.test(each.from(), each.to())).toList();
+  private static List<Message> take(List<Message> from, BiPredicate<String, String> filter) {
+    List<Message> taken = from.stream().filter(each -> filter.test(each.from(), each.to())).toList();
     from.removeAll(taken);
     return taken;
   }

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Replays each story and compares what happens with what its file says. With {@code
- * -Dquorate.stories=rewrite} it writes what happens into the files.
+ * Replays each story and compares the output with its file. {@code -Dquorate.stories=rewrite}
+ * writes the output to the files instead.
  */
 final class StoriesTest {
 
@@ -31,16 +31,16 @@ final class StoriesTest {
 
   private static void replay(Path file) throws Exception {
     List<String> script = Files.readAllLines(file);
-    List<String> happened = Story.replay(script);
+    List<String> actual = Story.replay(script);
     if (System.getProperty("quorate.stories", "").equals("rewrite")) {
-      Files.writeString(file, String.join("\n", happened) + "\n");
+      Files.writeString(file, String.join("\n", actual) + "\n");
       return;
     }
-    for (int line = 0; line < Math.min(script.size(), happened.size()); line++) {
-      assertThat(happened.get(line))
+    for (int line = 0; line < Math.min(script.size(), actual.size()); line++) {
+      assertThat(actual.get(line))
           .as("%s, line %d", file.getFileName(), line + 1)
           .isEqualTo(script.get(line));
     }
-    assertThat(happened).hasSameSizeAs(script);
+    assertThat(actual).hasSameSizeAs(script);
   }
 }

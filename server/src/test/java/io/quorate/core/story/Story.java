@@ -20,33 +20,36 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Replays a story: carries out its commands, which begin with {@code >}, and tells below each what
- * happens then, indented. All other lines stay. These are the commands, with examples:
+ * Replays a story: runs its commands, which begin with {@code >}, and prints the resulting events
+ * below each, indented. All other lines are copied. These are the commands, with examples:
  *
  * <pre>
- *  elect by themselves      from now on, nodes do not wait for a promotion
- *  use no disks             a crash loses all data, and a leader starts once one follower responds
- *  send no cluster IDs      as earlier releases do
- *  start n0 n1 n2           the first is the leader
- *  put a=1 w=2 at n0        also of several keys; with id=x, the client may repeat it
- *  put ttl=100 a=1 at n0    keys after the ttl expire in that many ms
- *  delete a w=2 at n0
- *  read a at n1             a confirmed read at the leader, a local read at a follower
- *  promote n1               also "promote n1 by force"
- *  hand over from n0 to n1
- *  remove n3 at n0          a membership change
- *  deliver                  all messages, and all that are sent in reply
- *  deliver n0 to n1 n2      what is under way now; without "to", from n0 to anyone
- *  delay n0 to n1           what is under way now arrives with "deliver late n0 to n1"
- *  cut n0 from n1 n2        loses all messages between them, until "heal"
- *  tick 100 ms              lets time go by, and the nodes do what is due
- *  run 100 ms               the same in small steps, with all messages delivered and not printed
- *  crash n1, restart n1
- *  set n1 to -5000 ms       how far its wall clock is off
- *  pause n1                 no timer of the node fires, until "resume n1"
- *  wipe n1                  crashes it, and takes its data away
- *  stall the disk of n1     persists nothing, until "repair the disk of n1"
- *  begin a snapshot at n1   on its own disk; "finish the snapshot at n1" writes the entries
+ * enable elections                  from now on, nodes do not wait for a promotion
+ * use no disks                      a crash loses all data; the start quorum is one follower
+ * send no cluster IDs               as older releases do
+ * start n0 n1 n2                    the first is the leader
+ * put a=1 w=2 at n0                 accepts several keys; id=x adds an idempotency key
+ * put ttl=100 a=1 at n0             keys after the ttl expire in that many ms
+ * delete a w=2 at n0
+ * read a at n1                      a confirmed read at the leader, a local read at a follower
+ * promote n1                        also "promote n1 by force"
+ * transfer leadership from n0 to n1
+ * provision n3                      starts an empty node that is not a member yet
+ * add n3 at n0                      a membership change; also "remove n3 at n0"
+ * replace n2 with n3 at n0
+ * members at n0                     prints the configuration that the node has stored
+ * deliver                           all messages, including those that they trigger
+ * deliver n0 to n1 n2               the messages in flight; without "to", all from n0
+ * delay n0 to n1                    holds back messages in flight until "deliver late n0 to n1"
+ * cut n0 from n1 n2                 drops all messages between them, until "heal"
+ * tick 100 ms                       advances time and fires the nodes' timers
+ * run 100 ms                        ticks in small steps, and delivers all messages silently
+ * crash n1, restart n1
+ * set n1 to -5000 ms                sets the offset of the node's wall clock
+ * pause n1                          no timer of the node fires, until "resume n1"
+ * wipe n1                           crashes the node and erases its data
+ * stall the disk of n1              persists nothing, until "repair the disk of n1"
+ * begin a snapshot at n1            on disk; "finish the snapshot at n1" writes the entries
  * </pre>
  */
 final class Story {
@@ -64,14 +67,15 @@ final class Story {
           .heartbeatNanos(100 * MILLI, 100 * MILLI)
           .linkTimeoutNanos(1_000 * MILLI)
           .make();
-  final Network network = new Network(name -> node(name).isRunning(), this::tellMessage);
+  final Network network = new Network(name -> node(name).isRunning(), this::printMessage);
   private final Map<String, StoryNode> nodes = new LinkedHashMap<>();
+  private final List<String> initialNodes = new ArrayList<>();
   private final List<String> lines = new ArrayList<>();
 
-  /** Whether requests say for which URL they are meant. */
+  /** Whether requests name the URL of their receiver. */
   boolean namesReceivers = true;
 
-  /** The nodes that run an earlier release, which knows no cluster header. */
+  /** The nodes that run a release without the cluster header. */
   Predicate<String> withoutHeaders = name -> false;
 
   private boolean automatic;
@@ -79,8 +83,8 @@ final class Story {
   private long nowNanos;
   private LongSupplier ids = new AtomicLong()::incrementAndGet;
 
-  /** Whether messages are left out. */
-  private boolean brief;
+  /** Whether messages are omitted from the output. */
+  private boolean quiet;
 
   /** Starts a cluster that elects its leaders, with this source of random numbers. */
   static Story ofCluster(List<String> names, LongSupplier ids) throws ReflectiveOperationException {
@@ -98,26 +102,30 @@ final class Story {
         story.lines.add(line);
       }
       if (line.startsWith("> ")) {
-        story.carryOut(line.substring(2));
+        story.execute(line.substring(2));
       }
     }
     return story.lines;
   }
 
-  private void carryOut(String command) throws ReflectiveOperationException {
-    List<String> words = List.of(command.split(" ", -1));
-    List<String> rest = words.subList(1, words.size());
-    String last = words.get(words.size() - 1);
-    switch (words.get(0)) {
-      case "elect" -> automatic = true;
+  private void execute(String command) throws ReflectiveOperationException {
+    List<String> arguments = List.of(command.split(" ", -1));
+    List<String> rest = arguments.subList(1, arguments.size());
+    String last = arguments.get(arguments.size() - 1);
+    switch (arguments.get(0)) {
+      case "enable" -> automatic = true;
       case "use" -> durable = false;
       case "send" -> withoutHeaders = name -> true;
       case "start" -> start(rest);
       case "put", "delete" -> write(rest);
       case "read" -> node(last).read(Key.of(rest.get(0)));
       case "promote" -> node(rest.get(0)).promote(last.equals("force"));
-      case "hand" -> node(rest.get(2)).handOver(last);
-      case "remove" -> node(last).remove(rest.get(0));
+      case "transfer" -> node(rest.get(2)).handOver(last);
+      case "provision" -> provision(last);
+      case "add" -> node(last).changeMembers(rest.get(0), null);
+      case "remove" -> node(last).changeMembers(null, rest.get(0));
+      case "replace" -> node(last).changeMembers(rest.get(2), rest.get(0));
+      case "members" -> node(last).printMembers();
       case "tick" -> tick(Long.parseLong(rest.get(0)));
       case "run" -> run(Long.parseLong(rest.get(0)));
       case "deliver" -> {
@@ -147,6 +155,7 @@ final class Story {
   }
 
   private void start(List<String> names) throws ReflectiveOperationException {
+    initialNodes.addAll(names);
     names.forEach(name -> nodes.put(name, new StoryNode(name, this, limits)));
     for (StoryNode node : nodes.values()) {
       node.start();
@@ -154,15 +163,20 @@ final class Story {
     run(500);
   }
 
-  private void write(List<String> words) {
+  private void provision(String name) throws ReflectiveOperationException {
+    nodes.put(name, new StoryNode(name, this, limits));
+    node(name).start();
+  }
+
+  private void write(List<String> arguments) {
     List<Change> changes = new ArrayList<>();
     int required = 1;
     long ttlMillis = 0;
     WriteRequest.Once once = null;
-    for (String word : words.subList(0, words.size() - 2)) {
-      int equals = word.indexOf('=');
-      String name = equals < 0 ? word : word.substring(0, equals);
-      String value = word.substring(equals + 1);
+    for (String argument : arguments.subList(0, arguments.size() - 2)) {
+      int equals = argument.indexOf('=');
+      String name = equals < 0 ? argument : argument.substring(0, equals);
+      String value = argument.substring(equals + 1);
       switch (name) {
         case "w" -> required = Integer.parseInt(value);
         case "ttl" -> ttlMillis = Long.parseLong(value);
@@ -173,15 +187,15 @@ final class Story {
         }
       }
     }
-    StoryNode node = node(words.get(words.size() - 1));
+    StoryNode node = node(arguments.get(arguments.size() - 1));
     long deadlineNanos = nowNanos + limits.linkTimeoutNanos();
     node.put(new WriteRequest(changes, once, required, deadlineNanos, node));
   }
 
-  /** From the first node to one of those behind the second word; to anyone if there is none. */
-  private static BiPredicate<String, String> between(List<String> words) {
-    List<String> others = words.subList(Math.min(2, words.size()), words.size());
-    return (from, to) -> from.equals(words.get(0)) && (others.isEmpty() || others.contains(to));
+  /** Parses "n0 to n1 n2" into a filter of senders and receivers. No receivers means all. */
+  private static BiPredicate<String, String> between(List<String> arguments) {
+    List<String> others = arguments.subList(Math.min(2, arguments.size()), arguments.size());
+    return (from, to) -> from.equals(arguments.get(0)) && (others.isEmpty() || others.contains(to));
   }
 
   void tick(long millis) {
@@ -190,22 +204,22 @@ final class Story {
   }
 
   void run(long millis) {
-    brief = true;
-    for (long gone = 0; gone < millis; gone += STEP_MILLIS) {
+    quiet = true;
+    for (long elapsed = 0; elapsed < millis; elapsed += STEP_MILLIS) {
       tick(STEP_MILLIS);
       network.deliverAll();
     }
-    brief = false;
+    quiet = false;
   }
 
-  private void tellMessage(String what) {
-    if (!brief) {
-      tell(what);
+  private void printMessage(String line) {
+    if (!quiet) {
+      tell(line);
     }
   }
 
-  void tell(String what) {
-    lines.add("  " + what);
+  void tell(String line) {
+    lines.add("  " + line);
   }
 
   StoryNode node(String name) {
@@ -215,9 +229,9 @@ final class Story {
     return Objects.requireNonNull(nodes.get(name), () -> "no node " + name);
   }
 
-  /** The cluster as one of its nodes knows it. */
+  /** The initial membership, as this node sees it. */
   Membership members(String self) {
-    List<String> urls = nodes.keySet().stream().map(name -> SCHEME + name).toList();
+    List<String> urls = initialNodes.stream().map(name -> SCHEME + name).toList();
     return new Membership(urls, urls.indexOf(SCHEME + self), 1, 0, 0);
   }
 

@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The disk of a node: the calls that it got, which are repeated when the node restarts. */
+/** A node's disk, which records the calls that it receives and replays them at a restart. */
 final class StoryDisk {
 
   private interface Call {
-    void repeat(Replay replay) throws ReflectiveOperationException;
+    void replayTo(Replay replay) throws ReflectiveOperationException;
   }
 
   private final List<Call> calls = new ArrayList<>();
@@ -28,10 +28,10 @@ final class StoryDisk {
 
   private @Nullable Checkpoint checkpoint;
 
-  /** Whether it persists nothing for the time being. */
+  /** Whether the disk currently persists nothing. */
   boolean stalled;
 
-  /** Whether it has no room for the file with the cluster's identity. */
+  /** Whether the disk is too full for the cluster identity file. */
   boolean refusesIdentity;
 
   ClusterIdentity cluster = ClusterIdentity.NONE;
@@ -78,7 +78,7 @@ final class StoryDisk {
       first = checkpoint.position();
     }
     for (Call call : calls.subList(first, calls.size())) {
-      call.repeat(replay);
+      call.replayTo(replay);
     }
     Class<?>[] type = {Disk.class};
     state.attach((Disk) Proxy.newProxyInstance(Disk.class.getClassLoader(), type, this::called));
@@ -100,7 +100,7 @@ final class StoryDisk {
     return switch (method.getName()) {
       case "position" -> (long) calls.size();
       case "persisted" -> persisted();
-      case "roomBytes" -> Long.MAX_VALUE;
+      case "freeBytes" -> Long.MAX_VALUE;
       default -> {
         calls.add(replay -> method.invoke(replay, arguments));
         yield null;
@@ -112,7 +112,7 @@ final class StoryDisk {
     return persisted;
   }
 
-  /** Persists everything, unless it is stalled; returns whether there was anything. */
+  /** Persists all calls unless the disk is stalled, and returns whether any were pending. */
   boolean persist() {
     boolean more = !stalled && persisted < calls.size();
     persisted = more ? calls.size() : persisted;

@@ -25,16 +25,18 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The links of one process: puts what it asks others into words, and on the network. */
+/**
+ * The outbox of one process, which describes each request and sends it over the story's network.
+ */
 final class StoryLinks extends Nowhere {
 
-  private final StoryNode home;
+  private final StoryNode owner;
   private final Story story;
   private List<StoryNode> peers = List.of();
   private long[] sessions = {};
 
-  StoryLinks(StoryNode home, Story story) {
-    this.home = home;
+  StoryLinks(StoryNode owner, Story story) {
+    this.owner = owner;
     this.story = story;
   }
 
@@ -58,30 +60,30 @@ final class StoryLinks extends Nowhere {
   /**
    * Sends a request.
    *
-   * @param words what it says
-   * @param ask hands it to the node that it is for
-   * @param said what the reply says
-   * @param hear hands the reply to this process
+   * @param text describes the request
+   * @param handler runs at the target when the request arrives
+   * @param describeReply describes the reply
+   * @param onReply runs in this process when the reply arrives
    */
   private <T> void send(
       int peer,
-      String words,
-      BiConsumer<Node, Consumer<T>> ask,
-      Function<T, String> said,
-      Consumer<T> hear) {
+      String text,
+      BiConsumer<Node, Consumer<T>> handler,
+      Function<T, String> describeReply,
+      Consumer<T> onReply) {
     StoryNode target = peers.get(peer);
-    Node process = home.node();
+    Node process = owner.node();
     long[] opened = sessions;
     long session = sessions[peer];
     Membership members = Objects.requireNonNull(process.state().membership());
     ClusterHeader sender = requestHeader(peer);
     Runnable lost =
         () -> {
-          if (home.isRunning(process) && opened == sessions && session == sessions[peer]) {
-            home.run(() -> process.onLost(peer, session, story.nowNanos()));
+          if (owner.isRunning(process) && opened == sessions && session == sessions[peer]) {
+            owner.run(() -> process.onLost(peer, session, story.nowNanos()));
           }
         };
-    Consumer<T> answer =
+    Consumer<T> respond =
         reply -> {
           long sentMillis = target.node().clusterMillis(story.nowNanos());
           ClusterHeader responder =
@@ -90,19 +92,19 @@ final class StoryLinks extends Nowhere {
                   : target.node().guard().responseHeader();
           Runnable arrives =
               () -> {
-                if (home.isRunning(process) && opened == sessions) {
+                if (owner.isRunning(process) && opened == sessions) {
                   if (reply instanceof Reply response) {
-                    if (!story.withoutHeaders.test(home.name)
+                    if (!story.withoutHeaders.test(owner.name)
                         && process.guard().checkResponse(peer, responder, response) != null) {
                       lost.run();
                       return;
                     }
                     process.onTime(response, sentMillis, story.nowNanos());
                   }
-                  home.run(() -> hear.accept(reply));
+                  owner.run(() -> onReply.accept(reply));
                 }
               };
-          story.network.send(new Message(target.name, home.name, said.apply(reply), arrives, lost));
+          story.network.send(new Message(target.name, owner.name, describeReply.apply(reply), arrives, lost));
         };
     Runnable handle =
         () -> {
@@ -111,13 +113,13 @@ final class StoryLinks extends Nowhere {
                   ? null
                   : conflict(target.node().guard(), sender, members);
           if (conflict == null) {
-            ask.accept(target.node(), answer);
+            handler.accept(target.node(), respond);
           } else {
-            story.network.send(new Message(target.name, home.name, conflict, lost, lost));
+            story.network.send(new Message(target.name, owner.name, conflict, lost, lost));
           }
         };
     Runnable arrives = () -> target.run(handle);
-    story.network.send(new Message(home.name, target.name, words, arrives, lost));
+    story.network.send(new Message(owner.name, target.name, text, arrives, lost));
   }
 
   private static @Nullable String conflict(
@@ -128,44 +130,44 @@ final class StoryLinks extends Nowhere {
 
   private @Nullable ClusterHeader requestHeader(int peer) {
     String to = story.namesReceivers ? Story.SCHEME + peers.get(peer).name : "";
-    return story.withoutHeaders.test(home.name)
+    return story.withoutHeaders.test(owner.name)
         ? null
-        : home.node().guard().requestHeader(to, story.nowNanos());
+        : owner.node().guard().requestHeader(to, story.nowNanos());
   }
 
   @Override
   public void heartbeat(int peer, long number, Heartbeat heartbeat) {
-    String url = Story.SCHEME + home.name;
+    String url = Story.SCHEME + owner.name;
     Membership members =
-        Objects.requireNonNull(home.node().state().membership())
+        Objects.requireNonNull(owner.node().state().membership())
             .seenBy(Story.SCHEME + peers.get(peer).name);
-    long sentMillis = home.node().clusterMillis(story.nowNanos());
+    long sentMillis = owner.node().clusterMillis(story.nowNanos());
     ClusterHeader sender = requestHeader(peer);
     this.<Reply>send(
         peer,
         Wording.of(heartbeat),
-        (to, answer) -> {
+        (to, respond) -> {
           to.onHeartbeat(
-              heartbeat, new LeaderAddress(home.name, url), members, answer, story.nowNanos());
+              heartbeat, new LeaderAddress(owner.name, url), members, respond, story.nowNanos());
           to.onTime(heartbeat.leadership(), sentMillis, story.nowNanos());
           to.guard().onHeartbeat(sender, heartbeat.leadership());
         },
         Wording::standing,
-        reply -> home.node().onHeartbeatReply(peer, number, reply, story.nowNanos()));
+        reply -> owner.node().onHeartbeatReply(peer, number, reply, story.nowNanos()));
   }
 
   @Override
   public void append(int peer, ProcessIdentity process, List<Mutation> write) {
-    Append append = Cores.leading(home.node()).append(process, write);
+    Append append = Cores.leading(owner.node()).append(process, write);
     this.<Reply>send(
         peer,
         "append " + Wording.of(write),
-        (to, answer) -> {
-          to.onAppend(append, answer, story.nowNanos());
+        (to, respond) -> {
+          to.onAppend(append, respond, story.nowNanos());
           Wording.skipped(write, to.state()).forEach(peers.get(peer)::tell);
         },
         Wording::acknowledged,
-        reply -> home.node().onAppendReply(peer, reply, story.nowNanos()));
+        reply -> owner.node().onAppendReply(peer, reply, story.nowNanos()));
   }
 
   @Override
@@ -173,38 +175,38 @@ final class StoryLinks extends Nowhere {
     this.<Reply>send(
         peer,
         Wording.of(chunk),
-        (to, answer) -> to.onSnapshot(chunk, answer, story.nowNanos()),
-        reply -> Wording.of(reply, "took it"),
-        reply -> home.node().onSnapshotReply(peer, chunk, reply, story.nowNanos()));
+        (to, respond) -> to.onSnapshot(chunk, respond, story.nowNanos()),
+        reply -> Wording.of(reply, "snapshot accepted"),
+        reply -> owner.node().onSnapshotReply(peer, chunk, reply, story.nowNanos()));
   }
 
   @Override
   public void requestVote(int peer, long number, VoteRequest request) {
     this.<Reply>send(
         peer,
-        "asks for epoch " + request.candidate().epoch(),
-        (to, answer) -> to.onVoteRequest(request, answer, story.nowNanos()),
-        reply -> Wording.of(reply, "grants epoch " + request.candidate().epoch()),
-        reply -> home.node().onVoteReply(peer, number, reply, story.nowNanos()));
+        "vote request for epoch " + request.candidate().epoch(),
+        (to, respond) -> to.onVoteRequest(request, respond, story.nowNanos()),
+        reply -> Wording.of(reply, "votes in epoch " + request.candidate().epoch()),
+        reply -> owner.node().onVoteReply(peer, number, reply, story.nowNanos()));
   }
 
   @Override
   public void pull(int peer, long number, Pull pull) {
     this.<@Nullable SnapshotChunk>send(
         peer,
-        "asks for all above " + pull.since(),
-        (to, answer) -> to.onPull(pull, answer, story.nowNanos()),
+        "pull versions above " + pull.since(),
+        (to, respond) -> to.onPull(pull, respond, story.nowNanos()),
         Wording::of,
-        chunk -> home.node().onPulled(peer, number, chunk, story.nowNanos()));
+        chunk -> owner.node().onPulled(peer, number, chunk, story.nowNanos()));
   }
 
   @Override
   public void invite(int peer, Leadership from) {
     this.<Reply>send(
         peer,
-        "invites it to lead",
-        (to, answer) -> to.onInvite(from, answer, story.nowNanos()),
-        reply -> Wording.of(reply, "asks to lead"),
-        reply -> home.node().onInviteReply(reply, story.nowNanos()));
+        "leadership transfer",
+        (to, respond) -> to.onInvite(from, respond, story.nowNanos()),
+        reply -> Wording.of(reply, "election started"),
+        reply -> owner.node().onInviteReply(reply, story.nowNanos()));
   }
 }

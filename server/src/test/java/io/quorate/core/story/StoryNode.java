@@ -20,7 +20,7 @@ import io.quorate.core.store.Entry;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The place of a node, where one process runs after another, and the clients that talk to it. */
+/** A machine that runs one process after another, and the client that sends it requests. */
 final class StoryNode implements Waiter {
 
   final String name;
@@ -47,7 +47,7 @@ final class StoryNode implements Waiter {
     start(story.members(name));
   }
 
-  /** Starts with variables that list these nodes. */
+  /** Starts a process that is configured with this membership. */
   void start(Membership members) throws ReflectiveOperationException {
     boolean durable = story.isDurable();
     long leaseNanos = durable ? limits.linkTimeoutNanos() : 0;
@@ -77,7 +77,7 @@ final class StoryNode implements Waiter {
     role = "";
   }
 
-  /** Takes away all its data. */
+  /** Crashes the node and erases its data. */
   void wipe() {
     crash();
     disk = new StoryDisk(story.nextId());
@@ -100,7 +100,7 @@ final class StoryNode implements Waiter {
     return node != null;
   }
 
-  /** Whether it is still this process that runs. */
+  /** Whether this process is still the running one. */
   boolean isRunning(Node process) {
     return node == process;
   }
@@ -109,7 +109,7 @@ final class StoryNode implements Waiter {
     return Objects.requireNonNull(node, () -> name + " does not run");
   }
 
-  /** Has the node do something. Then its disk persists what was appended. */
+  /** Runs one step of the node, persists what the step appended, and prints any change of role. */
   void run(Runnable step) {
     step.run();
     while (disk.persist()) {
@@ -124,8 +124,8 @@ final class StoryNode implements Waiter {
     }
   }
 
-  void tell(String what) {
-    story.tell(name + ": " + what);
+  void tell(String line) {
+    story.tell(name + ": " + line);
   }
 
   void tick() {
@@ -134,19 +134,19 @@ final class StoryNode implements Waiter {
     }
   }
 
-  void put(WriteRequest asked) {
-    run(() -> node().put(asked, story.nowNanos()));
+  void put(WriteRequest request) {
+    run(() -> node().put(request, story.nowNanos()));
   }
 
   @Override
-  public void completed(Write write, Outcome answer) {
-    String how =
-        switch (answer) {
+  public void completed(Write write, Outcome outcome) {
+    String result =
+        switch (outcome) {
           case CONFIRMED -> "confirmed ";
-          case UNCONFIRMED -> "has not confirmed in time ";
-          case UNKNOWN -> "will never know about ";
+          case UNCONFIRMED -> "timed out waiting to confirm ";
+          case UNKNOWN -> "outcome unknown for ";
         };
-    tell(how + write.last().revision() + ", w=" + write.required());
+    tell(result + write.last().revision() + ", w=" + write.required());
   }
 
   @Override
@@ -167,19 +167,27 @@ final class StoryNode implements Waiter {
   }
 
   void handOver(String to) {
-    Membership members = story.members(name);
-    int place = story.members(to).self();
-    int follower = place < members.self() ? place : place - 1;
+    Membership members = Objects.requireNonNull(node().state().membership());
+    int follower = members.followerOf(members.find(Story.SCHEME + to));
     long now = story.nowNanos();
     long deadlineNanos = now + 10 * limits.linkTimeoutNanos();
-    run(() -> node().switchOver(follower, deadlineNanos, this::handedOver, now));
+    run(() -> node().switchOver(follower, deadlineNanos, this::transferred, now));
   }
 
-  void remove(String other) {
+  /** Adds, removes or replaces a node. */
+  void changeMembers(@Nullable String added, @Nullable String removed) {
     long now = story.nowNanos();
     long deadlineNanos = now + 10 * limits.linkTimeoutNanos();
-    MembershipChangeRequest removal = new MembershipChangeRequest(null, Story.SCHEME + other);
-    run(() -> node().changeMembers(removal, deadlineNanos, this::membershipChanged, now));
+    MembershipChangeRequest request = new MembershipChangeRequest(url(added), url(removed));
+    run(() -> node().changeMembers(request, deadlineNanos, this::membershipChanged, now));
+  }
+
+  private static @Nullable String url(@Nullable String name) {
+    return name == null ? null : Story.SCHEME + name;
+  }
+
+  void printMembers() {
+    tell(Wording.of(Objects.requireNonNull(node().state().membership())));
   }
 
   private void membershipChanged(TransitionOutcome outcome) {
@@ -189,21 +197,21 @@ final class StoryNode implements Waiter {
             : "membership not changed, " + outcome.reason());
   }
 
-  private void handedOver(TransitionOutcome outcome) {
+  private void transferred(TransitionOutcome outcome) {
     tell(
         outcome.kind() == TransitionOutcome.Kind.DONE
-            ? "handed over to epoch " + outcome.epoch()
-            : "not handed over, " + outcome.reason());
+            ? "leadership transferred in epoch " + outcome.epoch()
+            : "leadership not transferred, " + outcome.reason());
   }
 
-  /** A confirmed read of a leader, a local read of any other. */
+  /** Performs a confirmed read at a leader, or a local read at any other node. */
   void read(Key key) {
     Leader leader = node().leader();
-    boolean may =
+    boolean readable =
         leader == null ? node().isCaughtUp() : story.nowNanos() < leader.readableUntilNanos();
     Entry held = leader == null ? node().store().newest(key) : node().store().confirmed(key);
-    if (!may) {
-      tell(node().view().removed() ? "was removed, and serves no reads" : "does not answer reads");
+    if (!readable) {
+      tell(node().view().removed() ? "was removed, and serves no reads" : "serves no reads");
     } else if (held == null || held.isTombstone()) {
       tell("has no " + key);
     } else {

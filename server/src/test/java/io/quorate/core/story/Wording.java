@@ -2,6 +2,8 @@ package io.quorate.core.story;
 
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
+import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
@@ -14,9 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Says in a few words what messages say. */
+/** Formats messages and memberships for a story's output. */
 final class Wording {
 
   private Wording() {}
@@ -34,51 +37,70 @@ final class Wording {
     return mutation.revision() + " " + change;
   }
 
+  static String of(Membership members) {
+    JointConfig config = members.config();
+    String text = "voters " + names(members, config.incoming());
+    if (!config.isSettled()) {
+      text += ", outgoing voters " + names(members, config.outgoing());
+    }
+    if (config.learner() != JointConfig.NOBODY) {
+      text += ", learner " + names(members, 1L << config.learner());
+    }
+    return text;
+  }
+
+  private static String names(Membership members, long nodes) {
+    return IntStream.range(0, members.urls().size())
+        .filter(node -> JointConfig.has(nodes, node))
+        .mapToObj(node -> members.urls().get(node).substring(Story.SCHEME.length()))
+        .collect(Collectors.joining(" "));
+  }
+
   static String of(Heartbeat heartbeat) {
     return heartbeat.leadership().equals(Leadership.NONE)
-        ? "asks how it stands"
+        ? "pre-vote"
         : "heartbeat of epoch " + heartbeat.leadership().epoch();
   }
 
   static String of(@Nullable SnapshotChunk chunk) {
     if (chunk == null) {
-      return "sends nothing";
+      return "no snapshot";
     }
     boolean only = chunk.number() == 0 && chunk.last();
     return "snapshot"
-        + (chunk.head().isFull() ? "" : " of all above " + chunk.head().since())
-        + (only ? "" : ", part " + (chunk.number() + 1) + (chunk.last() ? ", the last" : ""))
+        + (chunk.head().isFull() ? "" : " of versions above " + chunk.head().since())
+        + (only ? "" : ", chunk " + (chunk.number() + 1) + (chunk.last() ? ", the last" : ""))
         + ": "
-        + (chunk.mutations().isEmpty() ? "nothing" : of(chunk.mutations()));
+        + (chunk.mutations().isEmpty() ? "empty" : of(chunk.mutations()));
   }
 
-  /** How the node stands that sends the reply. */
+  /** Describes the state that a heartbeat reply reports. */
   static String standing(Reply reply) {
     Revision applied = new Revision(reply.leadership().epoch(), reply.appliedVersion());
-    return of(reply, reply.isUninitialised() ? "has nothing" : "has all through " + applied);
+    return of(reply, reply.isUninitialised() ? "has no state" : "applied through " + applied);
   }
 
   static String acknowledged(Reply reply) {
     VersionRanges versions = reply.acknowledged();
-    List<String> tokens = new ArrayList<>();
+    List<String> revisions = new ArrayList<>();
     for (int range = 0; range < versions.size(); range++) {
       for (long version = versions.first(range); version <= versions.last(range); version++) {
-        tokens.add(new Revision(reply.leadership().epoch(), version).toString());
+        revisions.add(new Revision(reply.leadership().epoch(), version).toString());
       }
     }
-    return of(reply, "acknowledged " + String.join(", ", tokens));
+    return of(reply, "acknowledged " + String.join(", ", revisions));
   }
 
   static String of(Reply reply, String accepted) {
     return switch (reply.verdict()) {
       case ACCEPTED -> accepted;
-      case OTHER_LEADERSHIP -> "refused, has granted epoch " + reply.votedFor().epoch();
-      case LEASED -> "refused, a leader still counts on it";
+      case OTHER_LEADERSHIP -> "refused, has voted in epoch " + reply.votedFor().epoch();
+      case LEASED -> "refused, a leader's lease has not expired";
       default -> "refused, " + reply.verdict().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     };
   }
 
-  /** Which of these a node did not apply, because it holds something newer of the same key. */
+  /** Describes the mutations that a node skipped because it holds a newer entry of the same key. */
   static List<String> skipped(List<Mutation> write, NodeState state) {
     List<String> skipped = new ArrayList<>();
     for (Mutation mutation : write) {

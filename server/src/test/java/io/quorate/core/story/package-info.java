@@ -1,4 +1,4 @@
-/** Exchanges between a few nodes, told in text files and replayed without any chance. */
+/** Scripted scenarios with a few nodes, written as text files and replayed deterministically. */
 @NullMarked
 package io.quorate.core.story;
 
