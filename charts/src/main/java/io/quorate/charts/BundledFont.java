@@ -15,11 +15,9 @@ import java.util.Locale;
  * The one font of all charts. It is in the jar, so that a machine without any font draws the same
  * pictures as any other.
  *
- * <p>Java's drawing code looks for the machine's fonts when it is first used, whichever font it is
- * asked for. If it finds none, it fails until the process ends. So this class must run first: it
+ * <p>Java's drawing code scans the machine's fonts on first use, whichever font is requested. If it finds none, it fails until the process ends. So this class must run first: it
  * writes the font to a temporary directory, together with a font configuration that maps every
- * logical font to it, and makes Java use that configuration and no screen. Properties that the user
- * has set stay.
+ * logical font to it, and makes Java use that configuration and no screen. Properties that the user has set are not overridden.
  */
 final class BundledFont {
   /**
@@ -29,11 +27,11 @@ final class BundledFont {
   static final String FAMILIES =
       "'Liberation Sans', Arimo, Arial, Helvetica, 'Nimbus Sans', sans-serif";
 
-  private static final String RESOURCE = "font/LiberationSans-Regular.ttf";
+  private static final String RESOURCE = "/io/quorate/charts/font/LiberationSans-Regular.ttf";
   private static final String CONFIGURATION_PROPERTY = "sun.awt.fontconfig";
   private static final String HEADLESS_PROPERTY = "java.awt.headless";
 
-  private static final Path FILE = layOut();
+  private static final Path FILE = extract();
   private static final Font FONT = load();
 
   private BundledFont() {}
@@ -48,7 +46,7 @@ final class BundledFont {
     return size(units).getStringBounds(text, new FontRenderContext(null, true, true)).getWidth();
   }
 
-  private static Path layOut() {
+  private static Path extract() {
     try {
       Path directory = Files.createTempDirectory("quorate-font-");
       Path font = directory.resolve("LiberationSans-Regular.ttf");

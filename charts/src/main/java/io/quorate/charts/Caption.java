@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The text beside every chart: which run it shows, and what to know about it. */
+/** The caption of every chart: the run that it shows, and any warnings. */
 final class Caption {
   private static final String HOLLOW =
       "Hollow: fewer than 10 samples lie beyond the percentile; unreliable.";
@@ -15,11 +15,11 @@ final class Caption {
   private Caption() {}
 
   /** What the chart shows, what its marks mean, the run's settings, and each warning. */
-  static List<String> of(String shows, List<Curve> curves, Sweep sweep) {
+  static List<String> of(String description, List<Curve> curves, Sweep sweep) {
     List<String> lines = new ArrayList<>();
-    StringBuilder first = new StringBuilder(shows);
+    StringBuilder first = new StringBuilder(description);
     if (Curve.anySpread(curves)) {
-      first.append(" Bars: least to greatest of the rounds.");
+      first.append(" Bars: range of the rounds.");
     }
     if (Curve.anyFewSpread(curves)) {
       first.append(" Dotted bars: fewer than 10 samples beyond in each round; unreliable.");
@@ -60,7 +60,7 @@ final class Caption {
         ? "Closed loop, loaded passes on " + connections(settings.connections())
         : String.format(
             Locale.ROOT,
-            "Open loop, %s requests/s asked, %s arrivals, %s",
+            "Open loop, target %s requests/s, %s arrivals, %s",
             Numbers.grouped(rate),
             switch (arrivals) {
               case CONSTANT -> "constant";
@@ -96,13 +96,13 @@ final class Caption {
   }
 
   static String values(Sweep.Settings settings) {
-    String least = Numbers.grouped(settings.minValueBytes());
+    String min = Numbers.grouped(settings.minValueBytes());
     return settings.minValueBytes() == settings.maxValueBytes()
-        ? least + " bytes"
-        : least + " to " + Numbers.grouped(settings.maxValueBytes()) + " bytes";
+        ? min + " bytes"
+        : min + " to " + Numbers.grouped(settings.maxValueBytes()) + " bytes";
   }
 
-  /** How long each pass was. */
+  /** The length of each pass. */
   static String length(Sweep.Settings settings) {
     Long writes = settings.writes();
     Double seconds = settings.durationSeconds();
@@ -141,7 +141,7 @@ final class Caption {
       case OPEN ->
           String.format(
               Locale.ROOT,
-              "open loop, %s requests/s asked, %s",
+              "open loop, target %s requests/s, %s",
               Numbers.grouped(result.rateAsked() == null ? 0 : result.rateAsked()),
               connections(result.connections()));
     };
@@ -176,7 +176,8 @@ final class Caption {
   }
 
   /**
-   * A space and a sentence about the quorums that must not be compared with a prediction, or "".
+   * A sentence, with a leading space, that lists the quorums without a valid prediction; empty if
+   * there are none.
    */
   static String leftOut(List<Sweep.Result> results) {
     String quorums =
@@ -196,28 +197,28 @@ final class Caption {
   }
 
   private static void add(
-      List<String> lines, Sweep sweep, String what, Predicate<Sweep.Result> concerned) {
+      List<String> lines, Sweep sweep, String prefix, Predicate<Sweep.Result> affected) {
     String names =
         sweep.results().stream()
-            .filter(concerned)
+            .filter(affected)
             .map(Sweep.Result::name)
             .collect(Collectors.joining(", "));
     if (!names.isEmpty()) {
-      lines.add(what + names + ".");
+      lines.add(prefix + names + ".");
     }
   }
 
-  /** The command as a shell takes it; its first part is the program, as the user typed it. */
+  /** The command, quoted for a shell. The first element is the program as the user typed it. */
   static String command(Sweep sweep) {
-    List<String> words = sweep.command();
+    List<String> arguments = sweep.command();
     return Stream.concat(
-            words.stream().limit(1), words.stream().skip(1).map(Caption::quotedWhereNeeded))
+            arguments.stream().limit(1), arguments.stream().skip(1).map(Caption::quotedWhereNeeded))
         .collect(Collectors.joining(" "))
         .strip();
   }
 
-  private static String quotedWhereNeeded(String word) {
-    return word.matches("[A-Za-z0-9_@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  private static String quotedWhereNeeded(String argument) {
+    return argument.matches("[A-Za-z0-9_@%+=:,./-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
   }
 
   /** The text with its first letter in upper case. */

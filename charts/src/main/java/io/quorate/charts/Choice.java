@@ -5,28 +5,30 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Which write quorum and which reads fit the wishes of an application, according to a sweep. */
+/**
+ * Recommends a write quorum and a read consistency for an application's requirements, based on a
+ * sweep.
+ */
 public final class Choice {
 
   /**
-   * What the application wants.
+   * The application's requirements.
    *
-   * @param p99Us the longest that 99 % of the writes may take, microseconds; null: does not matter
+   * @param p99Us the maximum p99 write latency, microseconds; null for no limit
    * @param lose how many nodes may be lost, the leader included, without losing a confirmed write
    *     or the next election
-   * @param staleShare the greatest share of reads, 0 to 1, that may miss a write which was answered
-   *     before; null: does not matter
+   * @param staleShare the maximum share of reads, 0 to 1, that may miss an acknowledged write; null for no limit
    */
   public record Wishes(@Nullable Double p99Us, int lose, @Nullable Double staleShare) {}
 
   private final Sweep sweep;
-  private final Wishes wishes;
+  private final Wishes requirements;
   private final List<Sweep.Result> results;
   private final int followers;
 
-  private Choice(Sweep sweep, Wishes wishes) {
+  private Choice(Sweep sweep, Wishes requirements) {
     this.sweep = sweep;
-    this.wishes = wishes;
+    this.requirements = requirements;
     this.followers = sweep.settings().followers();
     this.results =
         Pictures.measured(sweep, lightest(sweep), Sweep.Operation.WRITE).stream()
@@ -38,9 +40,9 @@ public final class Choice {
     return sweep.settings().mode() == Sweep.Mode.OPEN ? Sweep.Load.OPEN : Sweep.Load.LIGHT;
   }
 
-  /** The recommendation, or which wish has to give way, each with the figures behind it. */
-  public static List<String> lines(Sweep sweep, Wishes wishes) {
-    Choice choice = new Choice(sweep, wishes);
+  /** The recommendation, or the requirement that must be relaxed, with the supporting figures. */
+  public static List<String> lines(Sweep sweep, Wishes requirements) {
+    Choice choice = new Choice(sweep, requirements);
     return choice.results.isEmpty()
         ? List.of("the sweep has no confirmed writes to choose by")
         : choice.lines();
@@ -49,15 +51,15 @@ public final class Choice {
   private List<String> lines() {
     List<String> lines = new ArrayList<>(table());
     int nodes = followers + 1;
-    int most = nodes - (nodes / 2 + 1);
-    if (wishes.lose() > most) {
+    int maxLost = nodes - (nodes / 2 + 1);
+    if (requirements.lose() > maxLost) {
       lines.add(
           "--lose "
-              + wishes.lose()
-              + " has to give way: an election needs a majority, so of "
+              + requirements.lose()
+              + " must be lowered: an election needs a majority, so of "
               + nodes
               + " nodes at most "
-              + most
+              + maxLost
               + " may be lost");
       return lines;
     }
@@ -66,12 +68,12 @@ public final class Choice {
       lines.addAll(conflict());
       return lines;
     }
-    boolean local = wishes.staleShare() == null || stale(chosen.quorum()) <= wishes.staleShare();
+    boolean local = requirements.staleShare() == null || stale(chosen.quorum()) <= requirements.staleShare();
     lines.add(
         "choose w="
             + chosen.quorum()
             + ", MIN_WRITE_QUORUM="
-            + least()
+            + minQuorum()
             + " and "
             + (local ? "local reads at any node" : "reads with consistency=confirmed"));
     lines.addAll(reasons(chosen, local));
@@ -79,17 +81,17 @@ public final class Choice {
   }
 
   /** Every write must reach as many followers as nodes may be lost. */
-  private int least() {
-    return Math.max(1, wishes.lose());
+  private int minQuorum() {
+    return Math.max(1, requirements.lose());
   }
 
-  /** With so many followers lost, the others must still be enough for a write. */
-  private int greatest() {
-    return followers - wishes.lose();
+  /** The remaining followers must still form a write quorum after the tolerated losses. */
+  private int maxQuorum() {
+    return followers - requirements.lose();
   }
 
   private boolean isFast(Sweep.Result result) {
-    return wishes.p99Us() == null || p99(result) <= wishes.p99Us();
+    return requirements.p99Us() == null || p99(result) <= requirements.p99Us();
   }
 
   private static double p99(Sweep.Result result) {
@@ -98,24 +100,26 @@ public final class Choice {
   }
 
   private boolean isFresh(int quorum) {
-    return wishes.staleShare() == null || stale(quorum) <= wishes.staleShare();
+    return requirements.staleShare() == null || stale(quorum) <= requirements.staleShare();
   }
 
-  /** The least quorum with local reads that fits, or else the least that fits without them. */
+  /**
+   * The smallest quorum that fits with local reads, or else the smallest that fits without them.
+   */
   private Sweep.@Nullable Result chosen() {
-    Sweep.Result without = null;
+    Sweep.Result fallback = null;
     for (Sweep.Result result : results) {
-      if (result.quorum() >= least() && result.quorum() <= greatest() && isFast(result)) {
+      if (result.quorum() >= minQuorum() && result.quorum() <= maxQuorum() && isFast(result)) {
         if (isFresh(result.quorum())) {
           return result;
         }
-        without = without == null ? result : without;
+        fallback = fallback == null ? result : fallback;
       }
     }
-    return without;
+    return fallback;
   }
 
-  /** Measured if the sweep has it, else predicted. */
+  /** The share of stale reads: measured if the sweep has it, otherwise predicted. */
   private double stale(int quorum) {
     for (Staleness staleness : sweep.staleness()) {
       if (staleness.quorum() == quorum) {
@@ -144,36 +148,36 @@ public final class Choice {
 
   private List<String> reasons(Sweep.Result chosen, boolean local) {
     List<String> lines = new ArrayList<>();
-    if (wishes.p99Us() != null) {
+    if (requirements.p99Us() != null) {
       lines.add(
           "  p99: "
               + Numbers.ms(p99(chosen))
               + " ms, "
-              + Numbers.ms(wishes.p99Us())
+              + Numbers.ms(requirements.p99Us())
               + " ms allowed");
     }
     lines.add(
         "  lose "
-            + wishes.lose()
+            + requirements.lose()
             + ": each confirmed write is on the leader and "
             + chosen.quorum()
             + " followers, and "
-            + Math.max(followers - least() + 1, (followers + 1) / 2 + 1)
+            + Math.max(followers - minQuorum() + 1, (followers + 1) / 2 + 1)
             + " of "
             + (followers + 1)
-            + " nodes elect the next leader; writes go on with up to "
+            + " nodes elect the next leader; writes continue with up to "
             + (followers - chosen.quorum())
             + " followers lost");
-    if (wishes.staleShare() != null) {
+    if (requirements.staleShare() != null) {
       lines.add(
           "  stale: "
               + Numbers.percent(stale(chosen.quorum()))
-              + " of local reads miss a write that was just answered, "
-              + Numbers.percent(wishes.staleShare())
+              + " of local reads miss a write that was just acknowledged, "
+              + Numbers.percent(requirements.staleShare())
               + " allowed"
               + (local
                   ? ""
-                  : "; confirmed reads miss none, and min_version shows a client its own writes"
+                  : "; confirmed reads miss none, and min_version lets a client read its own writes"
                       + " at any node"));
     }
     return lines;
@@ -184,17 +188,17 @@ public final class Choice {
     Sweep.Result safe = null;
     Sweep.Result fast = null;
     for (Sweep.Result result : results) {
-      safe = safe == null && result.quorum() >= least() ? result : safe;
+      safe = safe == null && result.quorum() >= minQuorum() ? result : safe;
       fast = isFast(result) ? result : fast;
     }
     List<String> lines = new ArrayList<>();
-    lines.add("no write quorum fits; one wish has to give way:");
+    lines.add("no write quorum fits; relax one requirement:");
     if (safe != null) {
       lines.add(
           "  --p99: w="
               + safe.quorum()
-              + " allows to lose "
-              + wishes.lose()
+              + " tolerates the loss of "
+              + requirements.lose()
               + " nodes, with a p99 of "
               + Numbers.ms(p99(safe))
               + " ms");
@@ -204,7 +208,7 @@ public final class Choice {
             ? "  --lose: does not help, as no quorum is that fast"
             : "  --lose: w="
                 + fast.quorum()
-                + " is that fast, and allows to lose "
+                + " is that fast, and tolerates the loss of "
                 + fast.quorum());
     return lines;
   }

@@ -31,12 +31,12 @@ public final class Comparison {
       Sweep.Latency after = b.latency();
       return before == null || after == null
           ? Double.NaN
-          : over(after.of(statistic).us(), before.of(statistic).us());
+          : divide(after.of(statistic).us(), before.of(statistic).us());
     }
 
     /** B's requests per second divided by A's. */
     double throughputRatio() {
-      return over(b.perSecond(), a.perSecond());
+      return divide(b.perSecond(), a.perSecond());
     }
 
     /** Whether both figures have enough samples beyond them to compare them. */
@@ -55,7 +55,7 @@ public final class Comparison {
       return a.connections() == b.connections() && Objects.equals(a.rateAsked(), b.rateAsked());
     }
 
-    private static double over(double after, double before) {
+    private static double divide(double after, double before) {
       return before > 0 ? after / before : Double.NaN;
     }
   }
@@ -99,12 +99,12 @@ public final class Comparison {
   }
 
   /**
-   * What became worse by more than the factor, one line each: a mean or percentile of B that is
-   * more than {@code factor} times A's, a closed loop that carries less than A's by more than the
-   * factor, a rate that is no longer reached, a result without any answer where A had some, errors
-   * where A had none, a result that only A has, and a proof of convergence that only A has. The
-   * greatest latency, and percentiles with too few samples beyond them, are unreliable and left
-   * out. Results with different connections or requested rates are not judged.
+   * Lists the regressions, one line each: a mean or percentile of B above {@code factor} times A's,
+   * a closed-loop throughput below A's by more than the factor, a target rate that is no longer
+   * reached, a result without successful requests where A had some, errors where A had none, a
+   * result that only A has, and a proof of convergence that only A has. The maximum latency and
+   * percentiles with too few samples beyond them are unreliable and ignored. So are results with
+   * different connections or target rates.
    *
    * @param factor greater than 0; 1.2 allows for a fifth more
    * @throws IllegalArgumentException when the factor is not a number greater than 0
@@ -139,7 +139,7 @@ public final class Comparison {
   private static void failures(Pair pair, List<String> regressions) {
     String name = pair.a().name() + ": ";
     if (pair.a().latency() != null && pair.b().latency() == null) {
-      regressions.add(name + "nothing was answered in B");
+      regressions.add(name + "no request succeeded in B");
     }
     if (pair.a().errors() == 0 && pair.b().errors() > 0) {
       regressions.add(
@@ -147,7 +147,7 @@ public final class Comparison {
     }
     if (Boolean.TRUE.equals(pair.a().rateReached())
         && Boolean.FALSE.equals(pair.b().rateReached())) {
-      regressions.add(name + "the rate asked for was reached in A and is not in B");
+      regressions.add(name + "the target rate was reached in A but not in B");
     }
   }
 

@@ -9,7 +9,7 @@ import org.jfree.chart.plot.Plot;
 /** Charts with the curves of two sweeps: A solid with discs, B dashed with squares. */
 final class ComparisonPictures {
   private static final int PANEL_HEIGHT = 190;
-  private static final int PANEL_SURROUNDINGS = 190;
+  private static final int FRAME_HEIGHT = 190;
   private static final int HEIGHT = 420;
   private static final double HEADROOM = 1.25;
   private static final double STEP = 0.06;
@@ -63,7 +63,7 @@ final class ComparisonPictures {
         caption("Mean and percentiles of both sweeps, each panel with a scale of its own.", all),
         panels,
         all.subList(0, 2),
-        PANEL_SURROUNDINGS + PANEL_HEIGHT * Statistic.PREDICTED.size());
+        FRAME_HEIGHT + PANEL_HEIGHT * Statistic.PREDICTED.size());
   }
 
   private Picture throughput(List<Comparison.Pair> pairs) {
@@ -73,7 +73,7 @@ final class ComparisonPictures {
         "throughput",
         "throughput against write quorum: A and B",
         caption(
-            "Requests answered per second. Hollow: the rate asked for was not reached.", List.of()),
+            "Successful requests per second. Hollow: the target rate was not reached.", List.of()),
         QuorumPictures.panel(
             curves, QuorumPictures.quorumAxis(before(pairs)), "requests per second (1/s)", null),
         curves,
@@ -101,7 +101,7 @@ final class ComparisonPictures {
             List.of()),
         panels,
         legend,
-        PANEL_SURROUNDINGS + PANEL_HEIGHT * pairs.size());
+        FRAME_HEIGHT + PANEL_HEIGHT * pairs.size());
   }
 
   private static Picture picture(
@@ -133,12 +133,12 @@ final class ComparisonPictures {
         height);
   }
 
-  private List<String> caption(String shows, List<Curve> curves) {
+  private List<String> caption(String description, List<Curve> curves) {
     List<String> lines = new ArrayList<>();
-    for (String line : Caption.of(shows, curves, a)) {
+    for (String line : Caption.of(description, curves, a)) {
       lines.add(lines.isEmpty() ? line : "A: " + line);
     }
-    List<String> others = Caption.of(shows, curves, b);
+    List<String> others = Caption.of(description, curves, b);
     others.subList(1, others.size()).forEach(line -> lines.add("B: " + line));
     return lines;
   }

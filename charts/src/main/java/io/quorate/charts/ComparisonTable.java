@@ -29,7 +29,7 @@ final class ComparisonTable {
     lines.add("light, loaded: closed loop, from sending; open: open loop, from the intended start");
     for (Comparison.Pair pair : pairs) {
       if (!pair.isJudged()) {
-        lines.add("not judged, connections or rates asked for differ: " + pair.a().name());
+        lines.add("not judged, connections or target rates differ: " + pair.a().name());
       }
     }
     if (few) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 record Curve(String label, Color color, Style.Line line, @Nullable Shape mark, List<Dot> dots) {
 
   /**
-   * A place on a curve.
+   * A point of a curve.
    *
    * @param y not a number if there is no value
    * @param spread between rounds, or null
@@ -28,13 +28,13 @@ record Curve(String label, Color color, Style.Line line, @Nullable Shape mark, L
   }
 
   /**
-   * From the least to the greatest of the rounds.
+   * The range of the rounds' values.
    *
    * @param few whether too few samples of each round lie beyond its figure: drawn dotted
    */
   record Spread(double low, double high, boolean few) {}
 
-  /** The greatest value or end of a spread that is drawn; 0 when there is none. */
+  /** The maximum of all values and spreads that are drawn; 0 if there are none. */
   static double highest(List<Curve> curves) {
     double highest = 0;
     for (Curve curve : curves) {
@@ -47,7 +47,7 @@ record Curve(String label, Color color, Style.Line line, @Nullable Shape mark, L
     return highest;
   }
 
-  /** The least value or end of a spread that is drawn, 0 at most. */
+  /** The minimum of all values and spreads that are drawn; at most 0. */
   static double lowest(List<Curve> curves) {
     double lowest = 0;
     for (Curve curve : curves) {

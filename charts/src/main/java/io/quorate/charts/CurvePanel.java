@@ -70,15 +70,15 @@ final class CurvePanel {
   private static YIntervalSeriesCollection spreads(List<Curve> curves) {
     YIntervalSeriesCollection spreads = new YIntervalSeriesCollection();
     for (int at = 0; at < curves.size(); at++) {
-      YIntervalSeries facts = new YIntervalSeries(at + " facts");
+      YIntervalSeries reliable = new YIntervalSeries(at + " facts");
       YIntervalSeries few = new YIntervalSeries(at + " few");
       for (Curve.Dot dot : curves.get(at).dots()) {
         Curve.Spread spread = dot.spread();
         if (spread != null) {
-          (spread.few() ? few : facts).add(dot.x(), dot.y(), spread.low(), spread.high());
+          (spread.few() ? few : reliable).add(dot.x(), dot.y(), spread.low(), spread.high());
         }
       }
-      spreads.addSeries(facts);
+      spreads.addSeries(reliable);
       spreads.addSeries(few);
     }
     return spreads;
@@ -105,14 +105,14 @@ final class CurvePanel {
     XYSeriesCollection dots = new XYSeriesCollection();
     for (int at = 0; at < curves.size(); at++) {
       XYSeries line = new XYSeries(at + " line", false, true);
-      XYSeries facts = new XYSeries(at + " facts", false, true);
+      XYSeries reliable = new XYSeries(at + " facts", false, true);
       XYSeries few = new XYSeries(at + " few", false, true);
       for (Curve.Dot dot : curves.get(at).dots()) {
         line.add(dot.x(), dot.y());
-        (dot.few() ? few : facts).add(dot.x(), dot.y());
+        (dot.few() ? few : reliable).add(dot.x(), dot.y());
       }
       dots.addSeries(line);
-      dots.addSeries(facts);
+      dots.addSeries(reliable);
       dots.addSeries(few);
     }
     return dots;

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The differences between two sweeps apart from their figures, in words. */
+/** The differences between two sweeps other than their figures, as text. */
 final class Differences {
   private final List<String> lines = new ArrayList<>();
 

@@ -8,10 +8,10 @@ import org.jfree.chart.axis.NumberAxis;
 import org.jfree.chart.plot.CombinedDomainXYPlot;
 import org.jfree.chart.plot.XYPlot;
 
-/** The charts that show whole distributions: by percentile, and into the tail. */
+/** The charts that show complete distributions: by percentile, and into the tail. */
 final class DistributionPictures {
   private static final int PANEL_HEIGHT = 150;
-  private static final int PANEL_SURROUNDINGS = 190;
+  private static final int FRAME_HEIGHT = 190;
   private static final int SPECTRUM_HEIGHT = 520;
   private static final int PREDICTED_POINTS = 120;
   private static final double LAST_SHOWN_QUANTILE = 0.99;
@@ -55,15 +55,15 @@ final class DistributionPictures {
         "Distribution of the write latency: measured and predicted",
         Caption.subtitle(sweep, first),
         Caption.of(
-            "Share of the writes answered within each time, one panel a quorum. The distance "
+            "Share of the writes acknowledged within each time, one panel a quorum. The distance "
                 + "between the curves, from left to right, is the residual. The axis ends at the "
-                + "greatest p99; the tail is in the percentile spectrum."
+                + "highest p99; the tail is in the percentile spectrum."
                 + Caption.leftOut(results),
             List.of(),
             sweep),
         panels,
         CurvePanel.legend(shown),
-        PANEL_SURROUNDINGS + PANEL_HEIGHT * count);
+        FRAME_HEIGHT + PANEL_HEIGHT * count);
   }
 
   private static Curve measured(Sweep.Result result) {
@@ -85,7 +85,7 @@ final class DistributionPictures {
     return new Curve("predicted", Style.color(1), Style.Line.DASHED, null, dots);
   }
 
-  /** Latency against the percentile, on an axis that gives each nine the same room. */
+  /** Latency against the percentile, on an axis that gives each nine the same width. */
   static Picture spectrum(Sweep sweep, List<Sweep.Result> results) {
     Sweep.Result first = results.get(0);
     List<Curve> curves = new ArrayList<>();
@@ -118,7 +118,7 @@ final class DistributionPictures {
 
   /** The reliable part as a solid line, the rest as a dotted one, and the marks on top. */
   static List<Curve> spectrum(Sweep.Result result, String label, int index) {
-    List<Curve.Dot> facts = new ArrayList<>();
+    List<Curve.Dot> reliable = new ArrayList<>();
     List<Curve.Dot> few = new ArrayList<>();
     for (Sweep.Point point : result.spectrum()) {
       if (point.percentile() >= 100) {
@@ -128,14 +128,14 @@ final class DistributionPictures {
       if (isFew(result, point.percentile())) {
         few.add(dot);
       } else {
-        facts.add(dot);
+        reliable.add(dot);
       }
     }
-    if (!facts.isEmpty() && !few.isEmpty()) {
-      few.add(0, facts.get(facts.size() - 1));
+    if (!reliable.isEmpty() && !few.isEmpty()) {
+      few.add(0, reliable.get(reliable.size() - 1));
     }
     return List.of(
-        new Curve(label, Style.color(index), line(index), null, facts),
+        new Curve(label, Style.color(index), line(index), null, reliable),
         new Curve(label, Style.color(index), Style.Line.DOTTED, null, few),
         marksAlone(marks(result, label, index)));
   }

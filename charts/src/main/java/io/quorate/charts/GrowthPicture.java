@@ -22,7 +22,7 @@ public final class GrowthPicture {
    * The figures at one measured point.
    *
    * @param at the value of the quantity that grows
-   * @param perSecond requests answered per second, not a number if not measured
+   * @param perSecond successful requests per second, not a number if not measured
    * @param p99Millis latency, milliseconds, not a number if not measured
    */
   public record Point(long at, double perSecond, double p99Millis) {}
@@ -35,22 +35,22 @@ public final class GrowthPicture {
   /**
    * Writes {@code name.svg} and {@code name.png}.
    *
-   * @param grows what grows, with its unit
+   * @param quantity what grows, with its unit
    * @param caption what stays the same, and how it was measured
    * @param lines at least one
    */
   public static void write(
-      Path directory, String name, String grows, String caption, List<Line> lines)
+      Path directory, String name, String quantity, String caption, List<Line> lines)
       throws IOException {
     Style.prepare();
     List<Curve> rates = curves(lines, Point::perSecond);
     List<Curve> p99s = curves(lines, Point::p99Millis);
-    CombinedDomainXYPlot panels = new CombinedDomainXYPlot(places(grows, lines.get(0)));
+    CombinedDomainXYPlot panels = new CombinedDomainXYPlot(categoryAxis(quantity, lines.get(0)));
     panels.add(QuorumPictures.panel(rates, null, "requests per second (1/s)", null));
     panels.add(QuorumPictures.panel(p99s, null, "p99 latency (ms)", null));
     new Picture(
             name,
-            "Throughput and p99 against " + grows,
+            "Throughput and p99 against " + quantity,
             "closed loop",
             List.of(caption),
             panels,
@@ -59,12 +59,12 @@ public final class GrowthPicture {
         .write(directory);
   }
 
-  private static NumberAxis places(String grows, Line line) {
+  private static NumberAxis categoryAxis(String quantity, Line line) {
     String[] names =
         line.points().stream()
             .map(point -> String.format(Locale.ROOT, "%,d", point.at()))
             .toArray(String[]::new);
-    SymbolAxis axis = new SymbolAxis(grows, names);
+    SymbolAxis axis = new SymbolAxis(quantity, names);
     Style.ink(axis);
     axis.setGridBandsVisible(false);
     axis.setRange(-SIDE, names.length - SIDE);
@@ -76,8 +76,8 @@ public final class GrowthPicture {
     for (int at = 0; at < lines.size(); at++) {
       List<Point> points = lines.get(at).points();
       List<Curve.Dot> dots = new ArrayList<>();
-      for (int place = 0; place < points.size(); place++) {
-        dots.add(Curve.Dot.of(place, figure.applyAsDouble(points.get(place))));
+      for (int index = 0; index < points.size(); index++) {
+        dots.add(Curve.Dot.of(index, figure.applyAsDouble(points.get(index))));
       }
       curves.add(
           new Curve(

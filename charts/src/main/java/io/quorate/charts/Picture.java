@@ -24,12 +24,12 @@ import org.jfree.chart.ui.RectangleEdge;
 import org.jfree.chart.ui.RectangleInsets;
 
 /**
- * A chart with its words.
+ * A chart with its title and caption.
  *
- * @param name name of its files, without the extension
- * @param title what it is, in a few words
+ * @param name base name of the chart's files, without the extension
+ * @param title a short title
  * @param subtitle load and mode
- * @param caption what it shows, then the run's settings, then each warning
+ * @param caption what the chart shows, then the run's settings, then each warning
  * @param height of the chart without its caption
  */
 record Picture(
@@ -45,7 +45,10 @@ record Picture(
   private static final int CAPTION_LINE = 17;
   private static final Pattern WORDS = Pattern.compile(" ");
 
-  /** Leaves room for a wider substitute font that the viewer does not fit to its width. */
+  /**
+   * Leaves space for a wider substitute font, in case the viewer does not fit the text to its
+   * width.
+   */
   private static final int CAPTION_WIDTH = Style.WIDTH - 110;
 
   /** Writes {@code name.svg} and {@code name.png}, each completely or not at all. */
@@ -54,14 +57,14 @@ record Picture(
     WholeFile.write(directory.resolve(name + ".png"), png());
   }
 
-  /** With its caption, and colours for light and dark. */
+  /** The SVG with its caption, and with light and dark colours. */
   byte[] svg() {
     List<String> lines = captionLines();
     return SvgPicture.draw(
         chart(lines), height(lines), name, described(), String.join(" ", caption), true);
   }
 
-  /** Without a caption or colour schemes, because the page has both. */
+  /** The SVG without a caption or colour schemes, because the page has both. */
   byte[] svgForPage() {
     return SvgPicture.draw(
         chart(List.of()), height, name, described(), String.join(" ", caption), false);
@@ -71,7 +74,7 @@ record Picture(
     return title + " (" + subtitle + ")";
   }
 
-  /** With its caption, at twice the size, in light colours. */
+  /** The PNG with its caption, at twice the size, in light colours. */
   byte[] png() throws IOException {
     List<String> lines = captionLines();
     BufferedImage image =

@@ -48,7 +48,7 @@ final class Pictures {
 
   /**
    * The results of one load with injected delay, or, if the sweep has none, those without. Empty if
-   * none of their requests was answered.
+   * none of their requests succeeded.
    */
   static List<Sweep.Result> measured(Sweep sweep, Sweep.Load load, Sweep.Operation operation) {
     for (Sweep.Delay delay : Sweep.Delay.values()) {

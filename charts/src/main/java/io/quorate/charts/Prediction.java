@@ -1,8 +1,7 @@
 package io.quorate.charts;
 
 /**
- * How long a write would wait for its quorum if nothing but the injected delay took time: the w-th
- * least of N independent draws, uniform between two bounds. Scaled to [0, 1] it is distributed as
+ * How long a write would wait for its quorum if nothing but the injected delay took time: the w-th smallest of N independent draws, uniform between two bounds. Scaled to [0, 1] it is distributed as
  * Beta(w, N + 1 - w).
  *
  * @param quorum w, 1 to {@code followers}
@@ -21,7 +20,7 @@ public record Prediction(int quorum, int followers, double leastUs, double mostU
     }
   }
 
-  /** Microseconds. */
+  /** The mean wait, in microseconds. */
   double mean() {
     return leastUs + (mostUs - leastUs) * quorum / (followers + 1);
   }
@@ -58,16 +57,16 @@ public record Prediction(int quorum, int followers, double leastUs, double mostU
   }
 
   /**
-   * The cumulative Beta distribution for whole parameters, as a sum of binomial terms: the chance
-   * that at least w of N draws are below the place. Each term comes from the one before it by
+   * The cumulative Beta distribution for integer parameters, as a sum of binomial terms: the chance
+   * that at least w of N draws are below {@code x}. Each term comes from the one before it by
    * logarithms, so that no factorial of a large N overflows.
    */
-  private double atLeastQuorumBelow(double place) {
-    if (place <= 0 || place >= 1) {
-      return place <= 0 ? 0 : 1;
+  private double atLeastQuorumBelow(double x) {
+    if (x <= 0 || x >= 1) {
+      return x <= 0 ? 0 : 1;
     }
-    double logTerm = followers * Math.log1p(-place);
-    double logOdds = Math.log(place) - Math.log1p(-place);
+    double logTerm = followers * Math.log1p(-x);
+    double logOdds = Math.log(x) - Math.log1p(-x);
     double sum = 0;
     double rest = 0;
     for (int below = 0; below <= followers; below++) {

@@ -38,7 +38,7 @@ final class QuorumPictures {
       }
     }
     String operation = Words.of(first.operation());
-    String shows =
+    String description =
         predicted
             ? "Solid: measured %s latency. Dashed with crosses: what order statistics predict "
                 + "from the injected delay alone; the gap between the two is the residual."
@@ -50,7 +50,7 @@ final class QuorumPictures {
             + " latency against write quorum"
             + (predicted ? ": measured and predicted" : ""),
         Caption.subtitle(sweep, first),
-        Caption.of(String.format(Locale.ROOT, shows, operation) + leftOut, curves, sweep),
+        Caption.of(String.format(Locale.ROOT, description, operation) + leftOut, curves, sweep),
         panel(curves, quorumAxis(results), operation + " latency (ms)", null),
         CurvePanel.legend(curves),
         predicted ? HEIGHT + 60 : HEIGHT);
@@ -121,7 +121,7 @@ final class QuorumPictures {
     } else {
       plot = CurvePanel.of(raw, quorums, scale("residual (ms)", bottom, top), "raw");
     }
-    String shows =
+    String description =
         "Measured minus predicted, figure by figure: what the software, the machine and the "
             + "queueing cost. "
             + (baseline
@@ -132,7 +132,7 @@ final class QuorumPictures {
         "residual-" + Words.of(first.load()),
         "Residual against write quorum: measured minus predicted",
         Caption.subtitle(sweep, first),
-        Caption.of(shows + Caption.leftOut(results), raw, sweep),
+        Caption.of(description + Caption.leftOut(results), raw, sweep),
         plot,
         CurvePanel.legend(raw),
         baseline ? TWO_PANELS_HEIGHT : HEIGHT);
@@ -171,10 +171,10 @@ final class QuorumPictures {
 
   static NumberAxis quorumAxis(List<Sweep.Result> results) {
     NumberAxis axis = Style.axis(QUORUM_AXIS);
-    int least = results.stream().mapToInt(Sweep.Result::quorum).min().orElse(0);
-    int most = results.stream().mapToInt(Sweep.Result::quorum).max().orElse(1);
-    axis.setTickUnit(Style.ticks(Math.max(1, (most - least) / 20)));
-    axis.setRange(least - 0.5, most + 0.5);
+    int min = results.stream().mapToInt(Sweep.Result::quorum).min().orElse(0);
+    int max = results.stream().mapToInt(Sweep.Result::quorum).max().orElse(1);
+    axis.setTickUnit(Style.ticks(Math.max(1, (max - min) / 20)));
+    axis.setRange(min - 0.5, max + 0.5);
     return axis;
   }
 

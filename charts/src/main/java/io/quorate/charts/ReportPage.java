@@ -34,23 +34,23 @@ final class ReportPage {
     html.open("style").asItIs(STYLE).close("style").close("head").open("body");
     html.element("h1", "What each write quorum costs");
     html.element("p", title, "class", "lead");
-    for (String reservation : Caption.reservations(sweep)) {
-      html.element("p", reservation, "class", "warning", "role", "alert");
+    for (String warning : Caption.reservations(sweep)) {
+      html.element("p", warning, "class", "warning", "role", "alert");
     }
     new StoryPage(html, sweep).write();
     proof();
-    folded("All figures", () -> new ReportTables(html, sweep).write());
-    folded("More charts", () -> pictures(pictures));
+    collapsed("All figures", () -> new ReportTables(html, sweep).write());
+    collapsed("More charts", () -> pictures(pictures));
     if (!sweep.completions().isEmpty() || !sweep.links().isEmpty()) {
-      folded("Followers and links", this::counts);
+      collapsed("Followers and links", this::counts);
     }
     settings();
     html.close("body").close("html");
     return html.toString();
   }
 
-  /** A part that is shown when somebody asks for it. */
-  private void folded(String title, Runnable content) {
+  /** A collapsed section that the reader can expand. */
+  private void collapsed(String title, Runnable content) {
     html.open("details").element("summary", title);
     content.run();
     html.close("details");
@@ -153,7 +153,7 @@ final class ReportPage {
       html.element("h2", "Round trips of the links");
       html.element(
           "p",
-          "From handing a batch over to its answer, as the leader saw it; ms. Cumulative since its "
+          "From sending a batch to its response, as measured by the leader; ms. Cumulative since its "
               + "leadership began, over all passes: warm-up, light, loaded, open loop and those "
               + "without delay. "
               + ReportTables.FEW_MARK
@@ -180,7 +180,7 @@ final class ReportPage {
   }
 
   private static String style() {
-    try (InputStream resource = ReportPage.class.getResourceAsStream("report.css")) {
+    try (InputStream resource = ReportPage.class.getResourceAsStream("/io/quorate/charts/report.css")) {
       if (resource == null) {
         throw new IllegalStateException("report.css is missing from the jar");
       }

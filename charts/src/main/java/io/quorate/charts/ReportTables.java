@@ -51,8 +51,8 @@ final class ReportTables {
     html.element("h2", "How stale a follower is");
     html.element(
         "p",
-        "What a random follower shows once a write is answered: the share of reads that do not see"
-            + " the write at once, and the time until the follower shows it; ms. Predicted from the"
+        "Reads at a random follower right after a write is acknowledged: the share that miss"
+            + " the write, and the time until it is visible; ms. Predicted from the"
             + " injected delay alone.");
     html.open("div", "class", "wide").open("table");
     List<String> header =
@@ -95,7 +95,7 @@ final class ReportTables {
         "p",
         "Latency in ms, "
             + (open ? "from the intended start" : "from sending")
-            + " to the answer; below each, least to greatest of the rounds. "
+            + " to the response; below each, the range of the rounds. "
             + FEW_MARK
             + " fewer than 10 samples lie beyond it (rounds: in each, on average): unreliable."
             + (predicted
@@ -111,10 +111,10 @@ final class ReportTables {
   }
 
   private static List<String> header(boolean open, boolean predicted) {
-    List<String> header = new ArrayList<>(List.of("w", "answered", "errors"));
+    List<String> header = new ArrayList<>(List.of("w", "successful", "errors"));
     header.add("per second");
     if (open) {
-      header.addAll(List.of("rate asked for (all operations)", "reached", "sent late p99 / max"));
+      header.addAll(List.of("target rate (all operations)", "reached", "sent late p99 / max"));
     }
     for (Statistic statistic : Statistic.values()) {
       header.add(statistic.label());
@@ -140,8 +140,8 @@ final class ReportTables {
     Sweep.Late late = result.late();
     if (open) {
       boolean reached = Boolean.TRUE.equals(result.rateReached());
-      Double asked = result.rateAsked();
-      html.element("td", asked == null ? "" : Numbers.grouped(asked));
+      Double targetRate = result.rateAsked();
+      html.element("td", targetRate == null ? "" : Numbers.grouped(targetRate));
       html.element("td", reached ? "yes" : "NOT REACHED", "class", reached ? "" : "bad");
       html.element(
           "td", late == null ? "" : Numbers.ms(late.p99()) + " / " + Numbers.ms(late.max()));
@@ -201,8 +201,8 @@ final class ReportTables {
     html.element("h2", "Predicted, measured, and the residual between them");
     html.element(
         "p",
-        "Predicted: the w-th least of the followers' injected delays, and nothing else. Beyond: "
-            + "measured, less the prediction, less the same figure of the same load without delay. "
+        "Predicted: the w-th smallest of the followers' injected delays, and nothing else. Beyond: "
+            + "measured, minus the prediction, minus the same figure of the same load without delay. "
             + "Write latency in ms; "
             + FEW_MARK
             + " fewer than 10 samples beyond."

@@ -31,13 +31,13 @@ record Residual(
     return figure.us();
   }
 
-  /** The residual of the round that was the lowest; null with one round. */
+  /** The residual of the lowest round; null with one round. */
   @Nullable Double low() {
     Double low = figure.low();
     return low == null ? null : Double.valueOf(low - predicted);
   }
 
-  /** The residual of the round that was the highest; null with one round. */
+  /** The residual of the highest round; null with one round. */
   @Nullable Double high() {
     Double high = figure.high();
     return high == null ? null : Double.valueOf(high - predicted);
@@ -63,7 +63,7 @@ record Residual(
     for (Sweep.Load load : List.of(Sweep.Load.LIGHT, Sweep.Load.OPEN)) {
       Map<Integer, Sweep.Latency> baselines = new HashMap<>();
       for (Sweep.Result result : sweep.of(load, Sweep.Delay.NONE, Sweep.Operation.WRITE)) {
-        if (result.latency() != null && keptItsLoad(result)) {
+        if (result.latency() != null && sustainedLoad(result)) {
           baselines.put(result.quorum(), result.latency());
         }
       }
@@ -92,7 +92,7 @@ record Residual(
 
   /** The prediction to compare the result with, or null if there is none. */
   static @Nullable Prediction prediction(Sweep sweep, Sweep.Result result) {
-    return isOfPredictedKind(result) && keptItsLoad(result)
+    return isOfPredictedKind(result) && sustainedLoad(result)
         ? new Prediction(
             result.quorum(),
             sweep.settings().followers(),
@@ -101,9 +101,9 @@ record Residual(
         : null;
   }
 
-  /** Whether it has no prediction only because it was cut short or missed its rate. */
+  /** Whether the result lacks a prediction only because it was cut short or missed its rate. */
   static boolean isLeftOut(Sweep.Result result) {
-    return isOfPredictedKind(result) && !keptItsLoad(result);
+    return isOfPredictedKind(result) && !sustainedLoad(result);
   }
 
   private static boolean isOfPredictedKind(Sweep.Result result) {
@@ -113,7 +113,7 @@ record Residual(
         && result.quorum() > 0;
   }
 
-  private static boolean keptItsLoad(Sweep.Result result) {
+  private static boolean sustainedLoad(Sweep.Result result) {
     return result.complete() && !Boolean.FALSE.equals(result.rateReached());
   }
 }

@@ -33,7 +33,7 @@ public final class ResidualTable {
     if (rows.isEmpty()) {
       return lines;
     }
-    lines.add("residual, ms: measured less predicted; beyond: also less the same without delay");
+    lines.add("residual, ms: measured minus predicted; beyond: also minus the baseline without delay");
     StringBuilder head = new StringBuilder("load      w");
     SHOWN.forEach(
         statistic ->

@@ -3,13 +3,12 @@ package io.quorate.charts;
 import java.util.List;
 
 /**
- * How stale the followers are at one write quorum: what a random follower shows once a write is
- * answered.
+ * Follower staleness at one write quorum: what a read at a random follower returns right after a
+ * write is acknowledged.
  *
- * @param reads how many writes were looked for, each at one follower
- * @param stale how many of them the follower did not show to a read that was sent at once
- * @param shown from the answer to the write until the follower showed it, microseconds; 0 for those
- *     that it showed at once
+ * @param reads how many writes were probed, each at one follower
+ * @param stale how many of them an immediate read missed
+ * @param shown microseconds from the acknowledgement until the write was visible at the follower; 0 if it was visible at once
  * @param spectrum enough of that distribution to draw it, by rising percentile below 100
  */
 public record Staleness(

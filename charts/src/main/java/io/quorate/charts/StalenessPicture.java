@@ -5,10 +5,10 @@ import java.util.List;
 import org.jfree.chart.axis.NumberAxis;
 import org.jfree.chart.plot.CombinedDomainXYPlot;
 
-/** When followers show a write, after its client was told that it is confirmed. */
+/** Charts how soon an acknowledged write becomes visible at the followers. */
 final class StalenessPicture {
   private static final int PANEL_HEIGHT = 130;
-  private static final int SURROUNDINGS = 190;
+  private static final int FRAME_HEIGHT = 190;
   private static final int POINTS = 120;
 
   private StalenessPicture() {}
@@ -16,7 +16,7 @@ final class StalenessPicture {
   /** One panel for each quorum, with the measured and the predicted share over time. */
   static Picture of(Sweep sweep) {
     CombinedDomainXYPlot panels =
-        new CombinedDomainXYPlot(Style.axis("time since the write was answered (ms)"));
+        new CombinedDomainXYPlot(Style.axis("time since the write was acknowledged (ms)"));
     panels.setGap(12);
     double endUs = 1;
     List<Curve> shown = new ArrayList<>();
@@ -35,16 +35,16 @@ final class StalenessPicture {
     panels.getDomainAxis().setRange(0, Numbers.toMs(endUs) * 1.05);
     return new Picture(
         "staleness",
-        "How many followers show a write: measured and predicted",
+        "Visibility of a write at the followers: measured and predicted",
         "light load: one write after the other",
         Caption.of(
-            "Share of the followers that show a write, from the moment its client has the answer."
+            "Share of the followers at which a write is visible, from the moment it is acknowledged."
                 + " Predicted from the injected delay alone: w of N have it at once.",
             List.of(),
             sweep),
         panels,
         CurvePanel.legend(shown),
-        SURROUNDINGS + PANEL_HEIGHT * panels.getSubplots().size());
+        FRAME_HEIGHT + PANEL_HEIGHT * panels.getSubplots().size());
   }
 
   private static Curve measured(Staleness staleness) {

@@ -1,14 +1,14 @@
 package io.quorate.charts;
 
 /**
- * How stale a random follower would be if nothing but the injected delay took time. A write is
- * answered when the w-th of N followers has it. The others follow at the later ones of N uniform
- * draws; the distance between the w-th and the j-th least of them is distributed as the (j - w)-th
- * least itself.
+ * How stale a random follower would be if only the injected delay took time. A write is
+ * acknowledged when the w-th of N followers has it. The others receive it at the later of N uniform
+ * draws; the gap between the w-th and the j-th order statistic is distributed as the (j - w)-th
+ * order statistic.
  *
  * @param quorum w, 1 to {@code followers}
  * @param followers N
- * @param widthUs upper less lower bound of the delay, microseconds
+ * @param widthUs upper minus lower bound of the delay, microseconds
  */
 record StalenessPrediction(int quorum, int followers, double widthUs) {
   private static final int BISECTIONS = 60;
@@ -25,7 +25,7 @@ record StalenessPrediction(int quorum, int followers, double widthUs) {
     return new StalenessPrediction(quorum, settings.followers(), widthMs * Numbers.US_PER_MS);
   }
 
-  /** Chance that a follower does not have the write when it is answered. */
+  /** Chance that a follower does not have the write when it is acknowledged. */
   double staleShare() {
     return 1 - (double) quorum / followers;
   }
@@ -39,7 +39,7 @@ record StalenessPrediction(int quorum, int followers, double widthUs) {
     return sum / followers;
   }
 
-  /** Chance that a follower has the write this many microseconds after the answer. */
+  /** Chance that a follower has the write this many microseconds after the acknowledgement. */
   double cumulative(double us) {
     if (us < 0) {
       return 0;

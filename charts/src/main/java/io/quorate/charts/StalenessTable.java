@@ -18,7 +18,7 @@ public final class StalenessTable {
       return lines;
     }
     lines.add(
-        "staleness: what a random follower shows once a write is answered, and ms until then");
+        "staleness: reads at a random follower that miss an acknowledged write, and ms until visible");
     StringBuilder head = new StringBuilder(" w   stale at once     pred");
     SHOWN.forEach(
         statistic ->

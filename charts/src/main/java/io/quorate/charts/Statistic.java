@@ -25,7 +25,7 @@ enum Statistic {
     this.quantile = quantile;
   }
 
-  /** The name for people. */
+  /** The display name. */
   String label() {
     return label;
   }

@@ -6,10 +6,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a sweep says, in one sentence.
+ * A one-sentence summary of a sweep.
  *
- * @param sentence empty if nothing can be said
- * @param warning that noise drowned the result, and what to do; null if it did not
+ * @param sentence empty if the sweep allows no conclusion
+ * @param warning a warning, with a remedy, that noise dominates the result; otherwise null
  */
 public record Story(String sentence, @Nullable String warning) {
 
@@ -17,11 +17,11 @@ public record Story(String sentence, @Nullable String warning) {
       " Close other programs, or choose larger delays, such as --min-delay-ms 1 --max-delay-ms 10,"
           + " and measure again.";
 
-  /** The noise that is too much, as a part of what the prediction says the followers cost. */
-  private static final double MOST_NOISE = 0.5;
+  /** The maximum noise, as a fraction of the followers' predicted cost. */
+  private static final double MAX_NOISE = 0.5;
 
-  /** Without a prediction: how much of the median may be noise. */
-  private static final double MOST_FALL = 0.2;
+  /** The maximum drop between two quorums that is tolerated, as a fraction of the median. */
+  private static final double MAX_DROP = 0.2;
 
   /** The median at one quorum, in microseconds. */
   record Median(int quorum, double measured, @Nullable Double predicted) {
@@ -31,7 +31,7 @@ public record Story(String sentence, @Nullable String warning) {
     }
   }
 
-  /** The story of a whole sweep. */
+  /** Summarises a sweep. */
   public static Story of(Sweep sweep) {
     return of(medians(sweep));
   }
@@ -48,7 +48,7 @@ public record Story(String sentence, @Nullable String warning) {
     return lines;
   }
 
-  /** Of the writes under light load; without any, of those of an open loop. */
+  /** The median write latencies under light load or, if there are none, in the open loop. */
   private static List<Median> medians(Sweep sweep) {
     for (Sweep.Load load : List.of(Sweep.Load.LIGHT, Sweep.Load.OPEN)) {
       List<Median> medians = new ArrayList<>();
@@ -105,21 +105,21 @@ public record Story(String sentence, @Nullable String warning) {
     return Numbers.toMs(us);
   }
 
-  /** By how much it rises with each follower, by least squares. */
+  /** The latency increase per follower, by least squares. */
   private static double slope(List<Median> medians, List<Double> us) {
     double meanQuorum = medians.stream().mapToInt(Median::quorum).average().orElse(0);
     double mean = us.stream().mapToDouble(Double::doubleValue).average().orElse(0);
     double products = 0;
     double squares = 0;
     for (int at = 0; at < us.size(); at++) {
-      double beside = medians.get(at).quorum() - meanQuorum;
-      products += beside * (us.get(at) - mean);
-      squares += beside * beside;
+      double deviation = medians.get(at).quorum() - meanQuorum;
+      products += deviation * (us.get(at) - mean);
+      squares += deviation * deviation;
     }
     return products / squares;
   }
 
-  /** Why the medians say nothing about followers; null if they do. */
+  /** Why the medians are too noisy for a conclusion; null if they are not. */
   private static @Nullable String noise(List<Median> medians, boolean predicted) {
     double signal =
         predicted
@@ -128,25 +128,25 @@ public record Story(String sentence, @Nullable String warning) {
     for (int at = 1; at < medians.size(); at++) {
       Median before = medians.get(at - 1);
       Median after = medians.get(at);
-      double fall = before.measured() - after.measured();
-      double least = MOST_FALL * before.measured();
-      if (fall > (predicted ? Math.max(MOST_NOISE * signal, least) : least)) {
+      double drop = before.measured() - after.measured();
+      double tolerance = MAX_DROP * before.measured();
+      if (drop > (predicted ? Math.max(MAX_NOISE * signal, tolerance) : tolerance)) {
         return String.format(
             Locale.ROOT,
-            "the median falls from w=%d to w=%d, although more followers must answer. Something"
+            "the median falls from w=%d to w=%d, although more followers must respond. Something"
                 + " else kept this machine busy.",
             before.quorum(),
             after.quorum());
       }
     }
-    double most = medians.stream().mapToDouble(Median::residual).max().orElse(0);
+    double highest = medians.stream().mapToDouble(Median::residual).max().orElse(0);
     double lowest = medians.stream().mapToDouble(Median::residual).min().orElse(0);
-    return predicted && most - lowest > MOST_NOISE * signal && signal > 0
+    return predicted && highest - lowest > MAX_NOISE * signal && signal > 0
         ? String.format(
             Locale.ROOT,
             "what the delay does not explain differs by %.2f ms between quorums, and all followers"
                 + " together cost %.2f ms.",
-            inMs(most - lowest),
+            inMs(highest - lowest),
             inMs(signal))
         : null;
   }

@@ -15,7 +15,7 @@ final class StoryChart {
   private static final int WIDTH = 360;
   private static final int HEIGHT = 215;
   private static final int TOP = 26;
-  private static final int GROUND = HEIGHT - 26;
+  private static final int BASELINE_Y = HEIGHT - 26;
 
   /** Colours that {@code report.css} has, for a picture without a page. */
   private static final String STYLE =
@@ -24,7 +24,7 @@ final class StoryChart {
           + "@media (prefers-color-scheme:dark){svg{--paper:#181a1b;--ink:#e6e6e6;--faint:#a8a8a8;"
           + "--line:#44484b;--measured:#63b7ea;--predicted:#f0a35e}}";
 
-  /** How its parts look, alone and on the page. */
+  /** The CSS rules of the chart, both standalone and on the page. */
   static final String RULES =
       ".story text{font:12px 'Liberation Sans',Arimo,Arial,Helvetica,sans-serif;"
           + "text-anchor:middle;fill:var(--ink)}"
@@ -48,14 +48,14 @@ final class StoryChart {
   record Column(int quorum, double measured, @Nullable Double predicted) {}
 
   private final List<Column> columns;
-  private final DoubleFunction<String> words;
-  private final double most;
+  private final DoubleFunction<String> formatter;
+  private final double maxValue;
   private final StringBuilder svg = new StringBuilder();
 
-  private StoryChart(List<Column> columns, DoubleFunction<String> words) {
+  private StoryChart(List<Column> columns, DoubleFunction<String> formatter) {
     this.columns = columns;
-    this.words = words;
-    this.most =
+    this.formatter = formatter;
+    this.maxValue =
         columns.stream()
             .mapToDouble(
                 column -> {
@@ -68,24 +68,24 @@ final class StoryChart {
   }
 
   /**
-   * Draws it.
+   * Draws the chart as SVG.
    *
-   * @param title for those who cannot see it
-   * @param words a figure as it stands beside its mark
-   * @param alone whether it is a file of its own
+   * @param title the accessible name, for screen readers
+   * @param formatter formats the value beside a mark
+   * @param standalone whether the SVG is a file of its own
    */
   static String draw(
-      String title, List<Column> columns, DoubleFunction<String> words, boolean alone) {
-    return new StoryChart(columns, words).draw(title, alone);
+      String title, List<Column> columns, DoubleFunction<String> formatter, boolean standalone) {
+    return new StoryChart(columns, formatter).draw(title, standalone);
   }
 
-  private String draw(String title, boolean alone) {
+  private String draw(String title, boolean standalone) {
     add(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"story\" role=\"img\""
             + " viewBox=\"0 0 %d %d\"%s>",
-        WIDTH, HEIGHT, alone ? " width=\"" + 2 * WIDTH + "\"" : "");
+        WIDTH, HEIGHT, standalone ? " width=\"" + 2 * WIDTH + "\"" : "");
     svg.append(new Html().element("title", title));
-    if (alone) {
+    if (standalone) {
       svg.append("<style>").append(STYLE).append(RULES).append("</style>");
     }
     boolean predicted = columns.stream().anyMatch(column -> column.predicted() != null);
@@ -93,7 +93,7 @@ final class StoryChart {
     if (predicted) {
       add("<text class=\"legend predicted\" x=\"92\" y=\"13\">◇ predicted</text>");
     }
-    add("<line class=\"ground\" x1=\"0\" x2=\"%d\" y1=\"%d\" y2=\"%d\"/>", WIDTH, GROUND, GROUND);
+    add("<line class=\"ground\" x1=\"0\" x2=\"%d\" y1=\"%d\" y2=\"%d\"/>", WIDTH, BASELINE_Y, BASELINE_Y);
     lines();
     for (int at = 0; at < columns.size(); at++) {
       column(columns.get(at), x(at));
@@ -129,20 +129,20 @@ final class StoryChart {
       above = measuredY <= predictedY;
       add(
           "<path class=\"predicted\" d=\"M%.1f %.1fl5 5l-5 5l-5 -5z\"><title>%s</title></path>",
-          x, predictedY - 5, words.apply(predicted) + " predicted");
+          x, predictedY - 5, formatter.apply(predicted) + " predicted");
       double labelY = above ? predictedY + 18 : predictedY - 10;
-      if (labelY < GROUND - 2) {
+      if (labelY < BASELINE_Y - 2) {
         add(
             "<text class=\"predicted\" x=\"%.1f\" y=\"%.1f\">%s</text>",
-            x, labelY, words.apply(predicted));
+            x, labelY, formatter.apply(predicted));
       }
     }
     add(
         "<circle class=\"measured\" cx=\"%.1f\" cy=\"%.1f\" r=\"4\"><title>%s</title></circle>",
-        x, measuredY, words.apply(column.measured()) + " measured");
+        x, measuredY, formatter.apply(column.measured()) + " measured");
     add(
         "<text class=\"measured\" x=\"%.1f\" y=\"%.1f\">%s</text>",
-        x, above ? measuredY - 9 : measuredY + 17, words.apply(column.measured()));
+        x, above ? measuredY - 9 : measuredY + 17, formatter.apply(column.measured()));
   }
 
   private double x(int at) {
@@ -150,7 +150,7 @@ final class StoryChart {
   }
 
   private double y(double value) {
-    return GROUND - (GROUND - TOP - 14) * value / most;
+    return BASELINE_Y - (BASELINE_Y - TOP - 14) * value / maxValue;
   }
 
   private void add(String format, Object... values) {

@@ -46,20 +46,20 @@ final class StoryPage {
         StoryPage::ms);
     figure(
         "Staleness",
-        "How many reads at a random follower do not show a write that has just been answered.",
+        "How many reads at a random follower miss a write that has just been acknowledged.",
         staleness(),
         Numbers::percent);
     figure("Throughput", "Confirmed writes a second under load.", throughput(), Numbers::grouped);
   }
 
   private void figure(
-      String title, String about, List<StoryChart.Column> columns, DoubleFunction<String> words) {
+      String title, String caption, List<StoryChart.Column> columns, DoubleFunction<String> formatter) {
     if (columns.isEmpty()) {
       return;
     }
     html.open("figure", "class", "question").element("h2", title);
-    html.asItIs(StoryChart.draw(title + " by write quorum", columns, words, false));
-    html.element("figcaption", about).close("figure");
+    html.asItIs(StoryChart.draw(title + " by write quorum", columns, formatter, false));
+    html.element("figcaption", caption).close("figure");
   }
 
   private static String ms(double ms) {

@@ -80,24 +80,24 @@ final class SummaryCsv {
     values.add(String.valueOf(result.count()));
     values.add(String.valueOf(result.errors()));
     values.add(exact(result.seconds()));
-    values.add(whole(result.perSecond()));
+    values.add(rounded(result.perSecond()));
     values.add(result.rateReached() == null ? "" : String.valueOf(result.rateReached()));
     Sweep.Late late = result.late();
-    values.add(late == null ? "" : whole(late.p99()));
-    values.add(late == null ? "" : whole(late.max()));
+    values.add(late == null ? "" : rounded(late.p99()));
+    values.add(late == null ? "" : rounded(late.max()));
     Sweep.Latency latency = result.latency();
     for (Statistic statistic : Statistic.values()) {
       Sweep.Figure figure = latency == null ? null : latency.of(statistic);
-      values.add(figure == null ? "" : whole(figure.us()));
+      values.add(figure == null ? "" : rounded(figure.us()));
       values.add(figure == null ? "" : String.valueOf(figure.beyond()));
-      values.add(figure == null ? "" : whole(figure.low()));
-      values.add(figure == null ? "" : whole(figure.high()));
+      values.add(figure == null ? "" : rounded(figure.low()));
+      values.add(figure == null ? "" : rounded(figure.high()));
     }
     for (Statistic statistic : Statistic.PREDICTED) {
       Residual residual = residuals.get(statistic);
-      values.add(residual == null ? "" : whole(residual.predicted()));
-      values.add(residual == null ? "" : whole(residual.raw()));
-      values.add(residual == null ? "" : whole(residual.beyondBaseline()));
+      values.add(residual == null ? "" : rounded(residual.predicted()));
+      values.add(residual == null ? "" : rounded(residual.raw()));
+      values.add(residual == null ? "" : rounded(residual.beyondBaseline()));
     }
     values.add(String.valueOf(result.rounds()));
     values.add(String.valueOf(result.complete()));
@@ -106,7 +106,7 @@ final class SummaryCsv {
     return values;
   }
 
-  private static String whole(@Nullable Double number) {
+  private static String rounded(@Nullable Double number) {
     return number == null ? "" : String.valueOf(Math.round(number));
   }
 

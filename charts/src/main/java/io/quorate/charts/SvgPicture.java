@@ -34,11 +34,11 @@ final class SvgPicture {
    *
    * @param name prefix of all ids in the picture, so that pictures can share a page
    * @param title what the picture is, in a few words
-   * @param description what it shows, for those who cannot see it
-   * @param alone whether it is a file of its own, with dark colours and an XML declaration
+   * @param description what the picture shows, for screen readers
+   * @param standalone whether the SVG is a file of its own, with dark colours and an XML declaration
    */
   static byte[] draw(
-      JFreeChart chart, int height, String name, String title, String description, boolean alone) {
+      JFreeChart chart, int height, String name, String title, String description, boolean standalone) {
     try {
       Document document =
           DocumentBuilderFactory.newInstance()
@@ -56,7 +56,7 @@ final class SvgPicture {
       root.setAttribute("viewBox", "0 0 " + Style.WIDTH + " " + height);
       root.setAttribute("role", "img");
       root.setAttribute("class", "chart");
-      if (alone) {
+      if (standalone) {
         String rules = "@media (prefers-color-scheme: dark){" + Style.DARK_RULES + "}";
         root.insertBefore(element(document, "style", rules), root.getFirstChild());
       }
@@ -64,7 +64,7 @@ final class SvgPicture {
       nameIds(root, name + "-");
       root.insertBefore(element(document, "desc", description), root.getFirstChild());
       root.insertBefore(element(document, "title", title), root.getFirstChild());
-      return serialize(root, alone);
+      return serialize(root, standalone);
     } catch (ParserConfigurationException | TransformerException e) {
       throw new IllegalStateException("Java's XML tools cannot write a plain document", e);
     }

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param startedAt ISO-8601 instant, UTC
  * @param complete false when the sweep was stopped before its end
- * @param command the words typed, without a shell's quotes
+ * @param command the command line's arguments, without shell quoting
  * @param results one for each (load, delay, quorum, operation), all rounds together
  * @param completions one for each write quorum for which the leader reported who completed it
  * @param links one for each follower whose round trips the leader reported
  * @param staleness one for each write quorum at which it was measured
- * @param proof null when the sweep ended before it came to the proof
+ * @param proof null when the sweep ended before the proof
  */
 public record Sweep(
     String startedAt,
@@ -80,7 +80,7 @@ public record Sweep(
    * How requests are sent. Results of the two modes are never compared as if they were the same.
    */
   public enum Mode {
-    /** Each connection sends its next request when the last is answered: for capacity. */
+    /** Each connection sends its next request after the previous response; measures capacity. */
     CLOSED,
     /** Requests are sent on a schedule; latency is measured from the intended start. */
     OPEN
@@ -90,9 +90,9 @@ public record Sweep(
   public enum Load {
     /** Closed loop on one connection: what the quorum costs. */
     LIGHT,
-    /** Closed loop on many connections: what the cluster carries. */
+    /** Closed loop on many connections: the cluster's maximum throughput. */
     LOADED,
-    /** Open loop at the rate asked for. */
+    /** Open loop at the target rate. */
     OPEN
   }
 
@@ -142,7 +142,7 @@ public record Sweep(
    * @param writes measured writes of each pass, reads come on top; null exactly when the length is
    *     a duration
    * @param durationSeconds measured time of each pass; null exactly when the length is a count
-   * @param warmup what was sent before each pass and not measured, in words
+   * @param warmup what was sent before each pass and not measured, as text
    * @param timeoutMs how long a request could take, milliseconds
    */
   public record Settings(
@@ -187,10 +187,10 @@ public record Sweep(
   /**
    * What was measured at one write quorum under one load.
    *
-   * @param rateAsked requests per second the schedule asked for, of every operation together; null
+   * @param rateAsked target requests per second, of all operations together; null
    *     exactly when closed
    * @param count successful requests of this operation, in the measured part
-   * @param errors requests of this operation with another answer, or none
+   * @param errors requests of this operation that failed or got no response
    * @param seconds length of the measured part, all rounds together
    * @param rateReached false when the schedule was not kept; null exactly when closed
    * @param late how late the generator itself sent; null exactly when closed
@@ -238,7 +238,7 @@ public record Sweep(
     }
 
     /**
-     * Whether the least and the greatest of the rounds' own figures are unreliable: of the samples
+     * Whether the minimum and maximum of the rounds' own figures are unreliable: of the samples
      * beyond, each round has about its share, {@code beyond / rounds}, and that is fewer than 10.
      */
     boolean isSpreadFew(Statistic statistic) {
@@ -257,7 +257,7 @@ public record Sweep(
   /** How late the generator sent, microseconds after the intended start. */
   public record Late(double p99, double max) {}
 
-  /** Microseconds from sending (closed) or from the intended start (open) to the answer. */
+  /** Microseconds from sending (closed) or from the intended start (open) to the response. */
   public record Latency(Figure mean, Figure p50, Figure p90, Figure p99, Figure p999, Figure max) {
 
     Figure of(Statistic statistic) {
@@ -281,9 +281,9 @@ public record Sweep(
    * One figure of a distribution, all rounds together.
    *
    * @param us microseconds
-   * @param beyond samples greater than it; of the mean, all samples; of the greatest, 0
-   * @param low least of the rounds' own figures, microseconds; null with one round
-   * @param high greatest of the rounds' own figures, microseconds; null with one round
+   * @param beyond samples greater than it; of the mean, all samples; of the maximum, 0
+   * @param low minimum of the rounds' own figures, microseconds; null with one round
+   * @param high maximum of the rounds' own figures, microseconds; null with one round
    */
   public record Figure(double us, long beyond, @Nullable Double low, @Nullable Double high) {
     /** Refuses one bound without the other. */
@@ -310,7 +310,7 @@ public record Sweep(
   /** How many writes of a quorum this follower completed. */
   public record Completion(String follower, long count) {}
 
-  /** Round trips of one link, from handing a batch over to its answer, microseconds. */
+  /** Round trips of one link, from sending a batch to its response, microseconds. */
   public record Link(String follower, long count, double p50, double p90, double p99, double max) {}
 
   /**

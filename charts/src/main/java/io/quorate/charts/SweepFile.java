@@ -27,8 +27,7 @@ public final class SweepFile {
    * and shares are computed anew from the figures.
    *
    * @throws UnusableSweepException when the file is missing, cut off, of another schema, or
-   *     contains anything but a sweep's results; the message is one line with the file, the place
-   *     and what was expected
+   *     contains anything but a sweep's results; the message is one line with the file, the location and what was expected
    */
   public static Sweep read(Path file) throws UnusableSweepException {
     try {

@@ -115,13 +115,13 @@ final class SweepReader {
   }
 
   private static Sweep.Latency latency(JsonValue json) throws JsonException {
-    double least = 0;
+    double previousUs = 0;
     for (String name : List.of("p50", "p90", "p99", "p999", "max")) {
       JsonValue value = json.field(name).field("value_us");
-      if (value.asNonNegative("microseconds") < least) {
-        throw value.unexpected("the percentile before, " + Numbers.plain(least) + ", or more");
+      if (value.asNonNegative("microseconds") < previousUs) {
+        throw value.unexpected("the percentile before, " + Numbers.plain(previousUs) + ", or more");
       }
-      least = value.asNonNegative("microseconds");
+      previousUs = value.asNonNegative("microseconds");
     }
     return new Sweep.Latency(
         figure(json.field("mean")),
@@ -148,7 +148,7 @@ final class SweepReader {
   private static List<Sweep.Point> spectrum(JsonValue json) throws JsonException {
     List<Sweep.Point> points = new ArrayList<>();
     double last = 0;
-    double least = 0;
+    double previousUs = 0;
     for (JsonValue item : json.asList()) {
       List<JsonValue> pair = item.asList();
       if (pair.size() != 2) {
@@ -159,13 +159,13 @@ final class SweepReader {
         throw pair.get(0).unexpected("a percentile from " + last + ", the one before, to 100");
       }
       double us = pair.get(1).asNonNegative("microseconds");
-      if (us < least) {
+      if (us < previousUs) {
         throw pair.get(1)
-            .unexpected("the microseconds before, " + Numbers.plain(least) + ", or more");
+            .unexpected("the microseconds before, " + Numbers.plain(previousUs) + ", or more");
       }
       points.add(new Sweep.Point(percentile, us));
       last = percentile;
-      least = us;
+      previousUs = us;
     }
     return points;
   }
@@ -206,7 +206,7 @@ final class SweepReader {
     return links;
   }
 
-  /** Files of earlier releases have none. */
+  /** Files of release b189245 have no staleness field. */
   private static List<Staleness> staleness(JsonValue sweep, int followers) throws JsonException {
     List<Staleness> staleness = new ArrayList<>();
     for (JsonValue item : sweep.has("staleness") ? sweep.field("staleness").asList() : NONE) {

@@ -69,17 +69,17 @@ final class SweepWriter {
     json.writeObjectFieldStart("settings");
     json.writeStringField("leader", settings.leader());
     json.writeNumberField("followers", settings.followers());
-    measure("min_delay_ms", settings.minDelayMs());
-    measure("max_delay_ms", settings.maxDelayMs());
-    word("mode", settings.mode());
+    numberField("min_delay_ms", settings.minDelayMs());
+    numberField("max_delay_ms", settings.maxDelayMs());
+    enumField("mode", settings.mode());
     json.writeNumberField("connections", settings.connections());
-    measure("rate", settings.rate());
-    word("arrivals", settings.arrivals());
-    measure("reads", settings.reads());
-    word("read_from", settings.readFrom());
+    numberField("rate", settings.rate());
+    enumField("arrivals", settings.arrivals());
+    numberField("reads", settings.reads());
+    enumField("read_from", settings.readFrom());
     json.writeNumberField("keys", settings.keys());
-    word("key_distribution", settings.keyDistribution());
-    measure("theta", settings.theta());
+    enumField("key_distribution", settings.keyDistribution());
+    numberField("theta", settings.theta());
     json.writeNumberField("min_value_bytes", settings.minValueBytes());
     json.writeNumberField("max_value_bytes", settings.maxValueBytes());
     Long writes = settings.writes();
@@ -88,7 +88,7 @@ final class SweepWriter {
     } else {
       json.writeNumberField("writes", writes);
     }
-    measure("duration_s", settings.durationSeconds());
+    numberField("duration_s", settings.durationSeconds());
     json.writeStringField("warmup", settings.warmup());
     json.writeNumberField("rounds", settings.rounds());
     json.writeNumberField("timeout_ms", settings.timeoutMs());
@@ -108,17 +108,17 @@ final class SweepWriter {
 
   private void write(Sweep.Result result) throws IOException {
     json.writeStartObject();
-    word("load", result.load());
-    word("mode", result.mode());
+    enumField("load", result.load());
+    enumField("mode", result.mode());
     json.writeNumberField("connections", result.connections());
-    measure("rate_asked", result.rateAsked());
-    word("lag", result.delay());
+    numberField("rate_asked", result.rateAsked());
+    enumField("lag", result.delay());
     json.writeNumberField("quorum", result.quorum());
-    word("operation", result.operation());
+    enumField("operation", result.operation());
     json.writeNumberField("count", result.count());
     json.writeNumberField("errors", result.errors());
-    measure("seconds", result.seconds());
-    measure("per_second", result.perSecond());
+    numberField("seconds", result.seconds());
+    numberField("per_second", result.perSecond());
     Boolean reached = result.rateReached();
     if (reached == null) {
       json.writeNullField("rate_reached");
@@ -148,7 +148,7 @@ final class SweepWriter {
     json.writeNumberField("quorum", staleness.quorum());
     json.writeNumberField("reads", staleness.reads());
     json.writeNumberField("stale", staleness.stale());
-    measure("predicted_stale", StalenessPrediction.of(settings, staleness.quorum()).staleShare());
+    numberField("predicted_stale", StalenessPrediction.of(settings, staleness.quorum()).staleShare());
     write(staleness.shown());
     spectrum(staleness.spectrum());
     json.writeEndObject();
@@ -160,8 +160,8 @@ final class SweepWriter {
       return;
     }
     json.writeObjectFieldStart("late_us");
-    measure("p99", late.p99());
-    measure("max", late.max());
+    numberField("p99", late.p99());
+    numberField("max", late.max());
     json.writeEndObject();
   }
 
@@ -174,10 +174,10 @@ final class SweepWriter {
     for (Statistic statistic : Statistic.values()) {
       Sweep.Figure figure = latency.of(statistic);
       json.writeObjectFieldStart(Words.of(statistic));
-      measure("value_us", figure.us());
+      numberField("value_us", figure.us());
       json.writeNumberField("beyond", figure.beyond());
-      measure("low_us", figure.low());
-      measure("high_us", figure.high());
+      numberField("low_us", figure.low());
+      numberField("high_us", figure.high());
       json.writeEndObject();
     }
     json.writeEndObject();
@@ -192,7 +192,7 @@ final class SweepWriter {
       json.writeStartObject();
       json.writeStringField("follower", completion.follower());
       json.writeNumberField("count", completion.count());
-      measure("share", writes == 0 ? 0 : (double) completion.count() / writes);
+      numberField("share", writes == 0 ? 0 : (double) completion.count() / writes);
       json.writeEndObject();
     }
     json.writeEndArray();
@@ -203,16 +203,16 @@ final class SweepWriter {
     json.writeStartObject();
     json.writeStringField("follower", link.follower());
     json.writeNumberField("count", link.count());
-    measure("p50_us", link.p50());
-    measure("p90_us", link.p90());
-    measure("p99_us", link.p99());
-    measure("max_us", link.max());
+    numberField("p50_us", link.p50());
+    numberField("p90_us", link.p90());
+    numberField("p99_us", link.p99());
+    numberField("max_us", link.max());
     json.writeEndObject();
   }
 
   private void write(Residual residual) throws IOException {
     json.writeStartObject();
-    word("load", residual.load());
+    enumField("load", residual.load());
     json.writeNumberField("quorum", residual.quorum());
     json.writeStringField("at", Words.of(residual.statistic()));
     json.writeNumberField("predicted_us", residual.predicted());
@@ -249,11 +249,11 @@ final class SweepWriter {
     json.writeEndArray();
   }
 
-  private void word(String name, @Nullable Enum<?> constant) throws IOException {
+  private void enumField(String name, @Nullable Enum<?> constant) throws IOException {
     json.writeStringField(name, constant == null ? null : Words.of(constant));
   }
 
-  private void measure(String name, @Nullable Double number) throws IOException {
+  private void numberField(String name, @Nullable Double number) throws IOException {
     if (number == null) {
       json.writeNullField(name);
       return;

@@ -29,32 +29,32 @@ final class ThroughputPictures {
       curves.add(total(all));
     }
     if (!writes.isEmpty()) {
-      curves.add(curve("writes answered", writes, 0, -apart));
+      curves.add(curve("successful writes", writes, 0, -apart));
     }
     if (!reads.isEmpty()) {
-      curves.add(curve("reads answered", reads, 1, apart));
+      curves.add(curve("successful reads", reads, 1, apart));
     }
     if (open) {
-      curves.add(asked(sweep, first.delay()));
+      curves.add(targetRate(sweep, first.delay()));
     }
-    String shows =
+    String description =
         open
-            ? "Requests answered per second, against what the schedule asked for. Hollow: the "
-                + "schedule was not kept, so the rate asked for was not reached."
-            : "Requests answered per second, each connection sending its next when the last is "
-                + "answered.";
+            ? "Successful requests per second, against the target rate. Hollow: the "
+                + "schedule was not kept, so the target rate was not reached."
+            : "Successful requests per second, with each connection sending its next request after"
+                + " the previous response.";
     return new Picture(
         "throughput-" + Words.of(first.load()),
         "Throughput against write quorum",
         Caption.subtitle(sweep, first),
-        Caption.of(shows, List.of(), sweep),
+        Caption.of(description, List.of(), sweep),
         QuorumPictures.panel(
             curves, QuorumPictures.quorumAxis(all), "requests per second (1/s)", null),
         CurvePanel.legend(curves),
         HEIGHT);
   }
 
-  private static Curve asked(Sweep sweep, Sweep.Delay delay) {
+  private static Curve targetRate(Sweep sweep, Sweep.Delay delay) {
     Map<Integer, Double> rates = new LinkedHashMap<>();
     for (Sweep.Operation operation : Sweep.Operation.values()) {
       for (Sweep.Result result : sweep.of(Sweep.Load.OPEN, delay, operation)) {
@@ -64,7 +64,7 @@ final class ThroughputPictures {
     }
     List<Curve.Dot> dots = new ArrayList<>();
     rates.forEach((quorum, rate) -> dots.add(Curve.Dot.of(quorum, rate)));
-    return new Curve("asked for", Style.INK, Style.Line.DASHED, null, dots);
+    return new Curve("target rate", Style.INK, Style.Line.DASHED, null, dots);
   }
 
   private static Curve total(List<Sweep.Result> results) {
@@ -77,7 +77,7 @@ final class ThroughputPictures {
               new Curve.Dot(one.x(), one.y() + other.y(), null, one.few() || other.few()));
     }
     return new Curve(
-        "all answered",
+        "all successful",
         Style.color(2),
         Style.Line.SOLID,
         Style.mark(2),

@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /**
  * A sweep's file that cannot be read, or results that cannot be drawn. The message is one line for
- * the user: which file or pass, the place, the value found and what was expected.
+ * the user: which file or pass, the location, the value found and what was expected.
  */
 public final class UnusableSweepException extends Exception {
   private static final long serialVersionUID = 1L;

@@ -2,11 +2,11 @@ package io.quorate.charts;
 
 import java.util.Locale;
 
-/** The constants of the schema as words in files. */
+/** The names of the schema's enum constants, as written in files. */
 final class Words {
   private Words() {}
 
-  /** The constant as a word in lower case. */
+  /** The constant's name in lower case. */
   static String of(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
   }

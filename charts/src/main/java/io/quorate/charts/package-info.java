@@ -1,3 +1,4 @@
+/** The results of a sweep: their file, predictions, charts, report and comparison. */
 @NullMarked
 package io.quorate.charts;
 

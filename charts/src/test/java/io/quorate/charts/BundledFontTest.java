@@ -49,7 +49,7 @@ class BundledFontTest {
     }
   }
 
-  /** Without it the tests above would prove nothing: the fonts could still be visible. */
+  /** Without this check the tests above would prove nothing: the fonts could still be visible. */
   @Test
   void javaAloneCannotDrawWithoutSystemFonts() throws Exception {
     Child child = drawWithoutFonts(List.of());
@@ -69,7 +69,7 @@ class BundledFontTest {
 
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    // Java caches the answers of fontconfig in the home directory, and the next JVM uses them.
+    // Java caches fontconfig's results in the home directory, and the next JVM uses them.
     command.add("-Duser.home=" + directory);
     command.add("-Djava.io.tmpdir=" + temporary);
     command.add("-Djava.awt.headless=true");

@@ -24,7 +24,7 @@ final class ChoiceTest {
   }
 
   @Test
-  void leastQuorumThatSurvivesTheLossIsChosen() {
+  void smallestQuorumThatSurvivesTheLossIsChosen() {
     assertThat(chosen(p99(2) + 1, 2, null))
         .contains("choose w=2, MIN_WRITE_QUORUM=2 and local reads at any node");
   }
@@ -42,21 +42,21 @@ final class ChoiceTest {
   }
 
   @Test
-  void writesGoOnWithoutTheLostNodes() {
+  void writesContinueWithoutTheLostNodes() {
     assertThat(chosen(null, 1, 0.01))
         .contains("choose w=1, MIN_WRITE_QUORUM=1 and reads with consistency=confirmed")
-        .anyMatch(line -> line.endsWith("writes go on with up to 4 followers lost"));
+        .anyMatch(line -> line.endsWith("writes continue with up to 4 followers lost"));
   }
 
   @Test
-  void wishThatContradictsAnotherIsNamed() {
+  void conflictingRequirementIsNamed() {
     assertThat(chosen(1.0, 2, null))
-        .contains("no write quorum fits; one wish has to give way:")
-        .anyMatch(line -> line.startsWith("  --p99: w=2 allows to lose 2 nodes"));
+        .contains("no write quorum fits; relax one requirement:")
+        .anyMatch(line -> line.startsWith("  --p99: w=2 tolerates the loss of 2 nodes"));
   }
 
   @Test
-  void moreNodesThanAMajorityLeavesCannotBeLost() {
-    assertThat(chosen(null, 3, null)).last().asString().startsWith("--lose 3 has to give way");
+  void toleratedLossMustLeaveAMajority() {
+    assertThat(chosen(null, 3, null)).last().asString().startsWith("--lose 3 must be lowered");
   }
 }

@@ -52,12 +52,12 @@ class ComparisonTest {
   void newlyMissedRateIsARegression() {
     Sweep reached = Sweeps.allReached(Sweeps.open());
     assertThat(Comparison.of(reached, Sweeps.open()).regressions(100))
-        .contains("open w=5 write: the rate asked for was reached in A and is not in B");
+        .contains("open w=5 write: the target rate was reached in A but not in B");
     assertThat(Comparison.of(Sweeps.open(), reached).regressions(100)).isEmpty();
   }
 
   @Test
-  void resultWithoutAnyAnswerIsARegression() {
+  void resultWithoutAnySuccessIsARegression() {
     Sweep nothing =
         Sweeps.sweep(
             Sweeps.settings(Sweep.Mode.CLOSED),
@@ -66,7 +66,7 @@ class ComparisonTest {
             null);
     assertThat(Comparison.of(Sweeps.complete(), nothing).regressions(1.2))
         .contains(
-            "light w=1 write: nothing was answered in B",
+            "light w=1 write: no request succeeded in B",
             "light w=1 write: no errors in A, 10,000 in B");
   }
 
@@ -108,12 +108,12 @@ class ComparisonTest {
   }
 
   @Test
-  void comparisonDoesNotJudgeResultsOfDifferentLoadsAndSaysSo() {
+  void resultsOfDifferentLoadsAreListedAsNotJudged() {
     Sweep slower = Sweeps.slower(Sweeps.open(), 1, 3);
-    String said = "not judged, connections or rates asked for differ: open w=1 write";
+    String notice = "not judged, connections or target rates differ: open w=1 write";
     assertThat(Comparison.of(Sweeps.open(), slower).regressions(1.2))
         .anyMatch(line -> line.startsWith("open w=1 write: "));
-    assertThat(Comparison.of(Sweeps.open(), slower).table()).doesNotContain(said);
+    assertThat(Comparison.of(Sweeps.open(), slower).table()).doesNotContain(notice);
     for (Sweep other :
         List.of(
             withFirstResultChanged(slower, draft -> draft.rateAsked = 3000.0),
@@ -121,7 +121,7 @@ class ComparisonTest {
       Comparison comparison = Comparison.of(Sweeps.open(), other);
       assertThat(comparison.regressions(1.2))
           .noneMatch(line -> line.startsWith("open w=1 write: "));
-      assertThat(comparison.table()).contains(said).allMatch(line -> line.length() <= 100);
+      assertThat(comparison.table()).contains(notice).allMatch(line -> line.length() <= 100);
     }
   }
 
@@ -161,7 +161,7 @@ class ComparisonTest {
     assertThat(differences)
         .contains(
             "DIFFERENT mode: A has Closed loop, loaded passes on 20 connections; B has Open loop, "
-                + "4,000 requests/s asked, Poisson arrivals, 20 connections",
+                + "target 4,000 requests/s, Poisson arrivals, 20 connections",
             "NOTHING TO COMPARE: no load, delay, quorum and operation is in both",
             "only in A: light w=1 write",
             "only in B: open w=1 read")

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A copy of a result with some values changed. */
 final class Draft {
-  private final Sweep.Result like;
+  private final Sweep.Result original;
   int connections;
   @Nullable Double rateAsked;
   int quorum;
@@ -22,22 +22,22 @@ final class Draft {
   boolean complete;
   String tag;
 
-  Draft(Sweep.Result like) {
-    this.like = like;
-    connections = like.connections();
-    rateAsked = like.rateAsked();
-    quorum = like.quorum();
-    delay = like.delay();
-    operation = like.operation();
-    count = like.count();
-    errors = like.errors();
-    seconds = like.seconds();
-    rateReached = like.rateReached();
-    latency = like.latency();
-    spectrum = like.spectrum();
-    rounds = like.rounds();
-    complete = like.complete();
-    tag = like.hlogTag();
+  Draft(Sweep.Result original) {
+    this.original = original;
+    connections = original.connections();
+    rateAsked = original.rateAsked();
+    quorum = original.quorum();
+    delay = original.delay();
+    operation = original.operation();
+    count = original.count();
+    errors = original.errors();
+    seconds = original.seconds();
+    rateReached = original.rateReached();
+    latency = original.latency();
+    spectrum = original.spectrum();
+    rounds = original.rounds();
+    complete = original.complete();
+    tag = original.hlogTag();
   }
 
   /** Replaces each figure. */
@@ -58,8 +58,8 @@ final class Draft {
 
   Sweep.Result result() {
     return new Sweep.Result(
-        like.load(),
-        like.mode(),
+        original.load(),
+        original.mode(),
         connections,
         rateAsked,
         delay,
@@ -69,7 +69,7 @@ final class Draft {
         errors,
         seconds,
         rateReached,
-        like.late(),
+        original.late(),
         latency,
         spectrum,
         rounds,

@@ -77,15 +77,15 @@ class PicturesTest {
 
   @Test
   void predictionOmitsAQuorumThatMissedItsRateAndTheCaptionSaysSo() throws Exception {
-    String said = "the rate was not reached or the pass was cut short: w = 5.";
+    String notice = "the rate was not reached or the pass was cut short: w = 5.";
     for (String name : List.of("latency-open", "distribution-open", "residual-open")) {
-      assertThat(caption(Sweeps.open(), name)).as(name).contains(said);
+      assertThat(caption(Sweeps.open(), name)).as(name).contains(notice);
     }
     assertThat(svg(Sweeps.open(), "distribution-open").texts()).doesNotContain("w = 5");
     assertThat(svg(Sweeps.open(), "residual-open").marks(BLUE)).hasSize(2 * 4);
     Sweep reached = Sweeps.allReached(Sweeps.open());
     assertThat(svg(reached, "distribution-open").texts()).contains("w = 5");
-    assertThat(caption(reached, "latency-open")).doesNotContain(said);
+    assertThat(caption(reached, "latency-open")).doesNotContain(notice);
   }
 
   @Test
@@ -102,7 +102,7 @@ class PicturesTest {
   @Test
   void barsShowTheSpreadOnlyWhereThereWereRounds() throws Exception {
     assertThat(String.join(" ", svg(Sweeps.complete(), "latency-light").texts()))
-        .contains("Bars: least to greatest of the rounds");
+        .contains("Bars: range of the rounds");
     Sweep sweep = Sweeps.withoutSpread(Sweeps.complete());
     SvgFile svg = svg(sweep, "latency-light");
     assertThat(String.join(" ", svg.texts())).doesNotContain("Bars:");
@@ -112,7 +112,7 @@ class PicturesTest {
 
   @Test
   void dottedBarsMarkRoundsOfFewSamplesAndTheCaptionExplainsThem() throws Exception {
-    String said = "Dotted bars: fewer than 10 samples beyond in each round";
+    String notice = "Dotted bars: fewer than 10 samples beyond in each round";
     List<Sweep.Result> results = new ArrayList<>();
     for (Sweep.Result result : Sweeps.complete().results()) {
       Draft draft = new Draft(result);
@@ -122,9 +122,9 @@ class PicturesTest {
     }
     Sweep few = Sweeps.sweep(Sweeps.settings(Sweep.Mode.CLOSED), results, true, null);
     for (String name : List.of("latency-light", "residual-light")) {
-      assertThat(caption(few, name)).as(name).contains(said);
+      assertThat(caption(few, name)).as(name).contains(notice);
       assertThat(isDotted(few, name)).as(name).isTrue();
-      assertThat(caption(Sweeps.complete(), name)).doesNotContain(said);
+      assertThat(caption(Sweeps.complete(), name)).doesNotContain(notice);
       assertThat(isDotted(Sweeps.complete(), name)).as(name).isFalse();
     }
   }

@@ -74,11 +74,11 @@ class PredictionTest {
   @Test
   void firstAndLastOfManyFollowersMatchTheirClosedForms() {
     for (int followers : new int[] {1, 2, 5, 40, 1000}) {
-      for (double place : new double[] {0.001, 0.2, 0.5, 0.93, 0.9999}) {
-        assertThat(new Prediction(1, followers, 0, 1).cumulative(place))
-            .isCloseTo(1 - Math.pow(1 - place, followers), within(1e-9));
-        assertThat(new Prediction(followers, followers, 0, 1).cumulative(place))
-            .isCloseTo(Math.pow(place, followers), within(1e-9));
+      for (double x : new double[] {0.001, 0.2, 0.5, 0.93, 0.9999}) {
+        assertThat(new Prediction(1, followers, 0, 1).cumulative(x))
+            .isCloseTo(1 - Math.pow(1 - x, followers), within(1e-9));
+        assertThat(new Prediction(followers, followers, 0, 1).cumulative(x))
+            .isCloseTo(Math.pow(x, followers), within(1e-9));
       }
     }
   }

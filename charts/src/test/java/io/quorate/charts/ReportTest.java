@@ -35,7 +35,7 @@ class ReportTest {
   }
 
   @Test
-  void pageAnswersFirstAndFoldsItsTables() {
+  void pageStartsWithTheSummaryAndCollapsesItsTables() {
     String page = page(Sweeps.complete());
     assertThat(page)
         .containsSubsequence(
@@ -98,7 +98,7 @@ class ReportTest {
   }
 
   @Test
-  void pageOfAPartialSweepSaysSoInItsTitleAndAtTheTop() {
+  void partialSweepIsMarkedInThePageTitleAndAtTheTop() {
     String page = page(Sweeps.partial());
     assertThat(page)
         .contains(

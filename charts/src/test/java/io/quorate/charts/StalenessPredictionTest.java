@@ -30,8 +30,8 @@ final class StalenessPredictionTest {
     double[] times = new double[DRAWS];
     for (int draw = 0; draw < DRAWS; draw++) {
       double[] delays = random.doubles(followers, 0, WIDTH).toArray();
-      double answered = Arrays.stream(delays).sorted().toArray()[quorum - 1];
-      times[draw] = Math.max(0, delays[random.nextInt(followers)] - answered);
+      double acknowledged = Arrays.stream(delays).sorted().toArray()[quorum - 1];
+      times[draw] = Math.max(0, delays[random.nextInt(followers)] - acknowledged);
     }
     Arrays.sort(times);
     return times;

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** One sentence says what a follower costs, or that noise hides it. */
+/** One sentence states what a follower costs, or that noise hides it. */
 final class StoryTest {
 
   private static final double[] PREDICTED = {200, 400, 600, 800, 1000};
@@ -21,7 +21,7 @@ final class StoryTest {
   }
 
   @Test
-  void sentenceSaysWhatTheDelayExplains() {
+  void sentenceStatesWhatTheDelayExplains() {
     assertThat(of(true, 400, 630, 860, 1090, 1320).lines())
         .containsExactly(
             "Each further follower costs about 0.23 ms at the median; the injected delay explains"
@@ -41,7 +41,7 @@ final class StoryTest {
   }
 
   @Test
-  void smallFallOfAFixedDelayIsNone() {
+  void smallDropWithAFixedDelayIsNotNoise() {
     List<Story.Median> fixed =
         List.of(new Story.Median(1, 5_300, 5_000.0), new Story.Median(2, 5_290, 5_000.0));
     assertThat(Story.of(fixed).warning()).isNull();
@@ -53,7 +53,7 @@ final class StoryTest {
   }
 
   @Test
-  void oneQuorumTellsNothing() {
+  void singleQuorumGivesNoSummary() {
     assertThat(of(true, 300).lines()).isEmpty();
   }
 }

@@ -100,7 +100,7 @@ class SweepFileTest {
   }
 
   @Test
-  void fileOfAnEarlierReleaseHasNoStaleness() throws Exception {
+  void fileWithoutTheStalenessFieldIsAccepted() throws Exception {
     SweepFile.write(Sweeps.complete(), file);
     String text = Files.readString(file);
     String without = text.replaceFirst("\"staleness\" : \\[ ],", "");
@@ -128,7 +128,7 @@ class SweepFileTest {
   }
 
   @Test
-  void fieldNamesCarryTheirUnits() throws Exception {
+  void fieldNamesIncludeTheirUnits() throws Exception {
     SweepFile.write(Sweeps.complete(), file);
     assertThat(Files.readString(file))
         .contains(
@@ -163,21 +163,21 @@ class SweepFileTest {
   void truncatedFileIsRefusedInOneLineThatNamesIt() throws Exception {
     Sweep sweep = Sweeps.partial();
     SweepFile.write(sweep, file);
-    byte[] whole = Files.readAllBytes(file);
-    int end = new String(whole, StandardCharsets.UTF_8).strip().length();
+    byte[] content = Files.readAllBytes(file);
+    int end = new String(content, StandardCharsets.UTF_8).strip().length();
     for (int length = 0; length < end; length += length < 500 ? 1 : 97) {
-      Files.write(file, Arrays.copyOf(whole, length));
+      Files.write(file, Arrays.copyOf(content, length));
       assertThat(refusal())
           .startsWith(file + ": ")
           .doesNotContain("\n", "Exception")
           .containsAnyOf("is empty", "ends too early", "Unrecognized token", "Decimal point not");
     }
-    Files.write(file, Arrays.copyOf(whole, end));
+    Files.write(file, Arrays.copyOf(content, end));
     assertThat(SweepFile.read(file)).isEqualTo(sweep);
   }
 
   @Test
-  void refusalOfATruncatedFileSaysWhereItEnds() throws Exception {
+  void refusalOfATruncatedFileReportsWhereItEnds() throws Exception {
     SweepFile.write(Sweeps.complete(), file);
     Files.writeString(file, Files.readString(file).lines().limit(3).reduce("", String::concat));
     assertThat(refusal())
@@ -190,11 +190,11 @@ class SweepFileTest {
       textBlock =
           """
           "schema" : 2 | "schema" : 1 | line 2, column 14, /schema: got 1, expected 2, the schema
-          "schema" : 2 | "schema" : "2" | line 2, column 14, /schema: got "2", expected a whole
+          "schema" : 2 | "schema" : "2" | line 2, column 14, /schema: got "2", expected an integer
           "schema" : 2, | | line 1, column 1: expected a field "schema", found none
-          "followers" : 5 | "followers" : 0 | /settings/followers: got 0, expected a whole number
-          "followers" : 5 | "followers" : 5.5 | /settings/followers: got 5.5, expected a whole
-          "timeout_ms" : 5000 | "timeout_ms" : 0 | /settings/timeout_ms: got 0, expected a whole
+          "followers" : 5 | "followers" : 0 | /settings/followers: got 0, expected an integer
+          "followers" : 5 | "followers" : 5.5 | /settings/followers: got 5.5, expected an integer
+          "timeout_ms" : 5000 | "timeout_ms" : 0 | /settings/timeout_ms: got 0, expected an integer
           "seed" : -7 | "seed" : 99999999999999999999 | /settings/seed: got 99999999999999999999
           "max_delay_ms" : 1.0 | "max_delay_ms" : -1 | got -1, expected a number of milliseconds
           "max_delay_ms" : 1.0 | "max_delay_ms" : 0 | got 0, expected min_delay_ms, 0.1, or more
@@ -204,11 +204,11 @@ class SweepFileTest {
           "reads" : 0.5 | "reads" : 50 | /settings/reads: got 50, expected a share from 0 to 1
           "theta" : 0.99 | "theta" : null | /settings/theta: got null, expected a number of skew
           "writes" : null | "writes" : 1 | /settings/duration_s: got 10.0, expected null, for there
-          "max_value_bytes" : 1024 | "max_value_bytes" : 1 | got 1, expected a whole number from 64
+          "max_value_bytes" : 1024 | "max_value_bytes" : 1 | got 1, expected an integer from 64
           "seconds" : 10.0 | "seconds" : 1e999 | /results/0/seconds: got
           "load" : "open" | "load" : "light" | /results/0/mode: got "open", expected the mode that
           "rate_reached" : true | "rate_reached" : 1 | /results/0/rate_reached: got 1, expected true
-          "quorum" : 1 | "quorum" : 6 | /results/0/quorum: got 6, expected a whole number from 0 to 5
+          "quorum" : 1 | "quorum" : 6 | /results/0/quorum: got 6, expected an integer from 0 to 5
           "quorum" : 1 | "quorum" : 2 | /results/3: got an object, expected one result only of open
           "count" : 20000 | "count" : 0 | /results/0/latency: got an object, expected null, for no
           "beyond" : 20000, | | /results/0/latency/mean: expected a field "beyond", found none
@@ -230,7 +230,7 @@ class SweepFileTest {
           "completions" : [ | "completions" : [ { "quorum" : 2, "followers" : [ ] }, | /completions/2/quorum: got 2, expected each quorum once
           "problems" : [ ] | "problems" : [ null ] | /proof/problems/0: got null, expected a string
           """)
-  void refusalOfAnInvalidFieldNamesItsPlaceAndWhatWasExpected(
+  void refusalOfAnInvalidFieldNamesItsLocationAndWhatWasExpected(
       String from, String to, String expected) throws Exception {
     SweepFile.write(Sweeps.open(), file);
     String text = Files.readString(file);

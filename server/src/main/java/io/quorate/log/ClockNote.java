@@ -5,9 +5,9 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster's time at a known uptime of this machine: the file {@code clock} of a data directory,
- * big-endian. A later process continues from it if the machine has not rebooted, however the wall
- * clock was set meanwhile; after a reboot, a process knows only that it is later.
+ * The cluster time at a known uptime of this machine: the file {@code clock} of a data directory,
+ * big-endian. If the machine has not rebooted, the next process resumes from this record, even if
+ * the wall clock was changed. After a reboot, the record is only a lower bound.
  *
  * <pre>
  *  0            8            24               32               40
@@ -18,11 +18,10 @@ import org.jspecify.annotations.Nullable;
  *  +------------+------------+----------------+----------------+------------+
  * </pre>
  *
- * It is never forced, as that would slow down the log: a crash of the machine may leave nothing of
- * it.
+ * The file is never fsynced, because that would slow down the log, so a machine crash may lose it.
  *
- * @param runHigh with {@code runLow}, a random id of the machine's boot; 0 where that is not known
- * @param upMillis how long the machine had been up, including the time it slept
+ * @param runHigh upper half of the machine's random boot ID; both halves are 0 if it is unknown
+ * @param upMillis the machine's uptime, including time suspended
  * @param clusterMillis the cluster's time at that moment
  */
 public record ClockNote(long runHigh, long runLow, long upMillis, long clusterMillis) {
@@ -30,10 +29,10 @@ public record ClockNote(long runHigh, long runLow, long upMillis, long clusterMi
   static final String FILE = "clock";
 
   private static final long MAGIC = 0x51554f5254494d45L; // QUORTIME
-  private static final int CRC_AT = 40;
+  private static final int CRC_OFFSET = 40;
   private static final int BYTES = 44;
 
-  /** Whether both were written during the same boot of a machine. */
+  /** Whether both records were written during the same boot of a machine. */
   public boolean isOfSameRun(ClockNote other) {
     return (runHigh != 0 || runLow != 0) && runHigh == other.runHigh && runLow == other.runLow;
   }
@@ -48,7 +47,7 @@ public record ClockNote(long runHigh, long runLow, long upMillis, long clusterMi
     }
     return bytes.position() == BYTES
             && bytes.getLong(0) == MAGIC
-            && bytes.getInt(CRC_AT) == Checksum.of(bytes, 0, CRC_AT)
+            && bytes.getInt(CRC_OFFSET) == Checksum.of(bytes, 0, CRC_OFFSET)
         ? new ClockNote(bytes.getLong(8), bytes.getLong(16), bytes.getLong(24), bytes.getLong(32))
         : null;
   }
@@ -56,8 +55,8 @@ public record ClockNote(long runHigh, long runLow, long upMillis, long clusterMi
   void write(Storage storage) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(BYTES);
     bytes.putLong(MAGIC).putLong(runHigh).putLong(runLow).putLong(upMillis).putLong(clusterMillis);
-    bytes.putInt(Checksum.of(bytes, 0, CRC_AT)).flip();
-    String unfinished = FILE + DataDirectory.UNFINISHED;
+    bytes.putInt(Checksum.of(bytes, 0, CRC_OFFSET)).flip();
+    String unfinished = FILE + Storage.UNFINISHED;
     try (StorageFile file = storage.create(unfinished)) {
       file.write(bytes, 0);
     }

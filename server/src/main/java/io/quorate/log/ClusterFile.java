@@ -11,7 +11,7 @@ import java.util.Locale;
 /**
  * The file {@code cluster} of a data directory: one ASCII line with the identity as {@link
  * ClusterHeader} writes it, a space, and the CRC32C of that text in eight hexadecimal digits.
- * Earlier releases ignore the file.
+ * Releases b189245 and c5182e6 ignore the file.
  */
 final class ClusterFile {
 

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the cluster identity to the data directory. It blocks the core's loop, which happens about
- * twice in the life of a directory.
+ * Writes the cluster identity to the data directory. The write blocks the core's event loop, but
+ * happens only about twice in the life of a directory.
  */
 public final class ClusterStore implements Predicate<ClusterIdentity> {
 
@@ -24,7 +24,7 @@ public final class ClusterStore implements Predicate<ClusterIdentity> {
     this.directory = directory;
   }
 
-  /** Returns whether the identity is on the disk. */
+  /** Stores the identity, and returns whether it is durable. */
   @Override
   public boolean test(ClusterIdentity identity) {
     if (failing && System.nanoTime() - failedNanos < RETRY_NANOS) {

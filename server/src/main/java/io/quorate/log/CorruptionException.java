@@ -1,25 +1,25 @@
 package io.quorate.log;
 
 /**
- * A file does not hold what was written to it, and cutting off its end does not repair that. The
- * message is one line and names the file and the byte.
+ * A file is damaged in a way that truncation cannot repair. The message is one line with the file
+ * name and the offset.
  */
 public final class CorruptionException extends Exception {
 
   private static final long serialVersionUID = 1;
 
   private final String file;
-  private final long place;
+  private final long offset;
 
   /**
    * @param file name of the file in its directory
-   * @param place the first wrong byte of the file, counted from 0
-   * @param what the kind of damage
+   * @param offset of the first damaged byte
+   * @param damage the kind of damage
    */
-  public CorruptionException(String file, long place, String what) {
-    super(file + ", byte " + place + ": " + what);
+  public CorruptionException(String file, long offset, String damage) {
+    super(file + ", byte " + offset + ": " + damage);
     this.file = file;
-    this.place = place;
+    this.offset = offset;
   }
 
   public String file() {
@@ -27,6 +27,6 @@ public final class CorruptionException extends Exception {
   }
 
   public long place() {
-    return place;
+    return offset;
   }
 }

@@ -3,8 +3,8 @@ package io.quorate.log;
 /**
  * The segment that the log is writing to.
  *
- * @param sizeBytes of its file
- * @param place where the next group goes
+ * @param sizeBytes size of the file
+ * @param place offset of the next group
  */
 record Current(long number, StorageFile file, long sizeBytes, long place) {
 

@@ -10,7 +10,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory with the data of one node. Only one process can have it open. Beside segments,
+ * The data directory of one node. Only one process can have it open. Besides segments,
  * snapshots ({@link SnapshotFile}), the {@link ClockNote}, the {@link FailoverNote} and the {@link
  * ClusterFile} it has the file {@code identity}, big-endian:
  *
@@ -22,91 +22,67 @@ import org.jspecify.annotations.Nullable;
  *  +------------+------------+---------------+------------+------------+------------+
  * </pre>
  *
- * That is format 3. If the cluster's time, by which values expire, differs from the machine's wall
- * clock, the file has format 4: before the checksum it has how far that time is ahead, ms i64. Once
- * nodes have come or gone, it has format 5, with the same fields: the log then says which nodes
- * count. Releases that do not know this refuse to open the directory.
+ * That is format 3. Format 4 is used if the cluster time, by which values expire, differs from the machine's wall clock: it adds that offset, ms i64, before the checksum. Format 5 has the same fields and is used after the first membership change, when the log defines the voters. Releases without membership changes refuse to open it.
  */
 public final class DataDirectory implements AutoCloseable {
 
   static final String IDENTITY = "identity";
 
-  /** Suffix of incomplete files, which the next start deletes. */
-  static final String UNFINISHED = ".unfinished";
-
   private static final long MAGIC = 0x51554f5244415441L; // QUORDATA
   private static final int FORMAT = 3;
   private static final int FORMAT_WITH_TIME = 4;
-  private static final int FORMAT_WITH_VOTES = 5;
-  private static final int FORMAT_AT = 8;
+  private static final int FORMAT_WITH_MEMBERSHIP = 5;
+  private static final int FORMAT_OFFSET = 8;
   private static final int FORMAT_END = 12;
-  private static final int AHEAD_AT = 32;
-  private static final int MOST_IDENTITY_BYTES = 44;
+  private static final int CLOCK_AHEAD_OFFSET = 32;
+  private static final int MAX_IDENTITY_BYTES = 44;
 
   private final Storage storage;
-  private volatile Identity identity;
+  private volatile DirectoryIdentity identity;
   private boolean closed;
   private final boolean isNew;
 
-  /**
-   * Identifies the data of one node.
-   *
-   * @param incarnation random, from when the directory was made
-   * @param floor the cluster's {@code MIN_WRITE_QUORUM}, which never changes
-   * @param leaseNanos for how long a leader may rely on a reply of the node's latest process; 0
-   *     before the first
-   * @param aheadMillis how far the cluster's time is ahead of the machine's wall clock
-   * @param votes whether nodes have come or gone since the cluster began
-   */
-  record Identity(long incarnation, int floor, long leaseNanos, long aheadMillis, boolean votes) {
-
-    /** For a directory that no process has used yet. */
-    Identity(long incarnation, int floor) {
-      this(incarnation, floor, 0, 0, false);
-    }
-  }
-
-  private DataDirectory(Storage storage, Identity identity, boolean isNew) {
+  private DataDirectory(Storage storage, DirectoryIdentity identity, boolean isNew) {
     this.storage = storage;
     this.identity = identity;
     this.isNew = isNew;
   }
 
   /** Opens a directory of the machine's file system as {@link #open(Storage, int, long)} does. */
-  public static DataDirectory open(Path path, int floor, long newIncarnation)
+  public static DataDirectory open(Path path, int minWriteQuorum, long newIncarnation)
       throws RefusedException, CorruptionException, IOException {
-    return open(RealStorage.make(path), floor, newIncarnation);
+    return open(RealStorage.make(path), minWriteQuorum, newIncarnation);
   }
 
   /**
-   * Opens the directory, and makes it a data directory if it is empty.
+   * Opens the directory, and initialises it if it is empty.
    *
-   * @param floor {@code MIN_WRITE_QUORUM}
-   * @param newIncarnation the incarnation, if the directory is made now
-   * @throws RefusedException when another process has it open, when it was made for another floor,
+   * @param minWriteQuorum {@code MIN_WRITE_QUORUM}
+   * @param newIncarnation the incarnation, if the directory is initialised now
+   * @throws RefusedException when another process has it open, when it was created with another minimum write quorum,
    *     or when it has files but is not a data directory
    * @throws CorruptionException when its identity cannot be read
    */
-  public static DataDirectory open(Storage storage, int floor, long newIncarnation)
+  public static DataDirectory open(Storage storage, int minWriteQuorum, long newIncarnation)
       throws RefusedException, CorruptionException, IOException {
     if (!storage.lock()) {
       throw new RefusedException(storage.name() + " is in use by another process");
     }
     boolean opened = false;
     try {
-      Identity found = identity(storage);
-      Identity identity = found == null ? new Identity(newIncarnation, floor) : found;
+      DirectoryIdentity found = identity(storage);
+      DirectoryIdentity identity = found == null ? new DirectoryIdentity(newIncarnation, minWriteQuorum) : found;
       if (found == null) {
         make(storage, identity);
-      } else if (found.floor() != floor) {
+      } else if (found.floor() != minWriteQuorum) {
         throw new RefusedException(
             String.format(
                 Locale.ROOT,
-                "%s was made for MIN_WRITE_QUORUM=%d, not %d, and that stays for the life of a"
-                    + " cluster",
+                "%s was created with MIN_WRITE_QUORUM=%d, not %d; the value is fixed for the life of"
+                    + " a cluster, so start with the original one",
                 storage.name(),
                 found.floor(),
-                floor));
+                minWriteQuorum));
       }
       SeveralLogs.join(storage, identity);
       ForeignDigits.rename(storage);
@@ -119,7 +95,7 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** Random id of the data, from when the directory was made. */
+  /** The random ID that the directory was given when it was created. */
   public long incarnation() {
     return identity.incarnation();
   }
@@ -129,37 +105,37 @@ public final class DataDirectory implements AutoCloseable {
     return identity.floor();
   }
 
-  /** For how long a leader may rely on a reply of the latest process; 0: there was none. */
+  /** How long a leader may rely on a response from the latest process; 0 if there was none. */
   public long leaseNanos() {
     return identity.leaseNanos();
   }
 
   /**
-   * Stores for how long a leader may rely on a reply of this process. Has no effect after {@link
+   * Stores how long a leader may rely on a response from this process. Has no effect after {@link
    * #close}. Any thread.
    */
   public synchronized void noteLease(long leaseNanos) throws IOException {
-    note(leaseNanos, identity.aheadMillis(), identity.votes());
+    updateIdentity(leaseNanos, identity.aheadMillis(), identity.votes());
   }
 
   /**
-   * Stores that nodes have come or gone, so that no release that does not know this opens the
+   * Records that the membership has changed, so that releases without membership changes refuse the
    * directory. Has no effect after {@link #close}. Any thread.
    */
   synchronized void noteVotes() throws IOException {
-    note(identity.leaseNanos(), identity.aheadMillis(), true);
+    updateIdentity(identity.leaseNanos(), identity.aheadMillis(), true);
   }
 
-  private void note(long leaseNanos, long aheadMillis, boolean votes) throws IOException {
-    Identity noted =
-        new Identity(identity.incarnation(), identity.floor(), leaseNanos, aheadMillis, votes);
-    if (!closed && !noted.equals(identity)) {
-      make(storage, noted);
-      identity = noted;
+  private void updateIdentity(long leaseNanos, long clockOffsetMillis, boolean reconfigured) throws IOException {
+    DirectoryIdentity updated =
+        new DirectoryIdentity(identity.incarnation(), identity.floor(), leaseNanos, clockOffsetMillis, reconfigured);
+    if (!closed && !updated.equals(identity)) {
+      make(storage, updated);
+      identity = updated;
     }
   }
 
-  /** How far the cluster's time was ahead of the machine's wall clock when that was last stored. */
+  /** The last stored offset of the cluster time from the machine's wall clock. */
   public long aheadMillis() {
     return identity.aheadMillis();
   }
@@ -170,22 +146,22 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Stores the time, and how far the cluster's time is ahead of the machine's wall clock. Has no
-   * effect after {@link #close}. Any thread.
+   * Stores the clock record and the offset of the cluster time from the machine's wall clock. Has
+   * no effect after {@link #close}. Any thread.
    */
-  public synchronized void noteTime(ClockNote note, long aheadMillis) throws IOException {
+  public synchronized void noteTime(ClockNote clock, long clockOffsetMillis) throws IOException {
     if (!closed) {
-      note(identity.leaseNanos(), aheadMillis, identity.votes());
-      note.write(storage);
+      updateIdentity(identity.leaseNanos(), clockOffsetMillis, identity.votes());
+      clock.write(storage);
     }
   }
 
-  /** Whether its cluster elects a new leader by itself; null if this node has never known. */
+  /** Whether the cluster uses automatic failover; null if the mode was never stored. */
   public @Nullable Boolean automaticFailover() throws IOException {
     return FailoverNote.read(storage);
   }
 
-  /** Stores what this node has learned about that. Has no effect after {@link #close}. */
+  /** Stores the cluster's failover mode. Has no effect after {@link #close}. */
   public synchronized void noteFailover(boolean automatic) throws IOException {
     if (!closed) {
       FailoverNote.write(storage, automatic);
@@ -210,7 +186,7 @@ public final class DataDirectory implements AutoCloseable {
     return isNew;
   }
 
-  /** Where the directory is, for messages. */
+  /** The directory's location, for messages. */
   public String name() {
     return storage.name();
   }
@@ -227,23 +203,23 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** Reads the identity; null when the directory is empty. */
-  static @Nullable Identity identity(StoredFiles storage)
+  static @Nullable DirectoryIdentity identity(StoredFiles storage)
       throws RefusedException, CorruptionException, IOException {
     List<String> files = storage.list();
     if (!files.contains(IDENTITY)) {
-      if (files.stream().allMatch(file -> file.endsWith(UNFINISHED))) {
+      if (files.stream().allMatch(file -> file.endsWith(Storage.UNFINISHED))) {
         return null;
       }
       throw new RefusedException(storage.name() + " is neither empty nor a data directory");
     }
-    ByteBuffer bytes = ByteBuffer.allocate(MOST_IDENTITY_BYTES + 1);
+    ByteBuffer bytes = ByteBuffer.allocate(MAX_IDENTITY_BYTES + 1);
     try (StorageFile file = storage.openToRead(IDENTITY)) {
       file.read(bytes, 0);
     }
     bytes.flip();
-    boolean named = bytes.remaining() >= FORMAT_END && bytes.getLong(0) == MAGIC;
-    int format = named ? bytes.getInt(FORMAT_AT) : FORMAT;
-    if (format < FORMAT || format > FORMAT_WITH_VOTES) {
+    boolean hasMagic = bytes.remaining() >= FORMAT_END && bytes.getLong(0) == MAGIC;
+    int format = hasMagic ? bytes.getInt(FORMAT_OFFSET) : FORMAT;
+    if (format < FORMAT || format > FORMAT_WITH_MEMBERSHIP) {
       throw new RefusedException(
           String.format(
               Locale.ROOT,
@@ -251,36 +227,35 @@ public final class DataDirectory implements AutoCloseable {
               storage.name(),
               format,
               FORMAT,
-              FORMAT_WITH_VOTES,
-              format > FORMAT_WITH_VOTES
-                  ? ": a later release stored what this one does not know, and only that one, or"
-                      + " one after it, can open it"
+              FORMAT_WITH_MEMBERSHIP,
+              format > FORMAT_WITH_MEMBERSHIP
+                  ? ": a newer release wrote it; open it with that release or a later one"
                   : ""));
     }
-    int crcAt = format == FORMAT ? AHEAD_AT : AHEAD_AT + Long.BYTES;
-    if (!named
-        || bytes.remaining() != crcAt + Integer.BYTES
-        || bytes.getInt(crcAt) != Checksum.of(bytes, 0, crcAt)) {
-      throw new CorruptionException(IDENTITY, 0, "not what was written");
+    int crcOffset = format == FORMAT ? CLOCK_AHEAD_OFFSET : CLOCK_AHEAD_OFFSET + Long.BYTES;
+    if (!hasMagic
+        || bytes.remaining() != crcOffset + Integer.BYTES
+        || bytes.getInt(crcOffset) != Checksum.of(bytes, 0, crcOffset)) {
+      throw new CorruptionException(IDENTITY, 0, "the file is damaged");
     }
-    long aheadMillis = format == FORMAT ? 0 : bytes.getLong(AHEAD_AT);
-    return new Identity(
+    long clockOffsetMillis = format == FORMAT ? 0 : bytes.getLong(CLOCK_AHEAD_OFFSET);
+    return new DirectoryIdentity(
         bytes.getLong(12),
         bytes.getInt(20),
         bytes.getLong(24),
-        aheadMillis,
-        format == FORMAT_WITH_VOTES);
+        clockOffsetMillis,
+        format == FORMAT_WITH_MEMBERSHIP);
   }
 
-  /** Writes the identity. Before that, the directory does not count as a data directory. */
-  static void make(Storage storage, Identity identity) throws IOException {
-    boolean withTime = identity.aheadMillis() != 0 || identity.votes();
-    ByteBuffer bytes = ByteBuffer.allocate(MOST_IDENTITY_BYTES);
+  /** Writes the identity file, which makes the directory a data directory. */
+  static void make(Storage storage, DirectoryIdentity identity) throws IOException {
+    boolean hasClockOffset = identity.aheadMillis() != 0 || identity.votes();
+    ByteBuffer bytes = ByteBuffer.allocate(MAX_IDENTITY_BYTES);
     bytes
         .putLong(MAGIC)
-        .putInt(identity.votes() ? FORMAT_WITH_VOTES : withTime ? FORMAT_WITH_TIME : FORMAT);
+        .putInt(identity.votes() ? FORMAT_WITH_MEMBERSHIP : hasClockOffset ? FORMAT_WITH_TIME : FORMAT);
     bytes.putLong(identity.incarnation()).putInt(identity.floor()).putLong(identity.leaseNanos());
-    if (withTime) {
+    if (hasClockOffset) {
       bytes.putLong(identity.aheadMillis());
     }
     bytes.putInt(Checksum.of(bytes, 0, bytes.position())).flip();
@@ -289,7 +264,7 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Replaces a small file atomically and durably. */
   static void replace(Storage storage, String name, ByteBuffer bytes) throws IOException {
-    String unfinished = name + UNFINISHED;
+    String unfinished = name + Storage.UNFINISHED;
     try (StorageFile file = storage.create(unfinished)) {
       file.write(bytes, 0);
       file.fsync();

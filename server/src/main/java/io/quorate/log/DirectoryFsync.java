@@ -7,10 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Forces the names in a directory to the disk, where the system supports it. */
+/** Fsyncs a directory, where the operating system supports that. */
 final class DirectoryFsync {
 
-  /** Windows cannot open a directory, and so cannot force one. */
+  /** Windows cannot open a directory, and so cannot fsync one. */
   private static final boolean OPENS_DIRECTORIES = File.separatorChar != '\\';
 
   private DirectoryFsync() {}
@@ -23,8 +23,8 @@ final class DirectoryFsync {
     if (!opensDirectories && Files.isDirectory(directory)) {
       return;
     }
-    try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-      names.force(true);
+    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+      channel.force(true);
     }
   }
 }

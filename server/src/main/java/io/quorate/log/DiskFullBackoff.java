@@ -2,13 +2,15 @@ package io.quorate.log;
 
 import java.util.function.LongSupplier;
 
-/** Whether the last write found no room, and when to try it again. One thread. */
+/**
+ * Tracks whether the last write failed because the disk was full, and when to retry. One thread.
+ */
 final class DiskFullBackoff {
 
   private static final long RETRY_NANOS = 1_000_000_000;
 
   private final LongSupplier nanoTime;
-  private boolean now;
+  private boolean active;
   private long retryAtNanos;
 
   DiskFullBackoff(LongSupplier nanoTime) {
@@ -16,20 +18,20 @@ final class DiskFullBackoff {
   }
 
   boolean isNow() {
-    return now;
+    return active;
   }
 
   void begins() {
-    now = true;
+    active = true;
     retryAtNanos = nanoTime.getAsLong() + RETRY_NANOS;
   }
 
   void ends() {
-    now = false;
+    active = false;
   }
 
-  /** How long until it is time to try again; 0 when there is no need to wait. */
+  /** Time until the next retry; 0 if there is no need to wait. */
   long waitNanos() {
-    return now ? Math.max(0, retryAtNanos - nanoTime.getAsLong()) : 0;
+    return active ? Math.max(0, retryAtNanos - nanoTime.getAsLong()) : 0;
   }
 }

@@ -6,9 +6,9 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the nodes of the cluster elect a new leader by themselves: the file {@code failover} of a
- * data directory, with the word {@code automatic} or {@code manual}. A directory of an earlier
- * release has none, and its cluster waits for an operator.
+ * The cluster's failover mode: the file {@code failover} of a data directory, which contains {@code
+ * automatic} or {@code manual}. A directory of release b189245 has no such file, and its cluster
+ * uses manual failover.
  */
 final class FailoverNote {
 
@@ -19,7 +19,7 @@ final class FailoverNote {
 
   private FailoverNote() {}
 
-  /** What was last stored; null if nothing was. */
+  /** Whether failover is automatic; null if no mode is stored. */
   static @Nullable Boolean read(Storage storage) throws IOException {
     if (!storage.list().contains(FILE)) {
       return null;

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 /** A window on the bytes of a file, with read-ahead. One thread. */
 final class FileWindow {
 
-  private static final int AHEAD_BYTES = 1 << 20;
+  private static final int READ_AHEAD_BYTES = 1 << 20;
 
   private final StorageFile file;
   private final long fileBytes;
@@ -16,7 +16,7 @@ final class FileWindow {
   FileWindow(StorageFile file) throws IOException {
     this.file = file;
     this.fileBytes = file.sizeBytes();
-    this.bytes = ByteBuffer.allocate((int) Math.max(1, Math.min(AHEAD_BYTES, fileBytes))).flip();
+    this.bytes = ByteBuffer.allocate((int) Math.max(1, Math.min(READ_AHEAD_BYTES, fileBytes))).flip();
   }
 
   long fileBytes() {
@@ -24,18 +24,18 @@ final class FileWindow {
   }
 
   /** Loads these bytes of the file if necessary; false when the file is too short. */
-  boolean covers(long place, long length) throws IOException {
-    if (place + length > fileBytes) {
+  boolean covers(long offset, long length) throws IOException {
+    if (offset + length > fileBytes) {
       return false;
     }
-    if (place < start || place + length > start + bytes.limit()) {
-      int capacity = (int) Math.max(length, Math.min(AHEAD_BYTES, fileBytes - place));
+    if (offset < start || offset + length > start + bytes.limit()) {
+      int capacity = (int) Math.max(length, Math.min(READ_AHEAD_BYTES, fileBytes - offset));
       bytes = capacity > bytes.capacity() ? ByteBuffer.allocate(capacity) : bytes.clear();
-      start = place;
-      file.read(bytes, place);
+      start = offset;
+      file.read(bytes, offset);
       bytes.flip();
     }
-    return bytes.limit() - at(place) >= length;
+    return bytes.limit() - at(offset) >= length;
   }
 
   /** The loaded bytes, see {@link #at}. */
@@ -43,8 +43,8 @@ final class FileWindow {
     return bytes;
   }
 
-  /** Converts a place of the file to an index in {@link #bytes}. */
-  int at(long place) {
-    return (int) (place - start);
+  /** Converts a file offset to an index in {@link #bytes}. */
+  int at(long offset) {
+    return (int) (offset - start);
   }
 }

@@ -10,44 +10,43 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Segments and snapshots whose names have the digits of another language, such as {@code
- * segment-٠٠٠٠٠٠٠٠٠١}. An earlier release named them so on machines with that language, and did not
- * find them at its next start. If the language had changed by then, it began another log beside
- * them.
+ * Repairs segment and snapshot names with localized digits, such as {@code segment-٠٠٠٠٠٠٠٠٠١}.
+ * Release b189245 formats names in the default locale, and then does not find those files at its
+ * next start. If the locale has changed by then, that release starts another log beside them.
  */
 final class ForeignDigits {
 
-  /** This file exists while files are being renamed. It means that all files belong to one log. */
-  static final String RENAMING = "names" + DataDirectory.UNFINISHED;
+  /** Marker that exists during renaming. While it exists, all files belong to one log. */
+  static final String RENAMING = "names" + Storage.UNFINISHED;
 
   private static final Pattern NAME = Pattern.compile("(segment|snapshot)-(\\p{Nd}+)");
 
   private ForeignDigits() {}
 
-  /** The proper name, with the digits 0 to 9; other names are not changed. */
+  /** The canonical name of a segment or snapshot, with ASCII digits. Other names are unchanged. */
   static String proper(String file) {
     Matcher name = NAME.matcher(file);
     if (!name.matches()) {
       return file;
     }
-    StringBuilder proper = new StringBuilder(name.group(1)).append('-');
-    name.group(2).codePoints().forEach(digit -> proper.append(Character.digit(digit, 10)));
-    return proper.toString();
+    StringBuilder canonical = new StringBuilder(name.group(1)).append('-');
+    name.group(2).codePoints().forEach(digit -> canonical.append(Character.digit(digit, 10)));
+    return canonical.toString();
   }
 
   /**
-   * Gives the files of the only log their proper names. The next start continues an interrupted
-   * renaming.
+   * Renames the files of the only log to their canonical names. The next start resumes an
+   * interrupted run.
    */
   static void rename(Storage storage) throws IOException {
-    List<String> others =
+    List<String> localized =
         storage.list().stream().filter(file -> !proper(file).equals(file)).toList();
-    if (others.isEmpty()) {
+    if (localized.isEmpty()) {
       return;
     }
     storage.create(RENAMING).close();
     storage.fsyncDirectory();
-    for (String file : others) {
+    for (String file : localized) {
       storage.rename(file, proper(file));
     }
     storage.fsyncDirectory();
@@ -55,9 +54,9 @@ final class ForeignDigits {
   }
 
   /**
-   * The logs of the directory, one for each kind of digits, with the proper names of their files;
-   * usually there is only one. A log in other digits than 0 to 9 may have the files of several
-   * starts, see {@link LogsByStart}.
+   * The logs of the directory, one for each digit script, under canonical file names; usually there
+   * is only one. A log with localized digits may contain files from several starts, see {@link
+   * LogsByStart}.
    */
   static List<Named> logs(StoredFiles files) throws IOException {
     List<String> all = files.list();
@@ -80,19 +79,18 @@ final class ForeignDigits {
   }
 
   /**
-   * A view of some files of a directory, under their proper names.
+   * A view of some files of a directory, under their canonical names.
    *
-   * @param names actual name of each file, by its proper name
-   * @param inOwnDigits whether their names have other digits than 0 to 9, so that the earlier
-   *     release never found them
+   * @param names actual name of each file, by its canonical name
+   * @param inOwnDigits whether the actual names have localized digits, which release b189245 does not find
    */
   record Named(StoredFiles files, Map<String, String> names, boolean inOwnDigits)
       implements StoredFiles {
 
     /** A view of only these files, as one log. */
-    Named only(Collection<String> some) {
+    Named only(Collection<String> subset) {
       Map<String, String> named = new TreeMap<>(names);
-      named.keySet().retainAll(some);
+      named.keySet().retainAll(subset);
       return new Named(files, named, inOwnDigits);
     }
 

@@ -3,14 +3,14 @@ package io.quorate.log;
 import java.util.Optional;
 
 /**
- * When the log is forced to the disk, and so what it means that a record is persisted.
+ * The fsync policy, which defines when a record counts as persisted.
  *
- * @param kind when
- * @param intervalNanos longest time between two forces with {@link Kind#INTERVAL}; otherwise 0
+ * @param kind when the log is fsynced
+ * @param intervalNanos longest time between two fsyncs with {@link Kind#INTERVAL}; otherwise 0
  */
 public record Fsync(Kind kind, long intervalNanos) {
 
-  /** When the log is forced. */
+  /** When the log is fsynced. */
   public enum Kind {
     /** Before a record counts as persisted. */
     ALWAYS,
@@ -27,16 +27,16 @@ public record Fsync(Kind kind, long intervalNanos) {
   public static final Fsync NEVER = new Fsync(Kind.NEVER, 0);
 
   private static final String INTERVAL_PREFIX = "interval:";
-  private static final long LONGEST_MILLIS = 60_000;
+  private static final long MAX_INTERVAL_MILLIS = 60_000;
 
-  /** Forces at least every so many nanoseconds. */
+  /** A policy that fsyncs at least once per interval. */
   public static Fsync interval(long nanos) {
     return new Fsync(Kind.INTERVAL, nanos);
   }
 
   /**
-   * Reads {@code always}, {@code never} or {@code interval:50ms} (1 ms to a minute; units ms and
-   * s); empty when the text is anything else.
+   * Parses {@code always}, {@code never} or {@code interval:50ms} (1 ms to a minute; units ms and
+   * s); empty for any other text.
    */
   public static Optional<Fsync> parse(String text) {
     if (text.equals("always")) {
@@ -53,7 +53,7 @@ public record Fsync(Kind kind, long intervalNanos) {
         Long.parseLong(
             text, INTERVAL_PREFIX.length(), text.length() - (inMillis ? 2 : 1), /* radix= */ 10);
     long millis = inMillis ? number : number * 1_000;
-    return millis < 1 || millis > LONGEST_MILLIS
+    return millis < 1 || millis > MAX_INTERVAL_MILLIS
         ? Optional.empty()
         : Optional.of(interval(millis * 1_000_000));
   }
@@ -61,7 +61,7 @@ public record Fsync(Kind kind, long intervalNanos) {
   /** One sentence for operators: which acknowledged writes this node may lose, and when. */
   public String mayLose() {
     return switch (kind) {
-      case ALWAYS -> "nothing that was acknowledged, as long as the disk keeps what was forced";
+      case ALWAYS -> "nothing that was acknowledged, as long as the disk honours fsync";
       case INTERVAL ->
           "when the machine stops without warning, what was acknowledged in the last "
               + intervalNanos / 1_000_000

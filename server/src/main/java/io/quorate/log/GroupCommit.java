@@ -9,21 +9,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Group commit: all records appended while the last force ran go into one write and one force. It
- * has no thread of its own; only one at a time may call {@link #drain}.
+ * Group commit: all records appended during the last fsync share one write and one fsync. This
+ * class has no thread; only one thread at a time may call {@link #drain}.
  */
 final class GroupCommit {
 
   /** Result of {@link #drain} when there is nothing to do until more is appended. */
   static final long NOTHING_TO_DO = Long.MAX_VALUE;
 
-  private static final long MEND_AGAIN_NANOS = 1_000_000_000;
+  private static final long DISK_FULL_RETRY_NANOS = 1_000_000_000;
 
   /**
-   * At least this much of the spare segment is prepared per drain, so that no drain has to wait for
-   * all of it.
+   * Each drain preallocates at least this much of the spare segment, so that no drain has to wait
+   * for all of it.
    */
-  private static final int LEAST_SLICE_BYTES = 1 << 20;
+  private static final int MIN_PREALLOCATION_BYTES = 1 << 20;
 
   private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
 
@@ -35,23 +35,23 @@ final class GroupCommit {
   private final BooleanSupplier formatAllows;
   private final AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
 
-  /** Records taken from the queue that found no room yet. */
-  private ByteBuffer rest = NO_RECORDS;
+  /** Records taken from the queue but not yet written, for lack of disk space. */
+  private ByteBuffer unwritten = NO_RECORDS;
 
-  /** Whether records wait until the directory has a newer format, for which there is no room. */
+  /** Whether records are waiting for a directory format upgrade that failed for lack of space. */
   private boolean awaitsFormat;
 
-  /** Null once the log's end is repaired. */
-  private @Nullable TailRepair mending;
+  /** The pending tail repair; null once it is done. */
+  private @Nullable TailRepair pendingRepair;
 
   private volatile long persisted;
 
-  /** Position through which a caller wants the log forced. */
+  /** Position through which a caller wants the log fsynced. */
   private volatile long wanted;
 
   /**
-   * Position through which a drain forces before it reports records as persisted, whatever the
-   * fsync setting.
+   * Position through which a drain fsyncs before it reports records as persisted, whatever the
+   * fsync policy.
    */
   private volatile long promised;
 
@@ -71,26 +71,27 @@ final class GroupCommit {
   }
 
   /**
-   * Continues a log. All of it is persisted once its end is repaired: at once, if there is room.
+   * Resumes a log. All of it is persisted once its tail is repaired, which happens at once unless
+   * the disk is full.
    */
-  void resume(TailRepair end) throws IOException {
-    mending = end;
-    if (tryMend()) {
-      persisted = end.position();
+  void resume(TailRepair repair) throws IOException {
+    pendingRepair = repair;
+    if (tryRepair()) {
+      persisted = repair.position();
     }
   }
 
-  private boolean tryMend() throws IOException {
-    TailRepair end = mending;
-    if (end == null) {
+  private boolean tryRepair() throws IOException {
+    TailRepair repair = pendingRepair;
+    if (repair == null) {
       return true;
     }
     try {
-      segments.resume(end.mend(), end.position());
-      mending = null;
+      segments.resume(repair.mend(), repair.position());
+      pendingRepair = null;
       return true;
     } catch (NoSpaceException full) {
-      if (!end.hasLog()) {
+      if (!repair.hasLog()) {
         throw full;
       }
       return false;
@@ -98,50 +99,50 @@ final class GroupCommit {
   }
 
   /**
-   * Writes all appended records, forces them if that is due, and reports what is persisted.
+   * Writes all appended records, fsyncs them if that is due, and reports what is persisted.
    *
-   * @return after how many nanoseconds it should be called again if nothing is appended meanwhile
+   * @return nanoseconds until the next call is due, unless more is appended
    */
   long drain() {
     if (failure.get() != null) {
       return NOTHING_TO_DO;
     }
     try {
-      if (!tryMend()) {
-        return MEND_AGAIN_NANOS;
+      if (!tryRepair()) {
+        return DISK_FULL_RETRY_NANOS;
       }
       long before = segments.written();
       awaitsFormat = !formatAllows.getAsBoolean();
-      if (!awaitsFormat && !rest.hasRemaining()) {
-        rest = records.get();
+      if (!awaitsFormat && !unwritten.hasRemaining()) {
+        unwritten = records.get();
         awaitsFormat = !formatAllows.getAsBoolean(); // for a record that was appended just now
       }
       if (!awaitsFormat) {
-        segments.write(rest);
+        segments.write(unwritten);
       }
       long now = nanoTime.getAsLong();
-      if (isForceDue(now)) {
+      if (isFsyncDue(now)) {
         segments.force();
       }
       reportPersisted();
-      segments.prepareSpare(Math.max(LEAST_SLICE_BYTES, 2 * (segments.written() - before)), now);
+      segments.prepareSpare(Math.max(MIN_PREALLOCATION_BYTES, 2 * (segments.written() - before)), now);
       segments.publishRoom();
-      return awaitsFormat ? MEND_AGAIN_NANOS : nextNanos(now);
-    } catch (IOException wrong) {
-      fail(wrong);
+      return awaitsFormat ? DISK_FULL_RETRY_NANOS : nextNanos(now);
+    } catch (IOException error) {
+      fail(error);
       return NOTHING_TO_DO;
     }
   }
 
   /**
-   * Whether the last {@link #drain} found no room. Then it need not be called earlier when more is
-   * appended.
+   * Whether the last {@link #drain} ran out of disk space. If so, new records are no reason to
+   * drain earlier.
    */
   boolean lacksRoom() {
-    return awaitsFormat || mending != null || rest.hasRemaining() || segments.shortageNanos() > 0;
+    return awaitsFormat || pendingRepair != null || unwritten.hasRemaining() || segments.shortageNanos() > 0;
   }
 
-  private boolean isForceDue(long now) {
+  private boolean isFsyncDue(long now) {
     if (segments.forced() < Math.max(wanted, promised)) {
       return true;
     }
@@ -162,12 +163,12 @@ final class GroupCommit {
   }
 
   private long nextNanos(long now) {
-    long shortageNanos = segments.shortageNanos();
-    if (shortageNanos > 0) {
-      return shortageNanos;
+    long backoffNanos = segments.shortageNanos();
+    if (backoffNanos > 0) {
+      return backoffNanos;
     }
-    boolean canGoOn = rest.hasRemaining() && segments.hasSpare();
-    if (canGoOn || segments.forced() < Math.min(Math.max(wanted, promised), segments.written())) {
+    boolean canContinue = unwritten.hasRemaining() && segments.hasSpare();
+    if (canContinue || segments.forced() < Math.min(Math.max(wanted, promised), segments.written())) {
       return 0;
     }
     long next = segments.hasSpare() ? NOTHING_TO_DO : segments.spareWaitNanos(now);
@@ -189,21 +190,20 @@ final class GroupCommit {
     return failure.get() != null;
   }
 
-  /** Asks the next drain to force the log through the position, whatever the fsync setting. */
+  /** Makes the next drain fsync the log through the position, whatever the fsync policy. */
   void want(long position) {
     wanted = position;
   }
 
   /**
-   * Marks the record that begins at this position, the next one, as a promise to other nodes: it
-   * counts as persisted only once it is forced, whatever the fsync setting. Called on the thread
-   * that appends.
+   * Marks the next record, which starts at this position, as a promise to other nodes: it counts as
+   * persisted only after an fsync, whatever the fsync policy. Called on the appending thread.
    */
   void promise(long position) {
     promised = position + 1;
   }
 
-  /** Writes and forces as much as there is room for. */
+  /** Writes and fsyncs as much as the free disk space allows. */
   void close() {
     want(Long.MAX_VALUE);
     segments.tryAgain();

@@ -4,23 +4,21 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * A group of records that is written in one go: after a crash it is there completely or not at all.
+ * A group of records that is written atomically: after a crash it is either complete or absent.
  * Big-endian.
  *
  * <pre>
  *  0         4          8            12             20            28
  *  +---------+----------+------------+--------------+-------------+---------+
- *  | "GRUP"  | CRC32C   | bytes of   | position of  | forced i64  | records |
+ *  | "GRUP"  | CRC32C   | bytes of   | position of  | synced i64  | records |
  *  |         |          | records    | the first    |             |         |
  *  |         |          | i32        | record i64   |             |         |
  *  +---------+----------+------------+--------------+-------------+---------+
  * </pre>
  *
- * The checksum covers the group's location (incarnation, segment number and place in the segment,
- * each i64) and everything after the checksum, so a group that lies elsewhere is never accepted.
- * {@code forced} is the position through which the log was forced before this group was written.
- * Damage before that position affects data that was on the disk; data after it may never have got
- * there.
+ * The checksum covers the group's location (incarnation, segment number and offset in the segment,
+ * each i64) and everything after the checksum, so a misplaced group is never accepted. {@code synced} is the position through which the log was fsynced before this group was written.
+ * Damage before that position affects data that was on the disk; data after it may never have reached the disk.
  */
 final class GroupFormat {
 
@@ -34,7 +32,7 @@ final class GroupFormat {
   private static final int CRC = 4;
   private static final int LENGTH = 8;
   private static final int POSITION = 12;
-  private static final int FORCED = 20;
+  private static final int FSYNCED = 20;
 
   private final ByteBuffer seed = ByteBuffer.allocate(3 * Long.BYTES);
 
@@ -43,37 +41,39 @@ final class GroupFormat {
   }
 
   /** Fills in the header in front of the records, which are already in the buffer. */
-  void seal(ByteBuffer group, long segment, long place, long position, long forced) {
+  void seal(ByteBuffer group, long segment, long offset, long position, long fsynced) {
     group.putInt(0, MAGIC).putInt(LENGTH, group.limit() - HEADER_BYTES);
-    group.putLong(POSITION, position).putLong(FORCED, forced);
-    group.putInt(CRC, checksum(group, 0, group.limit(), segment, place));
-  }
-
-  /** Size of the group whose header is here; less than a header's size when there is none. */
-  static long sizeBytes(ByteBuffer header, int at) {
-    return header.getInt(at) == MAGIC ? (long) HEADER_BYTES + header.getInt(at + LENGTH) : 0;
-  }
-
-  static long position(ByteBuffer group, int at) {
-    return group.getLong(at + POSITION);
-  }
-
-  static long forced(ByteBuffer group, int at) {
-    return group.getLong(at + FORCED);
+    group.putLong(POSITION, position).putLong(FSYNCED, fsynced);
+    group.putInt(CRC, checksum(group, 0, group.limit(), segment, offset));
   }
 
   /**
-   * Whether the checksum matches, so that these bytes were written at that place of the segment.
+   * Size of the group whose header starts at this index; below the header size if there is none.
    */
-  boolean isSound(ByteBuffer group, int at, int size, long segment, long place) {
-    return group.getInt(at + CRC) == checksum(group, at, size, segment, place);
+  static long sizeBytes(ByteBuffer header, int index) {
+    return header.getInt(index) == MAGIC ? (long) HEADER_BYTES + header.getInt(index + LENGTH) : 0;
   }
 
-  private int checksum(ByteBuffer group, int at, int size, long segment, long place) {
-    seed.putLong(Long.BYTES, segment).putLong(2 * Long.BYTES, place);
+  static long position(ByteBuffer group, int index) {
+    return group.getLong(index + POSITION);
+  }
+
+  static long forced(ByteBuffer group, int index) {
+    return group.getLong(index + FSYNCED);
+  }
+
+  /**
+   * Whether the checksum matches, which shows that the group was written at that segment offset.
+   */
+  boolean isSound(ByteBuffer group, int index, int size, long segment, long offset) {
+    return group.getInt(index + CRC) == checksum(group, index, size, segment, offset);
+  }
+
+  private int checksum(ByteBuffer group, int index, int size, long segment, long offset) {
+    seed.putLong(Long.BYTES, segment).putLong(2 * Long.BYTES, offset);
     CRC32C crc = new CRC32C();
     crc.update(seed.clear());
-    crc.update(group.duplicate().clear().position(at + LENGTH).limit(at + size));
+    crc.update(group.duplicate().clear().position(index + LENGTH).limit(index + size));
     return (int) crc.getValue();
   }
 }

@@ -17,31 +17,31 @@ import java.util.function.LongSupplier;
 
 /**
  * A node's journal on its disk. Appending only adds a record to memory; {@link #drain} writes and
- * forces. The log has no threads of its own, see {@link LogThreads}.
+ * fsyncs. The log has no threads of its own, see {@link LogThreads}.
  *
  * <pre>
- *   who                calls
- *   the node's loop    the methods of {@link Disk}, beginSnapshot, snapshotDue, noteEndOfLog
- *   the log's thread   drain, await
- *   a snapshot's       SnapshotRun.step
+ *   thread             calls
+ *   the event loop     the methods of {@link Disk}, beginSnapshot, snapshotDue, captureLogEnd
+ *   the log thread     drain, await
+ *   a snapshot thread  SnapshotTask.step
  *   any                counts, wake
  * </pre>
  */
 public final class Log implements Disk {
 
-  /** Room reserved for records other than mutations, which may always be appended. */
+  /** Space reserved for records other than mutations, which may always be appended. */
   private static final int RESERVE_BYTES = 64 << 10;
 
-  /** Learns of progress and failure, on the thread that calls {@link #drain}. */
+  /** Is notified of progress and failure, on the thread that calls {@link #drain}. */
   public interface Listener {
 
     /** All records up to this position are persisted, as {@link Fsync} defines it. */
     void persisted(long position);
 
     /**
-     * A write or a force failed. Nothing more is reported as persisted, even if later writes
-     * succeed: nobody knows what is on the disk, and the process should end. Called once, on any of
-     * the log's threads.
+     * A write or an fsync failed. Nothing more is reported as persisted, even if later writes
+     * succeed: the state of the disk is unknown, and the process should exit. Called once, on any
+     * of the log's threads.
      */
     void failed(IOException cause);
   }
@@ -54,8 +54,8 @@ public final class Log implements Disk {
   private final GroupCommit commit;
   private final SnapshotPlan plan;
 
-  /** Whether the log says which nodes count, and the directory does not say so yet. */
-  private volatile boolean hasNewVotes;
+  /** Whether the log has a membership change that the directory's format does not yet reflect. */
+  private volatile boolean needsFormatUpgrade;
 
   /** Creates a log without reading or writing anything. Call {@link #replay} next. */
   public Log(
@@ -67,18 +67,17 @@ public final class Log implements Disk {
     this.segments = new SegmentWriter(directory, settings.segmentBytes(), nanoTime);
     this.commit =
         new GroupCommit(
-            segments, settings.fsync(), nanoTime, listener, queue::take, this::noteVotes);
+            segments, settings.fsync(), nanoTime, listener, queue::take, this::upgradeFormat);
     this.plan = new SnapshotPlan(settings.snapshotBytes());
   }
 
   /**
-   * Replays the stored state, cuts off a torn end, and makes the log ready for new records. Called
-   * once, before all else. Afterwards {@link #position} is the end of the replayed log, all of
-   * which is forced and persisted; if the disk has no room for that, this happens once there is
-   * some.
+   * Replays the stored state, truncates a torn end, and makes the log ready for new records. Must
+   * be called once, before any other method. Afterwards {@link #position} is the end of the
+   * replayed log, all of which is fsynced and persisted; on a full disk, that happens once space is
+   * free.
    *
-   * @throws CorruptionException when data that was on the disk is lost or damaged. Then nothing was
-   *     changed
+   * @throws CorruptionException when data that was on the disk is lost or damaged. No file is changed in that case
    */
   public Recovered replay(Replay replay) throws CorruptionException, IOException {
     return replay(replay, new ReadProgress());
@@ -100,27 +99,28 @@ public final class Log implements Disk {
   }
 
   /**
-   * Writes and forces all appended records, and reports them. One thread at a time.
+   * Writes and fsyncs all appended records, and reports them. One thread at a time.
    *
-   * @return after how many nanoseconds it should be called again if nothing is appended meanwhile;
-   *     0: at once
+   * @return nanoseconds until the next call is due, unless more is appended; 0 means at once
    */
   public long drain() {
     return commit.drain();
   }
 
-  /** Whether the directory has a format that allows all appended records, or could be given one. */
-  private boolean noteVotes() {
+  /**
+   * Upgrades the directory's format if the appended records need that; false if the upgrade failed.
+   */
+  private boolean upgradeFormat() {
     try {
-      if (hasNewVotes) {
+      if (needsFormatUpgrade) {
         directory.noteVotes();
-        hasNewVotes = false;
+        needsFormatUpgrade = false;
       }
       return true;
     } catch (NoSpaceException full) {
       return false;
-    } catch (IOException wrong) {
-      commit.fail(wrong);
+    } catch (IOException error) {
+      commit.fail(error);
       return false;
     }
   }
@@ -131,9 +131,9 @@ public final class Log implements Disk {
   }
 
   /**
-   * Begins a snapshot of the present state, at the end of the log. Called on the thread that
-   * appends, when no other snapshot is under way, and not while a leader's snapshot is being
-   * installed. Entries that are stored while the snapshot is written may be in it as well.
+   * Begins a snapshot of the current state, at the end of the log. Called on the appending thread,
+   * when no other snapshot is in progress and no leader's snapshot is being installed. The snapshot
+   * may also include entries that are stored while it is written.
    */
   public SnapshotRun beginSnapshot(StateHead head, Store store) {
     return beginSnapshot(head, new CheckpointEntries(head, store));
@@ -183,7 +183,7 @@ public final class Log implements Disk {
   }
 
   /**
-   * Persists and forces all appended records, and closes the directory. Called on the log's thread.
+   * Persists and fsyncs all appended records, and closes the directory. Called on the log's thread.
    */
   public void close() throws IOException {
     commit.close();
@@ -202,17 +202,17 @@ public final class Log implements Disk {
   }
 
   /**
-   * Room for mutations, in bytes as {@link Mutation#sizeBytes} counts them, which is more than they
-   * take here.
+   * Capacity for mutations, in bytes as counted by {@link Mutation#sizeBytes}, which overestimates
+   * their size in the log.
    */
   @Override
   public long freeBytes() {
     if (commit.hasFailed()) {
       return 0;
     }
-    SegmentWriter.Room room = segments.room();
+    SegmentWriter.Room capacity = segments.room();
     long reserve = Math.min(RESERVE_BYTES, settings.segmentBytes() / 8);
-    return Math.max(0, room.bytes() - (queue.position() - room.written()) - reserve);
+    return Math.max(0, capacity.bytes() - (queue.position() - capacity.written()) - reserve);
   }
 
   /** Appends a mutation, which must fit in {@link #freeBytes}. */
@@ -276,7 +276,7 @@ public final class Log implements Disk {
   @Override
   public void membership(Membership membership) {
     if (membership.config().epoch() > 0) {
-      hasNewVotes = true;
+      needsFormatUpgrade = true;
       commit.promise(queue.position());
     }
     queue.tell(records -> records.membership(membership));

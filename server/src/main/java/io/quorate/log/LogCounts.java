@@ -7,11 +7,11 @@ import io.quorate.metrics.DurationCounts;
  *
  * @param logBytes size of the segments in use
  * @param snapshotVersion last version of the newest snapshot; 0 when there is none
- * @param snapshotBytes its size
+ * @param snapshotBytes size of that snapshot
  * @param position end of all appended records
  * @param persisted position through which they are persisted, as {@link Fsync} defines it
- * @param forced position through which they were forced to the disk
- * @param forces how many forces there were and how long they took
+ * @param forced position through which they were fsynced
+ * @param forces number and durations of the fsyncs
  */
 public record LogCounts(
     long logBytes,

@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The threads of a log: one writes and forces it, and one writes a snapshot when one is due. */
+/** The threads of a log: one writes and fsyncs it, and one writes a snapshot when one is due. */
 public final class LogThreads implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(LogThreads.class);
 
-  /** How often a waiting snapshot looks whether it can go on. */
-  private static final long LOOK_AGAIN_MILLIS = 10;
+  /** How often a waiting snapshot polls whether it can continue. */
+  private static final long POLL_MILLIS = 10;
 
   private final Log log;
   private final Executor loop;
@@ -35,7 +35,7 @@ public final class LogThreads implements AutoCloseable {
     log.queue().takenBy(writer);
   }
 
-  /** Starts to write. Called once, after {@link Log#replay}. */
+  /** Starts the writer thread. Called once, after {@link Log#replay}. */
   public void start() {
     writer.start();
   }
@@ -49,14 +49,14 @@ public final class LogThreads implements AutoCloseable {
         }
       }
       log.close();
-    } catch (IOException wrong) {
-      closeFailure = wrong;
+    } catch (IOException error) {
+      closeFailure = error;
     } catch (Throwable bug) {
-      // Without this thread nothing is ever persisted again: that is as final as a failed force.
+      // Without this thread nothing is ever persisted again: that is as final as a failed fsync.
       try {
-        LOG.error("the log's thread ends", bug);
+        LOG.error("the log thread is terminating after an unexpected error", bug);
       } finally {
-        log.commit().fail(new IOException("the log's thread ended: " + bug, bug));
+        log.commit().fail(new IOException("the log thread terminated: " + bug, bug));
       }
     }
   }
@@ -71,67 +71,67 @@ public final class LogThreads implements AutoCloseable {
 
   /**
    * Begins a snapshot as {@link Log#beginSnapshot} does, and writes it on its own thread. Called on
-   * the thread that appends.
+   * the appending thread.
    *
-   * @return false when one is already under way
+   * @return false if a snapshot is already in progress
    */
   public boolean beginSnapshot(StateHead head, Store store) {
     if (closing || (snapshot != null && snapshot.isAlive())) {
       return false;
     }
-    SnapshotRun run = log.beginSnapshot(head, store);
-    Thread thread = new Thread(() -> write(run), "snapshot");
+    SnapshotRun task = log.beginSnapshot(head, store);
+    Thread thread = new Thread(() -> write(task), "snapshot");
     snapshot = thread;
     thread.start();
     return true;
   }
 
-  private void write(SnapshotRun run) {
+  private void write(SnapshotRun task) {
     try {
-      writeToItsEnd(run);
+      runToCompletion(task);
     } catch (Throwable bug) {
       try {
-        run.abandon();
+        task.abandon();
       } finally {
-        LOG.error("{} given up, to be tried again", run.text(), bug);
+        LOG.error("{} aborted; another will be attempted later", task.text(), bug);
       }
     }
   }
 
-  private void writeToItsEnd(SnapshotRun run) {
-    boolean asked = false;
-    SnapshotRun.Step step = run.step();
+  private void runToCompletion(SnapshotRun task) {
+    boolean logEndRequested = false;
+    SnapshotRun.Step step = task.step();
     while (step != SnapshotRun.Step.DONE && step != SnapshotRun.Step.GIVEN_UP) {
       if (closing) {
-        run.abandon();
+        task.abandon();
         return;
       }
-      if (step == SnapshotRun.Step.WAITS_FOR_END_OF_LOG && !asked) {
-        asked = true;
-        loop.execute(run::noteEndOfLog);
+      if (step == SnapshotRun.Step.WAITS_FOR_END_OF_LOG && !logEndRequested) {
+        logEndRequested = true;
+        loop.execute(task::noteEndOfLog);
       } else if (step != SnapshotRun.Step.MORE) {
         pause();
       }
-      step = run.step();
+      step = task.step();
     }
     if (step == SnapshotRun.Step.DONE) {
-      LOG.info("{} written", run.text());
+      LOG.info("{} written", task.text());
     } else {
-      LOG.warn("{} given up: {}", run.text(), String.valueOf(run.cause()));
+      LOG.warn("{} aborted: {}", task.text(), String.valueOf(task.cause()));
     }
   }
 
   private static void pause() {
     try {
-      Thread.sleep(LOOK_AGAIN_MILLIS);
+      Thread.sleep(POLL_MILLIS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
 
   /**
-   * Persists all appended records, ends the threads and closes the log. A snapshot under way is
-   * given up. Called on the thread that appends, or when nothing is appended any more.
+   * Persists all appended records, stops the threads and closes the log. A snapshot in progress is
+   * aborted. Called on the appending thread, or after the last append.
    */
   @Override
   public void close() throws IOException {

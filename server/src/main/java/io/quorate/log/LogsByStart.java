@@ -8,9 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of several starts under the same {@link ForeignDigits}. Each start found no log and
- * began with segment 1, overwriting files of earlier starts. So the segments with the lowest
- * numbers are those of the last start, as long as their numbers and positions are contiguous.
+ * Separates the files that several starts wrote with the same {@link ForeignDigits}. Each start
+ * found no log and began with segment 1, overwriting files of earlier starts. So the
+ * lowest-numbered segments belong to the last start, as far as their numbers and positions are
+ * contiguous.
  *
  * @param newest the log of the last start
  * @param earlier logs and snapshots of earlier starts, newest first
@@ -29,26 +30,27 @@ record LogsByStart(Named newest, List<Named> earlier, List<Named> broken) {
   private record Run(List<String> files, long first, long end, long tornBytes) {
 
     /**
-     * Whether a segment that begins there continues this run, or did before some of it was damaged.
+     * Whether a segment that starts at the position continues this run, or did before the run was
+     * damaged.
      */
-    boolean joins(long position) {
+    boolean isContinuedAt(long position) {
       return end <= position && position - end <= tornBytes;
     }
 
-    boolean has(long position) {
+    boolean includes(long position) {
       return first <= position && position <= end;
     }
   }
 
   /**
-   * Sorts the files by start, without changing them. If the last start's log has no beginning, all
-   * files count as one log.
+   * Groups the files by start, without changing them. If the beginning of the last start's log is
+   * missing, all files count as one log.
    */
   static LogsByStart of(Named log, long incarnation) throws CorruptionException, IOException {
-    LogsByStart one = new LogsByStart(log, List.of(), List.of());
+    LogsByStart single = new LogsByStart(log, List.of(), List.of());
     List<Run> runs = log.inOwnDigits() ? runs(log, incarnation) : List.of();
     if (runs.isEmpty()) {
-      return one;
+      return single;
     }
     List<String> snapshots = newestFirst(log);
     List<Named> complete = new ArrayList<>();
@@ -63,7 +65,7 @@ record LogsByStart(Named newest, List<Named> earlier, List<Named> broken) {
       if (run.first() == 0 || snapshot != null) {
         complete.add(log.only(files));
       } else if (complete.isEmpty()) {
-        return one;
+        return single;
       } else {
         broken.add(log.only(files));
       }
@@ -75,14 +77,14 @@ record LogsByStart(Named newest, List<Named> earlier, List<Named> broken) {
 
   private static @Nullable String snapshot(Run run, List<String> snapshots) {
     return snapshots.stream()
-        .filter(file -> run.has(Snapshots.position(file)))
+        .filter(file -> run.includes(Snapshots.position(file)))
         .findFirst()
         .orElse(null);
   }
 
   /**
-   * The snapshots by the time of their last write: positions of different starts cannot be
-   * compared.
+   * Sorts the snapshots by modification time, because positions of different starts are not
+   * comparable.
    */
   private static List<String> newestFirst(Named log) throws IOException {
     record Dated(String file, long changedMillis) {}
@@ -108,17 +110,17 @@ record LogsByStart(Named newest, List<Named> earlier, List<Named> broken) {
         SegmentReader reader = new SegmentReader(number, file, groups, first);
         reader.tell(Long.MAX_VALUE, new NewestSeen());
         long torn = reader.rest().end() - reader.place();
-        boolean holdsNothing =
+        boolean isEmpty =
             header == null && torn == 0 && reader.place() == SegmentFormat.HEADER_BYTES;
-        if (holdsNothing && !runs.isEmpty()) {
+        if (isEmpty && !runs.isEmpty()) {
           runs.get(0).files().add(name); // any of the starts may have created it ahead of time
-        } else if (last != null && last.joins(first)) {
+        } else if (last != null && last.isContinuedAt(first)) {
           last.files().add(name);
           runs.set(runs.size() - 1, new Run(last.files(), last.first(), reader.position(), torn));
         } else {
           runs.add(new Run(new ArrayList<>(List.of(name)), first, reader.position(), torn));
         }
-        next = holdsNothing ? -1 : number + 1;
+        next = isEmpty ? -1 : number + 1;
       }
     }
     return runs;

@@ -15,8 +15,8 @@ final class NewestSeen implements Replay {
   private long epoch;
   private long version;
 
-  /** The epoch after the arriving snapshot is installed. */
-  private long arrivingEpoch;
+  /** The epoch after the incoming snapshot is installed. */
+  private long incomingEpoch;
 
   long epoch() {
     return epoch;
@@ -26,24 +26,24 @@ final class NewestSeen implements Replay {
     return version;
   }
 
-  private void saw(long seen) {
+  private void observe(long seen) {
     version = Math.max(version, seen);
   }
 
   @Override
   public void head(StateHead head) {
     epoch = head.epochState().leadership().epoch();
-    saw(head.lastVersion());
+    observe(head.lastVersion());
   }
 
   @Override
   public void held(Mutation mutation) {
-    saw(mutation.version());
+    observe(mutation.version());
   }
 
   @Override
   public void stored(Mutation mutation) {
-    saw(mutation.version());
+    observe(mutation.version());
   }
 
   @Override
@@ -53,18 +53,18 @@ final class NewestSeen implements Replay {
 
   @Override
   public void skipped(long skipped) {
-    saw(skipped);
+    observe(skipped);
   }
 
   @Override
   public void entered(EpochState epochState) {
     epoch = epochState.leadership().epoch();
-    saw(epochState.base());
+    observe(epochState.base());
   }
 
   @Override
   public void shown(Mutation mutation) {
-    saw(mutation.version());
+    observe(mutation.version());
   }
 
   @Override
@@ -75,7 +75,7 @@ final class NewestSeen implements Replay {
 
   @Override
   public void installBegun(SnapshotHead head) {
-    arrivingEpoch = head.epochState().leadership().epoch();
+    incomingEpoch = head.epochState().leadership().epoch();
   }
 
   @Override
@@ -86,7 +86,7 @@ final class NewestSeen implements Replay {
 
   @Override
   public void installed() {
-    epoch = arrivingEpoch;
+    epoch = incomingEpoch;
   }
 
   @Override

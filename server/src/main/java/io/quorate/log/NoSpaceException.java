@@ -2,16 +2,16 @@ package io.quorate.log;
 
 import java.io.IOException;
 
-/** The file system has no room for a write. */
+/** A write failed because the file system is full. */
 public final class NoSpaceException extends IOException {
 
   private static final long serialVersionUID = 1;
 
-  public NoSpaceException(String what, Throwable cause) {
-    super(what, cause);
+  public NoSpaceException(String message, Throwable cause) {
+    super(message, cause);
   }
 
-  public NoSpaceException(String what) {
-    super(what);
+  public NoSpaceException(String message) {
+    super(message);
   }
 }

@@ -9,17 +9,16 @@ import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 
 /**
- * Recognises a full disk by the text of the failure: the JDK has no exception type for it, and
- * passes on the system's message in the machine's language.
+ * Recognises a full disk by the exception message: the JDK has no exception type for ENOSPC, and
+ * passes on the system's localized message.
  */
 final class NoSpaceText {
 
   private static final String ENGLISH = "No space left on device";
-  private static final String HERE = ofFullDevice();
+  private static final String LOCALIZED = probeFullDevice();
 
   /**
-   * An exceeded quota has its own message, which cannot be provoked; this word is in it in many
-   * languages.
+   * The message for an exceeded quota cannot be provoked, but contains this word in many languages.
    */
   private static final String QUOTA = "quota";
 
@@ -27,15 +26,15 @@ final class NoSpaceText {
 
   static boolean isIn(String text) {
     return text.contains(ENGLISH)
-        || text.contains(HERE)
+        || text.contains(LOCALIZED)
         || text.toLowerCase(Locale.ROOT).contains(QUOTA);
   }
 
-  /** This machine's message for a full device: Linux has one that is always full. */
-  private static String ofFullDevice() {
+  /** The localized message for ENOSPC, obtained by writing to Linux's {@code /dev/full}. */
+  private static String probeFullDevice() {
     try (FileChannel full = FileChannel.open(Path.of("/dev/full"), StandardOpenOption.WRITE)) {
       full.write(ByteBuffer.allocate(1));
-    } catch (FileSystemException notThere) {
+    } catch (FileSystemException missing) {
       return ENGLISH;
     } catch (IOException noSpace) {
       String text = noSpace.getMessage();

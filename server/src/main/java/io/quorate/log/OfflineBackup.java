@@ -9,11 +9,12 @@ import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import java.util.Iterator;
 
-/** Makes a snapshot file from the data directory of a stopped node, without changing its data. */
+/** Creates a snapshot file from the data directory of a stopped node, without changing its data. */
 public final class OfflineBackup {
 
   /**
-   * How much of a leader's snapshot is staged during replay; the log says when one went in place.
+   * How much of a leader's snapshot is staged during replay. The log records when an install
+   * switched to writing in place.
    */
   private static final long HISTORY_BYTES = 1 << 20;
 
@@ -34,7 +35,7 @@ public final class OfflineBackup {
       throws RefusedException, CorruptionException, IOException {
     Storage storage = RealStorage.of(directory);
     try {
-      DataDirectory.Identity identity = DataDirectory.identity(storage);
+      DirectoryIdentity identity = DataDirectory.identity(storage);
       if (identity == null) {
         throw new RefusedException(directory + " is empty; name a node's DATA_DIR");
       }
@@ -59,7 +60,7 @@ public final class OfflineBackup {
     }
   }
 
-  /** Writes the snapshot. Call it once. */
+  /** Writes the snapshot. May be called only once. */
   public SnapshotFile.Summary writeTo(WritableByteChannel out) throws IOException {
     var writer = new SnapshotFile.Writer(head);
     long bytes = write(writer.bytes(), out);

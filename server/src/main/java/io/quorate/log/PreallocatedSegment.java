@@ -4,8 +4,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The next segment, created ahead of time: the log can switch to it at once, and writes are refused
- * before the file system is full, not after. One thread.
+ * The spare segment, which is allocated ahead of time so that the log can roll over at once and
+ * refuse writes before the file system is full. One thread.
  */
 final class PreallocatedSegment {
 
@@ -16,14 +16,14 @@ final class PreallocatedSegment {
   private long number;
   private long sizeBytes;
 
-  /** Zeros written and forced so far. Invariant: at most {@link #sizeBytes}. */
+  /** Zeros written and fsynced so far. Invariant: at most {@link #sizeBytes}. */
   private long filledBytes;
 
   private boolean ready;
   private boolean full;
   private long retryAtNanos;
 
-  /** Whether writing into an existing segment takes new room on the disk. */
+  /** Whether overwriting an existing segment allocates new disk space. */
   private boolean copiesOnWrite;
 
   PreallocatedSegment(Storage storage) {
@@ -39,47 +39,47 @@ final class PreallocatedSegment {
     return ready ? sizeBytes : 0;
   }
 
-  /** Whether there was no room for it, and it is too early to try again. */
+  /** Whether the last attempt found the disk full and the retry is not yet due. */
   boolean waits(long nowNanos) {
     return full && nowNanos - retryAtNanos < 0;
   }
 
-  /** How long until the next try after there was no room; 0 when there is no need to wait. */
+  /** Time until the next attempt on a full disk; 0 if there is no need to wait. */
   long waitNanos(long nowNanos) {
     return waits(nowNanos) ? retryAtNanos - nowNanos : 0;
   }
 
   /**
-   * Writes more of its zeros, unless it has to wait for room.
+   * Zero-fills more of the segment, unless it is backing off from a full disk.
    *
-   * @param next its number
-   * @param wantedBytes its size
-   * @param atMostBytes how many bytes of it to write now
-   * @throws IOException when the disk failed; a lack of room is not a failure
+   * @param next the segment number
+   * @param wantedBytes the segment size
+   * @param maxBytes how many bytes to write in this call
+   * @throws IOException when the disk failed; a full disk is not a failure
    */
-  void prepare(long next, long wantedBytes, long atMostBytes, long nowNanos) throws IOException {
+  void prepare(long next, long wantedBytes, long maxBytes, long nowNanos) throws IOException {
     if (ready || waits(nowNanos)) {
       return;
     }
     try {
-      StorageFile making = file == null ? begin(next, wantedBytes) : file;
-      long to = Math.min(sizeBytes, filledBytes + atMostBytes);
-      Zeros.write(making, filledBytes, to);
-      making.fsync();
+      StorageFile target = file == null ? begin(next, wantedBytes) : file;
+      long to = Math.min(sizeBytes, filledBytes + maxBytes);
+      Zeros.write(target, filledBytes, to);
+      target.fsync();
       filledBytes = to;
       if (filledBytes == sizeBytes) {
         storage.fsyncDirectory();
         ready = true;
       }
       full = false;
-    } catch (NoSpaceException noRoom) {
+    } catch (NoSpaceException noSpace) {
       discard();
       full = true;
       retryAtNanos = nowNanos + RETRY_NANOS;
     }
   }
 
-  /** Completes it, with at least that size. Returns whether it is ready. */
+  /** Completes the segment with at least that size, and returns whether it is ready. */
   boolean finish(long next, long wantedBytes, long nowNanos) throws IOException {
     if (file != null && sizeBytes < wantedBytes) {
       discard();
@@ -90,39 +90,40 @@ final class PreallocatedSegment {
 
   /** The file of the spare segment, which has to be ready. */
   StorageFile file() {
-    StorageFile made = file;
-    if (made == null || !ready) {
+    StorageFile segment = file;
+    if (segment == null || !ready) {
       throw new IllegalStateException("no spare segment is ready");
     }
-    return made;
+    return segment;
   }
 
-  /** Notes that the log now uses it, so that it is no longer spare. */
+  /** Marks the segment as in use by the log, and so no longer spare. */
   void markTaken() {
     file = null;
     ready = false;
   }
 
   /**
-   * Frees the room of the spare segment, because a write into the current one found none.
+   * Deletes the spare segment to free space, after a write to the active segment found the disk
+   * full.
    *
-   * @return whether there was any to free
+   * @return whether there was a spare segment
    */
   boolean giveBack(long nowNanos) throws IOException {
     copiesOnWrite = true;
     full = true;
     retryAtNanos = nowNanos + RETRY_NANOS;
-    boolean had = file != null;
+    boolean existed = file != null;
     discard();
-    return had;
+    return existed;
   }
 
-  /** Whether there is room to write that many bytes into segments. */
+  /** Whether the disk has space for that many bytes of writes to segments. */
   boolean canBeWritten(long bytes) throws IOException {
     return !copiesOnWrite || storage.usableBytes() >= bytes;
   }
 
-  /** Closes its file, which stays where it is. */
+  /** Closes the file without deleting it. */
   void close() throws IOException {
     if (file != null) {
       file.close();
@@ -133,14 +134,14 @@ final class PreallocatedSegment {
 
   private StorageFile begin(long next, long wantedBytes) throws IOException {
     if (storage.usableBytes() < (copiesOnWrite ? 2 : 1) * wantedBytes) {
-      throw new NoSpaceException("no room for a segment in " + storage.name());
+      throw new NoSpaceException("not enough free space for a segment in " + storage.name());
     }
-    StorageFile made = storage.create(SegmentFormat.name(next));
-    file = made;
+    StorageFile segment = storage.create(SegmentFormat.name(next));
+    file = segment;
     number = next;
     sizeBytes = wantedBytes;
     filledBytes = 0;
-    return made;
+    return segment;
   }
 
   private void discard() throws IOException {
@@ -149,7 +150,7 @@ final class PreallocatedSegment {
       file = null;
       try {
         storage.delete(SegmentFormat.name(number));
-      } catch (NoSpaceException noRoom) {
+      } catch (NoSpaceException noSpace) {
         // The next file of that name replaces it.
       }
     }

@@ -5,12 +5,15 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** How much of a data directory has been read. The reading thread counts; any thread may ask. */
+/**
+ * Tracks how much of a data directory has been read. Updated by the reading thread; readable from
+ * any thread.
+ */
 public final class ReadProgress {
 
   private final AtomicLong read = new AtomicLong();
 
-  /** 0 before it is known. */
+  /** The total to read; 0 until it is known. */
   private volatile long total;
 
   /** How much of {@link #totalBytes} has been read. */
@@ -19,8 +22,8 @@ public final class ReadProgress {
   }
 
   /**
-   * About how many bytes there are to read. Snapshots count twice, as they are checked before they
-   * are replayed. 0 before it is known.
+   * The approximate number of bytes to read; 0 until it is known. Snapshots count twice, because
+   * they are verified before they are replayed.
    */
   public long totalBytes() {
     return total;
@@ -31,8 +34,8 @@ public final class ReadProgress {
     long bytes = 0;
     for (String file : files.list()) {
       if (SegmentFormat.isName(file) || Snapshots.isName(file)) {
-        try (StorageFile there = files.openToRead(file)) {
-          bytes += there.sizeBytes() * (Snapshots.isName(file) ? 2 : 1);
+        try (StorageFile opened = files.openToRead(file)) {
+          bytes += opened.sizeBytes() * (Snapshots.isName(file) ? 2 : 1);
         }
       }
     }
@@ -75,17 +78,17 @@ public final class ReadProgress {
     }
 
     @Override
-    public int read(ByteBuffer into, long place) throws IOException {
-      int bytes = file.read(into, place);
-      long more = Math.max(0, place + bytes - counted);
+    public int read(ByteBuffer into, long offset) throws IOException {
+      int bytes = file.read(into, offset);
+      long more = Math.max(0, offset + bytes - counted);
       counted += more;
       read.addAndGet(more);
       return bytes;
     }
 
     @Override
-    public void write(ByteBuffer bytes, long place) throws IOException {
-      file.write(bytes, place);
+    public void write(ByteBuffer bytes, long offset) throws IOException {
+      file.write(bytes, offset);
     }
 
     @Override

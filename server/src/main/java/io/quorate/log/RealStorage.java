@@ -23,8 +23,8 @@ public final class RealStorage implements Storage {
   /** Some file systems have this in their root directory. */
   private static final String LOST_AND_FOUND = "lost+found";
 
-  /** A file system with less room than this cannot hold another file. */
-  private static final long SMALL_BYTES = 4096;
+  /** A file system with less free space than this cannot hold another file. */
+  private static final long MIN_FREE_BYTES = 4096;
 
   private final Path directory;
   private @Nullable FileLock lock;
@@ -35,26 +35,27 @@ public final class RealStorage implements Storage {
 
   /** Opens the directory, and creates it and its parents if necessary. */
   public static RealStorage make(Path directory) throws IOException {
-    makeForced(directory.toAbsolutePath());
+    createDurably(directory.toAbsolutePath());
     return new RealStorage(directory);
   }
 
   /**
-   * Creates missing directories from the top down, and forces each name before creating the next.
+   * Creates missing directories from the top down, and fsyncs each parent before creating the next
+   * level.
    */
-  private static void makeForced(Path directory) throws IOException {
-    Path above = directory.getParent();
-    if (above == null) {
+  private static void createDurably(Path directory) throws IOException {
+    Path parent = directory.getParent();
+    if (parent == null) {
       return;
     }
-    boolean there = Files.isDirectory(directory);
-    if (!there) {
-      makeForced(above);
+    boolean exists = Files.isDirectory(directory);
+    if (!exists) {
+      createDurably(parent);
       Files.createDirectories(directory);
     }
-    // The process that created it may have ended before forcing its name.
-    if (!there || Files.isReadable(above)) {
-      DirectoryFsync.of(above);
+    // The process that created the directory may have exited before it fsynced the parent.
+    if (!exists || Files.isReadable(parent)) {
+      DirectoryFsync.of(parent);
     }
   }
 
@@ -75,8 +76,8 @@ public final class RealStorage implements Storage {
           .map(UnicodeName::of)
           .filter(file -> !file.equals(LOCK_FILE) && !file.equals(LOST_AND_FOUND))
           .toList();
-    } catch (UncheckedIOException wrong) {
-      throw wrong.getCause();
+    } catch (UncheckedIOException error) {
+      throw error.getCause();
     }
   }
 
@@ -134,13 +135,13 @@ public final class RealStorage implements Storage {
     return Files.getLastModifiedTime(path(file)).toMillis();
   }
 
-  private StorageFile open(String file, StandardOpenOption... how) throws IOException {
+  private StorageFile open(String file, StandardOpenOption... options) throws IOException {
     try {
-      return new Opened(FileChannel.open(path(file), how), directory);
+      return new Opened(FileChannel.open(path(file), options), directory);
     } catch (NoSuchFileException | java.nio.file.AccessDeniedException known) {
       throw known;
-    } catch (IOException wrong) {
-      throw named(wrong, directory, SMALL_BYTES);
+    } catch (IOException error) {
+      throw translate(error, directory, MIN_FREE_BYTES);
     }
   }
 
@@ -152,8 +153,8 @@ public final class RealStorage implements Storage {
           path(to),
           StandardCopyOption.ATOMIC_MOVE,
           StandardCopyOption.REPLACE_EXISTING);
-    } catch (IOException wrong) {
-      throw named(wrong, directory, 0);
+    } catch (IOException error) {
+      throw translate(error, directory, 0);
     }
   }
 
@@ -161,8 +162,8 @@ public final class RealStorage implements Storage {
   public void delete(String file) throws IOException {
     try {
       Files.deleteIfExists(path(file));
-    } catch (IOException wrong) {
-      throw named(wrong, directory, 0);
+    } catch (IOException error) {
+      throw translate(error, directory, 0);
     }
   }
 
@@ -170,8 +171,8 @@ public final class RealStorage implements Storage {
   public void fsyncDirectory() throws IOException {
     try {
       DirectoryFsync.of(directory);
-    } catch (IOException wrong) {
-      throw named(wrong, directory, 0);
+    } catch (IOException error) {
+      throw translate(error, directory, 0);
     }
   }
 
@@ -189,21 +190,21 @@ public final class RealStorage implements Storage {
   }
 
   /**
-   * Turns the failure into a {@link NoSpaceException} where the system's text says so, or where the
-   * file system lacks the wanted room.
+   * Converts the failure to a {@link NoSpaceException} if its message indicates a full disk, or if
+   * fewer than {@code wantedBytes} are free.
    */
-  private static IOException named(IOException wrong, Path directory, long wantedBytes) {
-    String text = String.valueOf(wrong.getMessage());
-    return NoSpaceText.isIn(text) || lacks(directory, wantedBytes)
-        ? new NoSpaceException(text, wrong)
-        : wrong;
+  private static IOException translate(IOException error, Path directory, long wantedBytes) {
+    String text = String.valueOf(error.getMessage());
+    return NoSpaceText.isIn(text) || lacksSpace(directory, wantedBytes)
+        ? new NoSpaceException(text, error)
+        : error;
   }
 
   private static long usableBytes(Path directory) throws IOException {
     return Files.getFileStore(directory).getUsableSpace();
   }
 
-  private static boolean lacks(Path directory, long wantedBytes) {
+  private static boolean lacksSpace(Path directory, long wantedBytes) {
     try {
       return usableBytes(directory) < wantedBytes;
     } catch (IOException unknown) {
@@ -214,10 +215,10 @@ public final class RealStorage implements Storage {
   private record Opened(FileChannel channel, Path directory) implements StorageFile {
 
     @Override
-    public int read(ByteBuffer into, long place) throws IOException {
+    public int read(ByteBuffer into, long offset) throws IOException {
       int before = into.position();
       while (into.hasRemaining()) {
-        if (channel.read(into, place + into.position() - before) < 0) {
+        if (channel.read(into, offset + into.position() - before) < 0) {
           break;
         }
       }
@@ -225,14 +226,14 @@ public final class RealStorage implements Storage {
     }
 
     @Override
-    public void write(ByteBuffer bytes, long place) throws IOException {
-      long at = place;
+    public void write(ByteBuffer bytes, long offset) throws IOException {
+      long writeOffset = offset;
       try {
         while (bytes.hasRemaining()) {
-          at += channel.write(bytes, at);
+          writeOffset += channel.write(bytes, writeOffset);
         }
-      } catch (IOException wrong) {
-        throw named(wrong, directory, bytes.remaining());
+      } catch (IOException error) {
+        throw translate(error, directory, bytes.remaining());
       }
     }
 
@@ -240,8 +241,8 @@ public final class RealStorage implements Storage {
     public void fsync() throws IOException {
       try {
         channel.force(false);
-      } catch (IOException wrong) {
-        throw named(wrong, directory, 0);
+      } catch (IOException error) {
+        throw translate(error, directory, 0);
       }
     }
 

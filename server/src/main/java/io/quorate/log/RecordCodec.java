@@ -15,19 +15,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The core's records as bytes. Big-endian; a flag is one byte, 0 or 1.
+ * Encodes and decodes the core's records. Big-endian; a flag is one byte, 0 or 1.
  *
  * <pre>
  *  leadership  epoch i64 | id i64
  *  epoch state leadership | base i64 | own flag | unclean flag | ancestors i32 | ancestor ...
  *  ancestor    leadership | through i64
- *  membership  self i32 | write quorum i32 | least delay i64 | largest delay i64 |
- *              urls i32 | url ... | votes, only if nodes have come or gone
- *  votes       epoch i64 | now i64 | before i64 | learner i32 | replaced i32
+ *  membership  self i32 | write quorum i32 | min delay i64 | max delay i64 |
+ *              urls i32 | url ... | config, only after a membership change
+ *  config      epoch i64 | incoming i64 | outgoing i64 | learner i32 | replaced i32
  *  url         bytes i32 | UTF-8
  *  snapshot    leadership | attempt i64 | version i64 | since i64 | tombstone floor i64 |
  *  head        epoch state
- *  state head  epoch state | granted leadership | last version i64 | applied version i64 |
+ *  state head  epoch state | voted-for leadership | last version i64 | applied version i64 |
  *              ranges i32 | range ... | tombstone floor i64 | complete flag |
  *              has membership flag | membership
  *  range       first i64 | last i64
@@ -78,14 +78,14 @@ final class RecordCodec {
       byte[] text = url.getBytes(StandardCharsets.UTF_8);
       out.i32(text.length).array(text);
     }
-    JointConfig votes = membership.config();
-    if (votes.epoch() > 0) {
-      out.i64(votes.epoch()).i64(votes.incoming()).i64(votes.outgoing());
-      out.i32(votes.learner()).i32(votes.replaced());
+    JointConfig config = membership.config();
+    if (config.epoch() > 0) {
+      out.i64(config.epoch()).i64(config.incoming()).i64(config.outgoing());
+      out.i32(config.learner()).i32(config.replaced());
     }
   }
 
-  /** Reads a membership, which is always the last part of what it is in. */
+  /** Reads a membership, which is always the last field of the enclosing structure. */
   static Membership membership(ByteBuffer in) {
     int self = in.getInt();
     int writeQuorum = in.getInt();
@@ -98,10 +98,10 @@ final class RecordCodec {
       in.get(text);
       urls.add(new String(text, StandardCharsets.UTF_8));
     }
-    Membership first = new Membership(urls, self, writeQuorum, minDelayNanos, maxDelayNanos);
+    Membership initial = new Membership(urls, self, writeQuorum, minDelayNanos, maxDelayNanos);
     return in.hasRemaining()
-        ? first.with(new JointConfig(in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.getInt()))
-        : first;
+        ? initial.with(new JointConfig(in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.getInt()))
+        : initial;
   }
 
   static void write(GrowingBytes out, SnapshotHead head) {
@@ -130,7 +130,7 @@ final class RecordCodec {
 
   static StateHead stateHead(ByteBuffer in) {
     EpochState epochState = epochState(in);
-    Leadership granted = leadership(in);
+    Leadership votedFor = leadership(in);
     long lastVersion = in.getLong();
     long appliedVersion = in.getLong();
     VersionRanges appliedAbove = ranges(in);
@@ -139,7 +139,7 @@ final class RecordCodec {
     @Nullable Membership membership = flag(in) ? membership(in) : null;
     return new StateHead(
         epochState,
-        granted,
+        votedFor,
         lastVersion,
         appliedVersion,
         appliedAbove,

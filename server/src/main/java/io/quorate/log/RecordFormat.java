@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One call of a {@link Journal}, as bytes. Big-endian.
+ * The encoding of one {@link Journal} call. Big-endian.
  *
  * <pre>
  *  0             4           5
@@ -18,7 +18,7 @@ import java.util.List;
  *  +-------------+-----------+---------------------------------------------+
  *                 1 stored    mutation, as MutationBytes
  *                 2 skipped   version i64
- *                 3 granted   leadership, as RecordCodec
+ *                 3 voted     leadership, as RecordCodec
  *                 4 collected tombstone floor i64
  *                 5 install   snapshot head, as RecordCodec
  *                   begun
@@ -35,7 +35,7 @@ import java.util.List;
  *                   place
  * </pre>
  *
- * Records are in groups, see {@link GroupFormat}, which have the checksum. A record's position is
+ * Records are written in checksummed groups, see {@code GroupFormat}. A record's position is
  * the total size of all records before it since the log began.
  */
 final class RecordFormat {
@@ -83,20 +83,20 @@ final class RecordFormat {
 
   private RecordFormat() {}
 
-  /** Size of the record at this place of the buffer. */
-  static int sizeBytes(ByteBuffer records, int place) {
-    return HEADER_BYTES + records.getInt(place);
+  /** Size of the record at this offset of the buffer. */
+  static int sizeBytes(ByteBuffer records, int offset) {
+    return HEADER_BYTES + records.getInt(offset);
   }
 
   /**
-   * Replays the record at this place of the buffer.
+   * Replays the record at this offset of the buffer.
    *
-   * @throws RuntimeException when it is not a record of {@link RecordWriter}
+   * @throws RuntimeException if the bytes were not written by {@link RecordWriter}
    */
-  static void tell(ByteBuffer records, int place, Journal journal) {
-    int body = place + HEADER_BYTES;
-    ByteBuffer in = records.duplicate().position(body).limit(place + sizeBytes(records, place));
-    switch (Type.of(records.get(place + TYPE))) {
+  static void tell(ByteBuffer records, int offset, Journal journal) {
+    int body = offset + HEADER_BYTES;
+    ByteBuffer in = records.duplicate().position(body).limit(offset + sizeBytes(records, offset));
+    switch (Type.of(records.get(offset + TYPE))) {
       case STORED -> journal.stored(MutationBytes.read(in, body));
       case SKIPPED -> journal.skipped(in.getLong());
       case GRANTED -> journal.voted(RecordCodec.leadership(in));
@@ -114,7 +114,7 @@ final class RecordFormat {
 
   private static List<Mutation> mutations(ByteBuffer in) {
     List<Mutation> mutations = new ArrayList<>();
-    for (int left = in.getInt(); left > 0; left--) {
+    for (int remaining = in.getInt(); remaining > 0; remaining--) {
       mutations.add(MutationBytes.read(in, in.position()));
       in.position(in.position() + MutationBytes.sizeBytes(in, in.position()));
     }

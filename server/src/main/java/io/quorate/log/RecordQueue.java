@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appended records that are not written yet. One thread appends; another takes all records at once
- * and writes them while the first goes on.
+ * Double buffer of records that are appended but not yet written. One thread appends; the consumer
+ * takes all records at once and writes them while appending continues.
  */
 final class RecordQueue {
 
@@ -17,33 +17,33 @@ final class RecordQueue {
   /** Receives new records. Guarded by the lock. */
   private RecordWriter filling;
 
-  /** Position of its first record. Guarded by the lock. */
+  /** Position of the first record in {@link #filling}. Guarded by the lock. */
   private long fillingFrom;
 
   /**
    * Records that are being written. Swapped with {@link #filling} under the lock; otherwise only
-   * the taker uses it.
+   * the consumer uses it.
    */
   private RecordWriter draining;
 
   /** End of all appended records. Written under the lock. */
   private volatile long position;
 
-  private volatile @Nullable Thread taker;
+  private volatile @Nullable Thread consumer;
 
   /**
-   * The taker while it waits, otherwise null: unparking a thread that does not wait costs as much
+   * The consumer while it waits, otherwise null: unparking a thread that does not wait costs as much
    * as waking it.
    */
   private volatile @Nullable Thread waiting;
 
-  /** For records that usually take no more than the limit before they are taken. */
+  /** Creates a queue whose backlog is expected to stay below the limit. */
   RecordQueue(int limitBytes) {
     filling = new RecordWriter(limitBytes);
     draining = new RecordWriter(limitBytes);
   }
 
-  /** Continues at a position. Called before all else. */
+  /** Resumes at a position. Must be called before any other method. */
   void resume(long from) {
     fillingFrom = from;
     position = from;
@@ -53,9 +53,9 @@ final class RecordQueue {
     return position;
   }
 
-  void tell(Consumer<Journal> what) {
+  void tell(Consumer<Journal> call) {
     synchronized (lock) {
-      what.accept(filling);
+      call.accept(filling);
       position = fillingFrom + filling.size();
     }
     LockSupport.unpark(waiting);
@@ -75,13 +75,10 @@ final class RecordQueue {
 
   /** Sets the thread that takes records and waits for them. */
   void takenBy(Thread thread) {
-    taker = thread;
+    consumer = thread;
   }
 
-  /**
-   * Waits for so long, or until a record is appended or {@link #wake} is called. Only for the
-   * taker.
-   */
+  /** Waits until the timeout, a new record or {@link #wake}. Consumer only. */
   void await(long nanos) {
     waiting = Thread.currentThread();
     if (isEmpty()) {
@@ -90,16 +87,14 @@ final class RecordQueue {
     waiting = null;
   }
 
-  /**
-   * Waits for so long or until {@link #wake} is called, whatever is appended. Only for the taker.
-   */
+  /** Waits until the timeout or {@link #wake}, ignoring new records. Consumer only. */
   void pause(long nanos) {
     LockSupport.parkNanos(this, nanos);
   }
 
   /** Ends the current {@link #await} or {@link #pause}, or else the next one. Any thread. */
   void wake() {
-    LockSupport.unpark(taker);
+    LockSupport.unpark(consumer);
   }
 
   private boolean isEmpty() {

@@ -13,18 +13,18 @@ import java.util.List;
 final class RecordWriter implements Journal {
 
   /** Memory that {@link #clear} keeps. */
-  private static final int KEPT_BYTES = 1 << 20;
+  private static final int RETAINED_BYTES = 1 << 20;
 
-  private static final int FIRST_BYTES = 16 << 10;
+  private static final int INITIAL_BYTES = 16 << 10;
 
   private final GrowingBytes out;
 
-  /** Where the record that is being written begins. */
-  private int began;
+  /** Start offset of the record that is being written. */
+  private int recordStart;
 
-  /** For records that usually take no more than the limit. */
+  /** Creates a writer whose content is expected to stay below the limit. */
   RecordWriter(int limitBytes) {
-    this.out = new GrowingBytes(FIRST_BYTES, limitBytes);
+    this.out = new GrowingBytes(INITIAL_BYTES, limitBytes);
   }
 
   int size() {
@@ -36,7 +36,7 @@ final class RecordWriter implements Journal {
   }
 
   void clear() {
-    out.clear(KEPT_BYTES);
+    out.clear(RETAINED_BYTES);
   }
 
   @Override
@@ -113,11 +113,11 @@ final class RecordWriter implements Journal {
   }
 
   private GrowingBytes begin(RecordFormat.Type type) {
-    began = out.size();
+    recordStart = out.size();
     return out.i32(0).u8(type.code());
   }
 
   private void end() {
-    out.i32At(began, out.size() - began - RecordFormat.HEADER_BYTES);
+    out.i32At(recordStart, out.size() - recordStart - RecordFormat.HEADER_BYTES);
   }
 }

@@ -1,13 +1,13 @@
 package io.quorate.log;
 
 /**
- * What a process found on the disk at its start.
+ * A summary of what recovery found on the disk.
  *
- * @param entries of the snapshot
- * @param records of the log after it
- * @param position of the log's end
- * @param droppedBytes size of the torn end that was cut off; 0 when the end was clean
- * @param droppedFrom file and byte of the cut; empty when the end was clean
+ * @param entries number of entries in the snapshot
+ * @param records number of log records after the snapshot
+ * @param position the end of the log
+ * @param droppedBytes size of the torn end that was truncated; 0 when the end was clean
+ * @param droppedFrom file and offset of the truncation; empty when the end was clean
  */
 public record Recovered(
     long entries, long records, long position, long droppedBytes, String droppedFrom) {

@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
  * Reads a data directory without changing it: first the newest readable snapshot, then the log from
  * its position on.
  *
- * <p>A segment is full and forced before the next one gets a header, and each group says how far
- * the log was forced before it. So damage in a segment that has a successor, or before the forced
+ * <p>A segment is full and fsynced before the next one gets a header, and each group records how far
+ * the log was fsynced before it. So damage in a segment that has a successor, or before the fsynced
  * position of a later group, affects data that was already on the disk: that is corruption. Damage
- * after that is an unfinished write from when the machine stopped, and is dropped.
+ * after that is a write that a crash interrupted, and is dropped.
  */
 final class Recovery {
 
   /**
-   * What was found.
+   * The result of a recovery scan.
    *
-   * @param snapshot null: none
+   * @param snapshot null if there is none
    * @param full segments before the last, beginning with the one that has the snapshot's position
-   * @param last null: the log has no segment yet
+   * @param last null if the log has no segment yet
    * @param leftOver files that can be deleted once their replacements are on the disk
    * @param empty files without data: unfinished ones, and segments created ahead of time
    */
@@ -44,16 +44,16 @@ final class Recovery {
   /**
    * The last segment.
    *
-   * @param place the place after its last valid group
-   * @param unforcedFrom the place from which on the bytes read may never have been forced
-   * @param tornEnd the place after the last byte to drop; {@code place} when there is none
+   * @param place offset after the segment's last valid group
+   * @param unforcedFrom offset from which the bytes may never have been fsynced
+   * @param tornEnd offset after the last byte to drop; the end of the last valid group if there is none
    */
   record Last(long number, long place, long unforcedFrom, long tornEnd) {
     long droppedBytes() {
       return tornEnd - place;
     }
 
-    /** File and byte where it ends. */
+    /** The file and offset where the valid data ends. */
     String placeText() {
       return SegmentFormat.name(number) + ", byte " + place;
     }
@@ -65,7 +65,7 @@ final class Recovery {
   private final long incarnation;
   private final Replay replay;
   private final GroupFormat groups;
-  private final List<String> leftOver = new ArrayList<>();
+  private final List<String> obsolete = new ArrayList<>();
   private final List<String> empty = new ArrayList<>();
   private final List<Segments.Full> full = new ArrayList<>();
   private long records;
@@ -79,7 +79,7 @@ final class Recovery {
 
   Found run() throws CorruptionException, IOException {
     for (String file : storage.list()) {
-      if (file.endsWith(DataDirectory.UNFINISHED)) {
+      if (file.endsWith(Storage.UNFINISHED)) {
         empty.add(file);
       }
     }
@@ -90,7 +90,7 @@ final class Recovery {
       if (snapshot != null && snapshot.through() > 0) {
         throw missing(from);
       }
-      return new Found(snapshot, full, null, from, 0, leftOver, empty);
+      return new Found(snapshot, full, null, from, 0, obsolete, empty);
     }
     Last last = null;
     long position = headers.get(0).first();
@@ -116,7 +116,7 @@ final class Recovery {
           last == null ? 0 : last.place(),
           "the log ends before records that the snapshot includes");
     }
-    return new Found(snapshot, full, last, position, records, leftOver, empty);
+    return new Found(snapshot, full, last, position, records, obsolete, empty);
   }
 
   private SnapshotFile.@Nullable Summary snapshot() throws CorruptionException, IOException {
@@ -124,14 +124,14 @@ final class Recovery {
     SnapshotFile.@Nullable Summary readable = null;
     for (String file : Snapshots.list(storage)) {
       if (readable != null) {
-        leftOver.add(file);
+        obsolete.add(file);
         continue;
       }
       try {
         readable = Snapshots.read(storage, file, incarnation, Snapshots.NOBODY);
-      } catch (CorruptionException wrong) {
-        unreadable = unreadable == null ? wrong : unreadable;
-        leftOver.add(file);
+      } catch (CorruptionException error) {
+        unreadable = unreadable == null ? error : unreadable;
+        obsolete.add(file);
       }
     }
     if (unreadable != null && !reachesBack(readable)) {
@@ -150,7 +150,7 @@ final class Recovery {
    * begin empty.
    */
   private boolean reachesBack(SnapshotFile.@Nullable Summary snapshot) throws IOException {
-    if (snapshot == null && leftOver.contains(Snapshots.name(0))) {
+    if (snapshot == null && obsolete.contains(Snapshots.name(0))) {
       return false;
     }
     long from = snapshot == null ? 0 : snapshot.head().position();
@@ -176,7 +176,7 @@ final class Recovery {
       try (StorageFile file = storage.openToRead(name)) {
         Long first = SegmentFormat.first(file, number, incarnation);
         if (first != null && first <= from) {
-          headers.forEach(older -> leftOver.add(SegmentFormat.name(older.number())));
+          headers.forEach(older -> obsolete.add(SegmentFormat.name(older.number())));
           headers.clear();
         }
         if (first != null) {
@@ -189,7 +189,7 @@ final class Recovery {
       }
     }
     if (headless != null) {
-      throw new CorruptionException(headless, 0, "the header is broken, and records follow it");
+      throw new CorruptionException(headless, 0, "the header is damaged, and valid records follow it");
     }
     if (!headers.isEmpty() && headers.get(0).first() > from) {
       throw missing(from);
@@ -208,20 +208,20 @@ final class Recovery {
     }
     if (next.number() != header.number() + 1) {
       throw new CorruptionException(
-          SegmentFormat.name(header.number() + 1), 0, "missing, and later segments are there");
+          SegmentFormat.name(header.number() + 1), 0, "the segment is missing, although later segments exist");
     }
-    throw broken(header.number(), reader.place());
+    throw damaged(header.number(), reader.place());
   }
 
-  private static CorruptionException broken(long segment, long place) {
+  private static CorruptionException damaged(long segment, long offset) {
     return new CorruptionException(
-        SegmentFormat.name(segment), place, "not what was written, and records follow it");
+        SegmentFormat.name(segment), offset, "the data is damaged, and valid records follow it");
   }
 
   private Last last(Header header, SegmentReader reader) throws CorruptionException, IOException {
     SegmentReader.Rest rest = reader.rest();
     if (rest.laterForced() > reader.position()) {
-      throw broken(header.number(), reader.place());
+      throw damaged(header.number(), reader.place());
     }
     return new Last(header.number(), reader.place(), reader.unforcedFrom(), rest.end());
   }

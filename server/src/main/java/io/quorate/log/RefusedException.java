@@ -1,17 +1,17 @@
 package io.quorate.log;
 
 /**
- * A data directory or a file is intact but cannot be used. The message is one line and says why.
+ * A data directory or a file is intact but cannot be used. The message is one line and gives the reason.
  */
 public final class RefusedException extends Exception {
 
   private static final long serialVersionUID = 1;
 
-  public RefusedException(String why) {
-    super(why);
+  public RefusedException(String message) {
+    super(message);
   }
 
-  public RefusedException(String why, Throwable cause) {
-    super(why, cause);
+  public RefusedException(String message, Throwable cause) {
+    super(message, cause);
   }
 }

@@ -10,32 +10,33 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a data directory from a snapshot file. */
+/** Creates a data directory from a snapshot file. */
 public final class Restore {
 
   /**
-   * Where the log of a restored directory begins. It is not 0, as a log from 0 on counts as
-   * complete without a snapshot.
+   * Start position of a restored log. A log that starts at 0 would count as complete without a
+   * snapshot.
    */
   private static final long POSITION = 1;
 
   /**
-   * Created first: a directory that has this file but no identity is a restore that did not finish.
+   * Marker that is created first. A directory with this file but no identity is an unfinished
+   * restore.
    */
-  static final String ATTEMPT = "restore" + DataDirectory.UNFINISHED;
+  static final String ATTEMPT = "restore" + Storage.UNFINISHED;
 
   private Restore() {}
 
   /**
-   * Checks the complete snapshot and makes a data directory with its state, a new incarnation and
+   * Checks the complete snapshot and creates a data directory with its state, a new incarnation and
    * the same {@code MIN_WRITE_QUORUM}. An interrupted restore leaves no data directory, and can be
-   * repeated in the same place.
+   * repeated in the same directory.
    *
    * @param directory empty or missing
    * @return what was restored
    * @throws RefusedException when the directory is not empty or the snapshot is in it, or when the
    *     snapshot is not a standalone file
-   * @throws CorruptionException when the snapshot is damaged; then nothing was made
+   * @throws CorruptionException when the snapshot is damaged; nothing is created in that case
    */
   public static SnapshotFile.Summary run(Path snapshot, Path directory, long newIncarnation)
       throws RefusedException, CorruptionException, IOException {
@@ -97,8 +98,8 @@ public final class Restore {
       begin(storage);
       SnapshotFile.Summary summary = writeSnapshot(storage, name, snapshot, incarnation);
       writeLog(storage, incarnation);
-      FailoverNote.write(storage, true); // as in every cluster that is made now
-      DataDirectory.make(storage, new DataDirectory.Identity(incarnation, summary.head().floor()));
+      FailoverNote.write(storage, true); // the default for new clusters
+      DataDirectory.make(storage, new DirectoryIdentity(incarnation, summary.head().floor()));
       storage.delete(ATTEMPT);
       return summary;
     } finally {
@@ -108,9 +109,9 @@ public final class Restore {
 
   private static void checkEmpty(Storage storage) throws RefusedException, IOException {
     List<String> files = storage.list();
-    boolean cameToNothing = files.contains(ATTEMPT) && !files.contains(DataDirectory.IDENTITY);
-    if (!cameToNothing
-        && !files.stream().allMatch(file -> file.endsWith(DataDirectory.UNFINISHED))) {
+    boolean wasInterrupted = files.contains(ATTEMPT) && !files.contains(DataDirectory.IDENTITY);
+    if (!wasInterrupted
+        && !files.stream().allMatch(file -> file.endsWith(Storage.UNFINISHED))) {
       throw new RefusedException(storage.name() + " is not empty");
     }
   }
@@ -126,8 +127,8 @@ public final class Restore {
   }
 
   /**
-   * Writes a first segment without room for records: if the snapshot gets lost, it shows that the
-   * log does not begin at 0.
+   * Writes a header-only first segment. If the snapshot is lost, this segment shows that the log
+   * does not start at 0.
    */
   private static void writeLog(Storage storage, long incarnation) throws IOException {
     try (StorageFile out = storage.create(SegmentFormat.name(1))) {
@@ -140,7 +141,7 @@ public final class Restore {
       Storage storage, String name, ReadableByteChannel snapshot, long incarnation)
       throws RefusedException, CorruptionException, IOException {
     String file = Snapshots.name(POSITION);
-    String unfinished = file + DataDirectory.UNFINISHED;
+    String unfinished = file + Storage.UNFINISHED;
     SnapshotFile.Summary summary;
     try (StorageFile out = storage.create(unfinished)) {
       Copy copy = new Copy(incarnation, out);
@@ -164,7 +165,7 @@ public final class Restore {
     private final long incarnation;
     private final StorageFile out;
     private SnapshotFile.@Nullable Writer writer;
-    private long place;
+    private long offset;
 
     /** The first write that failed; none is tried after it, and {@link #end} throws it. */
     private @Nullable IOException failure;
@@ -184,20 +185,20 @@ public final class Restore {
 
     @Override
     public void held(Mutation mutation) {
-      SnapshotFile.Writer begun = begun();
-      if (begun.add(mutation)) {
-        append(begun.bytes());
+      SnapshotFile.Writer started = requireWriter();
+      if (started.add(mutation)) {
+        append(started.bytes());
       }
     }
 
     void end() throws IOException {
-      append(begun().end(0));
+      append(requireWriter().end(0));
       if (failure != null) {
         throw failure;
       }
     }
 
-    private SnapshotFile.Writer begun() {
+    private SnapshotFile.Writer requireWriter() {
       if (writer == null) {
         throw new IllegalStateException("an entry before the head");
       }
@@ -208,12 +209,12 @@ public final class Restore {
       int length = bytes.remaining();
       if (failure == null) {
         try {
-          out.write(bytes, place);
-        } catch (IOException wrong) {
-          failure = wrong;
+          out.write(bytes, offset);
+        } catch (IOException error) {
+          failure = error;
         }
       }
-      place += length;
+      offset += length;
     }
   }
 }

@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A file of the log, named {@code segment-} and its number. It is created at its full size, filled
- * with zeros. Once its predecessor is full and forced, the header is written and forced; then come
- * the groups, see {@link GroupFormat}, one after the other. Big-endian.
+ * with zeros. Once its predecessor is full and fsynced, the header is written and fsynced; the groups follow it without gaps, see {@link GroupFormat}. Big-endian.
  *
  * <pre>
  *  0            8            12          20            28            36         40
@@ -53,7 +52,7 @@ final class SegmentFormat {
     return header.putInt(Checksum.of(header, 0, CRC)).flip();
   }
 
-  /** The position of its first record; null when this segment has no valid header. */
+  /** The position of the segment's first record; null if the segment has no valid header. */
   static @Nullable Long first(StorageFile file, long number, long incarnation) throws IOException {
     ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
     if (file.read(header, 0) < HEADER_BYTES

@@ -10,25 +10,24 @@ import java.util.Deque;
 final class SegmentReader {
 
   /**
-   * What comes after the last valid group of a segment.
+   * The bytes after the last valid group of a segment.
    *
-   * @param laterGroup place of a valid group there; -1: none
-   * @param laterForced the highest {@code forced} position in such groups
-   * @param end the place after the last byte that is not zero; the start of the rest when all are
-   *     zero
+   * @param laterGroup offset of the first valid group among them; -1 if there is none
+   * @param laterForced the highest fsynced position recorded in such groups
+   * @param end the offset after the last byte that is not zero; the start of the tail if all are zero
    */
   record Rest(long laterGroup, long laterForced, long end) {}
 
-  private record Place(long position, long place) {}
+  private record GroupStart(long position, long offset) {}
 
   private final long number;
   private final FileWindow window;
   private final GroupFormat groups;
 
-  /** Groups that may never have been forced, oldest first. */
-  private final Deque<Place> unforced = new ArrayDeque<>();
+  /** Groups that may never have been fsynced, oldest first. */
+  private final Deque<GroupStart> unsynced = new ArrayDeque<>();
 
-  private long place;
+  private long offset;
   private long position;
   private long records;
 
@@ -38,18 +37,18 @@ final class SegmentReader {
   }
 
   /** Begins at a group in the middle of the segment. */
-  SegmentReader(long number, StorageFile file, GroupFormat groups, long position, long place)
+  SegmentReader(long number, StorageFile file, GroupFormat groups, long position, long offset)
       throws IOException {
     this.number = number;
     this.window = new FileWindow(file);
     this.groups = groups;
     this.position = position;
-    this.place = place;
+    this.offset = offset;
   }
 
-  /** The place after the last group read. */
+  /** The offset after the last group read. */
   long place() {
-    return place;
+    return offset;
   }
 
   /** The position after the last record read. */
@@ -66,32 +65,32 @@ final class SegmentReader {
     return window.fileBytes();
   }
 
-  /** The place from which on the bytes read may never have been forced; 0 includes the header. */
+  /** The offset from which the bytes read may never have been fsynced; 0 includes the header. */
   long unforcedFrom() {
-    Place oldest = unforced.peekFirst();
-    long from = oldest == null ? place : oldest.place();
+    GroupStart oldest = unsynced.peekFirst();
+    long from = oldest == null ? offset : oldest.offset();
     return from == SegmentFormat.HEADER_BYTES ? 0 : from;
   }
 
   /** Replays the records from the position on, up to the last valid group. */
   void tell(long from, Journal journal) throws CorruptionException, IOException {
-    int size = sound(place);
-    while (size > 0 && GroupFormat.position(window.bytes(), window.at(place)) == position) {
-      long forced = GroupFormat.forced(window.bytes(), window.at(place));
-      unforced.addLast(new Place(position, place));
-      while (!unforced.isEmpty() && unforced.getFirst().position() < forced) {
-        unforced.removeFirst();
+    int size = validGroupSize(offset);
+    while (size > 0 && GroupFormat.position(window.bytes(), window.at(offset)) == position) {
+      long fsynced = GroupFormat.forced(window.bytes(), window.at(offset));
+      unsynced.addLast(new GroupStart(position, offset));
+      while (!unsynced.isEmpty() && unsynced.getFirst().position() < fsynced) {
+        unsynced.removeFirst();
       }
-      tellGroup(size, from, journal);
-      place += size;
-      size = sound(place);
+      replayGroup(size, from, journal);
+      offset += size;
+      size = validGroupSize(offset);
     }
   }
 
-  private void tellGroup(int size, long from, Journal journal) throws CorruptionException {
+  private void replayGroup(int size, long from, Journal journal) throws CorruptionException {
     ByteBuffer bytes = window.bytes();
-    int end = window.at(place) + size;
-    int record = window.at(place) + GroupFormat.HEADER_BYTES;
+    int end = window.at(offset) + size;
+    int record = window.at(offset) + GroupFormat.HEADER_BYTES;
     try {
       while (record < end) {
         int recordBytes = RecordFormat.sizeBytes(bytes, record);
@@ -102,55 +101,55 @@ final class SegmentReader {
         record += recordBytes;
         position += recordBytes;
       }
-    } catch (RuntimeException wrong) {
+    } catch (RuntimeException error) {
       throw new CorruptionException(
-          SegmentFormat.name(number), place, "a record that this program does not read: " + wrong);
+          SegmentFormat.name(number), offset, "a record that this release cannot decode: " + error);
     }
   }
 
-  /** Skips the valid groups, and returns the place after the last of them. */
+  /** Skips the valid groups, and returns the offset after the last of them. */
   long skip() throws IOException {
-    int size = sound(place);
+    int size = validGroupSize(offset);
     while (size > 0) {
-      place += size;
-      size = sound(place);
+      offset += size;
+      size = validGroupSize(offset);
     }
-    return place;
+    return offset;
   }
 
-  /** Size of the valid group at this place of the file; 0 when there is none. */
-  private int sound(long at) throws IOException {
-    if (!window.covers(at, GroupFormat.HEADER_BYTES)) {
+  /** Size of the valid group at this offset of the file; 0 when there is none. */
+  private int validGroupSize(long candidate) throws IOException {
+    if (!window.covers(candidate, GroupFormat.HEADER_BYTES)) {
       return 0;
     }
-    long size = GroupFormat.sizeBytes(window.bytes(), window.at(at));
-    if (size <= GroupFormat.HEADER_BYTES || !window.covers(at, size)) {
+    long size = GroupFormat.sizeBytes(window.bytes(), window.at(candidate));
+    if (size <= GroupFormat.HEADER_BYTES || !window.covers(candidate, size)) {
       return 0;
     }
-    boolean isSound = groups.isSound(window.bytes(), window.at(at), (int) size, number, at);
-    return isSound ? (int) size : 0;
+    boolean valid = groups.isSound(window.bytes(), window.at(candidate), (int) size, number, candidate);
+    return valid ? (int) size : 0;
   }
 
-  /** Checks every byte after the last valid group. */
+  /** Scans every byte after the last valid group. */
   Rest rest() throws IOException {
     long laterGroup = -1;
-    long laterForced = -1;
-    long end = place;
-    long at = place;
-    while (window.covers(at, Byte.BYTES)) {
-      if (window.covers(at, Long.BYTES) && window.bytes().getLong(window.at(at)) == 0) {
-        at += Long.BYTES;
+    long laterFsynced = -1;
+    long end = offset;
+    long candidate = offset;
+    while (window.covers(candidate, Byte.BYTES)) {
+      if (window.covers(candidate, Long.BYTES) && window.bytes().getLong(window.at(candidate)) == 0) {
+        candidate += Long.BYTES;
         continue;
       }
-      if (window.bytes().get(window.at(at)) != 0) {
-        end = at + 1;
-        if (sound(at) > 0) {
-          laterGroup = laterGroup < 0 ? at : laterGroup;
-          laterForced = Math.max(laterForced, GroupFormat.forced(window.bytes(), window.at(at)));
+      if (window.bytes().get(window.at(candidate)) != 0) {
+        end = candidate + 1;
+        if (validGroupSize(candidate) > 0) {
+          laterGroup = laterGroup < 0 ? candidate : laterGroup;
+          laterFsynced = Math.max(laterFsynced, GroupFormat.forced(window.bytes(), window.at(candidate)));
         }
       }
-      at++;
+      candidate++;
     }
-    return new Rest(laterGroup, laterForced, end);
+    return new Rest(laterGroup, laterFsynced, end);
   }
 }

@@ -8,20 +8,18 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes records to segments, and forces them on request. One thread; others may read volatile
- * fields. Every exception from here is final: the log cannot go on.
+ * Writes records to segments, and fsyncs them on request. One thread; others may read volatile
+ * fields. Every exception is fatal to the log.
  *
- * <p>On a copy-on-write file system, writing into a segment takes new room, although the segment
- * has its full size. If there is none, the spare segment is deleted to free some, and the write is
- * tried again until it succeeds.
+ * <p>On a copy-on-write file system, overwriting a preallocated segment allocates new space. If the disk is full, the spare segment is deleted to free space, and the write is retried until it succeeds.
  */
 final class SegmentWriter {
 
   /**
-   * How much is certain to fit.
+   * How many more bytes are certain to fit.
    *
    * @param written position through which records were written at that time
-   * @param bytes room for groups after it
+   * @param bytes capacity for groups after that position
    */
   record Room(long written, long bytes) {}
 
@@ -31,54 +29,54 @@ final class SegmentWriter {
   private final PreallocatedSegment spare;
   private final GroupFormat groups;
   private final long incarnation;
-  private final Durations forces = new Durations();
+  private final Durations fsyncs = new Durations();
   private final ByteBuffer output;
 
   private volatile @Nullable Current current;
 
-  /** When the oldest bytes were written that are not forced yet. */
-  private long unforcedSinceNanos;
+  /** When the oldest bytes that still await an fsync were written. */
+  private long unsyncedSinceNanos;
 
   /** Position through which records are written. */
   private volatile long written;
 
-  /** Invariant: forced <= written. */
-  private volatile long forced;
+  /** Position through which records are fsynced. Invariant: fsynced <= written. */
+  private volatile long fsynced;
 
-  private volatile Room room = new Room(0, 0);
+  private volatile Room capacity = new Room(0, 0);
 
-  /** Place in the current segment after the last forced byte. */
-  private long forcedPlace;
+  /** Offset in the current segment after the last fsynced byte. */
+  private long fsyncedOffset;
 
-  /** Whether a force has begun and not succeeded: the page cache may differ from the disk. */
-  private boolean isDoubtful;
+  /** Whether an fsync has begun and not succeeded: the page cache may differ from the disk. */
+  private boolean fsyncFailed;
 
-  private final DiskFullBackoff shortage;
+  private final DiskFullBackoff backoff;
 
   SegmentWriter(DataDirectory directory, int segmentBytes, LongSupplier nanoTime) {
     this.segmentBytes = segmentBytes;
     this.nanoTime = nanoTime;
     this.incarnation = directory.incarnation();
-    this.shortage = new DiskFullBackoff(nanoTime);
+    this.backoff = new DiskFullBackoff(nanoTime);
     this.segments = new Segments(directory.storage());
     this.spare = new PreallocatedSegment(directory.storage());
     this.groups = new GroupFormat(incarnation);
-    int largestGroup = Math.min(GroupFormat.FULL_BYTES, segmentBytes);
-    this.output = ByteBuffer.allocateDirect(GroupFormat.HEADER_BYTES + largestGroup);
+    int maxGroupBytes = Math.min(GroupFormat.FULL_BYTES, segmentBytes);
+    this.output = ByteBuffer.allocateDirect(GroupFormat.HEADER_BYTES + maxGroupBytes);
   }
 
   /**
-   * Continues a log that is completely forced.
+   * Resumes a log that is completely fsynced.
    *
    * @param last null when the log has no segment yet; then the first is created
    */
   void resume(@Nullable Current last, long position) throws IOException {
     written = position;
-    forced = position;
+    fsynced = position;
     current = last;
-    forcedPlace = last == null ? 0 : last.place();
+    fsyncedOffset = last == null ? 0 : last.place();
     if (last == null && !roll(0, 0)) {
-      throw new NoSpaceException("no room for a segment of " + segmentBytes + " bytes");
+      throw new NoSpaceException("not enough free space for a segment of " + segmentBytes + " bytes");
     }
     if (segment().roomBytes() < segmentBytes / 2) {
       spare.finish(segment().number() + 1, segmentBytes, nanoTime.getAsLong());
@@ -86,30 +84,30 @@ final class SegmentWriter {
     publishRoom();
   }
 
-  /** Writes all of the records, or as many as there is room for. */
+  /** Writes as many of the records as the free disk space allows. */
   void write(ByteBuffer records) throws IOException {
-    if (shortage.waitNanos() == 0 && tryWithRoom(() -> writeGroups(records))) {
-      shortage.ends();
+    if (backoff.waitNanos() == 0 && tryUnlessDiskFull(() -> writeGroups(records))) {
+      backoff.ends();
     }
   }
 
-  /** Forces all written records to the disk, if there is room. */
+  /** Fsyncs all written records, unless the disk is too full for that. */
   void force() throws IOException {
-    tryWithRoom(this::forceWritten);
+    tryUnlessDiskFull(this::fsyncWritten);
   }
 
-  private interface Writing {
+  private interface DiskOperation {
     void run() throws IOException;
   }
 
-  private boolean tryWithRoom(Writing writing) throws IOException {
-    for (boolean again = false; ; again = true) {
+  private boolean tryUnlessDiskFull(DiskOperation operation) throws IOException {
+    for (boolean retried = false; ; retried = true) {
       try {
-        writing.run();
+        operation.run();
         return true;
       } catch (NoSpaceException full) {
-        shortage.begins();
-        if (again || !spare.giveBack(nanoTime.getAsLong())) {
+        backoff.begins();
+        if (retried || !spare.giveBack(nanoTime.getAsLong())) {
           return false;
         }
       }
@@ -119,7 +117,7 @@ final class SegmentWriter {
   private void writeGroups(ByteBuffer records) throws IOException {
     while (records.hasRemaining()) {
       Current segment = segment();
-      int bytes = fitting(records, segment.roomBytes() - GroupFormat.HEADER_BYTES);
+      int bytes = fittingBytes(records, segment.roomBytes() - GroupFormat.HEADER_BYTES);
       if (bytes > 0) {
         writeGroup(segment, records, bytes);
       } else if (!roll(segment.number(), RecordFormat.sizeBytes(records, records.position()))) {
@@ -129,11 +127,11 @@ final class SegmentWriter {
   }
 
   /** Size of the records that fit in the next group; 0 when not even the first does. */
-  private static int fitting(ByteBuffer records, long most) {
+  private static int fittingBytes(ByteBuffer records, long maxBytes) {
     int bytes = 0;
     while (records.position() + bytes < records.limit()) {
       int next = bytes + RecordFormat.sizeBytes(records, records.position() + bytes);
-      if (next > most || (bytes > 0 && next > GroupFormat.FULL_BYTES)) {
+      if (next > maxBytes || (bytes > 0 && next > GroupFormat.FULL_BYTES)) {
         break;
       }
       bytes = next;
@@ -147,9 +145,9 @@ final class SegmentWriter {
     ByteBuffer group = size <= output.capacity() ? output.clear() : ByteBuffer.allocate(size);
     group.position(GroupFormat.HEADER_BYTES).limit(size);
     group.put(records.slice(records.position(), bytes)).flip();
-    groups.seal(group, segment.number(), segment.place(), written, forced);
-    if (written == forced) {
-      unforcedSinceNanos = nanoTime.getAsLong();
+    groups.seal(group, segment.number(), segment.place(), written, fsynced);
+    if (written == fsynced) {
+      unsyncedSinceNanos = nanoTime.getAsLong();
     }
     segment.file().write(group, segment.place());
     records.position(records.position() + bytes);
@@ -157,13 +155,13 @@ final class SegmentWriter {
     written += bytes;
   }
 
-  /** Switches to the next segment; false when there is no room for one. */
+  /** Rolls over to the next segment; false if the disk has no space for one. */
   private boolean roll(long number, int recordBytes) throws IOException {
-    forceWritten();
-    long least = (long) SegmentFormat.HEADER_BYTES + GroupFormat.HEADER_BYTES + recordBytes;
+    fsyncWritten();
+    long minBytes = (long) SegmentFormat.HEADER_BYTES + GroupFormat.HEADER_BYTES + recordBytes;
     long next = number + 1;
-    if (spare.readyBytes() < least
-        && !spare.finish(next, Math.max(segmentBytes, least), nanoTime.getAsLong())) {
+    if (spare.readyBytes() < minBytes
+        && !spare.finish(next, Math.max(segmentBytes, minBytes), nanoTime.getAsLong())) {
       return false;
     }
     long sizeBytes = spare.readyBytes();
@@ -177,42 +175,42 @@ final class SegmentWriter {
       full.file().close();
     }
     current = new Current(next, file, sizeBytes, SegmentFormat.HEADER_BYTES);
-    forcedPlace = SegmentFormat.HEADER_BYTES;
+    fsyncedOffset = SegmentFormat.HEADER_BYTES;
     return true;
   }
 
-  private void forceWritten() throws IOException {
-    if (written == forced) {
+  private void fsyncWritten() throws IOException {
+    if (written == fsynced) {
       return;
     }
-    if (isDoubtful) {
-      writeAgain(segment());
+    if (fsyncFailed) {
+      rewriteUnsynced(segment());
     }
-    isDoubtful = true;
-    long began = nanoTime.getAsLong();
+    fsyncFailed = true;
+    long startNanos = nanoTime.getAsLong();
     segment().file().fsync();
-    forces.add(nanoTime.getAsLong() - began);
-    isDoubtful = false;
-    forcedPlace = segment().place();
-    forced = written;
+    fsyncs.add(nanoTime.getAsLong() - startNanos);
+    fsyncFailed = false;
+    fsyncedOffset = segment().place();
+    fsynced = written;
   }
 
   /**
-   * Writes the unforced groups again: after a failed force, the system may take their pages for
-   * written and skip them at the next one.
+   * Rewrites the groups that are not yet fsynced. After a failed fsync, the kernel may mark their
+   * pages clean and skip them in the next one.
    */
-  private void writeAgain(Current segment) throws IOException {
-    var reader = new SegmentReader(segment.number(), segment.file(), groups, forced, forcedPlace);
+  private void rewriteUnsynced(Current segment) throws IOException {
+    var reader = new SegmentReader(segment.number(), segment.file(), groups, fsynced, fsyncedOffset);
     if (reader.skip() < segment.place()) {
-      throw new IOException("a force failed, and what was to be forced is gone");
+      throw new IOException("an fsync failed, and the pending data is no longer readable");
     }
-    TailRepair.rewrite(segment.file(), forcedPlace, segment.place());
+    TailRepair.rewrite(segment.file(), fsyncedOffset, segment.place());
   }
 
   /** Prepares more of the next segment. */
-  void prepareSpare(long atMostBytes, long nowNanos) throws IOException {
-    if (!shortage.isNow()) {
-      spare.prepare(segment().number() + 1, segmentBytes, atMostBytes, nowNanos);
+  void prepareSpare(long maxBytes, long nowNanos) throws IOException {
+    if (!backoff.isNow()) {
+      spare.prepare(segment().number() + 1, segmentBytes, maxBytes, nowNanos);
     }
   }
 
@@ -221,32 +219,32 @@ final class SegmentWriter {
     return spare.isReady();
   }
 
-  /** After how many nanoseconds to continue preparing the next segment. */
+  /** Nanoseconds until preallocation of the next segment can continue. */
   long spareWaitNanos(long nowNanos) {
     return spare.waitNanos(nowNanos);
   }
 
-  /** After how many nanoseconds to retry a write that found no room; 0 when there is none. */
+  /** Nanoseconds until a write that found the disk full is retried; 0 if there is no such write. */
   long shortageNanos() {
-    return shortage.waitNanos();
+    return backoff.waitNanos();
   }
 
-  /** Allows the next write at once, even if the last one found no room. */
+  /** Ends the backoff, so that the next write is attempted at once. */
   void tryAgain() {
-    shortage.ends();
+    backoff.ends();
   }
 
-  /** Whether a force has failed, so that written records may not be on the disk. */
+  /** Whether an fsync has failed, so that written records may not be on the disk. */
   boolean isDoubtful() {
-    return isDoubtful;
+    return fsyncFailed;
   }
 
-  /** Updates {@link #room}. */
+  /** Updates {@link #capacity}. */
   void publishRoom() throws IOException {
     long inSpare = spare.readyBytes() - SegmentFormat.HEADER_BYTES - GroupFormat.HEADER_BYTES;
     long inCurrent = segment().roomBytes() - GroupFormat.HEADER_BYTES;
-    boolean hasRoom = !shortage.isNow() && spare.canBeWritten(segmentBytes);
-    room = new Room(written, hasRoom ? Math.max(0, Math.max(inCurrent, inSpare)) : 0);
+    boolean writable = !backoff.isNow() && spare.canBeWritten(segmentBytes);
+    capacity = new Room(written, writable ? Math.max(0, Math.max(inCurrent, inSpare)) : 0);
   }
 
   void close() throws IOException {
@@ -258,7 +256,7 @@ final class SegmentWriter {
   }
 
   Room room() {
-    return room;
+    return capacity;
   }
 
   long written() {
@@ -266,11 +264,11 @@ final class SegmentWriter {
   }
 
   long forced() {
-    return forced;
+    return fsynced;
   }
 
   long unforcedSinceNanos() {
-    return unforcedSinceNanos;
+    return unsyncedSinceNanos;
   }
 
   Segments segments() {
@@ -284,7 +282,7 @@ final class SegmentWriter {
   }
 
   DurationCounts forces() {
-    return forces.counts();
+    return fsyncs.counts();
   }
 
   private Current segment() {

@@ -13,7 +13,7 @@ import java.util.List;
 final class Segments {
 
   /**
-   * A segment that is not written to any more.
+   * A segment that is no longer written to.
    *
    * @param end position after its last record
    */
@@ -40,18 +40,18 @@ final class Segments {
 
   /** Deletes the segments whose records are all before the position. */
   void dropBefore(long position) throws IOException {
-    for (Full segment : takeBefore(position)) {
+    for (Full segment : removeBefore(position)) {
       storage.delete(SegmentFormat.name(segment.number()));
     }
   }
 
-  private synchronized List<Full> takeBefore(long position) {
-    List<Full> taken = new ArrayList<>();
+  private synchronized List<Full> removeBefore(long position) {
+    List<Full> removed = new ArrayList<>();
     while (!full.isEmpty() && full.getFirst().end() <= position) {
       Full segment = full.removeFirst();
       bytes -= segment.sizeBytes();
-      taken.add(segment);
+      removed.add(segment);
     }
-    return taken;
+    return removed;
   }
 }

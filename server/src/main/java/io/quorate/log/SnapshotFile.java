@@ -37,7 +37,7 @@ import java.util.zip.CRC32C;
  *
  * {@code RecordCodec} has the format of the state head. Each entry is as it was at the log
  * position, or newer: replaying the log from that position on gives the node's state. If a key
- * occurs twice, the later entry counts. {@code through} is the position after the last record that
+ * occurs twice, the later entry wins. {@code through} is the position after the last record that
  * an entry may come from. In a standalone file both are 0, and the entries are exactly the state's.
  */
 public final class SnapshotFile {
@@ -56,9 +56,9 @@ public final class SnapshotFile {
   /**
    * The beginning of the file.
    *
-   * @param incarnation of the node whose state it is
-   * @param floor {@code MIN_WRITE_QUORUM} of its cluster
-   * @param position of the node's log at this state; 0 in a standalone file
+   * @param incarnation incarnation of the node that took the snapshot
+   * @param floor {@code MIN_WRITE_QUORUM} of the cluster
+   * @param position the node's log position at this state; 0 in a standalone file
    */
   public record Head(long incarnation, int floor, long position, StateHead state) {}
 
@@ -73,10 +73,10 @@ public final class SnapshotFile {
   }
 
   /**
-   * What reading a snapshot found.
+   * A summary of a snapshot that was read.
    *
    * @param entries number of entries, tombstones included
-   * @param bytes of the file
+   * @param bytes size of the file
    * @param through position after the last record that an entry may come from
    */
   public record Summary(Head head, long entries, long bytes, long through) {}
@@ -121,12 +121,12 @@ public final class SnapshotFile {
      *
      * @return whether this completed a part, to be taken with {@link #bytes}
      */
-    public boolean add(Mutation held) {
+    public boolean add(Mutation entry) {
       if (chunkEntries == 0) {
         out.clear(2 * CHUNK_BYTES);
         out.i32(0).i32(0).i32(0);
       }
-      out.mutation(held);
+      out.mutation(entry);
       chunkEntries++;
       entries++;
       if (out.size() - CHUNK_HEADER_BYTES < CHUNK_BYTES) {

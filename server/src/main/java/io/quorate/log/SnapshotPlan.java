@@ -9,10 +9,10 @@ final class SnapshotPlan {
   private static final long RETRY_NANOS = 10_000_000_000L;
 
   private final long snapshotBytes;
-  private boolean underWay;
+  private boolean inProgress;
 
-  /** Whether the last one was given up. */
-  private boolean givenUp;
+  /** Whether the last snapshot was aborted. */
+  private boolean aborted;
 
   private long retryAtNanos;
 
@@ -27,29 +27,29 @@ final class SnapshotPlan {
   }
 
   synchronized boolean isDue(long logPosition, long nowNanos) {
-    return !underWay
+    return !inProgress
         && logPosition - position > Math.max(snapshotBytes, bytes)
-        && !(givenUp && nowNanos - retryAtNanos < 0);
+        && !(aborted && nowNanos - retryAtNanos < 0);
   }
 
   synchronized void begun() {
-    if (underWay) {
-      throw new IllegalStateException("a snapshot is under way");
+    if (inProgress) {
+      throw new IllegalStateException("a snapshot is already in progress");
     }
-    underWay = true;
+    inProgress = true;
   }
 
   synchronized void isThere(SnapshotFile.Summary newest) {
-    underWay = false;
-    givenUp = false;
+    inProgress = false;
+    aborted = false;
     position = newest.head().position();
     bytes = newest.bytes();
     version = newest.head().state().lastVersion();
   }
 
   synchronized void givenUp(long nowNanos) {
-    underWay = false;
-    givenUp = true;
+    inProgress = false;
+    aborted = true;
     retryAtNanos = nowNanos + RETRY_NANOS;
   }
 

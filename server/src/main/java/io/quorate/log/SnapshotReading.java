@@ -9,8 +9,8 @@ import java.util.zip.CRC32C;
 /** Reads one {@link SnapshotFile} from its first byte to its last. */
 final class SnapshotReading {
 
-  /** Far above a valid part: a chunk has about 256 KiB, or a single larger entry. */
-  private static final int LARGEST_PART_BYTES = 64 << 20;
+  /** Far larger than any valid part: a chunk has about 256 KiB, or a single larger entry. */
+  private static final int MAX_PART_BYTES = 64 << 20;
 
   private final String name;
   private final ReadableByteChannel in;
@@ -22,7 +22,7 @@ final class SnapshotReading {
   private ByteBuffer part = ByteBuffer.allocate(4 << 10);
 
   /** Where the part begins in the file. */
-  private long place;
+  private long offset;
 
   private long entries;
 
@@ -41,23 +41,23 @@ final class SnapshotReading {
         chunkBytes = begin(Integer.BYTES).getInt(0);
       }
       long through = trailer();
-      return new SnapshotFile.Summary(head, entries, place + part.position(), through);
-    } catch (RuntimeException wrong) {
-      throw broken("not what this program reads: " + wrong);
+      return new SnapshotFile.Summary(head, entries, offset + part.position(), through);
+    } catch (RuntimeException error) {
+      throw corruption("content that this release cannot decode: " + error);
     }
   }
 
   private SnapshotFile.Head head() throws CorruptionException, IOException {
     begin(SnapshotFile.HEADER_BYTES);
     if (part.getLong(0) != SnapshotFile.MAGIC) {
-      throw broken("not a snapshot");
+      throw corruption("not a snapshot");
     }
     if (part.getInt(8) != SnapshotFile.FORMAT) {
-      throw broken("format " + part.getInt(8) + ", this program reads " + SnapshotFile.FORMAT);
+      throw corruption("format " + part.getInt(8) + ", this program reads " + SnapshotFile.FORMAT);
     }
     int stateBytes = part.getInt(12);
     read(stateBytes);
-    checkAllReadSoFar();
+    verifyChecksum();
     ByteBuffer state = part.duplicate().position(SnapshotFile.HEADER_BYTES);
     return new SnapshotFile.Head(
         part.getLong(16),
@@ -71,44 +71,44 @@ final class SnapshotReading {
     read(SnapshotFile.CHUNK_HEADER_BYTES - Integer.BYTES);
     read(bytes);
     if (part.getInt(8) != SnapshotFile.chunkChecksum(part.duplicate().flip())) {
-      throw broken("not what was written");
+      throw corruption("the checksum does not match");
     }
-    int at = SnapshotFile.CHUNK_HEADER_BYTES;
-    for (int left = part.getInt(4); left > 0; left--) {
-      visitor.held(MutationBytes.read(part, at));
-      at += MutationBytes.sizeBytes(part, at);
+    int index = SnapshotFile.CHUNK_HEADER_BYTES;
+    for (int remaining = part.getInt(4); remaining > 0; remaining--) {
+      visitor.held(MutationBytes.read(part, index));
+      index += MutationBytes.sizeBytes(part, index);
       entries++;
     }
-    if (at != part.position()) {
-      throw broken("a chunk that is longer than its entries");
+    if (index != part.position()) {
+      throw corruption("a chunk that is longer than its entries");
     }
   }
 
   private long trailer() throws CorruptionException, IOException {
     read(SnapshotFile.TRAILER_BYTES - 2 * Integer.BYTES);
-    checkAllReadSoFar();
+    verifyChecksum();
     if (part.getLong(4) != entries) {
-      throw broken(entries + " entries, not " + part.getLong(4) + " as written");
+      throw corruption(entries + " entries, but the trailer records " + part.getLong(4));
     }
     if (in.read(ByteBuffer.allocate(1)) > 0) {
-      throw broken("there is more behind the trailer");
+      throw corruption("unexpected data after the trailer");
     }
     return part.getLong(12);
   }
 
   /** Reads the checksum of all bytes before it, and compares it. */
-  private void checkAllReadSoFar() throws CorruptionException, IOException {
+  private void verifyChecksum() throws CorruptionException, IOException {
     int expected = (int) crc.getValue();
-    int at = part.position();
+    int index = part.position();
     read(Integer.BYTES);
-    if (part.getInt(at) != expected) {
-      throw broken("not what was written");
+    if (part.getInt(index) != expected) {
+      throw corruption("the checksum does not match");
     }
   }
 
   /** Starts a new part, and reads its first bytes. */
   private ByteBuffer begin(int bytes) throws CorruptionException, IOException {
-    place += part.position();
+    offset += part.position();
     part.clear();
     return read(bytes);
   }
@@ -116,8 +116,8 @@ final class SnapshotReading {
   /** Reads that many more bytes of the part. */
   private ByteBuffer read(int bytes) throws CorruptionException, IOException {
     int from = part.position();
-    if (bytes < 0 || bytes > LARGEST_PART_BYTES) {
-      throw broken("a length of " + bytes);
+    if (bytes < 0 || bytes > MAX_PART_BYTES) {
+      throw corruption("invalid length " + bytes);
     }
     if (part.capacity() < from + bytes) {
       part = ByteBuffer.allocate(2 * (from + bytes)).put(part.flip());
@@ -125,7 +125,7 @@ final class SnapshotReading {
     part.limit(from + bytes);
     while (part.hasRemaining()) {
       if (in.read(part) < 0) {
-        throw new CorruptionException(name, place + part.position(), "the snapshot ends too early");
+        throw new CorruptionException(name, offset + part.position(), "the snapshot ends too early");
       }
     }
     crc.update(part.duplicate().position(from));
@@ -133,7 +133,7 @@ final class SnapshotReading {
     return part;
   }
 
-  private CorruptionException broken(String what) {
-    return new CorruptionException(name, place, what);
+  private CorruptionException corruption(String damage) {
+    return new CorruptionException(name, offset, damage);
   }
 }

@@ -8,8 +8,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a snapshot to the data directory while the log goes on. The file gets its final name only
- * when it is complete, forced, read back and checked, and when the log is forced through every
+ * Writes a snapshot to the data directory while the log accepts writes. The file gets its final name only
+ * when it is complete, fsynced, read back and checked, and when the log is fsynced through every
  * record that the snapshot may include. Only then are older snapshots and segments deleted. One
  * thread, except for {@link #noteEndOfLog}.
  */
@@ -19,28 +19,28 @@ public final class SnapshotRun {
   public enum Step {
     /** There is more to do. */
     MORE,
-    /** Call {@link SnapshotRun#noteEndOfLog} on the thread that appends, then go on. */
+    /** Call {@link SnapshotRun#noteEndOfLog} on the appending thread, then continue. */
     WAITS_FOR_END_OF_LOG,
-    /** The log has to be forced further first: let it drain, then go on. */
+    /** The log must be fsynced further: let it drain, then continue. */
     WAITS_FOR_LOG,
     /** The snapshot is complete, and older ones are deleted. */
     DONE,
-    /** The snapshot was given up. The log goes on without it, and another will be due. */
+    /** The snapshot was aborted. The log continues without it, and another will become due. */
     GIVEN_UP
   }
 
   private enum Phase {
     WRITING,
-    WALKED,
-    ENDING,
-    FORCING_LOG,
+    ENTRIES_WRITTEN,
+    FINISHING,
+    FSYNCING_LOG,
     NAMING,
-    TIDYING,
+    DELETING_OBSOLETE,
     DONE,
-    GIVEN_UP
+    ABORTED
   }
 
-  private static final long NOT_KNOWN = -1;
+  private static final long UNKNOWN = -1;
 
   private final Log log;
   private final Storage storage;
@@ -52,10 +52,10 @@ public final class SnapshotRun {
   private @Nullable StorageFile file;
   private SnapshotFile.@Nullable Summary summary;
   private @Nullable Exception cause;
-  private long place;
+  private long offset;
 
-  /** End of the log after all entries were read; {@link #NOT_KNOWN} before that is known. */
-  private volatile long through = NOT_KNOWN;
+  /** End of the log after all entries were read; {@link #UNKNOWN} before that is known. */
+  private volatile long through = UNKNOWN;
 
   SnapshotRun(Log log, SnapshotFile.Head head, Iterator<Mutation> entries) {
     this.log = log;
@@ -63,12 +63,12 @@ public final class SnapshotRun {
     this.head = head;
     this.entries = entries;
     this.writer = new SnapshotFile.Writer(head);
-    this.unfinished = Snapshots.name(head.position()) + DataDirectory.UNFINISHED;
+    this.unfinished = Snapshots.name(head.position()) + Storage.UNFINISHED;
   }
 
   /**
-   * Notes the end of the log, which by now includes every entry read. Called on the thread that
-   * appends.
+   * Records the end of the log, which by now includes every entry read. Called on the appending
+   * thread.
    */
   public void noteEndOfLog() {
     through = log.position();
@@ -80,31 +80,31 @@ public final class SnapshotRun {
       phase =
           switch (phase) {
             case WRITING -> write();
-            case WALKED -> through == NOT_KNOWN ? Phase.WALKED : Phase.ENDING;
-            case ENDING -> end();
-            case FORCING_LOG ->
-                log.segments().forced() < through ? Phase.FORCING_LOG : Phase.NAMING;
+            case ENTRIES_WRITTEN -> through == UNKNOWN ? Phase.ENTRIES_WRITTEN : Phase.FINISHING;
+            case FINISHING -> end();
+            case FSYNCING_LOG ->
+                log.segments().forced() < through ? Phase.FSYNCING_LOG : Phase.NAMING;
             case NAMING -> name();
-            case TIDYING -> tidy();
+            case DELETING_OBSOLETE -> deleteObsolete();
             case DONE -> Phase.DONE;
-            case GIVEN_UP -> Phase.GIVEN_UP;
+            case ABORTED -> Phase.ABORTED;
           };
-    } catch (NoSpaceException | CorruptionException wrong) {
-      giveUp(wrong);
-    } catch (IOException wrong) {
+    } catch (NoSpaceException | CorruptionException error) {
+      abortWith(error);
+    } catch (IOException error) {
       // The disk cannot be trusted any more, even if a later snapshot would succeed.
-      giveUp(wrong);
-      log.commit().fail(wrong);
+      abortWith(error);
+      log.commit().fail(error);
     }
     if (log.commit().hasFailed() && phase != Phase.DONE) {
       abandon();
     }
     return switch (phase) {
-      case WRITING, ENDING, NAMING, TIDYING -> Step.MORE;
-      case WALKED -> Step.WAITS_FOR_END_OF_LOG;
-      case FORCING_LOG -> Step.WAITS_FOR_LOG;
+      case WRITING, FINISHING, NAMING, DELETING_OBSOLETE -> Step.MORE;
+      case ENTRIES_WRITTEN -> Step.WAITS_FOR_END_OF_LOG;
+      case FSYNCING_LOG -> Step.WAITS_FOR_LOG;
       case DONE -> Step.DONE;
-      case GIVEN_UP -> Step.GIVEN_UP;
+      case ABORTED -> Step.GIVEN_UP;
     };
   }
 
@@ -121,13 +121,13 @@ public final class SnapshotRun {
         return Phase.WRITING;
       }
     }
-    return Phase.WALKED;
+    return Phase.ENTRIES_WRITTEN;
   }
 
   private void append(StorageFile out, ByteBuffer bytes) throws IOException {
     int length = bytes.remaining();
-    out.write(bytes, place);
-    place += length;
+    out.write(bytes, offset);
+    offset += length;
   }
 
   private Phase end() throws CorruptionException, IOException {
@@ -141,16 +141,16 @@ public final class SnapshotRun {
     summary = Snapshots.read(storage, unfinished, head.incarnation(), Snapshots.NOBODY);
     log.commit().want(through);
     log.queue().wake();
-    return Phase.FORCING_LOG;
+    return Phase.FSYNCING_LOG;
   }
 
   private Phase name() throws IOException {
     storage.rename(unfinished, Snapshots.name(head.position()));
     storage.fsyncDirectory();
-    return Phase.TIDYING;
+    return Phase.DELETING_OBSOLETE;
   }
 
-  private Phase tidy() throws IOException {
+  private Phase deleteObsolete() throws IOException {
     if (summary != null) {
       log.plan().isThere(summary);
     }
@@ -163,31 +163,31 @@ public final class SnapshotRun {
     return Phase.DONE;
   }
 
-  /** Gives the snapshot up. */
+  /** Aborts the snapshot. */
   public void abandon() {
-    giveUp(null);
+    abortWith(null);
   }
 
-  private void giveUp(@Nullable Exception wrong) {
-    if (phase == Phase.DONE || phase == Phase.GIVEN_UP) {
+  private void abortWith(@Nullable Exception error) {
+    if (phase == Phase.DONE || phase == Phase.ABORTED) {
       return;
     }
-    cause = wrong;
-    phase = Phase.GIVEN_UP;
+    cause = error;
+    phase = Phase.ABORTED;
     log.plan().givenUp(log.nanoTime());
     try {
       if (file != null) {
         file.close();
       }
       storage.delete(unfinished);
-    } catch (IOException alsoWrong) {
-      if (wrong != null) {
-        wrong.addSuppressed(alsoWrong);
+    } catch (IOException suppressed) {
+      if (error != null) {
+        error.addSuppressed(suppressed);
       }
     }
   }
 
-  /** Why the snapshot was given up; null when it was not, or when {@link #abandon} was called. */
+  /** Why the snapshot was aborted; null if it was not, or if {@link #abandon} was called. */
   public @Nullable Exception cause() {
     return cause;
   }
@@ -198,7 +198,7 @@ public final class SnapshotRun {
         Locale.ROOT,
         "snapshot of %d entries, %d bytes, at version %d",
         writer.entries(),
-        place,
+        offset,
         head.state().lastVersion());
   }
 }

@@ -14,7 +14,7 @@ final class Snapshots {
   private static final String PREFIX = "snapshot-";
   private static final String DIGITS = "[0-9]{19}";
 
-  /** Ignores everything, to only check a snapshot. */
+  /** A visitor that ignores everything, for only verifying a snapshot. */
   static final SnapshotFile.Visitor NOBODY =
       new SnapshotFile.Visitor() {
         @Override
@@ -47,8 +47,8 @@ final class Snapshots {
   }
 
   /**
-   * Reads and checks a complete snapshot. Its incarnation has to be this one, and its position that
-   * of its name.
+   * Reads and verifies a complete snapshot, which must have this incarnation and the position in
+   * its name.
    */
   static SnapshotFile.Summary read(
       StoredFiles files, String file, long incarnation, SnapshotFile.Visitor visitor)
@@ -59,7 +59,7 @@ final class Snapshots {
         throw new CorruptionException(file, 0, "a snapshot of another data directory");
       }
       if (isName(file) && !file.equals(name(summary.head().position()))) {
-        throw new CorruptionException(file, 0, "a snapshot under the name of another");
+        throw new CorruptionException(file, 0, "the file name does not match the snapshot's position");
       }
       return summary;
     }
@@ -67,12 +67,12 @@ final class Snapshots {
 
   private static ReadableByteChannel channel(StorageFile file) {
     return new ReadableByteChannel() {
-      private long place;
+      private long offset;
 
       @Override
       public int read(ByteBuffer into) throws IOException {
-        int bytes = into.hasRemaining() ? file.read(into, place) : 0;
-        place += bytes;
+        int bytes = into.hasRemaining() ? file.read(into, offset) : 0;
+        offset += bytes;
         return bytes == 0 && into.hasRemaining() ? -1 : bytes;
       }
 

@@ -3,11 +3,14 @@ package io.quorate.log;
 import java.io.IOException;
 
 /**
- * One directory of a file system, with the operations that the log needs. The bytes of a file
- * survive a crash of the machine once the file was forced; created, renamed and deleted names do
- * once the directory was.
+ * One directory of a file system, with the operations that the log needs. A file's content survives
+ * a machine crash once the file is fsynced; creations, renames and deletions do once the directory
+ * is.
  */
 public interface Storage extends StoredFiles, AutoCloseable {
+
+  /** Suffix of incomplete files, which the next start deletes. */
+  String UNFINISHED = ".unfinished";
 
   /**
    * Locks the directory for this process until the storage is closed.
@@ -26,16 +29,16 @@ public interface Storage extends StoredFiles, AutoCloseable {
   void rename(String from, String to) throws IOException;
 
   /**
-   * Deletes a file, if it is there.
+   * Deletes a file if it exists.
    *
-   * @throws NoSpaceException when the file system has no room even for that
+   * @throws NoSpaceException if the file system is too full even for that
    */
   void delete(String file) throws IOException;
 
-  /** Forces created, renamed and deleted names to the disk. */
+  /** Makes creations, renames and deletions durable. */
   void fsyncDirectory() throws IOException;
 
-  /** About how many more bytes the file system has room for. */
+  /** The approximate free space of the file system. */
   long usableBytes() throws IOException;
 
   /** Unlocks the directory. */

@@ -4,24 +4,24 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** An open file of a {@link Storage}. A place is the offset of a byte, counted from 0. */
+/** An open file of a {@link Storage}. */
 public interface StorageFile extends Closeable {
 
   /**
-   * Fills the buffer from the place on, or as far as the file goes.
+   * Reads from the offset until the buffer is full or the file ends.
    *
    * @return how many bytes were read
    */
-  int read(ByteBuffer into, long place) throws IOException;
+  int read(ByteBuffer into, long offset) throws IOException;
 
   /**
    * Writes the complete buffer.
    *
-   * @throws NoSpaceException when the file system has no room; a part may have been written
+   * @throws NoSpaceException if the file system is full; a part may have been written
    */
-  void write(ByteBuffer bytes, long place) throws IOException;
+  void write(ByteBuffer bytes, long offset) throws IOException;
 
-  /** Forces all writes to the disk. After a failure it is unknown which of them are there. */
+  /** Makes all writes durable. After a failure it is unknown which of them reached the disk. */
   void fsync() throws IOException;
 
   /** The size of the file. */

@@ -15,6 +15,6 @@ public interface StoredFiles {
   /** Opens an existing file for reading only. */
   StorageFile openToRead(String file) throws IOException;
 
-  /** Wall time of the last write to a file. */
+  /** The modification time of a file. */
   long changedMillis(String file) throws IOException;
 }

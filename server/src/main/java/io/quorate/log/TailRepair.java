@@ -5,10 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Repairs the end of a log after it was read, so that it can be written to. */
+/** Repairs the tail of a recovered log, so that records can be appended. */
 final class TailRepair {
 
-  private static final int PIECE_BYTES = 1 << 20;
+  private static final int CHUNK_BYTES = 1 << 20;
 
   private final Storage storage;
   private final Recovery.Found found;
@@ -33,46 +33,45 @@ final class TailRepair {
   }
 
   /**
-   * Cuts off the torn end, and forces all that was read to the disk: after a killed process it may
-   * be in the page cache only. Bytes that may never have been forced are written again first,
-   * because after a failed force the page cache may differ from the disk and still count as
-   * written. Files that are no longer needed are deleted only once the names of their replacements
-   * are on the disk.
+   * Truncates the torn end and fsyncs everything that was read, because a killed process may have
+   * left it in the page cache only. Bytes that may never have been fsynced are rewritten first:
+   * after a failed fsync, pages may differ from the disk and still be marked clean. Obsolete files
+   * are deleted only once the directory entries of their replacements are durable.
    *
    * @return the segment to continue in; null when there is none
-   * @throws NoSpaceException when there is no room; try again once there is
+   * @throws NoSpaceException if the disk is full; retry once space is free
    */
   @Nullable Current mend() throws IOException {
     Current current;
     try {
-      current = end();
+      current = repairLastSegment();
     } catch (NoSpaceException full) {
-      // If every write takes new room, deleting the files without data usually frees enough.
+      // On a copy-on-write file system, deleting the files without data usually frees enough.
       deleteEmpty();
-      current = end();
+      current = repairLastSegment();
     }
     delete(found.leftOver());
     deleteEmpty();
     return current;
   }
 
-  /** Forces all that was read to the disk, and clears everything after it. */
-  private @Nullable Current end() throws IOException {
+  /** Fsyncs everything that was read, and zeroes the bytes after it. */
+  private @Nullable Current repairLastSegment() throws IOException {
     storage.fsyncDirectory();
     Recovery.Last last = found.last();
     if (last == null) {
       return null;
     }
     StorageFile file = storage.open(SegmentFormat.name(last.number()));
-    boolean mended = false;
+    boolean repaired = false;
     try {
       rewrite(file, last.unforcedFrom(), last.place());
       Zeros.write(file, last.place(), last.tornEnd());
       file.fsync();
-      mended = true;
+      repaired = true;
       return new Current(last.number(), file, file.sizeBytes(), last.place());
     } finally {
-      if (!mended) {
+      if (!repaired) {
         file.close();
       }
     }
@@ -88,20 +87,20 @@ final class TailRepair {
       try {
         storage.delete(file);
       } catch (NoSpaceException full) {
-        // The next start does not need it either, and deletes it.
+        // The next start ignores the file too, and deletes it.
       }
     }
   }
 
-  /** Reads the bytes there, and writes them again. */
+  /** Reads a byte range and writes it back, which marks its pages dirty. */
   static void rewrite(StorageFile file, long from, long to) throws IOException {
-    ByteBuffer piece = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, to - from));
-    long place = from;
-    while (place < to) {
-      piece.clear().limit((int) Math.min(piece.capacity(), to - place));
-      int bytes = file.read(piece, place);
-      file.write(piece.flip(), place);
-      place += bytes;
+    ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, to - from));
+    long offset = from;
+    while (offset < to) {
+      chunk.clear().limit((int) Math.min(chunk.capacity(), to - offset));
+      int bytes = file.read(chunk, offset);
+      file.write(chunk.flip(), offset);
+      offset += bytes;
     }
   }
 }

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 
 /**
- * The name of a file decoded as UTF-8, whatever character set this machine uses for names: the file
- * may have been made on another machine.
+ * Decodes file names as UTF-8 regardless of the machine's charset, because a file may have been
+ * created on another machine.
  */
 final class UnicodeName {
 
@@ -22,19 +22,17 @@ final class UnicodeName {
     return name.chars().allMatch(character -> character < 0x80);
   }
 
-  /**
-   * Decodes the last part of a URI, where the bytes of the name may be written as % and two digits.
-   */
-  private static String decoded(String address) {
+  /** Percent-decodes the last segment of a URI. */
+  private static String decoded(String uri) {
     ByteArrayOutputStream name = new ByteArrayOutputStream();
-    int at = address.lastIndexOf('/') + 1;
-    while (at < address.length()) {
-      if (address.charAt(at) == '%') {
-        name.write(HexFormat.fromHexDigits(address, at + 1, at + 3));
-        at += 3;
+    int index = uri.lastIndexOf('/') + 1;
+    while (index < uri.length()) {
+      if (uri.charAt(index) == '%') {
+        name.write(HexFormat.fromHexDigits(uri, index + 1, index + 3));
+        index += 3;
       } else {
-        name.writeBytes(address.substring(at, at + 1).getBytes(StandardCharsets.UTF_8));
-        at++;
+        name.writeBytes(uri.substring(index, index + 1).getBytes(StandardCharsets.UTF_8));
+        index++;
       }
     }
     return name.toString(StandardCharsets.UTF_8);

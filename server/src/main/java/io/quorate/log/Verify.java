@@ -17,23 +17,23 @@ public final class Verify {
   /**
    * Result of a check.
    *
-   * @param fine whether a node could use it
+   * @param fine whether a node could use the data
    * @param text one line: a summary of the data, or what is wrong and where
    */
   public record Finding(boolean fine, String text) {}
 
   /**
-   * Reads and checks a complete data directory or snapshot file. The result is worthless if a node
+   * Reads and checks a complete data directory or snapshot file. The result is meaningless if a node
    * writes to the directory meanwhile.
    *
-   * @throws IOException when it cannot be read
+   * @throws IOException if the path cannot be read
    */
   public static Finding of(Path path) throws IOException {
     try {
       return new Finding(
           true, Files.isDirectory(path) ? directory(RealStorage.of(path)) : snapshot(path));
-    } catch (CorruptionException | RefusedException wrong) {
-      return new Finding(false, path + ": " + wrong.getMessage());
+    } catch (CorruptionException | RefusedException error) {
+      return new Finding(false, path + ": " + error.getMessage());
     }
   }
 
@@ -58,7 +58,7 @@ public final class Verify {
   /** Checks a data directory on any storage. */
   static String directory(Storage storage)
       throws CorruptionException, RefusedException, IOException {
-    DataDirectory.Identity identity = DataDirectory.identity(storage);
+    DirectoryIdentity identity = DataDirectory.identity(storage);
     if (identity == null) {
       throw new RefusedException("not a data directory");
     }
@@ -69,11 +69,11 @@ public final class Verify {
       logs.add(log(starts.newest(), identity) + (alone ? "" : ", and files of earlier starts"));
     }
     ClusterIdentity cluster = ClusterFile.read(storage);
-    return String.join("; beside it, in digits of another language, ", logs)
+    return String.join("; also, with localized digits in its file names, ", logs)
         + (cluster.isBinding() ? ", cluster " + cluster.hex() : ", no cluster ID yet");
   }
 
-  private static String log(StoredFiles log, DataDirectory.Identity identity)
+  private static String log(StoredFiles log, DirectoryIdentity identity)
       throws CorruptionException, IOException {
     NewestSeen newest = new NewestSeen();
     Recovery.Found found = new Recovery(log, identity.incarnation(), newest).run();
@@ -83,7 +83,7 @@ public final class Verify {
             ? "a clean end"
             : String.format(
                 Locale.ROOT,
-                "a torn end of %d bytes at %s, byte %d, which a start cuts off",
+                "a torn end of %d bytes at %s, byte %d, which the next start truncates",
                 last.droppedBytes(),
                 SegmentFormat.name(last.number()),
                 last.place());

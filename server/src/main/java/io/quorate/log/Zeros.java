@@ -6,19 +6,19 @@ import java.nio.ByteBuffer;
 /** Fills parts of files with zeros. */
 final class Zeros {
 
-  private static final int PIECE_BYTES = 1 << 20;
+  private static final int CHUNK_BYTES = 1 << 20;
 
-  private static final ByteBuffer PIECE = ByteBuffer.allocateDirect(PIECE_BYTES).asReadOnlyBuffer();
+  private static final ByteBuffer CHUNK = ByteBuffer.allocateDirect(CHUNK_BYTES).asReadOnlyBuffer();
 
   private Zeros() {}
 
-  /** Writes zeros from a place of the file up to another. */
+  /** Fills the byte range from {@code from} up to {@code to} with zeros. */
   static void write(StorageFile file, long from, long to) throws IOException {
-    long place = from;
-    while (place < to) {
-      int bytes = (int) Math.min(PIECE_BYTES, to - place);
-      file.write(PIECE.duplicate().limit(bytes), place);
-      place += bytes;
+    long offset = from;
+    while (offset < to) {
+      int bytes = (int) Math.min(CHUNK_BYTES, to - offset);
+      file.write(CHUNK.duplicate().limit(bytes), offset);
+      offset += bytes;
     }
   }
 }

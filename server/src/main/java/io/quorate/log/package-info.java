@@ -1,7 +1,6 @@
 /**
- * What a node keeps on its disk: a log of all changes of its state, and snapshots that bound the
- * log. Only {@link io.quorate.log.LogThreads} has threads, and all file access goes through {@link
- * io.quorate.log.Storage}.
+ * A node's durable state: a write-ahead log of all changes, and snapshots that bound the log. Only
+ * {@code LogThreads} has threads, and all file access goes through {@code Storage}.
  */
 @NullMarked
 package io.quorate.log;

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 final class BrokenStorage implements Storage {
 
   private final Storage storage;
-  private volatile @Nullable Broken broken;
+  private volatile @Nullable Fault fault;
 
-  private record Broken(String operation, Throwable bug) {}
+  private record Fault(String operation, Throwable bug) {}
 
   BrokenStorage(Storage storage) {
     this.storage = storage;
@@ -20,29 +20,29 @@ final class BrokenStorage implements Storage {
   /**
    * Throws the exception at an operation from now on.
    *
-   * @param operation beginning of the operation's name and file, such as "force segment"
+   * @param operation beginning of the operation's name and file, such as "fsync segment"
    */
   void breakAt(String operation, Throwable bug) {
-    broken = new Broken(operation, bug);
+    fault = new Fault(operation, bug);
   }
 
   /** Stops throwing. */
   void repair() {
-    broken = null;
+    fault = null;
   }
 
   private void check(String operation) throws IOException {
-    Broken now = broken;
-    if (now == null || !operation.startsWith(now.operation())) {
+    Fault current = fault;
+    if (current == null || !operation.startsWith(current.operation())) {
       return;
     }
-    if (now.bug() instanceof Error error) {
+    if (current.bug() instanceof Error error) {
       throw error;
     }
-    if (now.bug() instanceof RuntimeException exception) {
+    if (current.bug() instanceof RuntimeException exception) {
       throw exception;
     }
-    if (now.bug() instanceof IOException failure) {
+    if (current.bug() instanceof IOException failure) {
       throw failure;
     }
   }
@@ -50,18 +50,18 @@ final class BrokenStorage implements Storage {
   private StorageFile checked(String name, StorageFile file) {
     return new StorageFile() {
       @Override
-      public int read(ByteBuffer into, long place) throws IOException {
-        return file.read(into, place);
+      public int read(ByteBuffer into, long offset) throws IOException {
+        return file.read(into, offset);
       }
 
       @Override
-      public void write(ByteBuffer bytes, long place) throws IOException {
-        file.write(bytes, place);
+      public void write(ByteBuffer bytes, long offset) throws IOException {
+        file.write(bytes, offset);
       }
 
       @Override
       public void fsync() throws IOException {
-        check("force " + name);
+        check("fsync " + name);
         file.fsync();
       }
 

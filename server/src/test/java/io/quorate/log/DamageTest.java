@@ -55,8 +55,10 @@ final class DamageTest {
     return process;
   }
 
-  /** Whether a start succeeds. If so, it has to find a prefix, and the next start the same. */
-  private boolean startsWithAPrefix(MemoryStorage damaged, String how) throws Exception {
+  /**
+   * Whether a start succeeds. If so, it must recover a prefix of the log, as must the next start.
+   */
+  private boolean startsWithAPrefix(MemoryStorage damaged, String description) throws Exception {
     LogProcess process;
     try {
       process = start(damaged);
@@ -65,17 +67,17 @@ final class DamageTest {
       return false;
     }
     long position = process.log.position();
-    assertThat(history.hasEnd(position)).as(how).isTrue();
-    assertThat(process.state.toString()).as(how).isEqualTo(history.through(position).toString());
+    assertThat(history.hasEnd(position)).as(description).isTrue();
+    assertThat(process.state.toString()).as(description).isEqualTo(history.through(position).toString());
     Mutation more = new Mutation(Key.of("more"), new byte[3], 2, 100);
     process.log.stored(more);
     process.close();
     damaged.kill();
     LogProcess again = start(damaged);
-    assertThat(again.recovered().droppedBytes()).as(how).isZero();
+    assertThat(again.recovered().droppedBytes()).as(description).isZero();
     StateModel expected = history.through(position);
     expected.stored(more);
-    assertThat(again.state.toString()).as(how).isEqualTo(expected.toString());
+    assertThat(again.state.toString()).as(description).isEqualTo(expected.toString());
     return true;
   }
 
@@ -98,9 +100,9 @@ final class DamageTest {
     int refused = 0;
     for (int bit = 0; bit < bytes.length * 8; bit++) {
       MemoryStorage flipped = intact.copy();
-      byte[] wrong = bytes.clone();
-      wrong[bit / 8] ^= (byte) (1 << bit % 8);
-      flipped.replace(SEGMENT, wrong);
+      byte[] corrupted = bytes.clone();
+      corrupted[bit / 8] ^= (byte) (1 << bit % 8);
+      flipped.replace(SEGMENT, corrupted);
       refused += startsWithAPrefix(flipped, "bit " + bit) ? 0 : 1;
     }
     assertThat(refused).isGreaterThan(bytes.length * 4);
@@ -123,26 +125,26 @@ final class DamageTest {
   }
 
   @Test
-  void brokenGroupBeforeIntactOnesIsReported() throws Exception {
+  void damagedGroupBeforeIntactOnesIsReported() throws Exception {
     MemoryStorage storage = written();
     byte[] bytes = storage.bytes(SEGMENT);
-    int place = SegmentFormat.HEADER_BYTES;
-    bytes[place + GroupFormat.HEADER_BYTES + 9] ^= 1;
+    int offset = SegmentFormat.HEADER_BYTES;
+    bytes[offset + GroupFormat.HEADER_BYTES + 9] ^= 1;
     storage.replace(SEGMENT, bytes);
     assertThatThrownBy(() -> start(storage))
         .isInstanceOf(CorruptionException.class)
-        .hasMessage(SEGMENT + ", byte 40: not what was written, and records follow it");
+        .hasMessage(SEGMENT + ", byte 40: the data is damaged, and valid records follow it");
     assertThat(storage.bytes(SEGMENT)).isEqualTo(bytes);
   }
 
   @Test
-  void brokenHeaderBeforeRecordsIsReported() throws Exception {
+  void damagedHeaderBeforeRecordsIsReported() throws Exception {
     MemoryStorage storage = written();
     byte[] bytes = storage.bytes(SEGMENT);
     bytes[3] ^= 1;
     storage.replace(SEGMENT, bytes);
     assertThatThrownBy(() -> start(storage))
-        .hasMessage(SEGMENT + ", byte 0: the header is broken, and records follow it");
+        .hasMessage(SEGMENT + ", byte 0: the header is damaged, and valid records follow it");
   }
 
   @Test
@@ -157,7 +159,7 @@ final class DamageTest {
     storage.kill();
     storage.delete(SegmentFormat.name(3));
     assertThatThrownBy(() -> start(storage))
-        .hasMessage(SegmentFormat.name(3) + ", byte 0: missing, and later segments are there");
+        .hasMessage(SegmentFormat.name(3) + ", byte 0: the segment is missing, although later segments exist");
     storage.kill();
     storage.delete(SegmentFormat.name(1));
     assertThatThrownBy(() -> start(storage)).hasMessageContaining("no segment has the log's");
@@ -177,7 +179,7 @@ final class DamageTest {
       assertThatThrownBy(() -> read(flipped)).isInstanceOf(CorruptionException.class);
     }
     byte[] longer = Arrays.copyOf(bytes, bytes.length + 1);
-    assertThatThrownBy(() -> read(longer)).hasMessageContaining("more behind the trailer");
+    assertThatThrownBy(() -> read(longer)).hasMessageContaining("data after the trailer");
   }
 
   private static byte[] snapshot() {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Directories whose files are named with the digits of another language. */
+/** Directories whose file names have localized digits. */
 final class ForeignDigitsTest {
 
   private static final LogSettings SETTINGS = new LogSettings(Fsync.ALWAYS, 2048, 100);
@@ -59,19 +59,19 @@ final class ForeignDigitsTest {
 
   @ParameterizedTest
   @ValueSource(chars = {'٠', '۰', '০', '०', '၀', '༠', '᱐'})
-  void filesNamedInOtherDigitsAreReadAndRenamed(char zero) throws Exception {
-    MemoryStorage proper = written();
-    MemoryStorage storage = named(proper, zero);
+  void filesNamedInLocalizedDigitsAreReadAndRenamed(char zero) throws Exception {
+    MemoryStorage canonical = written();
+    MemoryStorage storage = named(canonical, zero);
     assertThat(storage.list())
-        .doesNotContainAnyElementsOf(files(proper))
-        .hasSameSizeAs(proper.list());
+        .doesNotContainAnyElementsOf(files(canonical))
+        .hasSameSizeAs(canonical.list());
     var before = storage.fingerprint();
-    assertThat(Verify.directory(storage)).isEqualTo(Verify.directory(proper));
+    assertThat(Verify.directory(storage)).isEqualTo(Verify.directory(canonical));
     assertThat(storage.fingerprint()).isEqualTo(before);
     LogProcess process = start(storage);
-    assertThat(process.state.toString()).isEqualTo(start(proper).state.toString());
+    assertThat(process.state.toString()).isEqualTo(start(canonical).state.toString());
     assertThat(process.state.lastVersion()).isEqualTo(version);
-    assertThat(storage.list()).containsExactlyInAnyOrderElementsOf(proper.list());
+    assertThat(storage.list()).containsExactlyInAnyOrderElementsOf(canonical.list());
   }
 
   private static List<String> files(MemoryStorage storage) {
@@ -80,17 +80,17 @@ final class ForeignDigitsTest {
 
   @Test
   void interruptedRenamingIsResumed() throws Exception {
-    MemoryStorage proper = written();
-    String expected = start(proper.copy()).state.toString();
-    int died = 0;
+    MemoryStorage canonical = written();
+    String expected = start(canonical.copy()).state.toString();
+    int crashes = 0;
     for (int seed = 0; seed < 20; seed++) {
       for (int operations = 0; operations < 20; operations++) {
-        MemoryStorage storage = named(proper, '٠').copy(seed);
+        MemoryStorage storage = named(canonical, '٠').copy(seed);
         storage.dieAfter(operations);
         try {
           start(storage);
         } catch (MemoryStorage.Died expectedOnce) {
-          died++;
+          crashes++;
         }
         if (seed % 4 == 0) {
           storage.kill();
@@ -103,23 +103,23 @@ final class ForeignDigitsTest {
         assertThat(storage.list()).noneMatch(file -> !ForeignDigits.proper(file).equals(file));
       }
     }
-    assertThat(died).isGreaterThan(100);
+    assertThat(crashes).isGreaterThan(100);
   }
 
   @Test
-  void damagedLogIsRefusedAndNotTakenForSeveralLogs() throws Exception {
-    MemoryStorage proper = written();
-    List<String> segments = files(proper).stream().filter(SegmentFormat::isName).sorted().toList();
+  void damagedLogIsRefusedAndNotMistakenForSeveralLogs() throws Exception {
+    MemoryStorage canonical = written();
+    List<String> segments = files(canonical).stream().filter(SegmentFormat::isName).sorted().toList();
     assertThat(segments).hasSizeGreaterThan(3);
-    byte[] bytes = proper.bytes(segments.get(1));
+    byte[] bytes = canonical.bytes(segments.get(1));
     bytes[SegmentFormat.HEADER_BYTES + GroupFormat.HEADER_BYTES + 9]++;
-    proper.replace(segments.get(1), bytes);
+    canonical.replace(segments.get(1), bytes);
     for (char zero : new char[] {'0', '٠'}) {
-      MemoryStorage storage = named(proper, zero);
+      MemoryStorage storage = named(canonical, zero);
       assertThatThrownBy(() -> start(storage))
           .isInstanceOf(CorruptionException.class)
           .hasMessageContaining(segments.get(1));
-      assertThat(storage.list()).hasSameSizeAs(proper.list()).noneMatch(f -> f.contains("unread"));
+      assertThat(storage.list()).hasSameSizeAs(canonical.list()).noneMatch(f -> f.contains("unread"));
     }
   }
 }

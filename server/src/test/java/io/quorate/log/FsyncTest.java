@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 final class FsyncTest {
 
   @Test
-  void policyIsWrittenAsItWasRead() {
+  void policyRoundTripsThroughItsText() {
     for (String text : List.of("always", "never", "interval:50ms", "interval:1ms")) {
       assertThat(Fsync.parse(text)).get().hasToString(text);
     }
@@ -35,7 +35,7 @@ final class FsyncTest {
   }
 
   @Test
-  void eachPolicyTellsWhatItMayLose() {
+  void eachPolicyDescribesWhatItMayLose() {
     assertThat(Fsync.ALWAYS.mayLose()).startsWith("nothing");
     assertThat(Fsync.interval(50_000_000).mayLose()).contains("50 ms");
     assertThat(Fsync.NEVER.mayLose()).contains("machine stops");

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** All journal calls that a start may still find. */
+/** All journal calls that recovery may still find. */
 final class History {
 
   private record Call(long end, Consumer<Journal> call) {}

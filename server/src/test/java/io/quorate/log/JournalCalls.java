@@ -26,7 +26,7 @@ final class JournalCalls {
     this.random = new Random(seed);
   }
 
-  /** Called after a start. If an install was under way, it goes on. */
+  /** Called after a start, so that an install in progress continues. */
   void started(boolean isInstalling) {
     installing = isInstalling;
   }
@@ -66,7 +66,7 @@ final class JournalCalls {
   Consumer<Journal> other(long lastVersion) {
     return switch (random.nextInt(7)) {
       case 0 -> journal -> journal.skipped(lastVersion + 1);
-      case 1 -> granted();
+      case 1 -> voted();
       case 2 -> journal -> journal.collected(lastVersion);
       case 3 -> entered(lastVersion);
       case 4 -> membership();
@@ -74,7 +74,7 @@ final class JournalCalls {
     };
   }
 
-  private Consumer<Journal> granted() {
+  private Consumer<Journal> voted() {
     epoch++;
     Leadership leadership = new Leadership(epoch, random.nextLong());
     return journal -> journal.voted(leadership);
@@ -97,12 +97,12 @@ final class JournalCalls {
 
   private Consumer<Journal> membership() {
     var first = new Membership(List.of("http://a:1", "http://b:2"), random.nextInt(2), 1, 5, 9);
-    var membership = random.nextBoolean() ? first : first.with(votes());
+    var membership = random.nextBoolean() ? first : first.with(changedConfig());
     return journal -> journal.membership(membership);
   }
 
-  /** Nodes have come or gone. */
-  private JointConfig votes() {
+  /** A configuration after a membership change. */
+  private JointConfig changedConfig() {
     int learner = random.nextInt(3) - 1;
     return new JointConfig(epoch, random.nextInt(4), random.nextInt(4), learner, JointConfig.NOBODY);
   }

@@ -14,7 +14,7 @@ final class LogMutants {
   static List<Mutant> all() {
     return List.of(
         Mutant.of(
-            "persisted before the force",
+            "records count as persisted before the fsync",
             Promise.PERSISTED_IS_KEPT,
             "GroupCommit.java",
             "      if (isForceDue(now)) {\n        segments.force();\n      }\n      reportPersisted();",
@@ -41,26 +41,26 @@ final class LogMutants {
             "log(starts.newest(), identity)",
             "\"a clean end\""),
         Mutant.of(
-            "persisted without a force",
+            "FSYNC=always does not fsync",
             Promise.ROOM,
             "GroupCommit.java",
             "case ALWAYS -> true;",
             "case ALWAYS -> false;"),
         Mutant.of(
-            "a promise to other nodes is persisted before the force",
+            "a promise to other nodes counts as persisted before its fsync",
             Promise.PERSISTED_IS_KEPT,
             "GroupCommit.java",
             "if (segments.forced() < Math.max(wanted, promised)) {",
             "if (segments.forced() < wanted) {"),
         Mutant.of(
-            "a grant is no promise",
+            "a vote does not require an fsync",
             Promise.PERSISTED_IS_KEPT,
             "Log.java",
             "    commit.promise(queue.position());\n"
                 + "    queue.tell(records -> records.granted(leadership));",
             "    queue.tell(records -> records.granted(leadership));"),
         Mutant.of(
-            "an epoch entered is no promise",
+            "entering an epoch does not require an fsync",
             Promise.PERSISTED_IS_KEPT,
             "Log.java",
             "    commit.promise(queue.position());\n"
@@ -76,13 +76,13 @@ final class LogMutants {
                 + "    end();\n",
             "    write.forEach(this::stored);\n"),
         Mutant.of(
-            "a failed force is tried again",
+            "a failed fsync is retried",
             Promise.ROOM,
             "GroupCommit.java",
             "    if (failure.compareAndSet(null, cause)) {\n      listener.failed(cause);\n    }",
             "    if (hasFailed()) {\n      listener.failed(cause);\n    }"),
         Mutant.of(
-            "a failed force is taken for done",
+            "a failed fsync is treated as successful",
             Promise.PERSISTED_IS_KEPT,
             "SegmentWriter.java",
             "    segment().file().force();\n",
@@ -92,25 +92,25 @@ final class LogMutants {
                 + "      // planted\n"
                 + "    }\n"),
         Mutant.of(
-            "what a force found no room for is not written again",
+            "groups are not rewritten after an fsync on a full disk",
             Promise.PERSISTED_IS_KEPT,
             "SegmentWriter.java",
             "      writeAgain(segment());\n",
             ""),
         Mutant.of(
-            "what a force found no room for is persisted",
+            "records count as persisted after an fsync failed on a full disk",
             Promise.PERSISTED_IS_KEPT,
             "GroupCommit.java",
             "fsync.kind() == Fsync.Kind.ALWAYS || segments.isDoubtful()",
             "fsync.kind() == Fsync.Kind.ALWAYS && !segments.isDoubtful()"),
         Mutant.of(
-            "what could not be mended is persisted",
+            "an unrepaired tail counts as persisted",
             Promise.TAIL_IS_CUT,
             "GroupCommit.java",
             "    if (tryMend()) {\n      persisted = end.position();\n    }\n",
             "    tryMend();\n    persisted = end.position();\n"),
         Mutant.of(
-            "a failed write is taken for done",
+            "a failed write is treated as successful",
             Promise.STARTS,
             "SegmentWriter.java",
             "    segment.file().write(group, segment.place());\n",
@@ -120,19 +120,19 @@ final class LogMutants {
                 + "      // planted\n"
                 + "    }\n"),
         Mutant.of(
-            "the directory is not forced after a segment is made",
+            "the directory is not fsynced after a segment is created",
             Promise.PERSISTED_IS_KEPT,
             "Spare.java",
             "        storage.forceDirectory();\n",
             ""),
         Mutant.of(
-            "the directory is not forced after a snapshot got its name",
+            "the directory is not fsynced after a snapshot is renamed",
             Promise.STARTS,
             "SnapshotRun.java",
             "    storage.forceDirectory();\n",
             ""),
         Mutant.of(
-            "the directory is not forced before what is left over goes",
+            "the directory is not fsynced before obsolete files are deleted",
             Promise.STARTS,
             "Mending.java",
             "    storage.forceDirectory();\n",
@@ -144,25 +144,25 @@ final class LogMutants {
             "return group.getInt(at + CRC) == checksum(group, at, size, segment, place);",
             "return size > 0;"),
         Mutant.of(
-            "a torn end is not cut before the log goes on",
+            "a torn end is not truncated before the log resumes",
             Promise.TAIL_IS_CUT,
             "Mending.java",
             "      Zeros.write(file, last.place(), last.tornEnd());\n",
             ""),
         Mutant.of(
-            "what was read at the start is not forced",
+            "recovered data is not fsynced",
             Promise.PERSISTED_IS_KEPT,
             "Mending.java",
             "      file.force();\n",
             ""),
         Mutant.of(
-            "what a failed force left is not written again",
+            "recovery does not rewrite the pages of a failed fsync",
             Promise.STARTS,
             "Mending.java",
             "      rewrite(file, last.unforcedFrom(), last.place());\n",
             ""),
         Mutant.of(
-            "a snapshot gets its name before it is forced",
+            "a snapshot is renamed before it is fsynced",
             Promise.STARTS,
             "SnapshotRun.java",
             "    out.force();\n",
@@ -174,14 +174,14 @@ final class LogMutants {
             "    return Phase.FORCING_LOG;",
             "    return Phase.NAMING;"),
         Mutant.of(
-            "segments go before their snapshot is proven",
+            "segments are deleted before their snapshot is verified",
             Promise.STARTS,
             "SnapshotRun.java",
             "    append(out, writer.end(through));\n",
             "    append(out, writer.end(through));\n"
                 + "    log.segments().segments().dropBefore(head.position());\n"),
         Mutant.of(
-            "older snapshots go before the new one is proven",
+            "older snapshots are deleted before the new one is verified",
             Promise.STARTS,
             "SnapshotRun.java",
             "    append(out, writer.end(through));\n",
@@ -190,42 +190,42 @@ final class LogMutants {
                 + "      storage.delete(older);\n"
                 + "    }\n"),
         Mutant.of(
-            "a segment goes that the snapshot needs",
+            "a segment that the snapshot needs is deleted",
             Promise.STARTS,
             "Segments.java",
             "full.getFirst().end() <= position",
             "full.getFirst().end() <= position + 300"),
         Mutant.of(
-            "room is not checked",
+            "capacity is not checked",
             Promise.ROOM,
             "Log.java",
             "return Math.max(0, room.bytes() - (queue.position() - room.written()) - reserve);",
             "return room.bytes() < 0 ? reserve : Long.MAX_VALUE;"),
         Mutant.of(
-            "what is queued takes no room",
+            "queued records use no capacity",
             Promise.ROOM,
             "Log.java",
             "room.bytes() - (queue.position() - room.written()) - reserve",
             "room.bytes() - reserve"),
         Mutant.of(
-            "room for the spare is not looked for again",
+            "preallocation is not retried after a full disk",
             Promise.ROOM_COMES_BACK,
             "Spare.java",
             "return full && nowNanos - retryAtNanos < 0;",
             "return full;"),
         Mutant.of(
-            "no room for the spare is a failure",
+            "a disk too full for the spare segment fails the log",
             Promise.FULL_IS_NO_FAILURE,
             "Spare.java",
             "discard(); full = true; retryAtNanos = nowNanos + RETRY_NANOS;", "discard(); throw noRoom;"),
         Mutant.of(
-            "a full segment is not forced",
+            "a full segment is not fsynced",
             Promise.STARTS,
             "SegmentWriter.java",
             "    forceWritten();\n    long least",
             "    long least"),
         Mutant.of(
-            "a group does not tell what was forced",
+            "a group does not record the fsynced position",
             Promise.ROT_IS_SEEN,
             "SegmentWriter.java",
             "segment.place(), written, forced);",
@@ -237,19 +237,19 @@ final class LogMutants {
             "    if (next.first() == reader.position()) {",
             "    if (next.first() >= reader.position()) {"),
         Mutant.of(
-            "what is behind the last sound group is not looked at",
+            "the bytes after the last valid group are not scanned",
             Promise.ROT_IS_SEEN,
             "Recovery.java",
             "rest.laterForced() > reader.position()",
             "rest.laterForced() > Long.MAX_VALUE - 1"),
         Mutant.of(
-            "a broken header is taken for an unused segment",
+            "a damaged header is mistaken for an unused segment",
             Promise.ROT_IS_SEEN,
             "Recovery.java",
             "if (headless != null) {",
             "if (headless != null && headers.isEmpty()) {"),
         Mutant.of(
-            "the interval is forgotten",
+            "the fsync interval is ignored",
             Promise.PERSISTED_IS_KEPT,
             "GroupCommit.java",
             "case INTERVAL -> now - segments.unforcedSinceNanos() >= fsync.intervalNanos();",

@@ -24,10 +24,10 @@ final class LogProcess implements Log.Listener {
   @Nullable IOException failed;
   long persisted;
 
-  /** Position after the last grant or epoch entered. */
+  /** Position after the last vote or epoch entered. */
   private long promised;
 
-  /** Position that was forced before the last force that had something to do. */
+  /** The fsynced position before the last fsync that had data to write. */
   long forcedBeforeLast;
 
   /** A start with the last complete snapshot has to reach at least this position. */
@@ -63,25 +63,25 @@ final class LogProcess implements Log.Listener {
 
   /**
    * Other nodes rely on everything up to this position; it survives a crash of the machine with
-   * every fsync setting.
+   * every fsync policy.
    */
   long promised() {
     return persisted >= promised ? promised : 0;
   }
 
   void drain() {
-    long forced = log.counts().forced();
+    long fsynced = log.counts().forced();
     log.drain();
-    noteForce(forced);
+    recordFsync(fsynced);
   }
 
   void close() throws IOException {
-    long forced = log.counts().forced();
+    long fsynced = log.counts().forced();
     log.close();
-    noteForce(forced);
+    recordFsync(fsynced);
   }
 
-  private void noteForce(long before) {
+  private void recordFsync(long before) {
     if (log.counts().forced() > before) {
       forcedBeforeLast = before;
     }
@@ -109,13 +109,13 @@ final class LogProcess implements Log.Listener {
         run = null;
       }
       case GIVEN_UP -> {
-        tally.count("snapshots given up");
+        tally.count("snapshots aborted");
         run = null;
       }
     }
   }
 
-  /** Notes which position is persisted at this time. */
+  /** Records which position is persisted at this time. */
   void written(long nowNanos) {
     if (written.isEmpty() || written.getLast().position() < persisted) {
       written.addLast(new Written(nowNanos, persisted));

@@ -13,17 +13,17 @@ final class LogPromiseBroken extends AssertionError {
     A_PREFIX,
     /** A start replays at most one snapshot, head first, and then the log. */
     REPLAY_ORDER,
-    /** Only rotten bits make a start refuse. */
+    /** Only bit rot makes a start fail. */
     STARTS,
-    /** With rotten bits, a start loses at most the last write, or refuses. */
+    /** After bit rot, a start loses at most the last write, or fails. */
     ROT_IS_SEEN,
     /** After a failure nothing more is reported as persisted. */
     FAILURE_IS_FINAL,
     /** A full disk does not fail the log. */
     FULL_IS_NO_FAILURE,
-    /** Records that were accepted are persisted without more room. */
+    /** Accepted records are persisted without needing more disk space. */
     ROOM,
-    /** The log goes on once there is room again. */
+    /** The log accepts writes again once space is free. */
     ROOM_COMES_BACK,
     /** A start leaves the log with a clean end. */
     TAIL_IS_CUT,

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogSimulation {
 
-  private static final int LIVES = 6;
+  private static final int PROCESSES = 6;
   private static final int STEPS = 60;
-  private static final int FLOOR = 1;
+  private static final int MIN_WRITE_QUORUM = 1;
   private static final long INTERVAL_NANOS = 50_000_000;
 
   private final Random random;
@@ -33,15 +33,15 @@ final class LogSimulation {
   private long nanos;
 
   /** Position that the next start has to reach. */
-  private long kept;
+  private long mustSurvive;
 
   /** The same if the machine crashes. */
-  private long keptInCrash;
+  private long mustSurviveCrash;
 
-  /** The same if bits rot, unless the start refuses. */
-  private long keptInRot;
+  /** The same after bit rot, unless the start fails. */
+  private long mustSurviveBitRot;
 
-  private boolean rotten;
+  private boolean corrupted;
 
   /** Whether the last process ended in the middle of an operation. */
   private boolean diedLast;
@@ -60,15 +60,15 @@ final class LogSimulation {
   }
 
   void run() throws IOException {
-    for (int process = 0; process < LIVES; process++) {
-      if (!live()) {
+    for (int process = 0; process < PROCESSES; process++) {
+      if (!runProcess()) {
         return;
       }
     }
   }
 
   /** Runs one process; false when its start refused damaged files, as it may. */
-  private boolean live() throws IOException {
+  private boolean runProcess() throws IOException {
     if (random.nextInt(diedLast ? 2 : 4) == 0) {
       storage.dieAfter(random.nextInt(12));
     }
@@ -83,12 +83,12 @@ final class LogSimulation {
         return false;
       }
       if (storage.isScarce()) {
-        shortage(process);
+        fillDisk(process);
       }
       if (random.nextInt(2) == 0) {
         storage.dieAfter(random.nextInt(200));
       }
-      act(process);
+      runSteps(process);
       end(process);
     } catch (MemoryStorage.Died died) {
       diedLast = true;
@@ -101,38 +101,38 @@ final class LogSimulation {
       }
     }
     if (random.nextInt(6) == 0) {
-      rot();
+      flipBit();
     }
     return true;
   }
 
   private @Nullable LogProcess start() throws IOException {
-    boolean wasRotten = rotten;
+    boolean wasCorrupted = corrupted;
     String verified = verify();
     try {
-      LogProcess process = opened(wasRotten);
+      LogProcess process = opened(wasCorrupted);
       check(!verified.startsWith("!"), Promise.VERIFY, "a start is fine, but: " + verified);
       return process;
     } catch (CorruptionException | RefusedException refused) {
-      check(wasRotten, Promise.STARTS, refused.toString());
+      check(wasCorrupted, Promise.STARTS, refused.toString());
       tally.count("refused");
       check(verified.startsWith("!"), Promise.VERIFY, refused + ", but: " + verified);
       return null;
     }
   }
 
-  private LogProcess opened(boolean wasRotten)
+  private LogProcess opened(boolean wasCorrupted)
       throws RefusedException, CorruptionException, IOException {
     try {
-      DataDirectory directory = DataDirectory.open(storage, FLOOR, incarnation);
+      DataDirectory directory = DataDirectory.open(storage, MIN_WRITE_QUORUM, incarnation);
       LogProcess process = new LogProcess(directory, settings, () -> nanos);
-      checkFound(process, wasRotten);
+      checkRecovered(process, wasCorrupted);
       return process;
     } catch (NoSpaceException full) {
-      check(kept == 0, Promise.STARTS, "needs room, and there is something to be read: " + full);
+      check(mustSurvive == 0, Promise.STARTS, "needs free space, although there is data to read: " + full);
       storage.kill();
       storage.setCapacityBytes(Long.MAX_VALUE);
-      return opened(wasRotten);
+      return opened(wasCorrupted);
     }
   }
 
@@ -145,14 +145,14 @@ final class LogSimulation {
     String found;
     try {
       found = Verify.directory(storage);
-    } catch (CorruptionException | RefusedException wrong) {
-      found = "!" + wrong.getMessage();
+    } catch (CorruptionException | RefusedException error) {
+      found = "!" + error.getMessage();
     }
     check(storage.fingerprint().equals(before), Promise.VERIFY, "changed something");
     return found;
   }
 
-  private void checkFound(LogProcess process, boolean wasRotten)
+  private void checkRecovered(LogProcess process, boolean wasCorrupted)
       throws CorruptionException, IOException {
     StateModel state = process.replay();
     long found = process.log.position();
@@ -163,54 +163,54 @@ final class LogSimulation {
         state.toString().equals(expected),
         Promise.A_PREFIX,
         "found " + state + "\nbut expected " + expected);
-    if (wasRotten) {
+    if (wasCorrupted) {
       tally.count("rot survived");
-      check(found >= keptInRot, Promise.ROT_IS_SEEN, found + " of " + keptInRot);
+      check(found >= mustSurviveBitRot, Promise.ROT_IS_SEEN, found + " of " + mustSurviveBitRot);
     } else {
-      check(found >= kept, Promise.PERSISTED_IS_KEPT, found + " of " + kept);
+      check(found >= mustSurvive, Promise.PERSISTED_IS_KEPT, found + " of " + mustSurvive);
     }
-    boolean mended = process.persisted == found && (found > 0 || !storage.isScarce());
-    tally.count(mended ? "mended at the start" : "mended once there was room");
+    boolean repaired = process.persisted == found && (found > 0 || !storage.isScarce());
+    tally.count(repaired ? "repaired at the start" : "repaired once space was free");
     check(
-        !mended || verify().contains("clean end"),
+        !repaired || verify().contains("clean end"),
         Promise.TAIL_IS_CUT,
-        "torn still: " + process.recovered());
-    check(mended || storage.isScarce(), Promise.ROOM, "not mended, though there is room");
-    rotten = false;
+        "still torn: " + process.recovered());
+    check(repaired || storage.isScarce(), Promise.ROOM, "not repaired, although space is free");
+    corrupted = false;
     history.cut(found);
-    kept = found;
-    keptInCrash = mended ? found : Math.min(keptInCrash, found);
-    keptInRot = Math.min(keptInRot, found);
+    mustSurvive = found;
+    mustSurviveCrash = repaired ? found : Math.min(mustSurviveCrash, found);
+    mustSurviveBitRot = Math.min(mustSurviveBitRot, found);
     calls.started(state.isInstalling());
   }
 
-  private void act(LogProcess process) {
+  private void runSteps(LogProcess process) {
     for (int step = 0; step < STEPS; step++) {
       nanos += random.nextInt(30_000_000);
-      int what = random.nextInt(100);
-      if (what < 45) {
+      int roll = random.nextInt(100);
+      if (roll < 45) {
         mutation(process);
-      } else if (what < 55) {
+      } else if (roll < 55) {
         other(process);
-      } else if (what < 80) {
+      } else if (roll < 80) {
         drain(process);
-      } else if (what < 95) {
+      } else if (roll < 95) {
         for (int steps = random.nextInt(8); steps >= 0; steps--) {
           process.snapshot(tally);
         }
-      } else if (what < 96) {
-        shortage(process);
-      } else if (what < 97 && random.nextBoolean()) {
-        fault();
+      } else if (roll < 96) {
+        fillDisk(process);
+      } else if (roll < 97 && random.nextBoolean()) {
+        injectFault();
       }
-      note(process);
+      updateExpectations(process);
     }
   }
 
   private void mutation(LogProcess process) {
     List<Mutation> write = calls.write(process.state.lastVersion() + 1);
     if (process.log.freeBytes() < write.stream().mapToInt(Mutation::sizeBytes).sum()) {
-      tally.count("refused for want of room");
+      tally.count("refused for lack of space");
       return;
     }
     process.tell(
@@ -241,33 +241,33 @@ final class LogSimulation {
               Locale.ROOT, "appended %d, persisted %d", process.log.position(), process.persisted));
       // No log can keep the interval while the file system refuses to fsync.
       if (settings.fsync().kind() == Fsync.Kind.INTERVAL && !storage.hasRefusedFsync()) {
-        keptInCrash = Math.max(keptInCrash, due);
+        mustSurviveCrash = Math.max(mustSurviveCrash, due);
       }
     }
-    note(process);
+    updateExpectations(process);
   }
 
-  /** Updates what is promised now. */
-  private void note(LogProcess process) {
-    kept = Math.max(kept, process.persisted);
-    keptInRot = Math.max(keptInRot, process.forcedBeforeLast);
+  /** Updates the positions that the next start must reach. */
+  private void updateExpectations(LogProcess process) {
+    mustSurvive = Math.max(mustSurvive, process.persisted);
+    mustSurviveBitRot = Math.max(mustSurviveBitRot, process.forcedBeforeLast);
     if (settings.fsync().kind() == Fsync.Kind.ALWAYS) {
       // A start on a full disk finds records that it cannot fsync, and does not report them.
-      keptInCrash = Math.max(keptInCrash, process.persisted);
+      mustSurviveCrash = Math.max(mustSurviveCrash, process.persisted);
     }
-    keptInCrash = Math.max(keptInCrash, Math.max(process.snapshotThrough, process.promised()));
+    mustSurviveCrash = Math.max(mustSurviveCrash, Math.max(process.snapshotThrough, process.promised()));
     process.written(nanos);
   }
 
-  private void shortage(LogProcess process) {
+  private void fillDisk(LogProcess process) {
     if (!storage.isScarce()) {
       storage.setCapacityBytes(random.nextInt(30_000));
     }
     tally.count("no space");
-    int seldom = 2 + random.nextInt(20);
+    int drainOneIn = 2 + random.nextInt(20);
     for (int i = 0; i < 30; i++) {
       mutation(process);
-      if (random.nextInt(seldom) == 0) {
+      if (random.nextInt(drainOneIn) == 0) {
         drain(process);
       }
       if (random.nextInt(8) == 0) {
@@ -287,7 +287,7 @@ final class LogSimulation {
         process.log.freeBytes() + " bytes");
   }
 
-  private void fault() {
+  private void injectFault() {
     if (random.nextInt(3) == 0) {
       storage.failWrites(1);
     } else {
@@ -300,13 +300,13 @@ final class LogSimulation {
     switch (random.nextInt(4)) {
       case 0 -> {
         process.close();
-        note(process);
+        updateExpectations(process);
         if (process.failed == null) {
           check(
               process.persisted == process.log.position() || storage.isScarce(),
               Promise.ROOM,
               "closed, and not all is persisted");
-          keptInCrash = storage.isScarce() ? keptInCrash : kept;
+          mustSurviveCrash = storage.isScarce() ? mustSurviveCrash : mustSurvive;
         }
         tally.count("closed");
         storage.kill();
@@ -327,10 +327,10 @@ final class LogSimulation {
 
   private void crash() {
     storage.crash();
-    kept = keptInCrash;
+    mustSurvive = mustSurviveCrash;
   }
 
-  private void rot() {
+  private void flipBit() {
     List<String> files =
         storage.list().stream().filter(file -> storage.bytes(file).length > 0).toList();
     if (files.isEmpty()) {
@@ -341,8 +341,8 @@ final class LogSimulation {
     int within = random.nextInt(3) == 0 ? Math.min(bytes.length, 64) : bytes.length;
     bytes[random.nextInt(within)] ^= (byte) (1 << random.nextInt(8));
     storage.replace(file, bytes);
-    rotten = true;
-    keptInRot = Math.min(keptInRot, kept);
+    corrupted = true;
+    mustSurviveBitRot = Math.min(mustSurviveBitRot, mustSurvive);
     tally.count("bits rotted");
   }
 }

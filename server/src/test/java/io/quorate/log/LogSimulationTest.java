@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks the promises of the log with many seeds, and that these checks catch planted faults.
  *
  * <p>{@code -Dquorate.logSeeds=100000} sets the number of seeds, {@code -Dquorate.logSeed=12345}
- * runs only this one. {@link MutantSuite} says how to select mutants.
+ * runs only this one. {@link MutantSuite} explains how to select mutants.
  */
 final class LogSimulationTest {
 
@@ -39,19 +39,19 @@ final class LogSimulationTest {
     System.out.println(tally);
     assertThat(failures).isEmpty();
     if (only == null) {
-      for (String happening :
+      for (String event :
           List.of(
               "torn end cut",
               "refused",
               "rot survived",
               "snapshots done",
-              "snapshots given up",
-              "refused for want of room",
-              "mended once there was room",
+              "snapshots aborted",
+              "refused for lack of space",
+              "repaired once space was free",
               "machine died at an operation",
               "killed",
               "closed")) {
-        assertThat(tally.of(happening)).as(happening).isPositive();
+        assertThat(tally.of(event)).as(event).isPositive();
       }
     }
   }

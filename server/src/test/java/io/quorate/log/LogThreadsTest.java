@@ -59,7 +59,7 @@ final class LogThreadsTest {
     return log;
   }
 
-  private void assertEnded(Log log, String bug) {
+  private void assertFailed(Log log, String bug) {
     await().until(() -> !failures.isEmpty());
     assertThat(failures).hasSize(1);
     assertThat(failures.peek()).hasMessageContaining(bug);
@@ -67,7 +67,7 @@ final class LogThreadsTest {
   }
 
   @Test
-  void bugOnTheLogsThreadEndsTheLogLikeAFailedForce() throws Exception {
+  void bugOnTheLogThreadFailsTheLogLikeAFailedFsync() throws Exception {
     for (Throwable bug :
         List.of(
             new IllegalStateException("planted"),
@@ -81,9 +81,9 @@ final class LogThreadsTest {
         threads.start();
         log.stored(mutation(1));
         await().until(() -> persisted.get() == log.position());
-        storage.breakAt("force segment", bug);
+        storage.breakAt("fsync segment", bug);
         log.stored(mutation(2));
-        assertEnded(log, bug.toString());
+        assertFailed(log, bug.toString());
         storage.repair();
         log.stored(mutation(3));
         assertThat(log.drain()).isEqualTo(GroupCommit.NOTHING_TO_DO);
@@ -94,35 +94,35 @@ final class LogThreadsTest {
   }
 
   @Test
-  void fullLogWaitsForRoomDespiteNewRecords() throws Exception {
+  void fullLogWaitsForSpaceDespiteNewRecords() throws Exception {
     BrokenStorage storage = storage("full");
     Log log = open(storage);
-    storage.breakAt("force segment", new NoSpaceException("planted"));
+    storage.breakAt("fsync segment", new NoSpaceException("planted"));
     for (int version = 1; version <= 2; version++) {
       log.stored(mutation(version));
       log.drain();
     }
     log.stored(mutation(3));
-    assertWaitsForRoom(log, storage);
+    assertWaitsForSpace(log, storage);
   }
 
   @Test
-  void logStartedOnAFullDiskWaitsForRoomDespiteNewRecords() throws Exception {
+  void logStartedOnAFullDiskWaitsForSpaceDespiteNewRecords() throws Exception {
     BrokenStorage storage = storage("full");
     Log before = open(storage);
     before.stored(mutation(1));
     before.close();
-    storage.breakAt("force segment", new NoSpaceException("planted"));
+    storage.breakAt("fsync segment", new NoSpaceException("planted"));
     Log log = open(storage);
     log.stored(mutation(2));
-    assertWaitsForRoom(log, storage);
+    assertWaitsForSpace(log, storage);
   }
 
-  /** Expects a log with unwritten records to wait until there is room. */
-  private void assertWaitsForRoom(Log log, BrokenStorage storage) throws IOException {
+  /** Expects a log with unwritten records to wait until disk space is free. */
+  private void assertWaitsForSpace(Log log, BrokenStorage storage) throws IOException {
     try (LogThreads threads = new LogThreads(log, Runnable::run)) {
       threads.start();
-      await("its thread is parked").until(() -> isWaitedAt(log.queue()));
+      await("its thread is parked").until(() -> hasParkedThread(log.queue()));
       assertThat(persisted.get()).isLessThan(log.position());
       storage.repair();
       await().until(() -> persisted.get() == log.position());
@@ -130,26 +130,26 @@ final class LogThreadsTest {
     assertThat(failures).isEmpty();
   }
 
-  private static boolean isWaitedAt(RecordQueue queue) {
+  private static boolean hasParkedThread(RecordQueue queue) {
     return Thread.getAllStackTraces().keySet().stream()
         .anyMatch(thread -> LockSupport.getBlocker(thread) == queue);
   }
 
   @Test
-  void throwingListenerEndsTheLog() throws Exception {
+  void throwingListenerFailsTheLog() throws Exception {
     Log log = open(storage("listener"));
     try (LogThreads threads = new LogThreads(log, Runnable::run)) {
       threads.start();
       listenerIsBroken.set(true);
       log.stored(mutation(1));
-      assertEnded(log, "planted: nobody listens");
+      assertFailed(log, "planted: nobody listens");
     }
   }
 
   @Test
-  void snapshotIsGivenUpWhenABugHitsAnyOfItsSteps() throws Exception {
+  void snapshotIsAbortedWhenABugHitsAnyOfItsSteps() throws Exception {
     for (String operation :
-        List.of("create snapshot", "force snapshot", "rename snapshot", "list")) {
+        List.of("create snapshot", "fsync snapshot", "rename snapshot", "list")) {
       BrokenStorage storage = storage(operation);
       Log log = open(storage);
       storage.breakAt(operation, new UncheckedIOException("planted", new IOException()));

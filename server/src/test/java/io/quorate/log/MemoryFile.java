@@ -14,7 +14,7 @@ final class MemoryFile {
   private int size;
   private byte[] durable;
 
-  /** Numbers of the sectors that the system takes for unwritten. */
+  /** Numbers of the sectors that are marked dirty. */
   private final TreeSet<Integer> dirty = new TreeSet<>();
 
   private boolean sizeIsDurable = true;
@@ -46,24 +46,24 @@ final class MemoryFile {
     return Arrays.copyOf(bytes, size);
   }
 
-  int read(ByteBuffer into, long place) {
-    int length = (int) Math.max(0, Math.min(into.remaining(), size - place));
-    into.put(bytes, (int) Math.min(place, size), length);
+  int read(ByteBuffer into, long offset) {
+    int length = (int) Math.max(0, Math.min(into.remaining(), size - offset));
+    into.put(bytes, (int) Math.min(offset, size), length);
     return length;
   }
 
-  void write(ByteBuffer from, long place) {
+  void write(ByteBuffer from, long offset) {
     int length = from.remaining();
-    int end = (int) place + length;
+    int end = (int) offset + length;
     if (end > bytes.length) {
       bytes = Arrays.copyOf(bytes, Math.max(end, 2 * bytes.length));
     }
-    from.get(bytes, (int) place, length);
+    from.get(bytes, (int) offset, length);
     if (end > size) {
       size = end;
       sizeIsDurable = false;
     }
-    for (int sector = (int) place / SECTOR_BYTES; sector * SECTOR_BYTES < end; sector++) {
+    for (int sector = (int) offset / SECTOR_BYTES; sector * SECTOR_BYTES < end; sector++) {
       dirty.add(sector);
     }
   }
@@ -77,10 +77,7 @@ final class MemoryFile {
     sizeIsDurable = true;
   }
 
-  /**
-   * Simulates a failed force: only some of the bytes reach the disk, but the system takes all for
-   * written.
-   */
+  /** Simulates a failed fsync: only some of the bytes reach the disk, but all are marked clean. */
   void loseUnforced(Random random) {
     writeSome(random);
     dirty.clear();

@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A directory in memory that can lose what a real one may lose. In a crash of the machine, each
- * sector with unforced bytes is lost, kept or torn, and each unforced change of a name is lost or
- * kept on its own; a renamed file then has one of its two names. After a failed force the bytes are
- * still readable but will never reach the disk, as on Linux.
+ * An in-memory directory that can lose whatever a real one may lose. In a machine crash, each dirty
+ * sector is lost, kept or torn, and each directory change since the last fsync is lost or kept
+ * independently; a renamed file then has one of its two names. After a failed fsync, the bytes are
+ * still readable but never reach the disk, as on Linux.
  */
 public final class MemoryStorage implements Storage {
 
@@ -29,12 +29,12 @@ public final class MemoryStorage implements Storage {
     }
   }
 
-  private record NameChange(MemoryFile file, @Nullable String comes, @Nullable String goes) {}
+  private record NameChange(MemoryFile file, @Nullable String added, @Nullable String removed) {}
 
   private final Random random;
   private final Map<String, MemoryFile> names = new TreeMap<>();
   private final Map<String, MemoryFile> durableNames = new TreeMap<>();
-  private final List<NameChange> unforced = new ArrayList<>();
+  private final List<NameChange> unsynced = new ArrayList<>();
   private final Set<MemoryFile> refusedFsync = new HashSet<>();
   private long capacityBytes = Long.MAX_VALUE;
   private long operationsLeft = Long.MAX_VALUE;
@@ -43,7 +43,7 @@ public final class MemoryStorage implements Storage {
   /** Number of writes, which serves as the clock. */
   private long writes;
 
-  private int failForces;
+  private int failFsyncs;
   private int failWrites;
   private boolean locked;
 
@@ -60,13 +60,14 @@ public final class MemoryStorage implements Storage {
   }
 
   /**
-   * Makes every write take new room, even inside a file; a force or a delete may then find none.
+   * Makes every write allocate new space, even inside a file; an fsync or a delete may then find
+   * the disk full.
    */
   public void setCopiesOnWrite(boolean copies) {
     copiesOnWrite = copies;
   }
 
-  /** Whether room is limited, so that some writes may find none. */
+  /** Whether the capacity is limited, so that writes may find the disk full. */
   boolean isScarce() {
     return capacityBytes < Long.MAX_VALUE;
   }
@@ -81,9 +82,9 @@ public final class MemoryStorage implements Storage {
     operationsLeft = operations;
   }
 
-  /** Lets that many forces fail, of files or of the directory. */
-  public void failForces(int forces) {
-    failForces = forces;
+  /** Makes that many fsyncs fail, of files or of the directory. */
+  public void failForces(int fsyncs) {
+    failFsyncs = fsyncs;
   }
 
   /** Lets that many writes fail. */
@@ -91,12 +92,12 @@ public final class MemoryStorage implements Storage {
     failWrites = writes;
   }
 
-  /** Kills the process; what it wrote stays, forced or not. */
+  /** Kills the process; what it wrote stays, fsynced or not. */
   public void kill() {
     boot++;
     refusedFsync.clear();
     locked = false;
-    failForces = 0;
+    failFsyncs = 0;
     failWrites = 0;
     operationsLeft = Long.MAX_VALUE;
   }
@@ -104,37 +105,37 @@ public final class MemoryStorage implements Storage {
   /** Crashes the machine and starts it again. */
   public void crash() {
     kill();
-    for (NameChange change : unforced) {
+    for (NameChange change : unsynced) {
       if (random.nextBoolean()) {
         apply(change);
       }
     }
-    unforced.clear();
+    unsynced.clear();
     names.clear();
     names.putAll(durableNames);
     names.values().forEach(file -> file.crash(random));
   }
 
   private void apply(NameChange change) {
-    if (change.comes() != null) {
-      durableNames.put(change.comes(), change.file());
+    if (change.added() != null) {
+      durableNames.put(change.added(), change.file());
     }
-    if (change.goes() != null && durableNames.get(change.goes()) == change.file()) {
-      durableNames.remove(change.goes());
+    if (change.removed() != null && durableNames.get(change.removed()) == change.file()) {
+      durableNames.remove(change.removed());
     }
   }
 
   /** A copy of a file's bytes, to check or to damage. */
   public byte[] bytes(String file) {
-    return found(file).copy();
+    return lookUp(file).copy();
   }
 
   /** Replaces a file's bytes, on the disk too. */
   public void replace(String file, byte[] bytes) {
-    MemoryFile spoilt = new MemoryFile(bytes);
-    spoilt.changed(++writes);
-    names.put(file, spoilt);
-    durableNames.put(file, spoilt);
+    MemoryFile replacement = new MemoryFile(bytes);
+    replacement.changed(++writes);
+    names.put(file, replacement);
+    durableNames.put(file, replacement);
   }
 
   /** Copies all files as they can be read now; the copy is completely durable. */
@@ -168,16 +169,16 @@ public final class MemoryStorage implements Storage {
 
   @Override
   public StorageFile create(String file) {
-    change();
-    MemoryFile made = new MemoryFile(new byte[0]);
-    made.growsUnforced();
-    come(file, made);
-    return new Handle(made, boot);
+    countOperation();
+    MemoryFile created = new MemoryFile(new byte[0]);
+    created.growsUnforced();
+    link(file, created);
+    return new Handle(created, boot);
   }
 
   @Override
   public StorageFile open(String file) {
-    return new Handle(found(file), boot);
+    return new Handle(lookUp(file), boot);
   }
 
   @Override
@@ -187,52 +188,52 @@ public final class MemoryStorage implements Storage {
 
   @Override
   public long changedMillis(String file) {
-    return found(file).changed();
+    return lookUp(file).changed();
   }
 
-  private MemoryFile found(String file) {
+  private MemoryFile lookUp(String file) {
     MemoryFile found = names.get(file);
     if (found == null) {
-      throw new IllegalStateException(file + " is not there");
+      throw new IllegalStateException(file + " does not exist");
     }
     return found;
   }
 
   @Override
   public void rename(String from, String to) {
-    change();
-    MemoryFile file = found(from);
+    countOperation();
+    MemoryFile file = lookUp(from);
     names.remove(from);
     names.put(to, file);
-    unforced.add(new NameChange(file, to, from));
+    unsynced.add(new NameChange(file, to, from));
   }
 
-  private void come(String name, MemoryFile file) {
+  private void link(String name, MemoryFile file) {
     names.put(name, file);
-    unforced.add(new NameChange(file, name, null));
+    unsynced.add(new NameChange(file, name, null));
   }
 
   @Override
   public void delete(String file) throws NoSpaceException {
-    change();
+    countOperation();
     if (copiesOnWrite && isScarce() && random.nextInt(8) == 0) {
       throw new NoSpaceException("planted: no space to delete it");
     }
-    MemoryFile gone = names.remove(file);
-    if (gone != null) {
-      unforced.add(new NameChange(gone, null, file));
+    MemoryFile deleted = names.remove(file);
+    if (deleted != null) {
+      unsynced.add(new NameChange(deleted, null, file));
     }
   }
 
   @Override
   public void fsyncDirectory() throws IOException {
-    change();
-    if (failForces > 0) {
-      failForces--;
-      throw new IOException("planted: the directory cannot be forced");
+    countOperation();
+    if (failFsyncs > 0) {
+      failFsyncs--;
+      throw new IOException("planted: the directory fsync fails");
     }
-    unforced.forEach(this::apply);
-    unforced.clear();
+    unsynced.forEach(this::apply);
+    unsynced.clear();
   }
 
   @Override
@@ -249,12 +250,12 @@ public final class MemoryStorage implements Storage {
     locked = false;
   }
 
-  /** Whether a file of this name is there. */
+  /** Whether a file of this name exists. */
   boolean has(String file) {
     return names.containsKey(file);
   }
 
-  private void change() {
+  private void countOperation() {
     if (operationsLeft-- <= 0) {
       throw new Died();
     }
@@ -270,42 +271,42 @@ public final class MemoryStorage implements Storage {
     }
 
     @Override
-    public int read(ByteBuffer into, long place) {
-      return file.read(into, place);
+    public int read(ByteBuffer into, long offset) {
+      return file.read(into, offset);
     }
 
     @Override
-    public void write(ByteBuffer bytes, long place) throws IOException {
+    public void write(ByteBuffer bytes, long offset) throws IOException {
       checkBoot();
       if (operationsLeft == 0) {
-        file.write(bytes.limit(bytes.position() + bytes.remaining() / 2), place);
+        file.write(bytes.limit(bytes.position() + bytes.remaining() / 2), offset);
       }
-      change();
+      countOperation();
       if (failWrites > 0) {
         failWrites--;
         throw new IOException("planted: a write fails");
       }
-      long from = copiesOnWrite ? place : Math.max(place, file.size());
-      if (place + bytes.remaining() - from > usableBytes()) {
+      long from = copiesOnWrite ? offset : Math.max(offset, file.size());
+      if (offset + bytes.remaining() - from > usableBytes()) {
         throw new NoSpaceException("planted: no space");
       }
-      file.write(bytes, place);
+      file.write(bytes, offset);
       file.changed(++writes);
     }
 
     @Override
     public void fsync() throws IOException {
       checkBoot();
-      change();
-      if (failForces > 0) {
-        failForces--;
+      countOperation();
+      if (failFsyncs > 0) {
+        failFsyncs--;
         file.loseUnforced(random);
-        throw new IOException("planted: a force fails");
+        throw new IOException("planted: an fsync fails");
       }
       if (copiesOnWrite && isScarce() && random.nextInt(4) == 0) {
         refusedFsync.add(file);
         file.loseUnforced(random);
-        throw new NoSpaceException("planted: no space to force it");
+        throw new NoSpaceException("planted: no space for the fsync");
       }
       file.force();
       refusedFsync.remove(file);
@@ -328,8 +329,8 @@ public final class MemoryStorage implements Storage {
 
   /** Hashes of all files by name, to compare. */
   Map<String, Integer> fingerprint() {
-    Map<String, Integer> prints = new HashMap<>();
-    names.forEach((name, file) -> prints.put(name, java.util.Arrays.hashCode(file.copy())));
-    return prints;
+    Map<String, Integer> hashes = new HashMap<>();
+    names.forEach((name, file) -> hashes.put(name, java.util.Arrays.hashCode(file.copy())));
+    return hashes;
   }
 }

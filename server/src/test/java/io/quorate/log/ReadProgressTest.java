@@ -18,7 +18,7 @@ final class ReadProgressTest {
     return new LogProcess(DataDirectory.open(storage, 1, 99), SETTINGS, () -> 0);
   }
 
-  private void keepSomeSegments() throws Exception {
+  private void writeSomeSegments() throws Exception {
     LogProcess process = process();
     process.replay();
     History history = new History();
@@ -32,7 +32,7 @@ final class ReadProgressTest {
 
   @Test
   void progressIsCompleteAfterReplay() throws Exception {
-    keepSomeSegments();
+    writeSomeSegments();
     assertThat(progress.totalBytes()).isZero();
     LogProcess next = process();
     next.log.replay(next.state, progress);

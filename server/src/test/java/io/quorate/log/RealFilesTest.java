@@ -67,7 +67,7 @@ final class RealFilesTest {
     }
   }
 
-  private void untilPersisted(Log log) {
+  private void awaitPersisted(Log log) {
     await().pollDelay(1, TimeUnit.MILLISECONDS).until(() -> persisted.get() == log.position());
   }
 
@@ -82,14 +82,14 @@ final class RealFilesTest {
         log.stored(mutation(version));
         model.stored(mutation(version));
         if (version == 1000) {
-          untilPersisted(log);
+          awaitPersisted(log);
         }
         if (log.freeBytes() < 10_000) {
-          untilPersisted(log);
+          awaitPersisted(log);
           await().until(() -> log.freeBytes() >= 10_000);
         }
       }
-      untilPersisted(log);
+      awaitPersisted(log);
       assertThat(log.counts().forces().count()).isPositive();
       assertThat(log.counts().queueBytes()).isZero();
       assertThat(log.counts().logBytes()).isGreaterThan(log.position());
@@ -123,7 +123,7 @@ final class RealFilesTest {
   }
 
   @Test
-  void directoryIsLockedToOneProcessAndOneLeastQuorum() throws Exception {
+  void directoryIsLockedToOneProcessAndOneMinWriteQuorum() throws Exception {
     DataDirectory held = DataDirectory.open(temporary, 2, 5);
     assertThat(held.isNew()).isTrue();
     assertThatThrownBy(() -> DataDirectory.open(temporary, 2, 6))
@@ -155,8 +155,8 @@ final class RealFilesTest {
         .isInstanceOf(RefusedException.class)
         .hasMessage(
             temporary
-                + " has format 6, and this program reads 3 to 5: a later release stored what this"
-                + " one does not know, and only that one, or one after it, can open it");
+                + " has format 6, and this program reads 3 to 5: a newer release wrote it; open it with that"
+                + " release or a later one");
   }
 
   private static int formatOf(Path directory) throws IOException {
@@ -165,7 +165,7 @@ final class RealFilesTest {
 
   @ParameterizedTest
   @CsvSource({"0, 3", "70, 4"})
-  void directoryKeepsItsFormatUntilNodesComeOrGo(long aheadMillis, int format) throws Exception {
+  void directoryKeepsItsFormatUntilAMembershipChange(long aheadMillis, int format) throws Exception {
     try (DataDirectory data = DataDirectory.open(temporary, 1, 77)) {
       data.noteTime(new ClockNote(1, 2, 3, 4), aheadMillis);
     }
@@ -180,14 +180,14 @@ final class RealFilesTest {
     assertThat(unchanged.stateHead().membership()).isEqualTo(first);
     assertThat(temporary.resolve("identity")).hasBinaryContent(identity);
 
-    Membership learning = first.withLearner("http://c:1", 0).at(8);
-    log.membership(learning);
+    Membership withLearner = first.withLearner("http://c:1", 0).at(8);
+    log.membership(withLearner);
     log.close();
     assertThat(formatOf(temporary)).isEqualTo(5);
     for (int start = 0; start < 2; start++) {
       StateModel changed = new StateModel();
       open(temporary, changed).close();
-      assertThat(changed.stateHead().membership()).isEqualTo(learning);
+      assertThat(changed.stateHead().membership()).isEqualTo(withLearner);
     }
     try (DataDirectory data = DataDirectory.open(temporary, 1, 78)) {
       assertThat(data.incarnation()).isEqualTo(77);
@@ -199,7 +199,7 @@ final class RealFilesTest {
   }
 
   @Test
-  void directorySaysThatNodesHaveChangedBeforeItsLogDoes() throws Exception {
+  void formatIsUpgradedBeforeAMembershipChangeIsPersisted() throws Exception {
     Log log = open(temporary, new StateModel());
     log.membership(new Membership(List.of("http://a:1", "http://b:1"), 0, 1, 5, 9).at(8));
     assertThat(formatOf(temporary)).isEqualTo(3);
@@ -283,9 +283,9 @@ final class RealFilesTest {
     }
     byte[] bytes = Files.readAllBytes(snapshot);
     for (int at : new int[] {0, bytes.length / 2, bytes.length - 1}) {
-      byte[] rotten = bytes.clone();
-      rotten[at] ^= 4;
-      Files.write(snapshot, rotten);
+      byte[] corrupted = bytes.clone();
+      corrupted[at] ^= 4;
+      Files.write(snapshot, corrupted);
       assertThatThrownBy(() -> open(directory, new StateModel()))
           .as("byte %d", at)
           .isInstanceOf(CorruptionException.class);
@@ -308,7 +308,7 @@ final class RealFilesTest {
     write(file, state, 0);
     Path directory = Files.createDirectory(temporary.resolve("restored"));
     Files.createFile(directory.resolve("lock"));
-    Files.write(directory.resolve(Snapshots.name(1) + DataDirectory.UNFINISHED), new byte[7]);
+    Files.write(directory.resolve(Snapshots.name(1) + Storage.UNFINISHED), new byte[7]);
     assertThat(Restore.run(file, directory, 77).entries()).isOne();
     StateModel found = new StateModel();
     open(directory, found).close();
@@ -316,7 +316,7 @@ final class RealFilesTest {
   }
 
   @Test
-  void grantIsPersistedOnlyOnceForcedWhateverThePolicy() throws Exception {
+  void voteIsPersistedOnlyAfterAnFsyncWhateverThePolicy() throws Exception {
     DataDirectory data = DataDirectory.open(temporary, 1, 77);
     LogSettings never = new LogSettings(Fsync.NEVER, 64 << 10, 10_000);
     Log log = new Log(data, never, System::nanoTime, listener);
@@ -364,11 +364,11 @@ final class RealFilesTest {
   }
 
   @Test
-  void logStopsBeforeTheFileSystemIsFullAndResumesOnceThereIsRoom() throws Exception {
+  void logStopsBeforeTheFileSystemIsFullAndResumesOnceSpaceIsFree() throws Exception {
     Path mount = Files.createDirectory(temporary.resolve("full"));
     Assumptions.assumeTrue(
         run("mount", "-t", "tmpfs", "-o", "size=1m", "none", mount.toString()),
-        "no tmpfs can be mounted here: a full file system is not tried for real");
+        "no tmpfs can be mounted here: a full file system is not tested");
     try {
       Path ballast = mount.resolve("lost+found");
       Log log = open(mount, new StateModel());
@@ -402,7 +402,7 @@ final class RealFilesTest {
   }
 
   /**
-   * Appends mutations as long as there is room, while a file takes up the rest of the file system.
+   * Fills the file system with a ballast file, then appends mutations while the log has capacity.
    */
   private static long fillUp(Log log, Path ballast) throws IOException {
     try (FileChannel out =
@@ -426,7 +426,7 @@ final class RealFilesTest {
   private static boolean run(String... command) throws Exception {
     try {
       return new ProcessBuilder(command).start().waitFor() == 0;
-    } catch (IOException notThere) {
+    } catch (IOException missing) {
       return false;
     }
   }

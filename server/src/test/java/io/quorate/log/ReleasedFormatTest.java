@@ -64,26 +64,26 @@ final class ReleasedFormatTest {
   }
 
   /** The content as lines of the expected text. */
-  private static List<String> held(Store store) {
-    List<String> held = new ArrayList<>();
+  private static List<String> contents(Store store) {
+    List<String> lines = new ArrayList<>();
     for (Map.Entry<Key, Entry> each : store.entries()) {
       Entry entry = each.getValue();
       String key = HexFormat.of().formatHex(each.getKey().bytes());
-      String stamp = key + " " + entry.epoch() + " " + entry.version();
+      String keyAndRevision = key + " " + entry.epoch() + " " + entry.version();
       byte[] value = entry.value();
-      held.add(
+      lines.add(
           value == null
-              ? "tombstone " + stamp
+              ? "tombstone " + keyAndRevision
               : String.format(
                   Locale.ROOT,
                   "value %s %s %s",
-                  stamp,
+                  keyAndRevision,
                   entry.expiresAtMillis(),
                   HexFormat.of().formatHex(value)));
     }
     for (Mutation mutation : store.receiptsNow()) {
       Receipt receipt = Objects.requireNonNull(mutation.attributes().receipt());
-      held.add(
+      lines.add(
           "receipt "
               + receipt.id()
               + " "
@@ -93,7 +93,7 @@ final class ReleasedFormatTest {
               + " "
               + receipt.writes());
     }
-    return held.stream().sorted().toList();
+    return lines.stream().sorted().toList();
   }
 
   private static List<String> opened(Storage storage) throws Exception {
@@ -101,7 +101,7 @@ final class ReleasedFormatTest {
     LogProcess process = new LogProcess(DataDirectory.open(storage, 1, 9), SETTINGS, () -> 0);
     process.log.replay(state.replay());
     process.close();
-    return held(state.store());
+    return contents(state.store());
   }
 
   @ParameterizedTest
@@ -142,8 +142,8 @@ final class ReleasedFormatTest {
         String name = file.getKey().substring("data/".length());
         try {
           Files.write(temporary.resolve(name), file.getValue());
-        } catch (InvalidPathException notHere) {
-          Assumptions.abort("no name with such digits can be given here");
+        } catch (InvalidPathException unsupported) {
+          Assumptions.abort("this system cannot create file names with such digits");
         }
       }
     }

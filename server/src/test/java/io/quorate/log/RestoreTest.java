@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class RestoreTest {
 
   private static final LogSettings SETTINGS = new LogSettings(Fsync.ALWAYS, 1536, 100_000);
-  private static final DataDirectory.Identity IDENTITY = new DataDirectory.Identity(99, 1);
+  private static final DirectoryIdentity IDENTITY = new DirectoryIdentity(99, 1);
   private static final String SNAPSHOT = Snapshots.name(1);
 
   @TempDir Path temporary;
@@ -79,15 +79,15 @@ final class RestoreTest {
     return storage;
   }
 
-  private static void assertRefused(MemoryStorage damaged, String how) {
+  private static void assertRefused(MemoryStorage damaged, String description) {
     var before = damaged.fingerprint();
     assertThatThrownBy(() -> start(damaged))
-        .as(how)
+        .as(description)
         .isInstanceOf(CorruptionException.class)
         .hasMessageContaining(", byte ");
-    assertThat(damaged.fingerprint()).as(how).isEqualTo(before);
+    assertThat(damaged.fingerprint()).as(description).isEqualTo(before);
     assertThatThrownBy(() -> Verify.directory(damaged))
-        .as(how)
+        .as(description)
         .isInstanceOf(CorruptionException.class);
   }
 
@@ -96,9 +96,9 @@ final class RestoreTest {
     byte[] bytes = intact.bytes(snapshot);
     for (int bit = 0; bit < bytes.length * 8; bit++) {
       MemoryStorage flipped = intact.copy();
-      byte[] wrong = bytes.clone();
-      wrong[bit / 8] ^= (byte) (1 << bit % 8);
-      flipped.replace(snapshot, wrong);
+      byte[] corrupted = bytes.clone();
+      corrupted[bit / 8] ^= (byte) (1 << bit % 8);
+      flipped.replace(snapshot, corrupted);
       assertRefused(flipped, "bit " + bit);
     }
     for (int length = 0; length < bytes.length; length++) {
@@ -239,7 +239,7 @@ final class RestoreTest {
   }
 
   @Test
-  void dataDirectoryWithoutIdentityIsNotTakenForAnUnfinishedRestore() throws Exception {
+  void dataDirectoryWithoutIdentityIsNotMistakenForAnUnfinishedRestore() throws Exception {
     MemoryStorage storage = new MemoryStorage(1);
     LogProcess process = start(storage);
     process.tell(new History(), journal -> journal.voted(new Leadership(1, 1)));

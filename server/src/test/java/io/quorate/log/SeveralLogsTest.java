@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Directories with several logs, because starts under different languages each began their own. */
+/** Directories with several logs, because starts in different locales each began their own. */
 final class SeveralLogsTest {
 
   private static final LogSettings SETTINGS = new LogSettings(Fsync.ALWAYS, 2048, 100_000);
@@ -63,11 +63,11 @@ final class SeveralLogsTest {
     }
   }
 
-  private static Map<String, String> held(MemoryStorage storage) throws Exception {
+  private static Map<String, String> contents(MemoryStorage storage) throws Exception {
     NodeState state = new NodeState(1);
     open(storage, state).close();
     storage.kill();
-    Map<String, String> held = new TreeMap<>();
+    Map<String, String> contents = new TreeMap<>();
     state
         .store()
         .entries()
@@ -75,11 +75,11 @@ final class SeveralLogsTest {
             entry -> {
               byte[] value = entry.getValue().value();
               if (value != null) {
-                held.put(entry.getKey().toString(), new String(value, StandardCharsets.UTF_8));
+                contents.put(entry.getKey().toString(), new String(value, StandardCharsets.UTF_8));
               }
             });
     assertThat(storage.list()).allMatch(file -> ForeignDigits.proper(file).equals(file));
-    return held;
+    return contents;
   }
 
   @Test
@@ -91,33 +91,33 @@ final class SeveralLogsTest {
     var before = storage.fingerprint();
     assertThat(Verify.directory(storage)).contains("version 3");
     assertThat(storage.fingerprint()).isEqualTo(before);
-    assertThat(held(storage)).isEqualTo(all);
-    assertThat(held(storage)).as("at a second start").isEqualTo(all);
-    assertThat(held(together(arabic, '٠', english, '۰'))).isEqualTo(all);
-    assertThat(held(together(english, '0', arabic, '٠')))
+    assertThat(contents(storage)).isEqualTo(all);
+    assertThat(contents(storage)).as("at a second start").isEqualTo(all);
+    assertThat(contents(together(arabic, '٠', english, '۰'))).isEqualTo(all);
+    assertThat(contents(together(english, '0', arabic, '٠')))
         .isEqualTo(Map.of("a", "1", "b", "2", "both", "old", "gone", "there"));
   }
 
   @Test
   void longerLogOfTheSameLeadershipWins() throws Exception {
-    MemoryStorage further = written(FIRST, false, "a", "1", "b", "2", "a", "");
-    MemoryStorage begunAnew = written(FIRST, false, "a", "1", "b", "2");
-    assertThat(held(together(further, '٠', begunAnew, '0'))).isEqualTo(Map.of("b", "2"));
-    assertThat(held(together(begunAnew, '٠', further, '0'))).isEqualTo(Map.of("b", "2"));
+    MemoryStorage longer = written(FIRST, false, "a", "1", "b", "2", "a", "");
+    MemoryStorage shorter = written(FIRST, false, "a", "1", "b", "2");
+    assertThat(contents(together(longer, '٠', shorter, '0'))).isEqualTo(Map.of("b", "2"));
+    assertThat(contents(together(shorter, '٠', longer, '0'))).isEqualTo(Map.of("b", "2"));
   }
 
   @Test
   void followersLogOfAnotherLeadershipIsNotMerged() throws Exception {
     MemoryStorage left = written(FIRST, false, "a", "1");
     MemoryStorage followed = written(SECOND, false, "b", "2");
-    assertThat(held(together(left, '٠', followed, '0'))).isEqualTo(Map.of("b", "2"));
+    assertThat(contents(together(left, '٠', followed, '0'))).isEqualTo(Map.of("b", "2"));
   }
 
   @Test
   void mergeKilledAnywhereIsRepeated() throws Exception {
     MemoryStorage arabic = written(FIRST, true, "a", "1");
     MemoryStorage english = written(SECOND, true, "b", "2");
-    int died = 0;
+    int crashes = 0;
     for (int seed = 0; seed < 20; seed++) {
       for (int operations = 0; operations < 30; operations++) {
         MemoryStorage storage = together(arabic, '٠', english, '0').copy(seed);
@@ -125,7 +125,7 @@ final class SeveralLogsTest {
         try {
           open(storage, new NodeState(1));
         } catch (MemoryStorage.Died asPlanned) {
-          died++;
+          crashes++;
         }
         if (seed % 4 == 0) {
           storage.kill();
@@ -133,12 +133,12 @@ final class SeveralLogsTest {
           storage.crash();
         }
         assertThat(Verify.directory(storage)).contains("a clean end");
-        assertThat(held(storage))
+        assertThat(contents(storage))
             .as("seed %d, %d operations", seed, operations)
             .isEqualTo(Map.of("a", "1", "b", "2"));
       }
     }
-    assertThat(died).isGreaterThan(100);
+    assertThat(crashes).isGreaterThan(100);
   }
 
   /** The data of a node that led itself and wrote that many keys, in several segments. */
@@ -183,8 +183,8 @@ final class SeveralLogsTest {
     MemoryStorage first = large(FIRST, "a", 20);
     MemoryStorage storage = together(first, '٠', written(SECOND, true, "b", "2"), '٠');
     assertThat(Verify.directory(storage)).contains("version 1,").contains("earlier starts");
-    assertThat(held(storage)).isEqualTo(Map.of("b", "2"));
-    assertThat(held(storage)).as("at a second start").isEqualTo(Map.of("b", "2"));
+    assertThat(contents(storage)).isEqualTo(Map.of("b", "2"));
+    assertThat(contents(storage)).as("at a second start").isEqualTo(Map.of("b", "2"));
     assertThat(setAside(storage))
         .contains("unread-segment-0000000003", "unread-segment-0000000004");
     assertThat(storage.bytes("unread-segment-0000000003"))
@@ -196,10 +196,10 @@ final class SeveralLogsTest {
     MemoryStorage first = large(FIRST, "a", 20);
     snapshot(first, "more", 10);
     MemoryStorage storage = together(first, '٠', written(SECOND, true, "a1", "new", "b", "2"), '٠');
-    Map<String, String> held = held(storage);
-    assertThat(held).hasSize(31).containsKeys("a0", "a19", "more0", "more9");
-    assertThat(held).containsEntry("a1", "new").containsEntry("b", "2");
-    assertThat(held(storage)).as("at a second start").isEqualTo(held);
+    Map<String, String> contents = contents(storage);
+    assertThat(contents).hasSize(31).containsKeys("a0", "a19", "more0", "more9");
+    assertThat(contents).containsEntry("a1", "new").containsEntry("b", "2");
+    assertThat(contents(storage)).as("at a second start").isEqualTo(contents);
     assertThat(setAside(storage)).isEmpty();
   }
 
@@ -208,7 +208,7 @@ final class SeveralLogsTest {
     MemoryStorage first = written(FIRST, true, "a", "1", "both", "old");
     snapshot(first, "more", 1);
     MemoryStorage storage = together(first, '٠', written(SECOND, true, "both", "new"), '٠');
-    assertThat(held(storage)).isEqualTo(Map.of("a", "1", "both", "new"));
+    assertThat(contents(storage)).isEqualTo(Map.of("a", "1", "both", "new"));
     assertThat(setAside(storage)).isEmpty();
   }
 
@@ -221,7 +221,7 @@ final class SeveralLogsTest {
     bytes[SegmentFormat.HEADER_BYTES + GroupFormat.HEADER_BYTES + 9]++;
     first.replace(last, bytes);
     MemoryStorage storage = together(first, '٠', written(SECOND, true, "b", "2"), '٠');
-    assertThat(held(storage)).containsKeys("a0", "a19", "b");
+    assertThat(contents(storage)).containsKeys("a0", "a19", "b");
     assertThat(setAside(storage)).contains("unread-" + last);
   }
 
@@ -230,19 +230,19 @@ final class SeveralLogsTest {
     MemoryStorage first = large(FIRST, "a", 20);
     snapshot(first, "more", 10);
     MemoryStorage second = written(SECOND, true, "b", "2");
-    int died = 0;
+    int crashes = 0;
     for (int operations = 0; operations < 40; operations++) {
       MemoryStorage storage = together(first, '٠', second, '٠').copy(operations);
       storage.dieAfter(operations);
       try {
         open(storage, new NodeState(1));
       } catch (MemoryStorage.Died asPlanned) {
-        died++;
+        crashes++;
       }
       storage.crash();
-      assertThat(held(storage)).as("%d operations", operations).hasSize(31);
+      assertThat(contents(storage)).as("%d operations", operations).hasSize(31);
     }
-    assertThat(died).isGreaterThan(10);
+    assertThat(crashes).isGreaterThan(10);
   }
 
   @Test
@@ -250,6 +250,6 @@ final class SeveralLogsTest {
     MemoryStorage restored = written(FIRST, false, "a", "1", "both", "old");
     snapshot(restored, "more", 0);
     MemoryStorage storage = together(restored, '٠', written(SECOND, true, "both", "new"), '٠');
-    assertThat(held(storage)).isEqualTo(Map.of("a", "1", "both", "new"));
+    assertThat(contents(storage)).isEqualTo(Map.of("a", "1", "both", "new"));
   }
 }

@@ -16,7 +16,7 @@ final class SnapshotCrash {
   /** More than the number of operations of a second snapshot or a start. */
   static final int OPERATIONS = 16;
 
-  private static final int FLOOR = 1;
+  private static final int MIN_WRITE_QUORUM = 1;
   private static final int MUTATIONS = 30;
   private static final LogSettings SETTINGS = new LogSettings(Fsync.ALWAYS, 2048, 100);
 
@@ -35,9 +35,9 @@ final class SnapshotCrash {
    */
   void run(boolean killed, int first, int second) throws IOException {
     LogProcess process = start();
-    tell(process);
+    appendMutations(process);
     snapshot(process);
-    tell(process);
+    appendMutations(process);
     storage.dieAfter(first);
     try {
       snapshot(process);
@@ -63,7 +63,7 @@ final class SnapshotCrash {
 
   private LogProcess start() throws IOException {
     try {
-      DataDirectory directory = DataDirectory.open(storage, FLOOR, 5);
+      DataDirectory directory = DataDirectory.open(storage, MIN_WRITE_QUORUM, 5);
       LogProcess process = new LogProcess(directory, SETTINGS, () -> 0);
       process.replay();
       return process;
@@ -72,7 +72,7 @@ final class SnapshotCrash {
     }
   }
 
-  private void tell(LogProcess process) {
+  private void appendMutations(LogProcess process) {
     for (int i = 0; i < MUTATIONS; i++) {
       version++;
       Mutation mutation = new Mutation(Key.of("key" + version % 7), new byte[50], 1, version);

@@ -22,7 +22,7 @@ final class SnapshotRunTest {
     return process;
   }
 
-  private void tell(LogProcess process, int mutations) {
+  private void appendMutations(LogProcess process, int mutations) {
     for (int i = 0; i < mutations; i++) {
       version++;
       Mutation mutation = new Mutation(Key.of("k" + version % 9), new byte[70], 1, version);
@@ -43,11 +43,11 @@ final class SnapshotRunTest {
   }
 
   @Test
-  void snapshotCompletesOnlyAfterTheLogIsForcedPastItsContent() throws Exception {
+  void snapshotCompletesOnlyAfterTheLogIsFsyncedPastItsContent() throws Exception {
     LogProcess process = start();
-    tell(process, 10);
+    appendMutations(process, 10);
     SnapshotRun run = process.log.beginSnapshot(process.state.stateHead(), process.state.walk());
-    tell(process, 3);
+    appendMutations(process, 3);
     assertThat(run.step()).isEqualTo(SnapshotRun.Step.WAITS_FOR_END_OF_LOG);
     run.noteEndOfLog();
     SnapshotRun.Step step = run.step();
@@ -71,7 +71,7 @@ final class SnapshotRunTest {
   @Test
   void snapshotDeletesSegmentsItMakesUnnecessary() throws Exception {
     LogProcess process = start();
-    tell(process, 200);
+    appendMutations(process, 200);
     assertThat(storage.list()).contains(SegmentFormat.name(1), SegmentFormat.name(4));
     long before = process.log.counts().logBytes();
     complete(process);
@@ -82,31 +82,31 @@ final class SnapshotRunTest {
 
   private static void complete(LogProcess process) {
     LogTally tally = new LogTally();
-    while (tally.of("snapshots done") + tally.of("snapshots given up") == 0) {
+    while (tally.of("snapshots done") + tally.of("snapshots aborted") == 0) {
       process.snapshot(tally);
     }
   }
 
   @Test
-  void snapshotWithoutRoomIsGivenUpAndTheLogContinues() throws Exception {
+  void snapshotOnAFullDiskIsAbortedAndTheLogContinues() throws Exception {
     LogProcess process = start();
-    tell(process, 50);
+    appendMutations(process, 50);
     storage.setCapacityBytes(0);
     complete(process);
     assertThat(process.log.counts().snapshotVersion()).isZero();
-    assertThat(storage.list()).noneMatch(file -> file.endsWith(DataDirectory.UNFINISHED));
-    tell(process, 5);
+    assertThat(storage.list()).noneMatch(file -> file.endsWith(Storage.UNFINISHED));
+    appendMutations(process, 5);
     assertThat(process.failed).isNull();
     assertThat(process.persisted).isEqualTo(process.log.position());
     assertThat(process.log.snapshotDue()).isFalse();
   }
 
   @Test
-  void failedWriteOrForceOfASnapshotEndsTheLog() throws Exception {
-    for (boolean force : new boolean[] {false, true}) {
+  void failedWriteOrFsyncOfASnapshotFailsTheLog() throws Exception {
+    for (boolean failFsync : new boolean[] {false, true}) {
       LogProcess process = start();
-      tell(process, 50);
-      if (force) {
+      appendMutations(process, 50);
+      if (failFsync) {
         storage.failForces(1);
       } else {
         storage.failWrites(1);
@@ -122,7 +122,7 @@ final class SnapshotRunTest {
   @Test
   void brokenSnapshotIsReplacedByTheLogOrRefused() throws Exception {
     LogProcess process = start();
-    tell(process, 20);
+    appendMutations(process, 20);
     complete(process);
     process.close();
     storage.kill();

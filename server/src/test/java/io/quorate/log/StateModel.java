@@ -25,7 +25,7 @@ final class StateModel implements Replay {
   private final NavigableMap<Key, Mutation> entries = new ConcurrentSkipListMap<>();
   private final TreeSet<Long> applied = new TreeSet<>();
   private EpochState epochState = EpochState.NONE;
-  private Leadership granted = Leadership.NONE;
+  private Leadership votedFor = Leadership.NONE;
   private long lastVersion;
   private long tombstoneFloor;
   private boolean complete = true;
@@ -56,7 +56,7 @@ final class StateModel implements Replay {
     VersionRanges above = new VersionRanges();
     applied.tailSet(through, false).forEach(above::add);
     return new StateHead(
-        epochState, granted, lastVersion, through, above, tombstoneFloor, complete, membership);
+        epochState, votedFor, lastVersion, through, above, tombstoneFloor, complete, membership);
   }
 
   @Override
@@ -64,7 +64,7 @@ final class StateModel implements Replay {
     LogPromiseBroken.check(!hasHead && !hasCalls, Promise.REPLAY_ORDER, "a head that is not first");
     hasHead = true;
     epochState = head.epochState();
-    granted = head.votedFor();
+    votedFor = head.votedFor();
     lastVersion = head.lastVersion();
     tombstoneFloor = head.tombstoneFloor();
     complete = head.complete();
@@ -90,9 +90,9 @@ final class StateModel implements Replay {
   }
 
   private void put(Mutation mutation) {
-    Mutation held = entries.get(mutation.key());
-    if (held == null
-        || Revision.newer(mutation.epoch(), mutation.version(), held.epoch(), held.version())) {
+    Mutation entry = entries.get(mutation.key());
+    if (entry == null
+        || Revision.newer(mutation.epoch(), mutation.version(), entry.epoch(), entry.version())) {
       entries.put(mutation.key(), mutation);
     }
   }
@@ -120,14 +120,14 @@ final class StateModel implements Replay {
   @Override
   public void voted(Leadership leadership) {
     hasCalls = true;
-    granted = leadership;
+    votedFor = leadership;
   }
 
   @Override
   public void collected(long floor) {
     hasCalls = true;
     tombstoneFloor = Math.max(tombstoneFloor, floor);
-    entries.values().removeIf(held -> held.isDelete() && held.version() <= tombstoneFloor);
+    entries.values().removeIf(entry -> entry.isDelete() && entry.version() <= tombstoneFloor);
   }
 
   @Override
@@ -183,17 +183,17 @@ final class StateModel implements Replay {
   public String toString() {
     StringBuilder text = new StringBuilder();
     entries.forEach(
-        (key, held) ->
-            text.append(held)
+        (key, entry) ->
+            text.append(entry)
                 .append('=')
-                .append(Arrays.toString(held.value()))
-                .append(held.attributes())
+                .append(Arrays.toString(entry.value()))
+                .append(entry.attributes())
                 .append('\n'));
     return text.append(applied)
         .append(
             "\n"
                 + epochState
-                + granted
+                + votedFor
                 + lastVersion
                 + " "
                 + tombstoneFloor

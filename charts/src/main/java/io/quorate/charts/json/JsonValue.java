@@ -44,13 +44,13 @@ public final class JsonValue {
   private static final JsonFactory MESSAGE_FACTORY = new JsonFactory();
 
   /** Source, line, column and JSON pointer: the prefix of error messages. */
-  private final String place;
+  private final String origin;
 
   /** A map of fields, a list, a string, a number, a boolean, or null for JSON's null. */
   private final @Nullable Object content;
 
-  private JsonValue(String place, @Nullable Object content) {
-    this.place = place;
+  private JsonValue(String origin, @Nullable Object content) {
+    this.origin = origin;
     this.content = content;
   }
 
@@ -80,13 +80,13 @@ public final class JsonValue {
       JsonValue value = readValue(file.toString(), parser, "");
       if (parser.nextToken() != null) {
         throw new JsonException(
-            place(file.toString(), parser.currentTokenLocation(), "")
+            describeLocation(file.toString(), parser.currentTokenLocation(), "")
                 + ": expected the end of the file");
       }
       return value;
     } catch (JacksonException e) {
       throw new JsonException(
-          place(file.toString(), e.getLocation(), "")
+          describeLocation(file.toString(), e.getLocation(), "")
               + (atEnd(file, e.getLocation())
                   ? ": the file ends too early; expected the rest of it"
                   : ": not well-formed JSON: " + e.getOriginalMessage()));
@@ -99,7 +99,7 @@ public final class JsonValue {
 
   private static JsonValue readValue(String source, JsonParser parser, String pointer)
       throws IOException {
-    String place = place(source, parser.currentTokenLocation(), pointer);
+    String origin = describeLocation(source, parser.currentTokenLocation(), pointer);
     Object content =
         switch (parser.currentToken()) {
           case START_OBJECT -> fields(source, parser, pointer);
@@ -109,7 +109,7 @@ public final class JsonValue {
           case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
           default -> null;
         };
-    return new JsonValue(place, content);
+    return new JsonValue(origin, content);
   }
 
   private static Map<String, JsonValue> fields(String source, JsonParser parser, String pointer)
@@ -132,7 +132,7 @@ public final class JsonValue {
     return items;
   }
 
-  private static String place(String source, @Nullable JsonLocation location, String pointer) {
+  private static String describeLocation(String source, @Nullable JsonLocation location, String pointer) {
     String path = pointer.isEmpty() ? "" : ", " + pointer;
     return location == null
         ? source + path
@@ -147,7 +147,7 @@ public final class JsonValue {
   public JsonValue field(String name) throws JsonException {
     JsonValue field = object().get(name);
     if (field == null) {
-      throw new JsonException(place + ": expected a field \"" + name + "\", found none");
+      throw new JsonException(origin + ": expected a field \"" + name + "\", found none");
     }
     return field;
   }
@@ -190,18 +190,18 @@ public final class JsonValue {
     throw unexpected("a list");
   }
 
-  public int asInt(int least, int most) throws JsonException {
-    return (int) asLong(least, most);
+  public int asInt(int min, int max) throws JsonException {
+    return (int) asLong(min, max);
   }
 
-  public long asLong(long least, long most) throws JsonException {
+  public long asLong(long min, long max) throws JsonException {
     if (content instanceof Integer || content instanceof Long) {
       long number = ((Number) content).longValue();
-      if (least <= number && number <= most) {
+      if (min <= number && number <= max) {
         return number;
       }
     }
-    throw unexpected("a whole number from " + least + " to " + most);
+    throw unexpected("an integer from " + min + " to " + max);
   }
 
   public double asNonNegative(String unit) throws JsonException {
@@ -233,7 +233,7 @@ public final class JsonValue {
   }
 
   public JsonException unexpected(String expected) {
-    return new JsonException(place + ": got " + shown() + ", expected " + expected);
+    return new JsonException(origin + ": got " + describe() + ", expected " + expected);
   }
 
   public @Nullable String getString(String name) {
@@ -295,7 +295,7 @@ public final class JsonValue {
   private JsonValue get(String name) {
     return content instanceof Map<?, ?> fields && fields.get(name) instanceof JsonValue field
         ? field
-        : new JsonValue(place, null);
+        : new JsonValue(origin, null);
   }
 
   private Stream<JsonValue> elements() {
@@ -310,7 +310,7 @@ public final class JsonValue {
         : elements().flatMap(JsonValue::numbers);
   }
 
-  private String shown() {
+  private String describe() {
     if (content instanceof Map) {
       return "an object";
     }

@@ -1,0 +1,20 @@
+package io.quorate.log;
+
+/**
+ * The content of a data directory's {@code identity} file. {@code DataDirectory} has the format.
+ *
+ * @param incarnation a random ID, chosen when the directory was created
+ * @param floor the cluster's {@code MIN_WRITE_QUORUM}, which never changes
+ * @param leaseNanos how long a leader may rely on a response from the node's latest process; 0
+ *     before the first
+ * @param aheadMillis how far the cluster time is ahead of the machine's wall clock
+ * @param votes whether the cluster's membership has ever changed
+ */
+record DirectoryIdentity(
+    long incarnation, int floor, long leaseNanos, long aheadMillis, boolean votes) {
+
+  /** For a directory that no process has used yet. */
+  DirectoryIdentity(long incarnation, int floor) {
+    this(incarnation, floor, 0, 0, false);
+  }
+}
