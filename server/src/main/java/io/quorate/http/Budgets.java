@@ -10,15 +10,15 @@ import io.quorate.replication.api.EventTexts;
 import java.util.concurrent.Semaphore;
 
 /**
- * What all connections of a node share. It outlives a change of role, because requests that the
- * former role took up may still hold part of it.
+ * Limits and counters shared by all connections of a node. They outlive a role change, because
+ * requests accepted by the previous role may still hold part of a budget.
  *
- * @param clientBodies memory for request bodies of clients
- * @param replicationBodies memory for request bodies of other nodes, which clients cannot use up
- * @param snapshots permits for snapshots that are being sent
- * @param watches places for open watches
- * @param events texts of events, shared by all watches
- * @param counts counters of all answers
+ * @param clientBodies memory for client request bodies
+ * @param replicationBodies memory for peer request bodies, which clients cannot exhaust
+ * @param snapshots permits for snapshot downloads
+ * @param watches permits for open watches
+ * @param events cache of encoded events, shared by all watches
+ * @param counts response counters
  */
 record Budgets(
     ReceivedBytes clientBodies,
@@ -28,11 +28,11 @@ record Budgets(
     EventTexts events,
     HttpCounts counts) {
 
-  /** The part of the heap that the texts of events may take. */
+  /** The event cache may use the heap size divided by this. */
   private static final int EVENTS_HEAP_SHARE = 32;
 
   static Budgets of(HttpOptions options) {
-    // Room for two of the longest, because a leader sends on several connections.
+    // Fit two requests of maximum size, because a leader sends on several connections.
     long replication = Math.max(options.maxReceivedBytes(), 2L * options.maxReplicationBytes());
     return new Budgets(
         bodies(options),
@@ -43,7 +43,7 @@ record Budgets(
         new HttpCounts());
   }
 
-  /** Memory for request bodies of clients, with room for the largest. */
+  /** Creates a budget for client request bodies that fits at least one body of maximum size. */
   static ReceivedBytes bodies(HttpOptions options) {
     int largest = Math.max(options.maxValueBytes(), RouteTable.MAX_PATCH_BYTES);
     return new ReceivedBytes(Math.max(options.maxReceivedBytes(), largest));

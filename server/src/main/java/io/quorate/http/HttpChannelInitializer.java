@@ -31,9 +31,8 @@ import io.quorate.http.wire.RoutingHandler;
 import java.util.function.BooleanSupplier;
 
 /**
- * The handlers that turn the bytes of a connection into requests, and answers into bytes. A plain
- * request is answered in {@link HttpPipeliningHandler} at once, because it always passes the checks of the
- * handlers after it.
+ * Builds the pipeline of a client or peer connection. {@link HttpPipeliningHandler} dispatches
+ * fast-path requests directly, because they always pass the checks of the later handlers.
  */
 public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
 
@@ -42,20 +41,20 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
   private final Guard guard;
   private final AccessCheckHandler accessCheck;
   private final ConnectionLimitHandler connectionLimit;
-  private final HeadValidationHandler headRules = new HeadValidationHandler();
+  private final HeadValidationHandler headValidation = new HeadValidationHandler();
   private final RoutingHandler routing;
   private final NodeLoad load;
   private final LoadLimitHandler loadLimit;
   private final BodyLimitHandler bodyLimit = new BodyLimitHandler();
-  private final ExpectContinueHandler expectation = new ExpectContinueHandler();
+  private final ExpectContinueHandler expectContinue = new ExpectContinueHandler();
   private final Framing framing;
 
   private final ChannelGroup connections;
   private final BooleanSupplier stopping;
   private final HttpCounts counts;
-  private final Serving serving;
+  private final Serving currentRoutes;
 
-  /** Always serves the same routes, to everybody. */
+  /** Serves a fixed set of routes without authentication. */
   HttpChannelInitializer(
       Routes routes, HttpOptions options, ChannelGroup connections, BooleanSupplier stopping) {
     this(
@@ -68,18 +67,18 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
   }
 
   /**
-   * @param connections gets each connection, so that it can be closed
-   * @param stopping whether no further request is taken
-   * @param counts counters of all answers
+   * @param connections collects every connection, so that shutdown can close them
+   * @param stopping whether the server has stopped accepting requests
+   * @param counts response counters
    */
   HttpChannelInitializer(
-      Serving serving,
+      Serving currentRoutes,
       HttpOptions options,
       Credentials credentials,
       ChannelGroup connections,
       BooleanSupplier stopping,
       HttpCounts counts) {
-    this.serving = serving;
+    this.currentRoutes = currentRoutes;
     this.connections = connections;
     this.stopping = stopping;
     this.counts = counts;
@@ -91,53 +90,53 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     this.connectionLimit =
         new ConnectionLimitHandler(
             options.maxConnections(),
-            speaksTls() ? options.timeouts().headNanos() : 0,
+            isTlsEnabled() ? options.timeouts().headNanos() : 0,
             framing,
             counts);
-    this.routing = new RoutingHandler(serving, options);
+    this.routing = new RoutingHandler(currentRoutes, options);
     this.load = new NodeLoad(options);
     this.loadLimit = new LoadLimitHandler(load);
   }
 
-  private boolean speaksTls() {
+  private boolean isTlsEnabled() {
     return credentials.tls() != Credentials.Tls.OFF;
   }
 
   @Override
   protected void initChannel(Channel channel) {
     Caller caller = new Caller(credentials, channel.remoteAddress(), channel.localAddress());
-    RequestDecoder decoder = new RequestDecoder(serving, options, caller);
+    RequestDecoder decoder = new RequestDecoder(currentRoutes, options, caller);
     Traffic traffic = new Traffic();
-    HttpPipeliningHandler order =
+    HttpPipeliningHandler pipelining =
         new HttpPipeliningHandler(decoder, traffic, caller, guard, load, framing, options, counts);
     ChannelPipeline pipeline = channel.pipeline();
     pipeline.addLast(new LingeringCloseHandler());
-    if (speaksTls()) {
+    if (isTlsEnabled()) {
       pipeline.addLast(new TlsDetectionHandler(credentials, caller, options.timeouts().headNanos(), counts));
     }
     pipeline.addLast(connectionLimit);
     pipeline.addLast(decoder);
-    pipeline.addLast(order);
-    pipeline.addLast(headRules);
+    pipeline.addLast(pipelining);
+    pipeline.addLast(headValidation);
     pipeline.addLast(routing);
     pipeline.addLast(accessCheck);
     pipeline.addLast(loadLimit);
-    pipeline.addLast(new IdleCloseHandler(decoder, order, traffic, options.timeouts().idleNanos()));
+    pipeline.addLast(new IdleCloseHandler(decoder, pipelining, traffic, options.timeouts().idleNanos()));
     pipeline.addLast(bodyLimit);
-    pipeline.addLast(expectation);
+    pipeline.addLast(expectContinue);
     pipeline.addLast(new BodyAggregationHandler());
-    pipeline.addLast(new DispatchHandler(order));
+    pipeline.addLast(new DispatchHandler(pipelining));
     connections.add(channel);
     if (stopping.getAsBoolean()) {
       stop(channel);
     }
   }
 
-  /** Closes a connection once the requests under way on it are answered. On its loop. */
+  /** Closes a connection once its pending requests have responses. Call on its event loop. */
   public static void stop(Channel connection) {
-    HttpPipeliningHandler order = connection.pipeline().get(HttpPipeliningHandler.class);
-    if (order != null) {
-      order.stop();
+    HttpPipeliningHandler pipelining = connection.pipeline().get(HttpPipeliningHandler.class);
+    if (pipelining != null) {
+      pipelining.stop();
     }
   }
 }

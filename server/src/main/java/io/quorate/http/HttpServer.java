@@ -29,61 +29,61 @@ import org.jspecify.annotations.Nullable;
 /** Serves a node's replica over HTTP/1.1. */
 public final class HttpServer {
 
-  private static final int WAITING_TO_BE_ACCEPTED = 1024;
+  private static final int ACCEPT_BACKLOG = 1024;
 
   /**
-   * Size of the buffer for one read of a connection. A request that comes in one read takes the
-   * fast path, so even the smallest buffer holds most batches of a leader. The buffer is lent for
-   * that read only.
+   * Minimum size of the receive buffer. Only a request that arrives in a single read can use the
+   * fast path, so even this size fits most replication batches. The buffer is held for one read
+   * only.
    */
-  private static final int LEAST_READ_BYTES = 8 << 10;
+  private static final int MIN_READ_BYTES = 8 << 10;
 
-  private static final int FIRST_READ_BYTES = 16 << 10;
-  private static final int MOST_READ_BYTES = 64 << 10;
+  private static final int INITIAL_READ_BYTES = 16 << 10;
+  private static final int MAX_READ_BYTES = 64 << 10;
 
   private final HttpOptions options;
   private final Credentials credentials;
   private final ChannelGroup connections =
       new DefaultChannelGroup("http", GlobalEventExecutor.INSTANCE);
-  private volatile @Nullable Channel listening;
+  private volatile @Nullable Channel serverChannel;
   private volatile boolean stopping;
 
   private final Budgets budgets;
-  private final Serving serving = new Serving();
+  private final Serving currentRoutes = new Serving();
   private final HttpChannelInitializer pipeline;
 
   /** Null if clients are always redirected to the leader. */
   private final @Nullable Forwarding forwarding;
 
-  /** A server that only redirects, and serves everybody. */
+  /** Creates an unauthenticated server that redirects and never forwards. */
   public HttpServer(HttpOptions options) {
     this(options, Credentials.OPEN, null, false);
   }
 
   /**
-   * @param credentials by which it knows its clients and other nodes
-   * @param toLeader carry clients' requests to the leader
-   * @param forwards whether they carry all of them, and not only those whose clients ask for it
+   * @param credentials used to authenticate clients and peers
+   * @param toLeader connections for forwarding client requests to the leader
+   * @param alwaysForward whether to forward even if the client has not opted in
    */
   public HttpServer(
       HttpOptions options,
       Credentials credentials,
       @Nullable LeaderConnections toLeader,
-      boolean forwards) {
+      boolean alwaysForward) {
     this.options = options;
     this.credentials = credentials;
     this.forwarding =
         toLeader == null
             ? null
             : new Forwarding(
-                forwards, toLeader, Budgets.bodies(options), this::answerInPresentRole);
+                alwaysForward, toLeader, Budgets.bodies(options), this::dispatchToCurrentRole);
     this.budgets = Budgets.of(options);
     this.pipeline =
         new HttpChannelInitializer(
-            serving, options, credentials, connections, () -> stopping, budgets.counts());
+            currentRoutes, options, credentials, connections, () -> stopping, budgets.counts());
   }
 
-  /** The routes of a node that redirects clients to the leader, and knows nobody. */
+  /** Returns the routes of an unauthenticated node that redirects clients to the leader. */
   public static Routes routes(Replica replica, HttpOptions options) {
     return routes(replica, options, Credentials.OPEN, Budgets.of(options), null);
   }
@@ -104,11 +104,11 @@ public final class HttpServer {
   }
 
   /**
-   * Starts to listen. Connections wait to be accepted until {@link #serve} or {@link
-   * #serveReading}.
+   * Binds the port. Connections wait in the accept backlog until {@link #serve} or {@link
+   * #serveReading} is called.
    *
    * @param port 0 for any free port
-   * @return done when it listens, or failed when it cannot; its channel knows the port
+   * @return the bind future, whose channel has the actual port
    */
   public ChannelFuture bind(
       EventLoopGroup loops,
@@ -119,14 +119,14 @@ public final class HttpServer {
         new ServerBootstrap()
             .group(loops)
             .channel(channelType)
-            .option(ChannelOption.SO_BACKLOG, WAITING_TO_BE_ACCEPTED)
+            .option(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)
             .option(ChannelOption.AUTO_READ, false)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(
                 ChannelOption.RECVBUF_ALLOCATOR,
                 new AdaptiveRecvByteBufAllocator(
-                    LEAST_READ_BYTES, FIRST_READ_BYTES, MOST_READ_BYTES))
+                    MIN_READ_BYTES, INITIAL_READ_BYTES, MAX_READ_BYTES))
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
             .childHandler(
                 new ChannelInitializer<Channel>() {
@@ -136,42 +136,42 @@ public final class HttpServer {
                   }
                 })
             .bind(bindAddress, port);
-    listening = bound.channel();
+    serverChannel = bound.channel();
     return bound;
   }
 
   /**
-   * Starts to accept connections; the server must be listening. May be called again, from any
-   * thread, when the node's role changes: the new role then answers all requests that come, on old
-   * connections too. The former role still answers those that it has taken up.
+   * Starts accepting connections; the server must be bound. Call again, from any thread, when the
+   * node's role changes. The new role then handles all new requests, also on existing connections,
+   * while the previous role finishes those it has accepted.
    *
-   * @param replica a {@link LeaderReplica} or a {@link FollowerReplica}; which of the two decides
-   *     what is served
+   * @param replica a {@link LeaderReplica} or a {@link FollowerReplica}, which determines the
+   *     routes
    */
   public void serve(Replica replica) {
     Routes routes = routes(replica, options, credentials, budgets, forwarding);
-    serving.become(Serving.Part.of(routes, options));
+    currentRoutes.become(Serving.Part.of(routes, options));
     accept();
   }
 
-  private void answerInPresentRole(Exchange exchange) {
+  private void dispatchToCurrentRole(Exchange exchange) {
     String path = exchange.target().path();
-    serving.now().routes().find(exchange.method(), path).action().handle(exchange);
+    currentRoutes.now().routes().find(exchange.method(), path).action().handle(exchange);
   }
 
   /**
-   * Starts to accept connections before there is a replica. Until {@link #serve} is called, clients
-   * learn that this node is alive and how much of its disk it has read. Has no effect after {@link
+   * Starts accepting connections during recovery, before there is a replica. Until {@link #serve}
+   * is called, the node reports only liveness and recovery progress. Has no effect after {@link
    * #serve}. May be called from any thread.
    */
   public void serveReading(ReadProgress progress) {
     Routes routes = StartingNode.routes(progress, options, budgets.counts());
-    serving.begin(Serving.Part.of(routes, options));
+    currentRoutes.begin(Serving.Part.of(routes, options));
     accept();
   }
 
   private void accept() {
-    Channel channel = listening;
+    Channel channel = serverChannel;
     if (channel == null) {
       throw new IllegalStateException("not listening yet");
     }
@@ -181,15 +181,15 @@ public final class HttpServer {
   }
 
   /**
-   * Stops accepting connections and taking requests. Requests under way are still answered, and
-   * their clients told that the connection closes; connections without a request are closed at
-   * once. May be called once, from any thread.
+   * Stops accepting connections and requests. Pending requests still get their responses, with
+   * {@code Connection: close}, and idle connections are closed immediately. May be called once,
+   * from any thread.
    *
-   * @return done when the last connection is closed; the caller decides how long to wait for that
+   * @return completes when the last connection has closed; the caller decides how long to wait
    */
   public CompletionStage<Void> stop() {
     stopping = true;
-    Channel channel = listening;
+    Channel channel = serverChannel;
     CompletableFuture<Void> stopped = new CompletableFuture<>();
     if (channel != null) {
       channel.close().addListener(closed -> closeConnections(stopped));

@@ -53,15 +53,15 @@ final class RouteTable {
       Credentials credentials,
       Budgets budgets,
       @Nullable Forwarding forwarding) {
-    Action presentRole =
+    Action currentRole =
         forwarding == null || !forwarding.always() ? null : forwarding.presentRole();
     ConfigActions config = new ConfigActions(leader);
     MembersActions members = new MembersActions(leader);
-    LeaderWrite write = new LeaderWrite(leader, budgets.counts(), presentRole);
+    LeaderWrite write = new LeaderWrite(leader, budgets.counts(), currentRole);
     BatchWrite batch =
-        new BatchWrite(leader, budgets.counts(), options.maxValueBytes(), presentRole);
+        new BatchWrite(leader, budgets.counts(), options.maxValueBytes(), currentRole);
     ReceivedBytes bodies = budgets.clientBodies();
-    return byBoth(leader, options, credentials, budgets)
+    return commonRoutes(leader, options, credentials, budgets)
         .get(Paths.KEYS, Needs.READ_KEY, new LeaderRead(leader))
         .get(Paths.KEY_LIST, Needs.READ_KEYS, new KeyListOfLeader(leader))
         .taking(HttpMethod.PUT, Paths.KEYS, Needs.WRITE_KEY, write, options.maxValueBytes(), bodies)
@@ -99,37 +99,37 @@ final class RouteTable {
     ToLeader redirect = new ToLeader(follower);
     Action toLeader = redirect;
     Action figures = redirect;
-    // Clients that took this node for the leader were right: their requests wait for its next
-    // epoch.
-    boolean leadsOn = follower.leadsOn();
+    // During a membership change this node remains the effective leader, so requests wait for its
+    // next epoch instead of being redirected.
+    boolean reconfiguring = follower.leadsOn();
     if (forwarding != null) {
       ForwardToLeader forward =
           new ForwardToLeader(follower, forwarding.connections(), forwarding.bodies());
-      toLeader = forwarding.always() || leadsOn ? forward : new AsAsked(redirect, forward);
-      figures = forward; // a browser cannot ask for it here, and would not follow a redirect
+      toLeader = forwarding.always() || reconfiguring ? forward : new AsAsked(redirect, forward);
+      figures = forward; // EventSource cannot set the opt-in header or follow the redirect
     }
-    int most = options.maxValueBytes();
+    int maxBodyBytes = options.maxValueBytes();
     ReceivedBytes bodies = forwarding == null ? null : budgets.clientBodies();
-    return byBoth(follower, options, credentials, budgets)
-        .get(Paths.KEYS, Needs.READ_KEY, leadsOn ? toLeader : new FollowerRead(follower, toLeader))
+    return commonRoutes(follower, options, credentials, budgets)
+        .get(Paths.KEYS, Needs.READ_KEY, reconfiguring ? toLeader : new FollowerRead(follower, toLeader))
         .get(
             Paths.KEY_LIST,
             Needs.READ_KEYS,
-            leadsOn ? toLeader : new KeyListOfFollower(follower, toLeader))
-        .taking(HttpMethod.PUT, Paths.KEYS, Needs.WRITE_KEY, toLeader, most, bodies)
+            reconfiguring ? toLeader : new KeyListOfFollower(follower, toLeader))
+        .taking(HttpMethod.PUT, Paths.KEYS, Needs.WRITE_KEY, toLeader, maxBodyBytes, bodies)
         .on(HttpMethod.DELETE, Paths.KEYS, Needs.WRITE_KEY, toLeader)
-        .taking(HttpMethod.POST, Paths.BATCH, Needs.WRITE_FOUND_KEYS, toLeader, most, bodies)
+        .taking(HttpMethod.POST, Paths.BATCH, Needs.WRITE_FOUND_KEYS, toLeader, maxBodyBytes, bodies)
         .get(Paths.WRITES, Needs.READ_FOUND_KEY, toLeader)
         .get(Paths.CONVERGENCE, Needs.READ_ALL, toLeader)
         .get(Paths.CONFIG, Needs.METRICS, toLeader)
-        .taking(HttpMethod.PATCH, Paths.CONFIG, Needs.ADMIN, toLeader, most, bodies)
+        .taking(HttpMethod.PATCH, Paths.CONFIG, Needs.ADMIN, toLeader, maxBodyBytes, bodies)
         .on(HttpMethod.POST, Paths.SWITCHOVER, Needs.ADMIN, toLeader)
         .get(Paths.MEMBERS, Needs.METRICS, toLeader)
         .on(HttpMethod.POST, Paths.MEMBERS, Needs.ADMIN, toLeader)
         .get(Paths.FIGURES, Needs.METRICS, figures);
   }
 
-  private static Routes byBoth(
+  private static Routes commonRoutes(
       Replica replica, HttpOptions options, Credentials credentials, Budgets budgets) {
     NodeActions node = new NodeActions(replica, credentials);
     Routes routes =

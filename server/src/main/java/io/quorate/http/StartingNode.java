@@ -16,9 +16,8 @@ import io.quorate.log.ReadProgress;
 import java.util.Locale;
 
 /**
- * What a node serves while it reads its disk: {@code /livez} says that it is alive, all other paths
- * how far it has read. It closes the connections of other nodes without an answer, and they try
- * again.
+ * The routes of a node during recovery: {@code /livez} succeeds, and all other paths return 503
+ * with the recovery progress. Peer connections are closed without a response, and the peers retry.
  */
 final class StartingNode implements Action.Refusing {
 

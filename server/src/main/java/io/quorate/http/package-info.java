@@ -1,4 +1,4 @@
-/** The HTTP server of a node: its pipeline, and the table of what each role serves. */
+/** A node's HTTP server: the pipeline and the routes of each role. */
 @NullMarked
 package io.quorate.http;
 

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.quorate.http.exchange.Exchange;
 
-/** Refuses requests whose callers may not send them, before their bodies are read. */
+/** Rejects unauthorized requests before their bodies are read. */
 @Sharable
 public final class AccessCheckHandler extends ChannelInboundHandlerAdapter {
 

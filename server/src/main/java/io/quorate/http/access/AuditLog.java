@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One line for each change of the cluster that somebody asked for, and for refused tokens: who,
- * from where, and what. No bodies, tokens or values.
+ * Logs one line for each administrative request and for rejected tokens: the caller, its address
+ * and the operation. Never logs bodies, tokens or values.
  */
 public final class AuditLog {
 
@@ -18,22 +18,22 @@ public final class AuditLog {
 
   private AuditLog() {}
 
-  /** The request was answered with this status. */
+  /** Logs a completed request with its response status. */
   public static void answered(Exchange exchange, HttpResponseStatus status) {
     String name = exchange.login().name();
     LOG.info(
         "{} at {}: {}: {}",
-        name.isEmpty() ? "somebody without a token" : name,
+        name.isEmpty() ? "anonymous client" : name,
         address(exchange),
-        what(exchange),
+        operation(exchange),
         status.code());
   }
 
-  static void refused(Exchange exchange, String more) {
-    LOG.warn("unknown token from {}: {}{}", address(exchange), what(exchange), more);
+  static void refused(Exchange exchange, String suffix) {
+    LOG.warn("unknown token from {}: {}{}", address(exchange), operation(exchange), suffix);
   }
 
-  private static String what(Exchange exchange) {
+  private static String operation(Exchange exchange) {
     return exchange.method() + " " + PercentCode.shown(exchange.target().path());
   }
 

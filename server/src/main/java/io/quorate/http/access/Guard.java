@@ -20,37 +20,38 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses requests whose callers may not send them. Says which role is missing, and never whether a
- * key exists. Any loop.
+ * Authorizes requests. A rejection names the missing role and never reveals whether a key exists.
+ * Thread-safe.
  */
 public final class Guard {
 
-  /** Browsers ask for name and password after the first, and send the token as password. */
+  /** The Basic challenge makes browsers prompt for a login; the password is the token. */
   private static final AsciiString CHALLENGES =
       Response.field(HttpHeaderNames.WWW_AUTHENTICATE, "Basic realm=\"quorate\", charset=\"UTF-8\"")
           .concat(Response.field(HttpHeaderNames.WWW_AUTHENTICATE, "Bearer realm=\"quorate\""));
 
-  private final boolean open;
+  private final boolean unauthenticated;
   private final AllowedOrigins origins;
-  private final WrongTokens wrongTokens = new WrongTokens();
+  private final WrongTokens throttle = new WrongTokens();
 
   public Guard(Credentials credentials, AllowedOrigins origins) {
-    this.open = credentials.areNone();
+    this.unauthenticated = credentials.areNone();
     this.origins = origins;
   }
 
   /**
-   * Whether it has refused the request, whose answer may come later.
+   * Rejects the request if it is not authorized. The rejection may be sent after a delay.
    *
-   * @param bodyFollows whether the body is still to come
+   * @param bodyFollows whether the body has yet to arrive
+   * @return whether the request was rejected
    */
   public boolean refuses(Exchange exchange, boolean bodyFollows) {
-    if (open) {
+    if (unauthenticated) {
       return false;
     }
     Needs needs = exchange.match().needs();
     Response refusal = refusal(exchange, needs);
-    long waitMillis = exchange.login().equals(Login.UNKNOWN) ? wrongTokens.note(exchange) : 0;
+    long delayMillis = exchange.login().equals(Login.UNKNOWN) ? throttle.note(exchange) : 0;
     if (refusal == null) {
       if (needs == Needs.ADMIN) {
         exchange.audit();
@@ -60,47 +61,47 @@ public final class Guard {
     if (exchange.login().isKnown() && needs.role() == Role.ADMIN) {
       exchange.audit();
     }
-    Response whole = bodyFollows ? refusal.closing() : refusal;
-    if (waitMillis == 0) {
-      exchange.respond(whole);
+    Response response = bodyFollows ? refusal.closing() : refusal;
+    if (delayMillis == 0) {
+      exchange.respond(response);
     } else {
-      exchange.loop().schedule(() -> exchange.respond(whole), waitMillis, TimeUnit.MILLISECONDS);
+      exchange.loop().schedule(() -> exchange.respond(response), delayMillis, TimeUnit.MILLISECONDS);
     }
     return true;
   }
 
   private @Nullable Response refusal(Exchange exchange, Needs needs) {
     if (exchange.caller().mustEncrypt()) {
-      return isHealthCheck(exchange) ? null : plain(exchange);
+      return isHealthCheck(exchange) ? null : upgradeRequired(exchange);
     }
     Login login = exchange.login();
     if (needs == Needs.NODE && !login.node()) {
-      String missing = "this needs a certificate of a node, or the cluster's token";
+      String missing = "this needs a node certificate or the cluster token";
       return login.isKnown()
-          ? forbidden(exchange, missing + ", and " + login.name() + " has a token of a client")
-          : strange(exchange, missing);
+          ? forbidden(exchange, missing + ", and " + login.name() + " has a client token")
+          : unauthorized(exchange, missing);
     }
     if (needs != Needs.NODE && login.role().compareTo(needs.role()) < 0) {
       String missing = "this needs the role " + needs.role().word();
       return login.isKnown()
           ? forbidden(exchange, missing + ", and " + login.name() + " has " + login.role().word())
-          : strange(exchange, missing);
+          : unauthorized(exchange, missing);
     }
     if (login.isBound() && !isCovered(exchange, needs, login)) {
       return outside(exchange);
     }
-    return isOfStrangePage(exchange)
-        ? forbidden(exchange, "ALLOWED_ORIGINS of this node does not have the origin of this page")
+    return isCrossOriginWrite(exchange)
+        ? forbidden(exchange, "the origin of this page is not in this node's ALLOWED_ORIGINS")
         : null;
   }
 
-  /** The health check of the image, which speaks no TLS. */
+  /** Whether this is the container image's health check, which does not use TLS. */
   private static boolean isHealthCheck(Exchange exchange) {
     String path = exchange.target().path();
     return (path.equals(Paths.LIVE) || path.equals(Paths.READY)) && exchange.caller().isLocal();
   }
 
-  private static Response plain(Exchange exchange) {
+  private static Response upgradeRequired(Exchange exchange) {
     return exchange
         .refusal(
             Problem.of(
@@ -110,21 +111,21 @@ public final class Guard {
         .closing();
   }
 
-  private static Response strange(Exchange exchange, String needed) {
-    String why =
+  private static Response unauthorized(Exchange exchange, String needed) {
+    String reason =
         exchange.login().equals(Login.UNKNOWN)
             ? "this node does not know the token"
             : "there is no token";
     return exchange
-        .refusal(Problem.of(HttpResponseStatus.UNAUTHORIZED, needed + ", and " + why))
+        .refusal(Problem.of(HttpResponseStatus.UNAUTHORIZED, needed + ", and " + reason))
         .with(CHALLENGES);
   }
 
-  private static Response forbidden(Exchange exchange, String why) {
-    return exchange.refusal(Problem.of(HttpResponseStatus.FORBIDDEN, why));
+  private static Response forbidden(Exchange exchange, String reason) {
+    return exchange.refusal(Problem.of(HttpResponseStatus.FORBIDDEN, reason));
   }
 
-  /** The refusal of a request for keys beyond those to which its token is bound. */
+  /** Returns the 403 for a request outside the key prefix of its token. */
   public static Response outside(Exchange exchange) {
     Login login = exchange.login();
     return forbidden(
@@ -144,25 +145,25 @@ public final class Guard {
   }
 
   /**
-   * Whether a page of an origin that may not use this node asks for a change. A browser adds the
-   * name and password of its user to such a request, whoever made the page.
+   * Whether this is a write from a disallowed origin. This is the CSRF check: a browser attaches
+   * its user's Basic credentials to a request regardless of which page sends it.
    */
-  private boolean isOfStrangePage(Exchange exchange) {
+  private boolean isCrossOriginWrite(Exchange exchange) {
     String origin = exchange.isWrite() ? exchange.headers().get(HttpHeaderNames.ORIGIN) : null;
     if (origin == null
-        || (origins.allow(exchange) && (origins.trust(exchange) || !hasPassword(exchange)))) {
+        || (origins.allow(exchange) && (origins.trust(exchange) || !hasBasicAuth(exchange)))) {
       return false;
     }
     String host = exchange.headers().get(HttpHeaderNames.HOST, "").toLowerCase(Locale.ROOT);
     return !origin.toLowerCase(Locale.ROOT).endsWith("://" + host);
   }
 
-  private static boolean hasPassword(Exchange exchange) {
+  private static boolean hasBasicAuth(Exchange exchange) {
     return exchange.authorizations().stream()
         .anyMatch(value -> value.regionMatches(true, 0, "Basic", 0, "Basic".length()));
   }
 
-  /** Whether the caller may see how the node and its cluster are. */
+  /** Whether the caller may see the status of the node and its cluster. */
   public static boolean mayKnow(Exchange exchange) {
     return exchange.login().role().compareTo(Needs.METRICS.role()) >= 0;
   }

@@ -9,24 +9,24 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes those wait who send many wrong tokens. Right tokens from the same address are not slowed
- * down. Any thread.
+ * Delays the responses to addresses that send many invalid tokens. Valid tokens from the same
+ * address are not delayed. Thread-safe.
  */
 final class WrongTokens {
 
-  /** Within a minute. */
-  private static final int FREE = 10;
+  /** Failures per minute that are not delayed. */
+  private static final int FREE_FAILURES = 10;
 
-  private static final long WAIT_MILLIS = 1_000;
+  private static final long DELAY_MILLIS = 1_000;
   private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
-  private static final int MOST_ADDRESSES = 10_000;
+  private static final int MAX_ADDRESSES = 10_000;
 
-  /** Whoever has an IPv6 address mostly has all that share its first half. */
-  private static final int OWN_BYTES = 8;
+  /** IPv6 addresses are grouped by /64 prefix, because one client usually controls all of it. */
+  private static final int IPV6_PREFIX_BYTES = 8;
 
   private static final class Count {
     private long sinceNanos = System.nanoTime();
-    private int wrong;
+    private int failures;
   }
 
   private final Map<String, Count> counts =
@@ -35,35 +35,35 @@ final class WrongTokens {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Count> eldest) {
-          return size() > MOST_ADDRESSES;
+          return size() > MAX_ADDRESSES;
         }
       };
 
-  /** Notes a wrong token, and returns how long its sender has to wait for the answer. */
+  /** Records an invalid token and returns the response delay in milliseconds. */
   long note(Exchange exchange) {
     InetAddress address = exchange.caller().address();
     if (address == null || exchange.caller().isCertified()) {
-      return 0; // a node that carries requests of clients
+      return 0; // a peer that forwards client requests
     }
-    int wrong = count(address);
-    if (wrong <= FREE) {
+    int failures = count(address);
+    if (failures <= FREE_FAILURES) {
       AuditLog.refused(exchange, "");
-    } else if (wrong % 100 == 0) {
-      AuditLog.refused(exchange, ", as " + wrong + " others within a minute");
+    } else if (failures % 100 == 0) {
+      AuditLog.refused(exchange, ", as " + failures + " others within a minute");
     }
-    return wrong <= FREE ? 0 : WAIT_MILLIS;
+    return failures <= FREE_FAILURES ? 0 : DELAY_MILLIS;
   }
 
   private synchronized int count(InetAddress address) {
     String sender =
         address instanceof Inet6Address
-            ? Arrays.toString(Arrays.copyOf(address.getAddress(), OWN_BYTES))
+            ? Arrays.toString(Arrays.copyOf(address.getAddress(), IPV6_PREFIX_BYTES))
             : address.getHostAddress();
     Count count = counts.computeIfAbsent(sender, first -> new Count());
     if (System.nanoTime() - count.sinceNanos > PERIOD_NANOS) {
       count.sinceNanos = System.nanoTime();
-      count.wrong = 0;
+      count.failures = 0;
     }
-    return ++count.wrong;
+    return ++count.failures;
   }
 }

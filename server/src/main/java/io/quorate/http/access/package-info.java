@@ -1,4 +1,4 @@
-/** Decides whose requests are answered. */
+/** Request authorization and the audit log. */
 @NullMarked
 package io.quorate.http.access;
 

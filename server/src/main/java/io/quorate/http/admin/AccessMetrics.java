@@ -6,7 +6,7 @@ import io.quorate.http.admin.MetricFamilies.Sample;
 import io.quorate.http.exchange.HttpCounts;
 import java.util.List;
 
-/** Metrics of certificates, and of the files with tokens; none without such files. */
+/** Metrics for certificates and token files. Empty if none are configured. */
 final class AccessMetrics {
 
   private AccessMetrics() {}
@@ -16,12 +16,11 @@ final class AccessMetrics {
     Long days = access.daysLeft();
     families.gauge(
         "quorate_certificate_days_left",
-        "Whole days until the certificate of this node expires; none without TLS.",
+        "Full days until this node's certificate expires; absent without TLS.",
         days == null ? List.of() : List.of(Sample.of(days)));
     families.gauge(
         "quorate_credentials_stale",
-        "1 if these files have changed and cannot be used, so that what was read before stays in"
-            + " force.",
+        "1 if these files have changed and cannot be used, so the previous credentials remain in use.",
         access.problems().entrySet().stream()
             .map(file -> Sample.of(file.getValue().isPresent() ? 1 : 0, "files", file.getKey()))
             .toList());

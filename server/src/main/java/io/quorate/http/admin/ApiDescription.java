@@ -10,7 +10,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 
-/** The OpenAPI description of this API, from which others generate clients and tests. */
+/** Serves the OpenAPI description, from which clients and tests can be generated. */
 public final class ApiDescription {
 
   private static final AsciiString YAML = AsciiString.cached("application/yaml");

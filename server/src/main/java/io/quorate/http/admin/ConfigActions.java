@@ -13,7 +13,7 @@ import io.quorate.replication.api.Settings;
 import java.io.IOException;
 import java.util.List;
 
-/** Shows and changes the settings of a running leader. */
+/** Reads and updates the settings of a running leader. */
 public final class ConfigActions {
 
   private final LeaderReplica leader;
@@ -23,7 +23,7 @@ public final class ConfigActions {
   }
 
   public void show(Exchange exchange) {
-    exchange.respond(shown(leader.settings(), leader.followerIds()));
+    exchange.respond(toResponse(leader.settings(), leader.followerIds()));
   }
 
   public void change(Exchange exchange) {
@@ -33,33 +33,33 @@ public final class ConfigActions {
   private void change(Exchange exchange, byte[] patch) {
     Settings before = leader.settings();
     QuorumRange range = new QuorumRange(leader.followers(), leader.minWriteQuorum());
-    Faults faults = new Faults();
-    Settings settings = SettingsPatch.apply(patch, before, range, leader.followerIds(), faults);
-    if (faults.any()) {
-      exchange.refuse(faults);
+    Faults errors = new Faults();
+    Settings settings = SettingsPatch.apply(patch, before, range, leader.followerIds(), errors);
+    if (errors.any()) {
+      exchange.refuse(errors);
     } else {
       AsyncResponse.then(
           exchange,
           leader.change(before, settings),
-          change -> answerChange(exchange, patch, change, settings));
+          change -> onChangeResult(exchange, patch, change, settings));
     }
   }
 
-  private void answerChange(
+  private void onChangeResult(
       Exchange exchange, byte[] patch, LeaderReplica.Change change, Settings settings) {
     switch (change) {
-      case MADE -> exchange.respond(shown(settings, leader.followerIds()));
-      // Another patch came first: this one is applied to its result.
+      case MADE -> exchange.respond(toResponse(settings, leader.followerIds()));
+      // A concurrent patch won, so apply this one again on top of it.
       case OTHERS_IN_FORCE -> change(exchange, patch);
       case NOT_LEADING -> exchange.refuse(Problem.unavailable("this node no longer leads"));
     }
   }
 
-  private static Response shown(Settings settings, List<String> followerIds) {
+  private static Response toResponse(Settings settings, List<String> followerIds) {
     return Response.json(JsonText.object(json -> write(json, settings, followerIds)));
   }
 
-  /** Writes the fields of the settings, as a patch takes them. */
+  /** Writes the settings in the format that a patch accepts. */
   public static void write(JsonGenerator json, Settings settings, List<String> followerIds)
       throws IOException {
     json.writeNumberField("write_quorum", settings.writeQuorum());
@@ -69,11 +69,11 @@ public final class ConfigActions {
     if (!settings.ownDelays().isEmpty()) {
       json.writeObjectFieldStart("followers");
       for (int follower = 0; follower < followerIds.size(); follower++) {
-        Settings.Delay own = settings.ownDelays().get(follower);
-        if (own != null) {
+        Settings.Delay override = settings.ownDelays().get(follower);
+        if (override != null) {
           json.writeObjectFieldStart(followerIds.get(follower));
-          JsonText.millis(json, "min_delay_ms", own.minNanos());
-          JsonText.millis(json, "max_delay_ms", own.maxNanos());
+          JsonText.millis(json, "min_delay_ms", override.minNanos());
+          JsonText.millis(json, "max_delay_ms", override.maxNanos());
           json.writeEndObject();
         }
       }

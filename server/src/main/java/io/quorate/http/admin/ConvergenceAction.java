@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whether all replicas hold the same data. */
+/** Reports whether all replicas hold the same data. */
 public final class ConvergenceAction implements Action {
 
-  /** How long it waits for the followers by default. */
+  /** Default time to wait for the followers. */
   private static final long DEFAULT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final LeaderReplica leader;
@@ -29,35 +29,35 @@ public final class ConvergenceAction implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    Faults faults = new Faults();
-    long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, faults);
-    if (faults.any()) {
-      exchange.refuse(faults);
+    Faults errors = new Faults();
+    long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, errors);
+    if (errors.any()) {
+      exchange.refuse(errors);
     } else {
       AsyncResponse.answer(
-          exchange, leader.convergence(timeoutNanos), found -> Response.json(json(found)));
+          exchange, leader.convergence(timeoutNanos), result -> Response.json(json(result)));
     }
   }
 
-  private static byte[] json(Convergence found) {
+  private static byte[] json(Convergence result) {
     return JsonText.object(
         json -> {
-          JsonText.field(json, "converged", found.converged());
-          json.writeNumberField("version", found.version());
-          json.writeNumberField("epoch", found.epoch());
-          json.writeNumberField("keys", found.keys());
-          JsonText.field(json, "digest", found.digest());
+          JsonText.field(json, "converged", result.converged());
+          json.writeNumberField("version", result.version());
+          json.writeNumberField("epoch", result.epoch());
+          json.writeNumberField("keys", result.keys());
+          JsonText.field(json, "digest", result.digest());
           json.writeArrayFieldStart("followers");
-          for (Convergence.FollowerDigest follower : found.followers()) {
+          for (Convergence.FollowerDigest follower : result.followers()) {
             follower(json, follower);
           }
           json.writeEndArray();
           json.writeArrayFieldStart("differences");
-          for (Convergence.Difference difference : found.differences()) {
+          for (Convergence.Difference difference : result.differences()) {
             difference(json, difference);
           }
           json.writeEndArray();
-          JsonText.field(json, "reason", found.reason());
+          JsonText.field(json, "reason", result.reason());
         });
   }
 

@@ -16,10 +16,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Shows the nodes of the cluster, and has them come and go. */
+/** Lists the cluster members and handles membership changes. */
 public final class MembersActions {
 
-  /** How long a change may take by default: a new node gets all data first. */
+  /** Default timeout of a membership change. Long, because a new node must catch up first. */
   private static final long DEFAULT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private final LeaderReplica leader;
@@ -28,7 +28,7 @@ public final class MembersActions {
     this.leader = leader;
   }
 
-  /** Answers with all nodes. */
+  /** Responds with all members. */
   public void show(Exchange exchange) {
     AsyncResponse.answer(exchange, leader.members(), members -> Response.json(json(members)));
   }
@@ -51,33 +51,32 @@ public final class MembersActions {
 
   /** Adds a node, removes one, or both. */
   public void change(Exchange exchange) {
-    Faults faults = new Faults();
-    String add = exchange.query().parameter("add", faults);
-    String remove = exchange.query().parameter("remove", faults);
-    long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, faults);
+    Faults errors = new Faults();
+    String add = exchange.query().parameter("add", errors);
+    String remove = exchange.query().parameter("remove", errors);
+    long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, errors);
     Optional<HttpUrl> url = HttpUrl.parse(add).filter(HttpUrl::isOfNode);
     if (add.isEmpty() && remove.isEmpty()) {
-      faults.badRequest(
-          "add and remove are missing; add takes the URL of a new node, remove the id or the URL of"
-              + " one that is to leave");
+      errors.badRequest(
+          "add and remove are missing; set add to the URL of a new node, or remove to the id or URL of a member");
     } else if (!add.isEmpty() && url.isEmpty()) {
-      faults.badRequest(
+      errors.badRequest(
           "add="
               + PercentCode.shown(add)
               + ": add takes an http or https URL without a path, such as http://host:8080");
     }
-    if (faults.any()) {
-      exchange.refuse(faults);
+    if (errors.any()) {
+      exchange.refuse(errors);
     } else {
       AsyncResponse.answer(
           exchange,
           leader.changeMembers(url.orElse(null), remove.isEmpty() ? null : remove, timeoutNanos),
-          ended -> shown(exchange, remove, ended));
+          result -> toResponse(exchange, remove, result));
     }
   }
 
-  private static Response shown(Exchange exchange, String remove, Transition ended) {
-    if (ended instanceof Transition.Reformed reformed) {
+  private static Response toResponse(Exchange exchange, String remove, Transition result) {
+    if (result instanceof Transition.Reformed reformed) {
       return Response.json(
           JsonText.object(
               json -> {
@@ -85,16 +84,16 @@ public final class MembersActions {
                 JsonText.millis(json, "paused_ms", reformed.pausedNanos());
               }));
     }
-    if (ended instanceof Transition.Refused refused) {
+    if (result instanceof Transition.Refused refused) {
       return exchange.refusal(PromoteAction.refusal(refused));
     }
-    if (ended instanceof Transition.TimedOut timedOut) {
+    if (result instanceof Transition.TimedOut timedOut) {
       return Problem.unavailable(timedOut.reason()).outcome(Problem.Outcome.UNKNOWN).toResponse();
     }
-    if (ended instanceof Transition.UnknownTarget unknown) {
+    if (result instanceof Transition.UnknownTarget unknown) {
       return exchange.refusal(
           Problem.badRequest("remove=" + PercentCode.shown(remove) + ": " + unknown.reason()));
     }
-    throw new IllegalStateException("no end of a change of the nodes: " + ended);
+    throw new IllegalStateException("unexpected result of a membership change: " + result);
   }
 }

@@ -22,18 +22,18 @@ final class MetricFamilies {
 
   private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
 
-  /** One number of a family. */
+  /** One sample of a family. */
   record Sample(double value, Labels labels) {
 
     /**
-     * @param labels names and values in turn
+     * @param labels alternating names and values
      */
     static Sample of(Number value, String... labels) {
       return new Sample(value.doubleValue(), Labels.of(labels));
     }
   }
 
-  /** The durations of a family with these labels. */
+  /** One labelled histogram of a family. */
   record Timed(DurationCounts durations, Labels labels) {}
 
   private final List<MetricSnapshot> all = new ArrayList<>();

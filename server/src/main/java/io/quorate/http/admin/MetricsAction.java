@@ -25,9 +25,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * What Prometheus scrapes: OpenMetrics if the client asks for it, otherwise Prometheus's own text
- * format. The node's loop reads the values that it owns. A separate thread makes the text and loads
- * the library for it, so a node that is never scraped never loads the library.
+ * The Prometheus endpoint. Serves OpenMetrics if the client prefers it, and the Prometheus text
+ * format otherwise. The node's event loop reads the values that it owns. A background thread loads
+ * the client library and renders the text, so a node that is never scraped never loads the library.
  */
 public final class MetricsAction implements Action {
 
@@ -56,11 +56,11 @@ public final class MetricsAction implements Action {
         exchange,
         replica
             .measures()
-            .thenCompose(measures -> background.call(() -> answer(measures, openMetrics))),
+            .thenCompose(measures -> background.call(() -> render(measures, openMetrics))),
         Function.identity());
   }
 
-  private Response answer(Measures measures, boolean openMetrics) throws IOException {
+  private Response render(Measures measures, boolean openMetrics) throws IOException {
     List<MetricSnapshot> all = new ArrayList<>(RequestMetrics.of(counts));
     all.addAll(NodeMetrics.of(measures, replica.unready().isEmpty()));
     all.addAll(AccessMetrics.of(credentials.standing(), counts));

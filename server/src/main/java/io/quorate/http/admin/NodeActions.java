@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a node of either role tells about itself. */
+/** Status and health endpoints, served in either role. */
 public final class NodeActions {
 
   private static final String NOT_READY = "this node is not ready";
@@ -57,18 +57,18 @@ public final class NodeActions {
         });
   }
 
-  /** Always succeeds: if the loop did not run, nobody would read the request. */
+  /** Always succeeds: handling the request proves that the event loop is running. */
   public static void live(Exchange exchange) {
     exchange.respond(ok());
   }
 
-  /** Tells strangers only whether it is ready, and not why. */
+  /** Reports readiness. Only authorized callers get the reason. */
   public void ready(Exchange exchange) {
-    Faults faults = new Faults();
-    long maxLag = Parameters.maxLag(exchange.query(), faults);
+    Faults errors = new Faults();
+    long maxLag = Parameters.maxLag(exchange.query(), errors);
     Optional<String> reason = replica.unready();
-    if (faults.any()) {
-      exchange.refuse(faults);
+    if (errors.any()) {
+      exchange.refuse(errors);
     } else if (reason.isPresent()) {
       exchange.refuse(Problem.unavailable(Guard.mayKnow(exchange) ? reason.get() : NOT_READY));
     } else {
@@ -80,14 +80,14 @@ public final class NodeActions {
   private static Response ready(NodeStatus status, long maxLag, boolean detailed) {
     long lag = status.lastVersion() - status.appliedVersion();
     if (lag <= maxLag) {
-      return detailed ? Response.json(readyText(status)) : ok();
+      return detailed ? Response.json(readyJson(status)) : ok();
     }
     String behind = "this node is " + lag + " versions behind, more than max_lag=" + maxLag;
     return Problem.unavailable(detailed ? behind : NOT_READY).toResponse();
   }
 
-  /** On a leader, names the followers that it does not count, and why. */
-  private static byte[] readyText(NodeStatus status) {
+  /** On a leader, lists the followers that cannot contribute to a write quorum, with reasons. */
+  private static byte[] readyJson(NodeStatus status) {
     List<FollowerStatus> followers = status.followers();
     return JsonText.object(
         json -> {
@@ -108,12 +108,12 @@ public final class NodeActions {
     return Response.json("{\"status\":\"ok\"}".getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Alters stored data, for tests only: served only behind the test door. */
+  /** Corrupts stored data. Served only if fault injection is enabled. */
   public void alter(Exchange exchange) {
-    Faults faults = new Faults();
-    Key key = PercentCode.key(exchange.query().encodedParameter("key"), faults);
-    if (faults.any()) {
-      exchange.refuse(faults);
+    Faults errors = new Faults();
+    Key key = PercentCode.key(exchange.query().encodedParameter("key"), errors);
+    if (errors.any()) {
+      exchange.refuse(errors);
       return;
     }
     String what = exchange.query().encodedParameter("what");
@@ -127,25 +127,25 @@ public final class NodeActions {
         Problem.badRequest("what=" + PercentCode.shown(what) + ": what takes byte or version"));
   }
 
-  /** Cuts or mends the link to another node; served only behind the test door. */
+  /** Cuts or restores the link to a peer. Served only if fault injection is enabled. */
   public void cut(Exchange exchange) {
-    Faults faults = new Faults();
-    String to = exchange.query().parameter("to", faults);
-    String cut = exchange.query().parameter("cut", faults);
+    Faults errors = new Faults();
+    String to = exchange.query().parameter("to", errors);
+    String cut = exchange.query().parameter("cut", errors);
     Optional<HttpUrl> url = HttpUrl.parse(to == null ? "" : to);
     if (url.isEmpty()) {
-      faults.badRequest("to takes the URL of another node");
+      errors.badRequest("to takes the URL of another node");
     } else if (!"true".equals(cut) && !"false".equals(cut)) {
-      faults.badRequest("cut takes true or false");
+      errors.badRequest("cut takes true or false");
     }
-    if (faults.any() || url.isEmpty()) {
-      exchange.refuse(faults);
+    if (errors.any() || url.isEmpty()) {
+      exchange.refuse(errors);
     } else {
       AsyncResponse.answer(exchange, replica.node().cut(url.get(), "true".equals(cut)), done -> ok());
     }
   }
 
-  private static Response altered(boolean there) {
-    return there ? ok() : Problem.notFound("this node has no such value to alter").toResponse();
+  private static Response altered(boolean found) {
+    return found ? ok() : Problem.notFound("this node has no such value to alter").toResponse();
   }
 }

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /**
- * A node's own metrics. Label values come from fixed sets, or stand for a follower or a quorum;
+ * A node's own metrics. Label values come from fixed sets, or identify a follower or a quorum;
  * nothing that a client sends becomes a label.
  */
 final class NodeMetrics {
@@ -30,11 +30,11 @@ final class NodeMetrics {
   }
 
   /**
-   * @param ready whether {@code /readyz} answers 200
+   * @param ready whether {@code /readyz} returns 200
    */
   static List<MetricSnapshot> of(Measures measures, boolean ready) {
     NodeMetrics metrics = new NodeMetrics(measures);
-    metrics.standing(ready);
+    metrics.leadership(ready);
     metrics.versions();
     Measures.OfLeader leader = measures.leader();
     if (leader != null) {
@@ -49,26 +49,26 @@ final class NodeMetrics {
     return metrics.families.all();
   }
 
-  private void standing(boolean ready) {
-    NodeStatus.Standing standing = status.standing();
+  private void leadership(boolean ready) {
+    NodeStatus.Standing state = status.standing();
     families.gauge(
         "quorate_leader",
-        "1 if this node leads or wants to lead, 0 if it follows.",
+        "1 if this node is the leader or a candidate, 0 if it is a follower.",
         status.role() == Role.LEADER ? 1 : 0);
     families.gauge(
         "quorate_serving",
-        "1 if this node leads and takes writes.",
-        Boolean.TRUE.equals(standing.serving()) ? 1 : 0);
-    families.gauge("quorate_ready", "1 if /readyz answers 200.", ready ? 1 : 0);
+        "1 if this node is the leader and accepts writes.",
+        Boolean.TRUE.equals(state.serving()) ? 1 : 0);
+    families.gauge("quorate_ready", "1 if /readyz returns 200.", ready ? 1 : 0);
     families.gauge(
         "quorate_unclean",
-        "1 if the epoch, or an earlier one, began with a forced promotion or one in memory.",
-        standing.unclean() ? 1 : 0);
+        "1 if the epoch, or an earlier one, began with a forced or in-memory promotion.",
+        state.unclean() ? 1 : 0);
     families.gauge("quorate_epoch", "Epoch that this node has entered.", status.epoch());
     families.gauge(
         "quorate_uptime_seconds", "Time since this node started.", status.uptimeMillis() / 1e3);
     families.gauge("quorate_watchers", "Open watches on this node.", status.watchers());
-    Long leaseLeft = standing.leaseLeftNanos();
+    Long leaseLeft = state.leaseLeftNanos();
     if (leaseLeft != null) {
       families.gauge(
           "quorate_lease_left_seconds",
@@ -116,7 +116,7 @@ final class NodeMetrics {
   private void followers(Measures.OfLeader leader) {
     families.gauge(
         "quorate_follower_connected",
-        "1 if the follower counts for writes.",
+        "1 if the follower can contribute to a write quorum.",
         measured(leader, follower -> follower.connected() ? 1 : 0));
     families.gauge(
         "quorate_follower_lag_versions",
@@ -132,24 +132,27 @@ final class NodeMetrics {
         reported(leader, FollowerStatus::inFlight));
     families.counter(
         "quorate_follower_sent_bytes",
-        "Bytes of replication handed to the socket since the leadership began.",
+        "Replication bytes written to the socket since the leadership began.",
         reported(leader, FollowerStatus::sentBytes));
     families.histogram(
         "quorate_replication_round_trip_seconds",
-        "Time from handing a batch to the socket to its reply, without injected delay.",
+        "Time from writing a batch to the socket to its reply, without injected delay.",
         leader.followers().stream()
-            .map(one -> new Timed(one.roundTrips(), Labels.of("follower", one.address())))
+            .map(follower -> new Timed(follower.roundTrips(), Labels.of("follower", follower.address())))
             .toList());
   }
 
   private static List<Sample> measured(
       Measures.OfLeader leader, ToDoubleFunction<Measures.OfFollower> value) {
     return leader.followers().stream()
-        .map(one -> Sample.of(value.applyAsDouble(one), "follower", one.address()))
+        .map(follower -> Sample.of(value.applyAsDouble(follower), "follower", follower.address()))
         .toList();
   }
 
-  /** The same for values of the status, which lists the followers in the same order. */
+  /**
+   * Like {@link #measured}, for values from the status, which lists the followers in the same
+   * order.
+   */
   private List<Sample> reported(Measures.OfLeader leader, Function<FollowerStatus, Long> value) {
     List<FollowerStatus> followers = status.followers();
     List<Sample> samples = new ArrayList<>();
@@ -165,14 +168,14 @@ final class NodeMetrics {
   private void completions(Measures.OfLeader leader) {
     List<QuorumCompletions> completions = status.completions();
     List<Sample> samples = new ArrayList<>();
-    for (QuorumCompletions ofQuorum :
+    for (QuorumCompletions quorum :
         completions == null ? List.<QuorumCompletions>of() : completions) {
-      for (int follower = 0; follower < ofQuorum.followers().size(); follower++) {
+      for (int follower = 0; follower < quorum.followers().size(); follower++) {
         samples.add(
             Sample.of(
-                ofQuorum.followers().get(follower).count(),
+                quorum.followers().get(follower).count(),
                 "w",
-                Integer.toString(ofQuorum.required()),
+                Integer.toString(quorum.required()),
                 "follower",
                 leader.followers().get(follower).address()));
       }
@@ -188,7 +191,7 @@ final class NodeMetrics {
     families.gauge("quorate_log_bytes", "Size of the log on disk.", counts.logBytes());
     families.gauge(
         "quorate_log_room_bytes",
-        "Size of the writes that are certain to fit into the log; 0 while the disk is full.",
+        "Bytes of writes that are guaranteed to fit in the log; 0 while the disk is full.",
         log.roomBytes());
     families.gauge(
         "quorate_log_unsettled_bytes",
@@ -202,7 +205,7 @@ final class NodeMetrics {
         "quorate_snapshot_bytes", "Size of the newest snapshot on disk.", counts.snapshotBytes());
     families.histogram(
         "quorate_log_force_seconds",
-        "How long forcing the log to the disk took.",
+        "Duration of log fsyncs.",
         List.of(new Timed(counts.forces(), Labels.EMPTY)));
   }
 }

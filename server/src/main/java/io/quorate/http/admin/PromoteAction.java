@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 /** Makes this node the leader. */
 public final class PromoteAction implements Action {
 
-  /** How long it may take by default. */
+  /** Default timeout of a promotion. */
   private static final long DEFAULT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final Replica replica;
@@ -27,32 +27,32 @@ public final class PromoteAction implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    Faults faults = new Faults();
-    boolean force = Parameters.flag(exchange.query(), "force", faults);
-    long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, faults);
-    if (faults.any()) {
-      exchange.refuse(faults);
+    Faults errors = new Faults();
+    boolean force = Parameters.flag(exchange.query(), "force", errors);
+    long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, errors);
+    if (errors.any()) {
+      exchange.refuse(errors);
     } else {
       AsyncResponse.answer(
-          exchange, replica.node().promote(force, timeoutNanos), ended -> shown(exchange, ended));
+          exchange, replica.node().promote(force, timeoutNanos), result -> toResponse(exchange, result));
     }
   }
 
-  private static Response shown(Exchange exchange, Transition ended) {
-    if (ended instanceof Transition.Done done) {
+  private static Response toResponse(Exchange exchange, Transition result) {
+    if (result instanceof Transition.Done done) {
       return Response.json(json(done));
     }
-    if (ended instanceof Transition.Refused refused) {
+    if (result instanceof Transition.Refused refused) {
       return exchange.refusal(refusal(refused));
     }
-    if (ended instanceof Transition.TimedOut timedOut) {
+    if (result instanceof Transition.TimedOut timedOut) {
       // The promotion may still complete.
       return Problem.unavailable(timedOut.reason()).outcome(Problem.Outcome.UNKNOWN).toResponse();
     }
-    throw new IllegalStateException("no end of a promotion: " + ended);
+    throw new IllegalStateException("unexpected result of a promotion: " + result);
   }
 
-  /** Also used for a switchover. */
+  /** Maps a rejected promotion, switchover or membership change to a 409. */
   static Problem refusal(Transition.Refused refused) {
     Problem problem = Problem.of(HttpResponseStatus.CONFLICT, refused.reason());
     return refused.needed() == 0

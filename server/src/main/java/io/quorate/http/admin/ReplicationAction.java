@@ -14,7 +14,7 @@ import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeServices.ReplicationResponse;
 import io.quorate.replication.api.Replica;
 
-/** Passes the requests of other nodes to this node's replica. */
+/** Dispatches peer requests to this node's replica. */
 public final class ReplicationAction implements Action {
 
   private static final AsciiString CLUSTER = AsciiString.cached(NodeServices.CLUSTER);
@@ -38,25 +38,28 @@ public final class ReplicationAction implements Action {
                 exchange.headers().get(NodeServices.FORMATS),
                 exchange.cluster(),
                 Unpooled.wrappedBuffer(exchange.body())),
-        given -> shown(exchange, path, given));
+        reply -> toResponse(exchange, path, reply));
   }
 
-  /** Refusals without a body in the replication format become problems, as on all other paths. */
-  private static Response shown(Exchange exchange, String path, ReplicationResponse given) {
-    HttpResponseStatus status = HttpResponseStatus.valueOf(given.status());
+  /**
+   * Errors that have no body in the replication format become problem responses, as on all other
+   * paths.
+   */
+  private static Response toResponse(Exchange exchange, String path, ReplicationResponse reply) {
+    HttpResponseStatus status = HttpResponseStatus.valueOf(reply.status());
     if (status.equals(HttpResponseStatus.NOT_FOUND)) {
-      given.body().release();
+      reply.body().release();
       return exchange.refusal(
           Problem.notFound("there is nothing at " + PercentCode.shown(Paths.REPLICATION + path)));
     }
     if (status.equals(HttpResponseStatus.BAD_REQUEST)) {
-      given.body().release();
+      reply.body().release();
       return exchange.refusal(
           Problem.badRequest(
               "the body is not a valid request from a node to " + Paths.REPLICATION + path));
     }
-    Response response = Response.of(status, Response.OCTETS, given.body());
-    String cluster = given.cluster();
+    Response response = Response.of(status, Response.OCTETS, reply.body());
+    String cluster = reply.cluster();
     return cluster == null ? response : response.with(Response.field(CLUSTER, cluster));
   }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Metrics of the requests that this process has answered, in either role. */
+/** Metrics for the requests that this process has handled, in either role. */
 final class RequestMetrics {
 
   private RequestMetrics() {}
@@ -22,18 +22,18 @@ final class RequestMetrics {
     MetricFamilies families = new MetricFamilies();
     families.counter(
         "quorate_writes",
-        "PUT and DELETE requests for keys, and batches, by the outcome that the client was told.",
+        "PUT and DELETE requests for keys, and batches, by the outcome reported to the client.",
         byOutcome(counts, RequestKind.WRITE, RequestOutcome::ofWrite));
     families.counter(
         "quorate_reads",
-        "GET and HEAD requests for keys, by the outcome that the client was told.",
+        "GET and HEAD requests for keys, by the outcome reported to the client.",
         byOutcome(counts, RequestKind.READ, RequestOutcome::ofRead));
     families.counter("quorate_refusals", "Refused requests, by kind and reason.", refusals(counts));
     families.histogram(
         "quorate_write_duration_seconds",
         "Time from receiving a write that got a version to its response, by quorum.",
         counts.writes().entrySet().stream()
-            .map(of -> new Timed(of.getValue(), Labels.of("w", Integer.toString(of.getKey()))))
+            .map(entry -> new Timed(entry.getValue(), Labels.of("w", Integer.toString(entry.getKey()))))
             .toList());
     families.gauge(
         "quorate_connections",
@@ -47,24 +47,24 @@ final class RequestMetrics {
   }
 
   private static List<Sample> byOutcome(
-      HttpCounts counts, RequestKind asked, Function<RequestOutcome, String> outcome) {
+      HttpCounts counts, RequestKind kind, Function<RequestOutcome, String> outcome) {
     Map<String, Long> byOutcome = new TreeMap<>();
-    for (RequestOutcome kind : RequestOutcome.values()) {
-      byOutcome.merge(outcome.apply(kind), counts.answers(asked, kind), Long::sum);
+    for (RequestOutcome result : RequestOutcome.values()) {
+      byOutcome.merge(outcome.apply(result), counts.answers(kind, result), Long::sum);
     }
     return byOutcome.entrySet().stream()
-        .map(of -> Sample.of(of.getValue(), "outcome", of.getKey()))
+        .map(entry -> Sample.of(entry.getValue(), "outcome", entry.getKey()))
         .toList();
   }
 
   private static List<Sample> refusals(HttpCounts counts) {
     List<Sample> samples = new ArrayList<>();
-    for (RequestKind asked : RequestKind.values()) {
-      for (RequestOutcome kind : RequestOutcome.values()) {
-        if (kind.isRefusal()) {
+    for (RequestKind kind : RequestKind.values()) {
+      for (RequestOutcome result : RequestOutcome.values()) {
+        if (result.isRefusal()) {
           samples.add(
               Sample.of(
-                  counts.answers(asked, kind), "request", asked.word(), "reason", kind.word()));
+                  counts.answers(kind, result), "request", kind.word(), "reason", result.word()));
         }
       }
     }

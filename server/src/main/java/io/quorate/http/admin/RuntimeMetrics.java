@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Metrics of the process: the library's own JVM metrics, mainly of memory, and the memory that
- * Netty has taken. Thread metrics are left out, because reading them stops every thread.
+ * Process metrics: the client library's JVM metrics, mainly for memory, and Netty's allocator
+ * usage. Thread metrics are omitted, because reading them stops every thread.
  */
 final class RuntimeMetrics {
 

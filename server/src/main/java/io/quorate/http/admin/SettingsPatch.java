@@ -19,10 +19,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a patch of the settings: a JSON object with any of {@code write_quorum}, {@code
- * min_delay_ms}, {@code max_delay_ms}, {@code write_timeout_ms} and {@code followers}, which has
- * the delays of single followers by their ids. The whole patch is refused if one of them is wrong,
- * unknown or given twice.
+ * Parses a settings patch: a JSON object with any of {@code write_quorum}, {@code
+ * min_delay_ms}, {@code max_delay_ms}, {@code write_timeout_ms} and {@code followers}, which maps follower ids to delay overrides. The entire patch is rejected if any field is invalid, unknown or duplicated.
  */
 final class SettingsPatch {
 
@@ -32,22 +30,22 @@ final class SettingsPatch {
 
   private final QuorumRange range;
   private final List<String> followerIds;
-  private final Faults faults;
+  private final Faults errors;
   private int writeQuorum;
   private long minDelayNanos;
   private long maxDelayNanos;
   private long writeTimeoutNanos;
   private final Map<Integer, Settings.Delay> ownDelays;
 
-  /** The delays of single followers in the patch; null takes a follower's own delay away. */
+  /** The per-follower delays in the patch. A null value removes the follower's override. */
   private final Map<Integer, Settings.@Nullable Delay> patched = new HashMap<>();
 
   private SettingsPatch(
-      Settings current, QuorumRange range, List<String> followerIds, Faults faults) {
+      Settings current, QuorumRange range, List<String> followerIds, Faults errors) {
     this.range = range;
     this.followerIds = followerIds;
     this.ownDelays = new HashMap<>(current.ownDelays());
-    this.faults = faults;
+    this.errors = errors;
     this.writeQuorum = current.writeQuorum();
     this.minDelayNanos = current.minDelayNanos();
     this.maxDelayNanos = current.maxDelayNanos();
@@ -55,24 +53,24 @@ final class SettingsPatch {
   }
 
   /**
-   * The settings after the patch.
+   * Returns the settings with the patch applied.
    *
-   * @param followerIds in the order of the configuration
+   * @param followerIds in configuration order
    */
   static Settings apply(
-      byte[] patch, Settings current, QuorumRange range, List<String> followerIds, Faults faults) {
-    SettingsPatch settings = new SettingsPatch(current, range, followerIds, faults);
+      byte[] patch, Settings current, QuorumRange range, List<String> followerIds, Faults errors) {
+    SettingsPatch settings = new SettingsPatch(current, range, followerIds, errors);
     try (JsonParser parser = JsonText.FACTORY.createParser(patch)) {
       settings.read(parser);
     } catch (JsonProcessingException malformed) {
-      faults.badRequest("the body is not a JSON object: " + JsonText.describe(malformed));
+      errors.badRequest("the body is not a JSON object: " + JsonText.describe(malformed));
     } catch (CharConversionException otherEncoding) {
-      faults.badRequest("the body is not a JSON object: it is not UTF-8");
+      errors.badRequest("the body is not a JSON object: it is not UTF-8");
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
     settings.checkOrder("", settings.minDelayNanos, settings.maxDelayNanos);
-    settings.patched.forEach(settings::ownDelay);
+    settings.patched.forEach(settings::delayOverride);
     return new Settings(
         settings.writeQuorum,
         settings.minDelayNanos,
@@ -81,7 +79,7 @@ final class SettingsPatch {
         settings.ownDelays);
   }
 
-  private void ownDelay(int follower, Settings.@Nullable Delay delay) {
+  private void delayOverride(int follower, Settings.@Nullable Delay delay) {
     if (delay == null) {
       ownDelays.remove(follower);
     } else {
@@ -89,10 +87,10 @@ final class SettingsPatch {
     }
   }
 
-  private void checkOrder(String whose, long minNanos, long maxNanos) {
+  private void checkOrder(String prefix, long minNanos, long maxNanos) {
     if (minNanos > maxNanos) {
-      faults.badRequest(
-          whose
+      errors.badRequest(
+          prefix
               + "min_delay_ms would be "
               + minNanos / NANOS_PER_MILLI
               + " and max_delay_ms "
@@ -103,17 +101,17 @@ final class SettingsPatch {
 
   private void read(JsonParser parser) throws IOException {
     if (parser.nextToken() != JsonToken.START_OBJECT) {
-      faults.badRequest("the body is not a JSON object");
+      errors.badRequest("the body is not a JSON object");
     }
-    while (!faults.any() && parser.nextToken() == JsonToken.FIELD_NAME) {
-      take(parser, parser.currentName(), parser.nextToken());
+    while (!errors.any() && parser.nextToken() == JsonToken.FIELD_NAME) {
+      readField(parser, parser.currentName(), parser.nextToken());
     }
-    if (!faults.any() && parser.nextToken() != null) {
-      faults.badRequest("the body continues after the JSON object");
+    if (!errors.any() && parser.nextToken() != null) {
+      errors.badRequest("the body continues after the JSON object");
     }
   }
 
-  private void take(JsonParser parser, String name, JsonToken token) throws IOException {
+  private void readField(JsonParser parser, String name, JsonToken token) throws IOException {
     switch (name) {
       case "write_quorum" -> writeQuorum = quorum(parser, token);
       case "min_delay_ms" -> {
@@ -127,7 +125,7 @@ final class SettingsPatch {
       case "write_timeout_ms" -> writeTimeoutNanos = timeoutNanos(parser, name, token);
       case "followers" -> followers(parser, token);
       default ->
-          faults.badRequest(
+          errors.badRequest(
               PercentCode.shown(name)
                   + " is not a setting; the settings are write_quorum, min_delay_ms, max_delay_ms,"
                   + " write_timeout_ms and followers");
@@ -136,14 +134,14 @@ final class SettingsPatch {
 
   private void followers(JsonParser parser, JsonToken token) throws IOException {
     if (token != JsonToken.START_OBJECT) {
-      wrong(parser, "followers", "an object of delays by the ids of followers");
+      invalid(parser, "followers", "an object of delays by the ids of followers");
       return;
     }
-    while (!faults.any() && parser.nextToken() == JsonToken.FIELD_NAME) {
+    while (!errors.any() && parser.nextToken() == JsonToken.FIELD_NAME) {
       String id = parser.currentName();
       int follower = followerIds.indexOf(id);
       if (follower < 0) {
-        faults.badRequest(
+        errors.badRequest(
             PercentCode.shown(id)
                 + " is no follower; "
                 + (followerIds.isEmpty()
@@ -151,36 +149,36 @@ final class SettingsPatch {
                     : "choose " + String.join(" or ", followerIds)));
         return;
       }
-      patched.put(follower, ownDelay(parser, id, parser.nextToken()));
+      patched.put(follower, delayOverride(parser, id, parser.nextToken()));
     }
   }
 
-  /** Null for the delay of all links. */
-  private Settings.@Nullable Delay ownDelay(JsonParser parser, String id, JsonToken token)
+  /** Parses one follower's override. Returns null if the follower reverts to the default delay. */
+  private Settings.@Nullable Delay delayOverride(JsonParser parser, String id, JsonToken token)
       throws IOException {
     if (token == JsonToken.VALUE_NULL) {
       return null;
     }
     if (token != JsonToken.START_OBJECT) {
-      wrong(parser, id, "an object with min_delay_ms and max_delay_ms, or null");
+      invalid(parser, id, "an object with min_delay_ms and max_delay_ms, or null");
       return null;
     }
     long minNanos = -1;
     long maxNanos = -1;
-    while (!faults.any() && parser.nextToken() == JsonToken.FIELD_NAME) {
+    while (!errors.any() && parser.nextToken() == JsonToken.FIELD_NAME) {
       String name = parser.currentName();
       JsonToken value = parser.nextToken();
       switch (name) {
         case "min_delay_ms" -> minNanos = delayNanos(parser, name, value);
         case "max_delay_ms" -> maxNanos = delayNanos(parser, name, value);
         default ->
-            faults.badRequest(
+            errors.badRequest(
                 PercentCode.shown(name)
                     + " is not a setting of a follower; it has min_delay_ms and max_delay_ms");
       }
     }
-    if (!faults.any() && (minNanos < 0 || maxNanos < 0)) {
-      faults.badRequest(id + " needs both min_delay_ms and max_delay_ms");
+    if (!errors.any() && (minNanos < 0 || maxNanos < 0)) {
+      errors.badRequest(id + " needs both min_delay_ms and max_delay_ms");
     } else {
       checkOrder(id + ": ", minNanos, maxNanos);
     }
@@ -196,7 +194,7 @@ final class SettingsPatch {
       number = range.followers();
     }
     if (!range.takes(number)) {
-      wrong(parser, "write_quorum", range.numbers() + ", \"majority\" or \"all\"");
+      invalid(parser, "write_quorum", range.numbers() + ", \"majority\" or \"all\"");
     }
     return (int) number;
   }
@@ -204,7 +202,7 @@ final class SettingsPatch {
   private long timeoutNanos(JsonParser parser, String name, JsonToken token) throws IOException {
     double millis = token.isNumeric() ? parser.getDoubleValue() : -1;
     if (millis < 1 || millis > MAX_TIMEOUT_MILLIS || millis != Math.rint(millis)) {
-      wrong(parser, name, "a whole number from 1 to " + MAX_TIMEOUT_MILLIS);
+      invalid(parser, name, "a whole number from 1 to " + MAX_TIMEOUT_MILLIS);
     }
     return TimeUnit.MILLISECONDS.toNanos((long) millis);
   }
@@ -212,13 +210,13 @@ final class SettingsPatch {
   private long delayNanos(JsonParser parser, String name, JsonToken token) throws IOException {
     double millis = token.isNumeric() ? parser.getDoubleValue() : -1;
     if (!(millis >= 0 && millis <= MAX_DELAY_MILLIS)) {
-      wrong(parser, name, "0 to " + MAX_DELAY_MILLIS);
+      invalid(parser, name, "0 to " + MAX_DELAY_MILLIS);
     }
     return Math.round(millis * NANOS_PER_MILLI);
   }
 
-  private void wrong(JsonParser parser, String name, String taken) throws IOException {
-    faults.badRequest(
-        name + "=" + PercentCode.shown(parser.getText()) + ": " + name + " takes " + taken);
+  private void invalid(JsonParser parser, String name, String expected) throws IOException {
+    errors.badRequest(
+        name + "=" + PercentCode.shown(parser.getText()) + ": " + name + " takes " + expected);
   }
 }

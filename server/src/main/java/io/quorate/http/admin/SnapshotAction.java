@@ -22,18 +22,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends all data of this node as a snapshot file, part by part. A follower first waits until its
- * data is the state at one version, and refuses if that does not happen in time. Without a leader,
- * a node sends what it has, and says that it may be behind.
+ * Streams this node's data as a snapshot file. A follower first waits until its data is consistent
+ * at a single version, and returns 503 if that takes too long. Without a leader, a node sends what
+ * it has and marks the snapshot as possibly stale.
  */
 public final class SnapshotAction implements Action {
 
-  /** A snapshot walks the whole store: more at a time would only slow each other down. */
+  /** Each snapshot scans the entire store, so more concurrent ones would only slow each other. */
   public static final int MOST_AT_A_TIME = 2;
 
   private static final long WAIT_SECONDS = 5;
   private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
-  private static final String NO_MOMENT =
+  private static final String NO_CONSISTENT_VERSION =
       "for "
           + WAIT_SECONDS
           + " s this node never had exactly the data of one version, because writes arrive out of"
@@ -43,14 +43,14 @@ public final class SnapshotAction implements Action {
       Response.field(AsciiString.cached("snapshot-may-be-behind"), "true");
 
   private final Replica replica;
-  private final Semaphore places;
+  private final Semaphore permits;
 
   /**
-   * @param places permits for {@link #MOST_AT_A_TIME} snapshots
+   * @param permits permits for {@link #MOST_AT_A_TIME} snapshots
    */
-  public SnapshotAction(Replica replica, Semaphore places) {
+  public SnapshotAction(Replica replica, Semaphore permits) {
     this.replica = replica;
-    this.places = places;
+    this.permits = permits;
   }
 
   @Override
@@ -72,7 +72,7 @@ public final class SnapshotAction implements Action {
               : "this follower has not caught up with its leader: its data is incomplete");
     } else if (exchange.isHead()) {
       exchange.respond(response(NoParts.INSTANCE));
-    } else if (places.tryAcquire()) {
+    } else if (permits.tryAcquire()) {
       begin(exchange);
     } else {
       exchange.refuse(
@@ -83,9 +83,9 @@ public final class SnapshotAction implements Action {
   private void begin(Exchange exchange) {
     SnapshotStream snapshot;
     try {
-      snapshot = new Placed(replica.node().snapshot(), places);
+      snapshot = new PermitHoldingStream(replica.node().snapshot(), permits);
     } catch (RuntimeException | Error bug) {
-      places.release();
+      permits.release();
       throw bug;
     }
     CompletionStage<Boolean> beginning =
@@ -104,7 +104,7 @@ public final class SnapshotAction implements Action {
           if (began) {
             exchange.respond(response(snapshot));
           } else {
-            refuse(exchange, NO_MOMENT);
+            refuse(exchange, NO_CONSISTENT_VERSION);
           }
         });
   }
@@ -114,21 +114,21 @@ public final class SnapshotAction implements Action {
     return replica.node().isLastResort() ? response.with(MAY_BE_BEHIND) : response;
   }
 
-  /** Points to the leader, whose data has no gaps. */
-  private void refuse(Exchange exchange, String why) {
+  /** Rejects the request and refers the client to the leader, whose data has no gaps. */
+  private void refuse(Exchange exchange, String reason) {
     Optional<String> leader =
         replica instanceof FollowerReplica follower ? follower.leaderUrl() : Optional.empty();
     exchange.refuse(
         Problem.unavailable(
-            why + "; ask the leader" + leader.map(url -> ", which is at " + url).orElse("")));
+            reason + "; send the request to the leader" + leader.map(url -> " at " + url).orElse("")));
   }
 
-  /** Gives its place back when it is closed for the first time. */
-  private record Placed(SnapshotStream snapshot, Semaphore places, AtomicBoolean closed)
+  /** A snapshot stream that releases its permit on the first close. */
+  private record PermitHoldingStream(SnapshotStream snapshot, Semaphore permits, AtomicBoolean closed)
       implements SnapshotStream {
 
-    Placed(SnapshotStream snapshot, Semaphore places) {
-      this(snapshot, places, new AtomicBoolean());
+    PermitHoldingStream(SnapshotStream snapshot, Semaphore permits) {
+      this(snapshot, permits, new AtomicBoolean());
     }
 
     @Override
@@ -144,7 +144,7 @@ public final class SnapshotAction implements Action {
     @Override
     public void close() {
       if (closed.compareAndSet(false, true)) {
-        places.release();
+        permits.release();
         snapshot.close();
       }
     }

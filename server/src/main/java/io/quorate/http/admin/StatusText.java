@@ -29,14 +29,14 @@ public final class StatusText {
   /** Writes the fields of the status. */
   public static void write(JsonGenerator json, NodeStatus status, Credentials.Standing access)
       throws IOException {
-    who(json, status);
+    identity(json, status);
     versions(json, status);
     settings(json, status);
     json.writeNumberField("keys", status.keys());
     json.writeNumberField("tombstones", status.tombstones());
     json.writeNumberField("uptime_ms", status.uptimeMillis());
     json.writeNumberField("watchers", status.watchers());
-    standing(json, status.standing());
+    leadership(json, status.standing());
     durability(json, status.durability());
     access(json, access);
     List<QuorumCompletions> completions = status.completions();
@@ -53,7 +53,7 @@ public final class StatusText {
     }
   }
 
-  private static void who(JsonGenerator json, NodeStatus status) throws IOException {
+  private static void identity(JsonGenerator json, NodeStatus status) throws IOException {
     json.writeStringField("id", status.id());
     json.writeStringField("role", status.role().word());
     json.writeNumberField("epoch", status.epoch());
@@ -91,21 +91,21 @@ public final class StatusText {
     JsonText.millis(json, "max_delay_ms", status.maxDelayNanos());
   }
 
-  private static void standing(JsonGenerator json, Standing standing) throws IOException {
-    json.writeStringField("cluster_id", standing.clusterId());
-    json.writeBooleanField("unclean", standing.unclean());
-    json.writeNumberField("granted_epoch", standing.grantedEpoch());
-    json.writeNumberField("min_write_quorum", standing.minWriteQuorum());
-    JsonText.millis(json, "lease_ms", standing.leaseNanos());
-    if (standing.leaseLeftNanos() != null) {
-      JsonText.millis(json, "lease_left_ms", standing.leaseLeftNanos());
+  private static void leadership(JsonGenerator json, Standing state) throws IOException {
+    json.writeStringField("cluster_id", state.clusterId());
+    json.writeBooleanField("unclean", state.unclean());
+    json.writeNumberField("granted_epoch", state.grantedEpoch());
+    json.writeNumberField("min_write_quorum", state.minWriteQuorum());
+    JsonText.millis(json, "lease_ms", state.leaseNanos());
+    if (state.leaseLeftNanos() != null) {
+      JsonText.millis(json, "lease_left_ms", state.leaseLeftNanos());
     }
-    if (standing.serving() != null) {
-      json.writeBooleanField("serving", standing.serving());
+    if (state.serving() != null) {
+      json.writeBooleanField("serving", state.serving());
     }
-    json.writeStringField("failover", standing.automaticFailover() ? "automatic" : "manual");
-    if (standing.spareNodes() != null) {
-      json.writeNumberField("spare_nodes", standing.spareNodes());
+    json.writeStringField("failover", state.automaticFailover() ? "automatic" : "manual");
+    if (state.spareNodes() != null) {
+      json.writeNumberField("spare_nodes", state.spareNodes());
     }
   }
 
@@ -139,12 +139,12 @@ public final class StatusText {
   private static void completions(JsonGenerator json, List<QuorumCompletions> completions)
       throws IOException {
     json.writeArrayFieldStart("completions");
-    for (QuorumCompletions ofQuorum : completions) {
+    for (QuorumCompletions quorum : completions) {
       json.writeStartObject();
-      json.writeNumberField("w", ofQuorum.required());
-      json.writeNumberField("writes", ofQuorum.writes());
+      json.writeNumberField("w", quorum.required());
+      json.writeNumberField("writes", quorum.writes());
       json.writeArrayFieldStart("followers");
-      for (QuorumCompletions.Completed follower : ofQuorum.followers()) {
+      for (QuorumCompletions.Completed follower : quorum.followers()) {
         json.writeStartObject();
         json.writeStringField("id", follower.id());
         json.writeNumberField("count", follower.count());

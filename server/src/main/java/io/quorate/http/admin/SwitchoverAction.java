@@ -13,10 +13,10 @@ import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Transition;
 import java.util.concurrent.TimeUnit;
 
-/** Hands the leadership to a follower. */
+/** Transfers leadership to a follower. */
 public final class SwitchoverAction implements Action {
 
-  /** How long it may take by default. */
+  /** Default timeout of a switchover. */
   private static final long DEFAULT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final LeaderReplica leader;
@@ -27,35 +27,35 @@ public final class SwitchoverAction implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    Faults faults = new Faults();
-    String to = exchange.query().parameter("to", faults);
+    Faults errors = new Faults();
+    String to = exchange.query().parameter("to", errors);
     if (to.isEmpty()) {
-      faults.badRequest("to is missing; it takes the id or the URL of a follower");
+      errors.badRequest("to is missing; it takes the id or the URL of a follower");
     }
-    long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, faults);
-    if (faults.any()) {
-      exchange.refuse(faults);
+    long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, errors);
+    if (errors.any()) {
+      exchange.refuse(errors);
     } else {
       AsyncResponse.answer(
-          exchange, leader.switchOver(to, timeoutNanos), ended -> shown(exchange, to, ended));
+          exchange, leader.switchOver(to, timeoutNanos), result -> toResponse(exchange, to, result));
     }
   }
 
-  private static Response shown(Exchange exchange, String to, Transition ended) {
-    if (ended instanceof Transition.Moved moved) {
+  private static Response toResponse(Exchange exchange, String to, Transition result) {
+    if (result instanceof Transition.Moved moved) {
       return Response.json(json(moved));
     }
-    if (ended instanceof Transition.Refused refused) {
+    if (result instanceof Transition.Refused refused) {
       return exchange.refusal(PromoteAction.refusal(refused));
     }
-    if (ended instanceof Transition.TimedOut timedOut) {
+    if (result instanceof Transition.TimedOut timedOut) {
       return Problem.unavailable(timedOut.reason()).outcome(Problem.Outcome.UNKNOWN).toResponse();
     }
-    if (ended instanceof Transition.UnknownTarget unknown) {
+    if (result instanceof Transition.UnknownTarget unknown) {
       return exchange.refusal(
           Problem.badRequest("to=" + PercentCode.shown(to) + ": " + unknown.reason()));
     }
-    throw new IllegalStateException("no end of a switchover: " + ended);
+    throw new IllegalStateException("unexpected result of a switchover: " + result);
   }
 
   private static byte[] json(Transition.Moved moved) {

@@ -1,6 +1,6 @@
 /**
- * What operators, monitoring and other nodes ask of a node: status, settings, roles, metrics,
- * snapshots, replication.
+ * Endpoints for operators, monitoring and peers: status, settings, roles, metrics, snapshots and
+ * replication.
  */
 @NullMarked
 package io.quorate.http.admin;

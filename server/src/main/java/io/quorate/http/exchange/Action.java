@@ -3,23 +3,23 @@ package io.quorate.http.exchange;
 import io.netty.handler.codec.http.HttpHeaders;
 import org.jspecify.annotations.Nullable;
 
-/** Answers the requests of one method on one path. Called on the connection's loop. */
+/** Handles the requests for one method and path. Called on the connection's event loop. */
 public interface Action {
 
-  /** Answers a complete request, now or later, exactly once. */
+  /** Handles a complete request. Must respond exactly once, now or later. */
   void handle(Exchange exchange);
 
-  /** Whether it reads the body of a request with these fields, if its route takes one. */
+  /** Whether this action needs the body of a request with these headers, if the route has one. */
   default boolean readsBody(HttpHeaders headers) {
     return true;
   }
 
-  /** The refusal that this request gets whatever its body is; null if that depends on the body. */
+  /** Returns the rejection that the head alone justifies, or null if the body is needed. */
   default @Nullable Response refusedWithoutBody(Exchange exchange) {
     return null;
   }
 
-  /** An action that refuses or redirects every request. */
+  /** An action that rejects or redirects every request. */
   interface Refusing extends Action {
     Response refusal(Exchange exchange);
 

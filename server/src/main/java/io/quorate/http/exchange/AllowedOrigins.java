@@ -9,18 +9,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The other origins whose web pages may use this node (WHATWG Fetch, section 3.3), and the header
- * fields that tell their browsers so. Pages of named origins may send credentials, such as the
- * password of a proxy; if any origin is allowed, no page may.
+ * The CORS policy (WHATWG Fetch, section 3.3): the allowed origins and their response headers.
+ * Explicitly listed origins may send credentials, such as a proxy password. The wildcard allows
+ * none.
  */
 public final class AllowedOrigins {
 
-  /** No other origin. The node itself serves no pages. */
+  /** Allows no cross-origin requests. */
   public static final AllowedOrigins NONE = new AllowedOrigins(false, Map.of());
 
-  private static final int MOST = 64;
+  private static final int MAX_ORIGINS = 64;
 
-  /** Fields that scripts need, and that browsers hide from them unless they are named here. */
+  /** Response headers that scripts need and that browsers hide unless they are listed here. */
   private static final AsciiString EXPOSED =
       Response.field(
           HttpHeaderNames.ACCESS_CONTROL_EXPOSE_HEADERS,
@@ -34,7 +34,7 @@ public final class AllowedOrigins {
 
   private final boolean any;
 
-  /** The fields of answers to the pages of an origin, by the origin as browsers send it. */
+  /** Response headers for each listed origin, keyed by the serialized origin. */
   private final Map<String, AsciiString> named;
 
   private AllowedOrigins(boolean any, Map<String, AsciiString> named) {
@@ -42,7 +42,7 @@ public final class AllowedOrigins {
     this.named = named;
   }
 
-  /** Reads {@code *} or a comma-separated list of origins; empty if the text is neither. */
+  /** Parses {@code *} or a comma-separated list of origins. Empty if the text is neither. */
   public static Optional<AllowedOrigins> parse(String text) {
     if (text.equals("*")) {
       return Optional.of(new AllowedOrigins(true, Map.of()));
@@ -50,19 +50,19 @@ public final class AllowedOrigins {
     Map<String, AsciiString> named = new LinkedHashMap<>();
     for (String part : text.split(",", -1)) {
       Optional<String> origin =
-          HttpUrl.parse(part.strip()).filter(url -> url.path().isEmpty()).map(AllowedOrigins::sent);
+          HttpUrl.parse(part.strip()).filter(url -> url.path().isEmpty()).map(AllowedOrigins::serialize);
       if (origin.isEmpty()) {
         return Optional.empty();
       }
       named.put(origin.get(), fields(origin.get()));
     }
-    return named.size() > MOST ? Optional.empty() : Optional.of(new AllowedOrigins(false, named));
+    return named.size() > MAX_ORIGINS ? Optional.empty() : Optional.of(new AllowedOrigins(false, named));
   }
 
-  /** The origin as browsers send it: in lower case, without the default port. */
-  private static String sent(HttpUrl url) {
-    int usual = url.scheme().equals("http") ? 80 : 443;
-    String port = url.effectivePort() == usual ? "" : ":" + url.effectivePort();
+  /** Serializes an origin as browsers do: in lower case and without the default port. */
+  private static String serialize(HttpUrl url) {
+    int defaultPort = url.scheme().equals("http") ? 80 : 443;
+    String port = url.effectivePort() == defaultPort ? "" : ":" + url.effectivePort();
     return url.scheme() + "://" + url.host().toLowerCase(Locale.ROOT) + port;
   }
 
@@ -72,12 +72,12 @@ public final class AllowedOrigins {
         .concat(EXPOSED);
   }
 
-  /** The fields that every answer has, whoever asked. */
+  /** Returns the CORS headers that every response has, regardless of origin. */
   public AsciiString ofAll() {
     return any ? ANY : named.isEmpty() ? AsciiString.EMPTY_STRING : VARY;
   }
 
-  /** The fields that only the answer to this request has; empty where there are none. */
+  /** Returns the CORS headers specific to this request's origin, which may be none. */
   public AsciiString of(Exchange exchange) {
     String origin = named.isEmpty() ? null : exchange.headers().get(HttpHeaderNames.ORIGIN);
     return origin == null
@@ -85,13 +85,13 @@ public final class AllowedOrigins {
         : named.getOrDefault(origin, AsciiString.EMPTY_STRING);
   }
 
-  /** Whether the request comes from a page that may use its browser's passwords. */
+  /** Whether the request's origin may send credentials. */
   public boolean trust(Exchange exchange) {
     String origin = exchange.headers().get(HttpHeaderNames.ORIGIN);
     return origin != null && named.containsKey(origin);
   }
 
-  /** Whether the request comes from a page that may send it. */
+  /** Whether the request's origin is allowed. */
   public boolean allow(Exchange exchange) {
     String origin = exchange.headers().get(HttpHeaderNames.ORIGIN);
     return origin != null && (any || named.containsKey(origin));

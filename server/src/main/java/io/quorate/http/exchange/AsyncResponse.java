@@ -7,25 +7,25 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Answers requests once the replica has their result. */
+/** Responds to a request when the replica's result is available. */
 public final class AsyncResponse {
 
   private AsyncResponse() {}
 
-  /** Answers with what {@code shown} makes of the result. */
+  /** Responds with the result, mapped by {@code toResponse}. */
   public static <T> void answer(
-      Exchange exchange, CompletionStage<T> stage, Function<T, Response> shown) {
-    then(exchange, stage, result -> exchange.respond(shown.apply(result)));
+      Exchange exchange, CompletionStage<T> stage, Function<T, Response> toResponse) {
+    then(exchange, stage, result -> exchange.respond(toResponse.apply(result)));
   }
 
   /**
-   * Continues with the result. A rejected stage means that too many such requests wait; any other
-   * failure is this node's fault.
+   * Passes the result to {@code next}. A rejected stage means that too many such requests are
+   * pending, and yields 503. Any other failure is an internal error.
    */
   public static <T> void then(Exchange exchange, CompletionStage<T> stage, Consumer<T> next) {
-    CompletableFuture<T> known = stage.toCompletableFuture();
-    if (known.isDone() && !known.isCompletedExceptionally()) {
-      next.accept(known.join());
+    CompletableFuture<T> future = stage.toCompletableFuture();
+    if (future.isDone() && !future.isCompletedExceptionally()) {
+      next.accept(future.join());
       return;
     }
     stage
@@ -33,7 +33,7 @@ public final class AsyncResponse {
         .exceptionally(
             failure -> {
               if (isCancellation(failure)) {
-                return null; // the client has gone
+                return null; // the client has disconnected
               }
               if (isRejection(failure)) {
                 exchange.refuse(

@@ -11,105 +11,106 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who sends requests on one connection. A token is looked up once, and then recognised by its
- * bytes. Owned by the connection's loop.
+ * The remote end of one connection. Caches the last token lookup by the token's bytes. Owned by the
+ * connection's event loop.
  */
 public final class Caller {
 
-  private static final byte[] NOTHING = {};
+  private static final byte[] EMPTY = {};
 
   private final Credentials credentials;
   private final @Nullable SocketAddress address;
-  private final @Nullable SocketAddress here;
+  private final @Nullable SocketAddress localAddress;
 
   /** Whether the connection is encrypted. */
   private boolean encrypted;
 
-  /** Whether the client has shown the certificate of a node. */
+  /** Whether the client has presented a node certificate. */
   private boolean certified;
 
-  /** The last value of Authorization, and whose it was in this generation of the credentials. */
-  private byte[] seen = NOTHING;
+  /** The last Authorization value. {@link #login} caches its lookup for {@link #generation}. */
+  private byte[] lastAuthorization = EMPTY;
 
   private Login login = Login.UNKNOWN;
   private int generation = -1;
 
   /**
-   * @param address null if the connection has none
-   * @param here the address of this end; null if it has none
+   * @param address the remote address; null if the connection has none
+   * @param localAddress null if the connection has none
    */
   public Caller(
-      Credentials credentials, @Nullable SocketAddress address, @Nullable SocketAddress here) {
+      Credentials credentials, @Nullable SocketAddress address, @Nullable SocketAddress localAddress) {
     this.credentials = credentials;
     this.address = address;
-    this.here = here;
+    this.localAddress = localAddress;
   }
 
-  /** The connection is encrypted from now on. */
-  public void encrypted(boolean withCertificateOfANode) {
+  /** Records a completed TLS handshake. */
+  public void encrypted(boolean hasNodeCertificate) {
     encrypted = true;
-    certified = withCertificateOfANode;
+    certified = hasNodeCertificate;
   }
 
   public boolean isEncrypted() {
     return encrypted;
   }
 
-  /** Whether it has shown a certificate of a node. */
+  /** Whether the caller has presented a node certificate. */
   public boolean isCertified() {
     return certified;
   }
 
-  /** Whether it must come back with TLS. */
+  /** Whether the connection is plaintext although TLS is required. */
   public boolean mustEncrypt() {
     return !encrypted && credentials.tls() == Credentials.Tls.REQUIRED;
   }
 
-  /** Who sends a request without the field Authorization. */
+  /** Returns the identity for a request without an Authorization header. */
   public Login login() {
     return certified ? Login.NODE : credentials.stranger();
   }
 
   /**
-   * Who sends a request with this value of the field Authorization. A node may show a token that
-   * this one does not know any more, or not yet.
+   * Returns the identity for this Authorization value. A peer with a node certificate is accepted
+   * even if this node no longer knows its token, or does not know it yet.
    *
-   * @param value bytes from {@code from} to {@code to}
+   * @param value holds the header value between {@code from} and {@code to}
    */
   public Login login(byte[] value, int from, int to) {
-    Login shown = ofToken(value, from, to);
-    return certified && shown.equals(Login.UNKNOWN) ? Login.NODE : shown;
+    Login resolved = lookUp(value, from, to);
+    return certified && resolved.equals(Login.UNKNOWN) ? Login.NODE : resolved;
   }
 
-  private Login ofToken(byte[] value, int from, int to) {
+  private Login lookUp(byte[] value, int from, int to) {
     if (generation != credentials.generation()
-        || !Arrays.equals(value, from, to, seen, 0, seen.length)) {
+        || !Arrays.equals(value, from, to, lastAuthorization, 0, lastAuthorization.length)) {
       generation = credentials.generation();
-      seen = Arrays.copyOfRange(value, from, to);
-      login = credentials.login(seen, 0, seen.length);
+      lastAuthorization = Arrays.copyOfRange(value, from, to);
+      login = credentials.login(lastAuthorization, 0, lastAuthorization.length);
     }
     return login;
   }
 
   /**
-   * Who sends a request with these values of the field.
+   * Returns the identity for these Authorization values.
    *
-   * @param carried whether somebody else passes it on: then his certificate says nothing
+   * @param forwarded whether the request was forwarded, in which case the forwarder's certificate
+   *     confers no rights
    */
-  Login login(List<String> values, boolean carried) {
+  Login login(List<String> values, boolean forwarded) {
     if (values.isEmpty()) {
-      return carried ? credentials.stranger() : login();
+      return forwarded ? credentials.stranger() : login();
     }
     if (values.size() > 1) {
       return Login.UNKNOWN;
     }
     byte[] value = values.get(0).strip().getBytes(StandardCharsets.ISO_8859_1);
-    return carried ? ofToken(value, 0, value.length) : login(value, 0, value.length);
+    return forwarded ? lookUp(value, 0, value.length) : login(value, 0, value.length);
   }
 
-  /** The value of Authorization that was looked up last. Nobody changes it. */
+  /** Returns the last Authorization value that was looked up. The array must not be modified. */
   public byte[] shown() {
-    return seen;
+    return lastAuthorization;
   }
 
   /** The address without the port; null if the connection has none. */
@@ -117,13 +118,13 @@ public final class Caller {
     return withoutPort(address);
   }
 
-  /** Whether the connection comes from the machine of this node. */
+  /** Whether the connection comes from this node's host. */
   public boolean isLocal() {
     InetAddress from = address();
-    return from != null && (from.isLoopbackAddress() || from.equals(withoutPort(here)));
+    return from != null && (from.isLoopbackAddress() || from.equals(withoutPort(localAddress)));
   }
 
-  private static @Nullable InetAddress withoutPort(@Nullable SocketAddress end) {
-    return end instanceof InetSocketAddress internet ? internet.getAddress() : null;
+  private static @Nullable InetAddress withoutPort(@Nullable SocketAddress endpoint) {
+    return endpoint instanceof InetSocketAddress internet ? internet.getAddress() : null;
   }
 }

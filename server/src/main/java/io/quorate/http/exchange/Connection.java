@@ -2,16 +2,16 @@ package io.quorate.http.exchange;
 
 import io.netty.channel.EventLoop;
 
-/** What an {@link Exchange} needs of the connection that it came on. */
+/** The connection as seen by an {@link Exchange}. */
 public interface Connection {
 
-  /** Answers a request, once; later calls are ignored. Any thread. */
-  void complete(Exchange exchange, Response answer);
+  /** Sets the response to a request. Only the first call has an effect. Thread-safe. */
+  void complete(Exchange exchange, Response response);
 
-  /** Tells the client to send the body, once all earlier requests are answered. */
+  /** Sends 100 Continue once all earlier responses are written. */
   void askForBody();
 
-  /** Closes it; the open requests get no answer. On its loop. */
+  /** Closes the connection without responding to pending requests. Call on its event loop. */
   void hangUp();
 
   EventLoop loop();

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One request on its way to its answer. Owned by its connection's loop; only {@link #respond} may be
- * called from elsewhere.
+ * One request and its eventual response. Owned by the connection's event loop; only {@link #response} may
+ * be called from other threads.
  */
 public final class Exchange {
 
@@ -32,44 +32,44 @@ public final class Exchange {
   private final Connection connection;
   private final HttpMethod method;
 
-  /** Null for a plain request, which has a {@link #form} instead. */
+  /** Null for a fast-path request, which has a {@link #form} instead. */
   private final @Nullable HttpRequest head;
 
-  /** Null unless the request is plain. {@link #plainKey} and {@link #plainQuery} belong to it. */
+  /** Set only for a fast-path request, as are {@link #fastPathKey} and {@link #fastPathQuery}. */
   private final PlainRequest.@Nullable Form form;
 
-  private final @Nullable Key plainKey;
-  private final Query plainQuery;
+  private final @Nullable Key fastPathKey;
+  private final Query fastPathQuery;
   private final boolean keepAlive;
   private final long declaredLength;
   private final Login login;
   private final List<String> authorizations;
-  private final @Nullable String plainCluster;
+  private final @Nullable String fastPathCluster;
 
   private @Nullable Target target;
   private Routes.@Nullable Match match;
   private byte[] body = NO_BODY;
 
-  /** Whether the client waits for 100 before it sends the body. */
+  /** Whether the client waits for 100 Continue before sending the body. */
   private boolean awaitsContinue;
 
-  /** Null until it is known. */
-  private @Nullable Response respond;
+  /** Null until the response is set. */
+  private @Nullable Response response;
 
   private @Nullable Runnable onDrop;
   private boolean audited;
 
-  /** Since when it has waited for a leader; 0 if it has not. */
-  private long waitsSinceNanos;
+  /** When the request began waiting for a leader; 0 if it has not waited. */
+  private long waitStartNanos;
 
   public Exchange(Connection connection, HttpRequest head) {
     this.connection = connection;
     this.method = head.method();
     this.head = head;
     this.form = null;
-    this.plainKey = null;
-    this.plainQuery = Query.NONE;
-    this.plainCluster = null;
+    this.fastPathKey = null;
+    this.fastPathQuery = Query.NONE;
+    this.fastPathCluster = null;
     this.keepAlive = HttpUtil.isKeepAlive(head);
     this.declaredLength =
         head.decoderResult().isFailure() ? -1 : HttpUtil.getContentLength(head, -1L);
@@ -78,31 +78,31 @@ public final class Exchange {
         connection.caller().login(authorizations, head.headers().contains(HttpHeaderNames.VIA));
   }
 
-  /** A request whose body is already there and whose route is known. */
-  public Exchange(Connection connection, PlainRequest plain) {
+  /** Wraps a fast-path request, which already has its body and route. */
+  public Exchange(Connection connection, PlainRequest request) {
     this.connection = connection;
-    this.method = plain.form().method();
+    this.method = request.form().method();
     this.head = null;
-    this.form = plain.form();
-    this.plainKey = plain.key();
-    this.plainQuery = plain.query();
-    this.plainCluster = plain.cluster();
+    this.form = request.form();
+    this.fastPathKey = request.key();
+    this.fastPathQuery = request.query();
+    this.fastPathCluster = request.cluster();
     this.keepAlive = true;
-    this.declaredLength = plain.form().bodied() ? plain.body().length : -1;
-    this.match = plain.form().match();
-    this.login = plain.login();
+    this.declaredLength = request.form().bodied() ? request.body().length : -1;
+    this.match = request.form().match();
+    this.login = request.login();
     this.authorizations =
-        plain.authorization().length == 0
+        request.authorization().length == 0
             ? List.of()
-            : List.of(new String(plain.authorization(), StandardCharsets.ISO_8859_1));
-    this.body = plain.body();
+            : List.of(new String(request.authorization(), StandardCharsets.ISO_8859_1));
+    this.body = request.body();
   }
 
-  /** The decoded head; a plain request has none. */
+  /** Returns the decoded head. A fast-path request has none. */
   public HttpRequest head() {
     HttpRequest decoded = head;
     if (decoded == null) {
-      throw new IllegalStateException("a plain request has no decoded head");
+      throw new IllegalStateException("a fast-path request has no decoded head");
     }
     return decoded;
   }
@@ -111,48 +111,51 @@ public final class Exchange {
     return method;
   }
 
-  /** The fields that an answer may depend on; a plain request has none of them. */
+  /**
+   * Returns the request headers. Empty for a fast-path request, which has none that affect the
+   * response.
+   */
   public HttpHeaders headers() {
     return head == null ? EmptyHttpHeaders.INSTANCE : head.headers();
   }
 
-  /** The header in which another node names its cluster; null if there is none. */
+  /** Returns the cluster ID header of a peer request, or null. */
   public @Nullable String cluster() {
-    return head == null ? plainCluster : head.headers().get(NodeServices.CLUSTER);
+    return head == null ? fastPathCluster : head.headers().get(NodeServices.CLUSTER);
   }
 
   public Target target() {
-    Target known = target;
-    if (known == null) {
-      known = form == null ? Target.of(head().uri()) : form.target(plainKey, plainQuery);
-      target = known;
+    Target cached = target;
+    if (cached == null) {
+      cached = form == null ? Target.of(head().uri()) : form.target(fastPathKey, fastPathQuery);
+      target = cached;
     }
-    return known;
+    return cached;
   }
 
   /**
-   * The URL of the same target at another node, as a Location takes it. A client that came with TLS
-   * is not sent on without it.
+   * Returns the Location that redirects this request to another node. A TLS client is never
+   * redirected to plaintext.
    *
-   * @param url of the node, without a slash at the end
+   * @param url the node's URL, without a trailing slash
    */
   public String at(String url) {
     return target().at(caller().isEncrypted() ? url.replaceFirst("^http:", "https:") : url);
   }
 
   public Query query() {
-    return form == null ? target().query() : plainQuery;
+    return form == null ? target().query() : fastPathQuery;
   }
 
-  /** The key that follows {@link Paths#KEYS} in its path. */
-  public Key key(Faults faults) {
-    Key known = plainKey;
-    return known == null
-        ? PercentCode.key(target().path().substring(Paths.KEYS.length()), faults)
-        : known;
+  /** Returns the key that follows {@link Paths#KEYS} in the path. */
+  public Key key(Faults errors) {
+    Key cached = fastPathKey;
+    return cached == null
+        ? PercentCode.key(target().path().substring(Paths.KEYS.length()), errors)
+        : cached;
   }
 
-  /** Whether it asks for a change, so that a failure must tell what became of it. */
+  /** Whether the request modifies state, so that an error response must state its outcome. */
   public boolean isWrite() {
     return !isHead() && !method.equals(HttpMethod.GET);
   }
@@ -165,12 +168,12 @@ public final class Exchange {
     return keepAlive;
   }
 
-  /** Whether the client takes a body in chunks; for others, it ends with the connection. */
+  /** Whether the client supports chunked encoding. If not, closing the connection ends the body. */
   public boolean takesChunks() {
     return head == null || head.protocolVersion().isKeepAliveDefault();
   }
 
-  /** The length of the body as the head declares it; -1 if it does not. */
+  /** Returns the Content-Length, or -1 if there is none. */
   public long declaredLength() {
     return declaredLength;
   }
@@ -180,7 +183,7 @@ public final class Exchange {
     return declaredLength > 0 || (head != null && HttpUtil.isTransferEncodingChunked(head));
   }
 
-  /** Whether it is for keys, and neither from another node nor about this one. */
+  /** Whether this is a key-value request, as opposed to a peer or administrative request. */
   public boolean isOfKeys() {
     if (form != null) {
       return form.keyed();
@@ -189,7 +192,7 @@ public final class Exchange {
     return path.startsWith(Paths.KEY_LIST) || path.equals(Paths.BATCH);
   }
 
-  /** Whether it is a request of another node. */
+  /** Whether this is a peer request. */
   public boolean isOfNode() {
     return form == null ? target().path().startsWith(Paths.REPLICATION) : !form.keyed();
   }
@@ -198,56 +201,56 @@ public final class Exchange {
     match = found;
   }
 
-  /** The route that answers it; known before its body is read. */
+  /** Returns the matched route, which is known before the body is read. */
   public Routes.Match match() {
     Routes.Match found = match;
     if (found == null) {
-      throw new IllegalStateException("no route was looked for");
+      throw new IllegalStateException("the request has not been routed yet");
     }
     return found;
   }
 
-  /** What it counts as; {@code OTHER} if it was refused before its route was looked up. */
+  /** Returns the request's kind for metrics; {@code OTHER} if it was rejected before routing. */
   public RequestKind asked() {
     Routes.Match found = match;
     return found == null ? RequestKind.OTHER : found.asked();
   }
 
-  public void body(byte[] whole) {
-    body = whole;
+  public void body(byte[] content) {
+    body = content;
   }
 
-  /** Frees the body once it has been read, because the request may wait long for its answer. */
+  /** Releases the body after dispatch, because the response may take a long time. */
   public void dropBody() {
     body = NO_BODY;
   }
 
-  /** The complete body; empty once the action has been called, and if the route takes none. */
+  /** Returns the complete body. Empty after dispatch, and for routes without a body. */
   public byte[] body() {
     return body;
   }
 
-  /** Its connection's loop. */
+  /** Returns the connection's event loop. */
   public EventLoop loop() {
     return connection.loop();
   }
 
-  /** Who sent it, and what he may do. */
+  /** Returns the caller's identity and permissions. */
   public Login login() {
     return login;
   }
 
-  /** What its sender has shown: the values of Authorization. */
+  /** Returns the values of the Authorization header. */
   public List<String> authorizations() {
     return authorizations;
   }
 
-  /** Who is at the other end of its connection. */
+  /** Returns the remote end of the connection. */
   public Caller caller() {
     return connection.caller();
   }
 
-  /** Has its answer logged, because it is about the cluster. */
+  /** Marks this administrative request for the audit log. */
   public void audit() {
     audited = true;
   }
@@ -256,41 +259,38 @@ public final class Exchange {
     return audited;
   }
 
-  /** What has come on its connection. */
+  /** Returns the connection's activity record. */
   public Traffic traffic() {
     return connection.traffic();
   }
 
-  /** Answers it, once; later calls are ignored. Any thread. */
-  public void respond(Response given) {
-    connection.complete(this, given);
+  /** Sets the response. Only the first call has an effect. Thread-safe. */
+  public void respond(Response result) {
+    connection.complete(this, result);
   }
 
-  /** Closes its connection without an answer. On the connection's loop. */
+  /** Closes the connection without a response. Call on the connection's event loop. */
   public void hangUp() {
     connection.hangUp();
   }
 
-  /** Answers with what is wrong with it. */
-  public void refuse(Faults faults) {
-    respond(refusal(faults));
+  /** Responds with the first validation error. */
+  public void refuse(Faults errors) {
+    respond(refusal(errors));
   }
 
-  public Response refusal(Faults faults) {
-    return refusal(Problem.of(faults.status(), faults.detail()));
+  public Response refusal(Faults errors) {
+    return refusal(Problem.of(errors.status(), errors.detail()));
   }
 
-  /**
-   * Answers 500 after a fault of this node, and logs the fault. A write may have been applied all
-   * the same.
-   */
+  /** Logs an internal error and responds with 500. A write may have been applied regardless. */
   public void fail(Throwable cause) {
     LOG.error("{} {} failed", method, target().path(), cause);
     Problem problem = Problem.internal();
     respond((isWrite() ? problem.outcome(Problem.Outcome.UNKNOWN) : problem).toResponse().closing());
   }
 
-  /** Answers with a problem; for a write, it says that nothing was applied. */
+  /** Responds with a problem. For a write, the outcome is {@code not_applied}. */
   public void refuse(Problem problem) {
     respond(refusal(problem));
   }
@@ -299,7 +299,7 @@ public final class Exchange {
     return (isWrite() ? problem.outcome(Problem.Outcome.NOT_APPLIED) : problem).toResponse();
   }
 
-  /** Tells the client to send the body, as soon as all earlier requests are answered. */
+  /** Sends 100 Continue once all earlier responses are written. */
   public void askForBody() {
     awaitsContinue = true;
     connection.askForBody();
@@ -309,27 +309,27 @@ public final class Exchange {
     return awaitsContinue;
   }
 
-  /** The body came, or the client was told to send it. */
+  /** Called when the body has arrived or 100 Continue has been sent. */
   public void stopAwaiting() {
     awaitsContinue = false;
   }
 
-  /** It was taken up then, and has waited since. */
-  public void waitsSince(long takenNanos) {
-    waitsSinceNanos = takenNanos;
+  /** Records when the request was first dispatched, so that waiting counts against its timeout. */
+  public void waitsSince(long startNanos) {
+    waitStartNanos = startNanos;
   }
 
-  /** When its timeout began: now, unless it has waited before. */
+  /** Returns when the request's timeout started: now, unless the request has already waited. */
   public long takenNanos(long nowNanos) {
-    return waitsSinceNanos == 0 ? nowNanos : waitsSinceNanos;
+    return waitStartNanos == 0 ? nowNanos : waitStartNanos;
   }
 
-  /** Sets what runs when nobody waits for the answer any more. On the connection's loop. */
+  /** Sets the callback for when the request is abandoned. Call on the connection's event loop. */
   public void whenDropped(Runnable dropped) {
     onDrop = dropped;
   }
 
-  /** To be called when nobody waits for the answer any more. */
+  /** Abandons the request, because the response can no longer be delivered. */
   public void drop() {
     Runnable dropped = onDrop;
     if (dropped != null) {
@@ -338,10 +338,10 @@ public final class Exchange {
   }
 
   public @Nullable Response known() {
-    return respond;
+    return response;
   }
 
-  public void know(Response given) {
-    respond = given;
+  public void know(Response result) {
+    response = result;
   }
 }

@@ -11,55 +11,52 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * The counters of an HTTP server, in either role of its node. Any thread may count and read unless
- * noted otherwise.
- */
+/** The counters of an HTTP server, shared by both roles. Thread-safe unless noted otherwise. */
 public final class HttpCounts {
 
-  /** Filled from the start, so that counting never changes the maps. */
-  private final Map<RequestKind, Map<RequestOutcome, LongAdder>> answered =
+  /** Fully populated at construction, so that counting never modifies the maps. */
+  private final Map<RequestKind, Map<RequestOutcome, LongAdder>> responses =
       new EnumMap<>(RequestKind.class);
 
-  /** By quorum; null where no write has asked for it. Set by the leader's loop. */
+  /** Write latencies, indexed by quorum; null for unused quorums. Written by the leader's event loop. */
   private final AtomicReferenceArray<Durations> writes =
       new AtomicReferenceArray<>(Leader.MAX_FOLLOWERS + 1);
 
-  /** Open now, including those that are being refused. */
+  /** Open connections, including those being rejected. */
   public final AtomicInteger connections = new AtomicInteger();
 
-  /** Beyond the limit. */
+  /** Connections rejected by the connection limit. */
   public final LongAdder refusedConnections = new LongAdder();
 
-  /** TLS handshakes that ended, well or not. */
+  /** Completed TLS handshakes, including failed ones. */
   public final LongAdder handshakes = new LongAdder();
 
   public final LongAdder failedHandshakes = new LongAdder();
 
   public HttpCounts() {
-    for (RequestKind asked : RequestKind.values()) {
-      Map<RequestOutcome, LongAdder> endings = new EnumMap<>(RequestOutcome.class);
+    for (RequestKind kind : RequestKind.values()) {
+      Map<RequestOutcome, LongAdder> byOutcome = new EnumMap<>(RequestOutcome.class);
       for (RequestOutcome outcome : RequestOutcome.values()) {
-        endings.put(outcome, new LongAdder());
+        byOutcome.put(outcome, new LongAdder());
       }
-      answered.put(asked, endings);
+      responses.put(kind, byOutcome);
     }
   }
 
-  /** A request was answered. */
-  public void answered(RequestKind asked, RequestOutcome outcome) {
-    counter(asked, outcome).increment();
+  /** Counts one response. */
+  public void answered(RequestKind kind, RequestOutcome outcome) {
+    counter(kind, outcome).increment();
   }
 
-  public long answers(RequestKind asked, RequestOutcome outcome) {
-    return counter(asked, outcome).sum();
+  public long answers(RequestKind kind, RequestOutcome outcome) {
+    return counter(kind, outcome).sum();
   }
 
-  private LongAdder counter(RequestKind asked, RequestOutcome outcome) {
-    return Objects.requireNonNull(Objects.requireNonNull(answered.get(asked)).get(outcome));
+  private LongAdder counter(RequestKind kind, RequestOutcome outcome) {
+    return Objects.requireNonNull(Objects.requireNonNull(responses.get(kind)).get(outcome));
   }
 
-  /** Counts how long a write that got a version took until its answer. On the leader's loop. */
+  /** Records the latency of a write that was assigned a version. Call on the leader's event loop. */
   public void written(int required, long nanos) {
     Durations durations = writes.getPlain(required);
     if (durations == null) {
@@ -69,7 +66,7 @@ public final class HttpCounts {
     durations.add(nanos);
   }
 
-  /** How long writes took, by the quorum that they asked for. */
+  /** Returns the write latencies by requested quorum. */
   public Map<Integer, DurationCounts> writes() {
     Map<Integer, DurationCounts> byQuorum = new TreeMap<>();
     for (int required = 0; required < writes.length(); required++) {

@@ -5,25 +5,23 @@ import java.util.concurrent.TimeUnit;
 /**
  * The limits and other options of one HTTP server.
  *
- * @param maxValueBytes largest body of a request that does not come from another node
- * @param maxReplicationBytes largest body of a request under {@code /v1/replication/}
- * @param maxReceivedBytes memory for the bodies that all connections together are receiving, beyond
- *     which requests are answered 503; one largest body always fits. Requests under {@code
- *     /v1/replication/} have as much again for themselves, and at least room for two of their
- *     largest
- * @param maxInitialLineBytes longest request line, beyond which the answer is 414
- * @param maxHeaderBytes all header fields of a request together, beyond which the answer is 431
- * @param maxConnections connections open at a time; those beyond are answered 503 and closed
- * @param maxPipelinedRequests requests of one connection that wait for their answer at a time;
- *     beyond them nothing more is read
- * @param timeouts how long clients may take
- * @param maxRequests requests of all connections that wait for their answer, beyond which those for
- *     keys are answered 429
- * @param maxAnswerBytes bytes of answers that clients have not taken, all connections together,
- *     beyond which requests for keys are answered 503
- * @param watching how clients may watch
- * @param origins of web pages that may use this node
- * @param testDoor whether {@code /v1/test/alter} exists
+ * @param maxValueBytes maximum body size of a client request
+ * @param maxReplicationBytes maximum body size of a request under {@code /v1/replication/}
+ * @param maxReceivedBytes total memory for bodies being received, beyond which requests get 503.
+ *     One body of maximum size always fits. Requests under {@code /v1/replication/} have a separate
+ *     budget of the same size, which fits at least two of their largest bodies
+ * @param maxInitialLineBytes maximum length of the request line, beyond which the response is 414
+ * @param maxHeaderBytes maximum total size of the headers, beyond which the response is 431
+ * @param maxConnections maximum open connections; further ones get 503 and are closed
+ * @param maxPipelinedRequests maximum pending requests per connection, at which reading pauses
+ * @param timeouts client timeouts
+ * @param maxRequests maximum pending requests on all connections, beyond which key-value requests
+ *     get 429
+ * @param maxAnswerBytes maximum unread response bytes on all connections, beyond which key-value
+ *     requests get 503
+ * @param watching watch options
+ * @param origins the CORS policy
+ * @param testDoor whether the fault injection endpoints under {@code /v1/test/} are served
  */
 public record HttpOptions(
     int maxValueBytes,
@@ -41,10 +39,10 @@ public record HttpOptions(
     boolean testDoor) {
 
   /**
-   * How clients may watch.
+   * Watch options.
    *
-   * @param most watches open at a time, beyond which the answer is 503
-   * @param heartbeatNanos silence after which a watch gets a heartbeat
+   * @param most maximum open watches, beyond which the response is 503
+   * @param heartbeatNanos idle time after which a watch gets a heartbeat
    */
   public record Watching(int most, long heartbeatNanos) {
 
@@ -53,14 +51,14 @@ public record HttpOptions(
   }
 
   /**
-   * How long a client may take.
+   * Client timeouts.
    *
-   * @param idleNanos how long a connection may stay open without traffic and without a request that
-   *     waits for its answer; ten times as long if it has carried a request of a leader
+   * @param idleNanos how long a connection may stay open without traffic or pending requests; ten
+   *     times as long once a leader has used it
    * @param headNanos from the first byte of a head to its last
    * @param bodyNanos from the first byte of a body to its last; ten times as long for requests
    *     under {@code /v1/replication/}
-   * @param answerNanos how long a client may go without reading any of what is sent to it
+   * @param answerNanos how long a client may go without reading any of its pending responses
    */
   public record Timeouts(long idleNanos, long headNanos, long bodyNanos, long answerNanos) {
 
@@ -73,27 +71,26 @@ public record HttpOptions(
             TimeUnit.SECONDS.toNanos(30));
   }
 
-  /** The part of the heap that bodies may take while they are received. */
+  /** Bodies being received may use the heap size divided by this. */
   private static final int HEAP_SHARE = 8;
 
-  /** The part that unread answers may take: most of their bytes are the store's own. */
-  private static final int ANSWERS_HEAP_SHARE = 4;
+  /** The same for unread responses. Larger, because they share most bytes with the store. */
+  private static final int RESPONSES_HEAP_SHARE = 4;
 
   private static final int MAX_REQUESTS = 100_000;
 
-  /** The defaults of a node, without the test door. */
+  /** The defaults of a node, without fault injection. */
   public static final HttpOptions DEFAULT =
       new HttpOptions(1 << 20, 16 << 20, 8 << 10, 16 << 10, 10_000, 128, false);
 
-  /** Takes the defaults for the timeouts and for the limits of what all connections hold. */
+  /** Uses the default timeouts and the default node-wide limits. */
   public HttpOptions(
       int maxValueBytes,
       int maxReplicationBytes,
       int maxInitialLineBytes,
       int maxHeaderBytes,
       int maxConnections,
-      int maxPipelinedRequests,
-      boolean testDoor) {
+      int maxPipelinedRequests, boolean faultInjection) {
     this(
         maxValueBytes,
         maxReplicationBytes,
@@ -104,28 +101,27 @@ public record HttpOptions(
         maxPipelinedRequests,
         Timeouts.DEFAULT,
         MAX_REQUESTS,
-        Runtime.getRuntime().maxMemory() / ANSWERS_HEAP_SHARE,
+        Runtime.getRuntime().maxMemory() / RESPONSES_HEAP_SHARE,
         Watching.DEFAULT,
-        AllowedOrigins.NONE,
-        testDoor);
+        AllowedOrigins.NONE, faultInjection);
   }
 
-  /** The same with other timeouts. */
+  /** Returns a copy with other timeouts. */
   public HttpOptions with(Timeouts other) {
     return with(other, maxRequests, maxAnswerBytes);
   }
 
-  /** The same with other timeouts, and other limits of what all connections hold. */
-  public HttpOptions with(Timeouts other, int requests, long answerBytes) {
-    return with(other, requests, answerBytes, watching, origins);
+  /** Returns a copy with other timeouts and node-wide limits. */
+  public HttpOptions with(Timeouts other, int requests, long responseBytes) {
+    return with(other, requests, responseBytes, watching, origins);
   }
 
-  /** The same with other options for watches. */
+  /** Returns a copy with other watch options. */
   public HttpOptions with(Watching other) {
     return with(timeouts, maxRequests, maxAnswerBytes, other, origins);
   }
 
-  /** The same with other allowed origins. */
+  /** Returns a copy with other allowed origins. */
   public HttpOptions with(AllowedOrigins other) {
     return with(timeouts, maxRequests, maxAnswerBytes, watching, other);
   }
@@ -133,7 +129,7 @@ public record HttpOptions(
   private HttpOptions with(
       Timeouts otherTimeouts,
       int requests,
-      long answerBytes,
+      long responseBytes,
       Watching otherWatching,
       AllowedOrigins otherOrigins) {
     return new HttpOptions(
@@ -146,7 +142,7 @@ public record HttpOptions(
         maxPipelinedRequests,
         otherTimeouts,
         requests,
-        answerBytes,
+        responseBytes,
         otherWatching,
         otherOrigins,
         testDoor);

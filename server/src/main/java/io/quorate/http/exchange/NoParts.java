@@ -7,9 +7,9 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A body without parts, for HEAD requests.
+ * An empty streamed body, for HEAD requests.
  *
- * @param length that the body of a GET would have
+ * @param length the length that the body of a GET would have
  */
 public record NoParts(long length) implements BodyParts {
 

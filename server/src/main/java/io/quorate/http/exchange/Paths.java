@@ -3,7 +3,7 @@ package io.quorate.http.exchange;
 /** The paths of the API. One that ends in a slash is a prefix. */
 public final class Paths {
 
-  /** Prefix of all paths of keys. */
+  /** Prefix of all key paths. */
   public static final String KEY_LIST = "/v1/kv";
 
   public static final String KEYS = KEY_LIST + "/";
@@ -19,13 +19,13 @@ public final class Paths {
   public static final String WATCH = "/v1/watch";
   public static final String FIGURES = "/v1/figures";
 
-  /** Answers 200 if the process works. */
+  /** Returns 200 if the process is alive. */
   public static final String LIVE = "/livez";
 
-  /** Answers 200 if the node can serve. */
+  /** Returns 200 if the node can serve. */
   public static final String READY = "/readyz";
 
-  /** Prefix of the paths that nodes use among themselves. */
+  /** Prefix of the peer-to-peer paths. */
   public static final String REPLICATION = "/v1/replication/";
 
   public static final String APPEND = REPLICATION + "append";

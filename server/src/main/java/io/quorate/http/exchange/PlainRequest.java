@@ -10,13 +10,14 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A complete request that is plain, as defined in {@code PlainHead}.
+ * A complete request decoded on the fast path. {@code FastPathHeadParser} defines which requests
+ * qualify.
  *
- * @param key null if its form has none
+ * @param key null if the form has no key
  * @param body the complete body; empty if there is none
- * @param login who sent it
- * @param authorization what he showed; empty if nothing
- * @param cluster the header in which a node names its cluster; null if there is none
+ * @param login the caller's identity
+ * @param authorization the Authorization value; empty if there is none
+ * @param cluster the cluster ID header of a peer request; null if there is none
  */
 @SuppressWarnings("ArrayRecordComponent") // handed over, never compared
 public record PlainRequest(
@@ -29,15 +30,15 @@ public record PlainRequest(
     @Nullable String cluster) {
 
   /**
-   * What a kind of plain requests begins with, and who answers it.
+   * A method and path that the fast path recognizes, with their route.
    *
-   * @param path the whole path, or the part before the key
+   * @param path the full path, or the part before the key
    * @param beginning the method, a space and the path
-   * @param keyed whether a key follows, and perhaps a query
-   * @param bodied whether the head has a Content-Length, and a body of that length follows
-   * @param match the route that answers
+   * @param keyed whether a key and an optional query follow
+   * @param bodied whether the request has a Content-Length and a body of that length
+   * @param match the route
    */
-  @SuppressWarnings("ArrayRecordComponent") // what has come is compared with it; never changed
+  @SuppressWarnings("ArrayRecordComponent") // only compared with input, never modified
   public record Form(
       HttpMethod method,
       String path,
@@ -46,7 +47,7 @@ public record PlainRequest(
       boolean bodied,
       Routes.Match match) {
 
-    /** The form of this method and path; after a slash at its end, a key follows. */
+    /** Returns the form for this method and path. A trailing slash means that a key follows. */
     public static Form of(Routes routes, HttpMethod method, String path) {
       return new Form(
           method,
@@ -57,10 +58,10 @@ public record PlainRequest(
           routes.find(method, path).of(EmptyHttpHeaders.INSTANCE));
     }
 
-    /** The target as it stood in the request line. */
+    /** Reconstructs the target of the request line. */
     public Target target(@Nullable Key key, Query query) {
-      String whole = key == null ? path : path + key;
-      return Target.of(query.isEmpty() ? whole : whole + '?' + query.text());
+      String fullPath = key == null ? path : path + key;
+      return Target.of(query.isEmpty() ? fullPath : fullPath + '?' + query.text());
     }
   }
 }

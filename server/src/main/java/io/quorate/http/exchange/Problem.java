@@ -10,21 +10,21 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * An error in the form of RFC 9457. {@code type} is about:blank, so {@code title} is the phrase of
- * the status; {@code detail} is one sentence for the client.
+ * An RFC 9457 problem. {@code type} is about:blank, so {@code title} is the status's reason phrase.
+ * {@code detail} is one sentence for the client.
  */
 public final class Problem {
 
-  /** What became of a write that did not succeed. */
+  /** The outcome of a write that did not succeed. */
   public enum Outcome {
     NOT_APPLIED("not_applied"),
     UNCONFIRMED("unconfirmed"),
     UNKNOWN("unknown");
 
-    private final String word;
+    private final String wireName;
 
-    Outcome(String word) {
-      this.word = word;
+    Outcome(String wireName) {
+      this.wireName = wireName;
     }
   }
 
@@ -48,7 +48,7 @@ public final class Problem {
     }
   }
 
-  /** A problem with this status; 503 and 429 also say when to retry. */
+  /** Creates a problem with this status. 503 and 429 include Retry-After. */
   public static Problem of(HttpResponseStatus status, String detail) {
     return new Problem(status, detail);
   }
@@ -65,7 +65,7 @@ public final class Problem {
     return of(HttpResponseStatus.SERVICE_UNAVAILABLE, detail);
   }
 
-  /** A fault of this node; its log has the details. */
+  /** Creates a 500. The details go to the node's log only. */
   static Problem internal() {
     return of(
         HttpResponseStatus.INTERNAL_SERVER_ERROR,
@@ -73,11 +73,11 @@ public final class Problem {
   }
 
   public Problem outcome(Outcome of) {
-    outcome = of.word;
+    outcome = of.wireName;
     return this;
   }
 
-  /** Counts it as this outcome, if the status has several reasons. */
+  /** Sets the outcome for metrics, for a status that has several causes. */
   public Problem counted(RequestOutcome as) {
     countedAs = as;
     return this;
@@ -88,14 +88,14 @@ public final class Problem {
     return this;
   }
 
-  public Problem token(String name, Revision token) {
-    texts.put(name, token.toString());
+  public Problem token(String name, Revision revision) {
+    texts.put(name, revision.toString());
     return this;
   }
 
-  /** Adds the version that the key has now. */
-  public Problem etag(Revision token) {
-    return header(HttpHeaderNames.ETAG, '"' + token.toString() + '"');
+  /** Adds the key's current revision as the ETag. */
+  public Problem etag(Revision revision) {
+    return header(HttpHeaderNames.ETAG, '"' + revision.toString() + '"');
   }
 
   public Problem header(AsciiString name, String value) {
@@ -121,11 +121,11 @@ public final class Problem {
                 json.writeNumberField(number.getKey(), number.getValue());
               }
             });
-    Response answer =
+    Response response =
         Response.of(status, Response.PROBLEM_JSON, Unpooled.wrappedBuffer(body)).counted(countedAs);
     for (Map.Entry<AsciiString, String> header : headers.entrySet()) {
-      answer = answer.with(Response.field(header.getKey(), header.getValue()));
+      response = response.with(Response.field(header.getKey(), header.getValue()));
     }
-    return answer;
+    return response;
   }
 }

@@ -5,26 +5,26 @@ import java.util.concurrent.atomic.AtomicLong;
 /** A memory budget for the bodies that are being received, shared by all connections and loops. */
 public final class ReceivedBytes {
 
-  private final long most;
+  private final long capacity;
 
-  /** Invariant: 0 to {@link #most}. */
+  /** Invariant: 0 to {@link #capacity}. */
   private final AtomicLong reserved = new AtomicLong();
 
   /**
-   * @param most bytes that may be reserved at a time
+   * @param capacity maximum bytes reserved at a time
    */
-  public ReceivedBytes(long most) {
-    this.most = most;
+  public ReceivedBytes(long capacity) {
+    this.capacity = capacity;
   }
 
   /** Whether this many more bytes would fit now. */
   public boolean fits(long bytes) {
-    return bytes <= most - reserved.get();
+    return bytes <= capacity - reserved.get();
   }
 
   /** Reserves this many bytes, all or none; false if they do not fit. */
   public boolean reserve(long bytes) {
-    for (long before = reserved.get(); bytes <= most - before; before = reserved.get()) {
+    for (long before = reserved.get(); bytes <= capacity - before; before = reserved.get()) {
       if (reserved.compareAndSet(before, before + bytes)) {
         return true;
       }
@@ -32,7 +32,7 @@ public final class ReceivedBytes {
     return false;
   }
 
-  /** Gives back what {@link #reserve} took. */
+  /** Releases bytes obtained from {@link #reserve}. */
   public void release(long bytes) {
     reserved.addAndGet(-bytes);
   }

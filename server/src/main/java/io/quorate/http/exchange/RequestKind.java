@@ -3,7 +3,7 @@ package io.quorate.http.exchange;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.Locale;
 
-/** What a request asks for, as it is counted. */
+/** The kind of a request, for metrics. */
 public enum RequestKind {
   READ,
   WRITE,
@@ -19,7 +19,7 @@ public enum RequestKind {
     return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD) ? READ : WRITE;
   }
 
-  /** As a label. */
+  /** Returns the metric label value. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

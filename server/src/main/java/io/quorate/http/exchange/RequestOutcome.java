@@ -4,57 +4,57 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Locale;
 
 /**
- * How a request ended, as it is counted: by the status of its answer, and by the reason if one
- * status has several.
+ * The outcome of a request, for metrics: its response status, refined by the cause if the status
+ * has several. The names of the rejections are metric label values.
  */
 public enum RequestOutcome {
   OK,
-  /** The client has that version already. */
+  /** The client already has the current revision. */
   NOT_MODIFIED,
-  /** There is no such key, or nothing at such a path. */
+  /** The key or the path does not exist. */
   NOT_FOUND,
-  /** The deadline of a write passed before its quorum had it. */
+  /** The write timed out before reaching its quorum. */
   UNCONFIRMED,
-  /** The leadership ended before the quorum had the write. */
+  /** Leadership ended before the write reached its quorum. */
   UNKNOWN,
-  /** A fault of this node. */
+  /** An internal error. */
   FAILED,
-  /** Refused here, and another node was named. */
+  /** Redirected to another node. */
   REDIRECTED,
   BAD_REQUEST,
-  /** It came without a token that this node knows, and needs one. */
+  /** The request needs a token and has no valid one. */
   UNAUTHENTICATED,
-  /** Its token does not allow it. */
+  /** The token does not permit the request. */
   FORBIDDEN,
-  /** Its head or its body did not come in time. */
+  /** The head or body did not arrive in time. */
   TOO_SLOW,
   TOO_LARGE,
   CONDITION_UNMET,
-  /** Its condition failed because of a write that was not confirmed in time. */
+  /** The condition failed because of a write that was not confirmed in time. */
   CONDITION_UNCERTAIN,
-  /** This node did not reach the version that a read asked for in time. */
+  /** This node did not reach the read's {@code min_version} in time. */
   NOT_REACHED,
   UNSUPPORTED,
-  /** A promotion or switchover was refused, for example for too few grants. */
+  /** A promotion or switchover was rejected, for example for lack of votes. */
   CONFLICT,
-  /** This node no longer holds the writes that a watch asks for. */
+  /** This node no longer has the writes that a watch would start from. */
   GONE,
   TOO_MANY_WAITING,
   TOO_FEW_CONNECTED,
   STORE_FULL,
   DISK_FULL,
-  /** The bodies that are being received take all the memory that they may. */
+  /** The memory budget for request bodies is exhausted. */
   BODIES_FULL,
-  /** Answers that clients have not read take all the memory that they may. */
+  /** The memory budget for unread responses is exhausted. */
   ANSWERS_FULL,
   NOT_LEADING,
-  /** A leader that may not serve confirmed reads now. */
+  /** The leader has no valid lease and cannot serve confirmed reads. */
   NO_LEASE,
   /** A follower that has not caught up. */
   NOT_LEVEL,
   UNAVAILABLE;
 
-  /** What a status counts as, unless its reason is known. */
+  /** Returns the default outcome for a status. */
   public static RequestOutcome of(HttpResponseStatus status) {
     return switch (status.code()) {
       case 200 -> OK;
@@ -78,17 +78,17 @@ public enum RequestOutcome {
     };
   }
 
-  /** Whether it was refused: it changed nothing and got no result. */
+  /** Whether the request was rejected: it changed nothing and returned no result. */
   public boolean isRefusal() {
     return compareTo(REDIRECTED) >= 0;
   }
 
-  /** As a label. */
+  /** Returns the metric label value. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** What became of a write, in the words of the API. */
+  /** Returns the outcome label for a write, in the API's terms. */
   public String ofWrite() {
     return switch (this) {
       case OK -> "confirmed";
@@ -98,7 +98,7 @@ public enum RequestOutcome {
     };
   }
 
-  /** What a read of a key found. */
+  /** Returns the outcome label for a read. */
   public String ofRead() {
     return switch (this) {
       case OK -> "found";

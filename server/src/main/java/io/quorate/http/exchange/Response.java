@@ -9,17 +9,17 @@ import io.quorate.replication.api.BodyParts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a client, before it is framed for its connection.
+ * A response, before it is encoded for its connection.
  *
- * @param contentType empty if the answer has no fields about a body
- * @param etag the key's version; null if the answer is not about one
- * @param fields the other header fields, each with its line end; those that depend on the
- *     connection are added when the answer is written
- * @param body owned by the answer until it is written or released
- * @param parts sent in chunks in place of {@code body}, and owned likewise; null if {@code body} is
- *     complete
- * @param closes whether the connection is closed after it
- * @param outcome what it counts as
+ * @param contentType empty if the response has no content headers
+ * @param etag the key's revision; null if there is none
+ * @param fields the other header lines, each with its CRLF. Connection-specific headers are added
+ *     on write
+ * @param body owned by the response until it is written or released
+ * @param parts a streamed body that replaces {@code body} and is owned likewise; null if {@code
+ *     body} is complete
+ * @param closes whether the connection is closed after this response
+ * @param outcome the outcome for metrics
  */
 public record Response(
     HttpResponseStatus status,
@@ -36,7 +36,7 @@ public record Response(
   public static final AsciiString EVENTS = AsciiString.cached("text/event-stream; charset=utf-8");
   public static final AsciiString OCTETS = AsciiString.cached("application/octet-stream");
 
-  /** An answer whose complete body is known, and after which the connection stays open. */
+  /** Creates a response with a complete body that keeps the connection open. */
   public Response(
       HttpResponseStatus status,
       AsciiString contentType,
@@ -50,7 +50,7 @@ public record Response(
     return new Response(status, contentType, null, AsciiString.EMPTY_STRING, body);
   }
 
-  /** 200 with a body that is made while it is sent. */
+  /** Creates a 200 with a streamed body. */
   public static Response ofParts(AsciiString contentType, BodyParts parts) {
     return new Response(
         HttpResponseStatus.OK,
@@ -63,12 +63,12 @@ public record Response(
         RequestOutcome.OK);
   }
 
-  /** The same answer with this version of a key as its ETag. */
-  public Response of(Revision version) {
-    return new Response(status, contentType, version, fields, body, parts, closes, outcome);
+  /** Returns a copy with this revision as its ETag. */
+  public Response of(Revision revision) {
+    return new Response(status, contentType, revision, fields, body, parts, closes, outcome);
   }
 
-  /** 304, which has neither a body nor fields about one. */
+  /** Creates a 304, which has neither a body nor content headers. */
   public static Response notModified(Revision etag) {
     return new Response(
         HttpResponseStatus.NOT_MODIFIED,
@@ -82,23 +82,23 @@ public record Response(
     return of(HttpResponseStatus.OK, JSON, Unpooled.wrappedBuffer(body));
   }
 
-  /** One header field as it stands in {@link #fields}. The value must have no line ends. */
+  /** Formats one header line for {@link #fields}. The value must not contain line breaks. */
   public static AsciiString field(AsciiString name, CharSequence value) {
     return new AsciiString(name + ": " + value + "\r\n");
   }
 
-  /** Adds fields, each made by {@link #field}. */
+  /** Returns a copy with more header lines, each formatted by {@link #field}. */
   public Response with(AsciiString more) {
     AsciiString all = fields.isEmpty() ? more : fields.concat(more);
     return new Response(status, contentType, etag, all, body, parts, closes, outcome);
   }
 
-  /** The same, and the connection is closed after it. */
+  /** Returns a copy that closes the connection. */
   public Response closing() {
     return new Response(status, contentType, etag, fields, body, parts, true, outcome);
   }
 
-  /** The same, counted as this. */
+  /** Returns a copy with another outcome for metrics. */
   Response counted(RequestOutcome as) {
     return new Response(status, contentType, etag, fields, body, parts, closes, as);
   }

@@ -13,20 +13,20 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which action answers which method on which path. A path that ends in a slash stands for all paths
- * that begin with it. Each route says what it needs of its caller.
+ * Maps methods and paths to actions and required permissions. A path that ends in a slash is a
+ * prefix.
  */
 public final class Routes {
 
-  private static final int LONGEST_SHOWN = 200;
+  private static final int MAX_QUOTED_PATH = 200;
 
   /**
-   * The route that answers a request.
+   * A matched route.
    *
-   * @param needs what its caller must be allowed
-   * @param maxBodyBytes longest body
-   * @param budget memory for its body; null if the body is not kept
-   * @param asked what it counts as
+   * @param needs the required permission
+   * @param maxBodyBytes maximum body size
+   * @param budget memory budget for the body; null if the body is discarded
+   * @param asked the request kind for metrics
    */
   public record Match(
       Needs needs,
@@ -35,7 +35,7 @@ public final class Routes {
       @Nullable ReceivedBytes budget,
       RequestKind asked) {
 
-    /** The same for a request with these fields, whose body may not be needed. */
+    /** Returns this route, without a budget if the action needs no body given these headers. */
     public Match of(HttpHeaders headers) {
       return budget == null || action.readsBody(headers)
           ? this
@@ -44,17 +44,17 @@ public final class Routes {
   }
 
   private final Map<String, Map<HttpMethod, Match>> exact = new LinkedHashMap<>();
-  private final Map<String, Map<HttpMethod, Match>> beginnings = new LinkedHashMap<>();
+  private final Map<String, Map<HttpMethod, Match>> prefixes = new LinkedHashMap<>();
   private final Map<String, Match> anyMethod = new HashMap<>();
   private final int maxBodyBytes;
   private final HttpCounts counts;
 
-  /** Answers all other paths; null for 404. */
-  private @Nullable Match otherwise;
+  /** The route for all other paths; null for 404. */
+  private @Nullable Match fallback;
 
   /**
-   * @param maxBodyBytes longest body, unless a route says otherwise
-   * @param counts counters of the answers
+   * @param maxBodyBytes maximum body size, unless a route overrides it
+   * @param counts response counters
    */
   public Routes(int maxBodyBytes, HttpCounts counts) {
     this.maxBodyBytes = maxBodyBytes;
@@ -65,21 +65,21 @@ public final class Routes {
     return counts;
   }
 
-  /** A route for GET and HEAD. */
+  /** Adds a route for GET and HEAD. */
   public Routes get(String path, Needs needs, Action action) {
     return on(HttpMethod.GET, path, needs, action).on(HttpMethod.HEAD, path, needs, action);
   }
 
-  /** A route that does not look at the body. */
+  /** Adds a route that ignores the body. */
   public Routes on(HttpMethod method, String path, Needs needs, Action action) {
     RequestKind kind = RequestKind.of(method, path);
     return on(method, path, new Match(needs, action, maxBodyBytes, null, kind));
   }
 
   /**
-   * A route that takes the body, of up to {@code bodyBytes}.
+   * Adds a route that accepts a body of up to {@code bodyBytes}.
    *
-   * @param budget null if the action does not look at the body
+   * @param budget null if the action ignores the body
    */
   public Routes taking(
       HttpMethod method,
@@ -92,68 +92,68 @@ public final class Routes {
     return on(method, path, new Match(needs, action, bodyBytes, budget, kind));
   }
 
-  /** A route for all methods of one path, which does not look at the body. */
+  /** Adds a route for all methods of one path. The body is ignored. */
   public Routes at(String path, Needs needs, Action action) {
     anyMethod.put(path, new Match(needs, action, maxBodyBytes, null, RequestKind.OTHER));
     return this;
   }
 
-  /** Sets what answers all other paths; it does not look at the body. */
+  /** Sets the action for all other paths. The body is ignored. */
   public Routes otherwise(Action action) {
-    otherwise = new Match(Needs.NOTHING, action, maxBodyBytes, null, RequestKind.OTHER);
+    fallback = new Match(Needs.NOTHING, action, maxBodyBytes, null, RequestKind.OTHER);
     return this;
   }
 
   private Routes on(HttpMethod method, String path, Match match) {
-    Map<String, Map<HttpMethod, Match>> paths = path.endsWith("/") ? beginnings : exact;
+    Map<String, Map<HttpMethod, Match>> paths = path.endsWith("/") ? prefixes : exact;
     paths.computeIfAbsent(path, p -> new LinkedHashMap<>()).put(method, match);
     return this;
   }
 
-  /** The route of a request; if there is none, one that answers 404 or 405. */
+  /** Returns the route for a request, or one that responds with 404 or 405. */
   public Match find(HttpMethod method, String path) {
     Map<HttpMethod, Match> methods = methods(path);
     if (methods == null) {
-      Match rest = anyMethod.getOrDefault(path, otherwise);
+      Match rest = anyMethod.getOrDefault(path, fallback);
       return rest != null
           ? rest
-          : refusing(exchange -> Problem.notFound("there is nothing at " + shown(path)));
+          : rejecting(exchange -> Problem.notFound("there is nothing at " + truncate(path)));
     }
     Match match = methods.get(method);
     if (match != null) {
       return match;
     }
     String allowed = String.join(", ", methods.keySet().stream().map(HttpMethod::name).toList());
-    return refusing(
+    return rejecting(
         exchange ->
             Problem.of(
                     HttpResponseStatus.METHOD_NOT_ALLOWED,
-                    shown(path) + " does not take " + method + "; it takes " + allowed)
+                    truncate(path) + " does not take " + method + "; it takes " + allowed)
                 .header(HttpHeaderNames.ALLOW, allowed));
   }
 
   private @Nullable Map<HttpMethod, Match> methods(String path) {
-    for (Map.Entry<String, Map<HttpMethod, Match>> beginning : beginnings.entrySet()) {
-      if (path.startsWith(beginning.getKey())) {
-        return beginning.getValue();
+    for (Map.Entry<String, Map<HttpMethod, Match>> prefix : prefixes.entrySet()) {
+      if (path.startsWith(prefix.getKey())) {
+        return prefix.getValue();
       }
     }
     return exact.get(path);
   }
 
-  private static String shown(String path) {
-    return path.length() <= LONGEST_SHOWN ? path : path.substring(0, LONGEST_SHOWN) + "...";
+  private static String truncate(String path) {
+    return path.length() <= MAX_QUOTED_PATH ? path : path.substring(0, MAX_QUOTED_PATH) + "...";
   }
 
-  private Match refusing(Function<Exchange, Problem> problem) {
+  private Match rejecting(Function<Exchange, Problem> problem) {
     Action.Refusing action = exchange -> exchange.refusal(problem.apply(exchange));
     return new Match(Needs.NOTHING, action, maxBodyBytes, null, RequestKind.OTHER);
   }
 
-  /** What each route needs, by its path and then its method; {@code *} stands for every method. */
+  /** Returns the required permissions by path and method. {@code *} means any method. */
   public Map<String, Map<String, Needs>> needs() {
     Map<String, Map<String, Needs>> all = new TreeMap<>();
-    for (Map<String, Map<HttpMethod, Match>> paths : List.of(exact, beginnings)) {
+    for (Map<String, Map<HttpMethod, Match>> paths : List.of(exact, prefixes)) {
       paths.forEach(
           (path, methods) ->
               methods.forEach(

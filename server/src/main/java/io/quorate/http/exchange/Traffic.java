@@ -1,12 +1,12 @@
 package io.quorate.http.exchange;
 
-/** The traffic of one connection. Owned by its loop. */
+/** The activity of one connection, for idle detection. Owned by its event loop. */
 public final class Traffic {
 
   private long parts;
-  private boolean ofLeader;
+  private boolean usedByLeader;
 
-  /** Counts the head of a request, or a part of a body, received or about to be sent. */
+  /** Counts a request head, or a body part that was received or is about to be sent. */
   public void notePart() {
     parts++;
   }
@@ -15,12 +15,12 @@ public final class Traffic {
     return parts;
   }
 
-  /** Notes a request of a leader; leaders use some of their connections rarely. */
+  /** Marks the connection as a leader's. Leaders use some of their connections rarely. */
   public void noteLeader() {
-    ofLeader = true;
+    usedByLeader = true;
   }
 
   public boolean isOfLeader() {
-    return ofLeader;
+    return usedByLeader;
   }
 }

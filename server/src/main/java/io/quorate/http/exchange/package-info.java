@@ -1,4 +1,4 @@
-/** One request and its answer, the routes that it is looked up in, and what is counted of it. */
+/** Requests, responses, routing and request counters. */
 @NullMarked
 package io.quorate.http.exchange;
 

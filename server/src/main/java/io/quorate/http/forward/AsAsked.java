@@ -9,12 +9,13 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries requests to the leader if their clients ask for that with {@code Follower-Writes:
- * forward}, as pages do: a browser follows no redirect to another node. Redirects all others.
+ * Forwards a request to the leader if the client opts in with {@code Follower-Writes: forward}, and
+ * redirects it otherwise. Web pages opt in, because browsers do not follow a redirect to another
+ * node.
  */
 public final class AsAsked implements Action {
 
-  private static final String FIELD = "follower-writes";
+  private static final String HEADER = "follower-writes";
 
   private final ToLeader redirect;
   private final ForwardToLeader forward;
@@ -24,26 +25,26 @@ public final class AsAsked implements Action {
     this.forward = forward;
   }
 
-  private static boolean asksToForward(HttpHeaders headers) {
-    return headers.get(FIELD, "").strip().toLowerCase(Locale.ROOT).equals("forward");
+  private static boolean wantsForwarding(HttpHeaders headers) {
+    return headers.get(HEADER, "").strip().toLowerCase(Locale.ROOT).equals("forward");
   }
 
-  private Action of(Exchange exchange) {
-    return asksToForward(exchange.headers()) ? forward : redirect;
+  private Action actionFor(Exchange exchange) {
+    return wantsForwarding(exchange.headers()) ? forward : redirect;
   }
 
   @Override
   public boolean readsBody(HttpHeaders headers) {
-    return asksToForward(headers);
+    return wantsForwarding(headers);
   }
 
   @Override
   public void handle(Exchange exchange) {
-    of(exchange).handle(exchange);
+    actionFor(exchange).handle(exchange);
   }
 
   @Override
   public @Nullable Response refusedWithoutBody(Exchange exchange) {
-    return of(exchange).refusedWithoutBody(exchange);
+    return actionFor(exchange).refusedWithoutBody(exchange);
   }
 }

@@ -12,8 +12,8 @@ import io.quorate.replication.api.FollowerReplica;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A follower's answer to what only the leader can serve, for clients that cannot follow a redirect:
- * it carries the request to the leader, and the answer back.
+ * Proxies leader-only requests from a follower to the leader, for clients that cannot follow
+ * redirects.
  */
 public final class ForwardToLeader implements Action {
 
@@ -23,7 +23,7 @@ public final class ForwardToLeader implements Action {
   private final ReceivedBytes bodies;
 
   /**
-   * @param bodies memory for the bodies of the requests that are being carried
+   * @param bodies memory budget for the bodies of forwarded requests
    */
   public ForwardToLeader(
       FollowerReplica follower, LeaderConnections connections, ReceivedBytes bodies) {
@@ -36,20 +36,20 @@ public final class ForwardToLeader implements Action {
   @Override
   public void handle(Exchange exchange) {
     if (ForwardedHeaders.areIn(exchange.headers())) {
-      redirect.handle(exchange); // so that no request goes round in circles
+      redirect.handle(exchange); // prevents forwarding loops
       return;
     }
     if (!bodies.reserve(exchange.body().length)) {
       exchange.respond(BodyLimitHandler.overBudget(exchange));
       return;
     }
-    // A wrong timeout is for the leader to refuse.
+    // The leader rejects an invalid timeout, so errors are ignored here.
     long timeoutNanos =
         Parameters.timeoutNanos(exchange.query(), follower.defaultTimeoutNanos(), new Faults());
     long now = System.nanoTime();
-    long takenNanos = exchange.takenNanos(now);
+    long startNanos = exchange.takenNanos(now);
     new ForwardedRequest(
-            exchange, takenNanos + timeoutNanos, takenNanos != now, follower, connections, bodies)
+            exchange, startNanos + timeoutNanos, startNanos != now, follower, connections, bodies)
         .find();
   }
 

@@ -21,13 +21,13 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which header fields a carried request and its answer have (RFC 9110, section 7.6). */
+/** Rewrites the headers of a forwarded request and its response (RFC 9110, section 7.6). */
 final class ForwardedHeaders {
 
   /** What this node adds to {@code Via}. */
   private static final String VIA = "1.1 quorate";
 
-  /** Fields of one connection, those that this node has dealt with, and those that it adds. */
+  /** Hop-by-hop request headers, and those that this node consumes or sets itself. */
   private static final Set<String> NOT_SENT =
       Set.of(
           "authorization",
@@ -43,7 +43,7 @@ final class ForwardedHeaders {
           "transfer-encoding",
           "upgrade");
 
-  /** Fields of one connection, and those that this node adds to every answer. */
+  /** Hop-by-hop response headers, and those that this node adds to every response. */
   private static final Set<String> NOT_RETURNED =
       Set.of(
           "cache-control",
@@ -56,31 +56,31 @@ final class ForwardedHeaders {
           "trailer",
           "transfer-encoding");
 
-  private static final String OF_ORIGINS = "access-control-";
+  private static final String CORS_PREFIX = "access-control-";
 
   private ForwardedHeaders() {}
 
-  /** Whether another node carries the request already. */
+  /** Whether another node has already forwarded the request. */
   static boolean areIn(HttpHeaders headers) {
     return headers.getAll(HttpHeaderNames.VIA).stream().anyMatch(via -> via.contains(VIA));
   }
 
   /**
-   * The request as it goes to the leader.
+   * Builds the request to the leader.
    *
    * @param target path and query
-   * @param host of the leader, with its port
+   * @param host the leader's host and port
    */
   static FullHttpRequest request(Exchange exchange, String target, String host, byte[] body) {
     HttpHeaders headers = DefaultHttpHeadersFactory.headersFactory().newHeaders();
-    Set<String> ofConnection = new HashSet<>(NOT_SENT);
+    Set<String> excluded = new HashSet<>(NOT_SENT);
     for (String named : exchange.headers().getAll(HttpHeaderNames.CONNECTION)) {
       for (String name : named.split(",", -1)) {
-        ofConnection.add(name.strip().toLowerCase(Locale.ROOT));
+        excluded.add(name.strip().toLowerCase(Locale.ROOT));
       }
     }
     for (Map.Entry<String, String> field : exchange.headers()) {
-      if (!ofConnection.contains(field.getKey().toLowerCase(Locale.ROOT))) {
+      if (!excluded.contains(field.getKey().toLowerCase(Locale.ROOT))) {
         headers.add(field.getKey(), field.getValue());
       }
     }
@@ -98,15 +98,15 @@ final class ForwardedHeaders {
         DefaultHttpHeadersFactory.trailersFactory().newHeaders());
   }
 
-  /** The leader's answer as it goes to the client, complete or with a body that is still coming. */
+  /** Builds the client's response from the leader's, with a complete or a streamed body. */
   static Response answer(HttpResponse head, ByteBuf body, @Nullable BodyParts parts) {
     AsciiString fields = AsciiString.EMPTY_STRING;
     for (Map.Entry<String, String> field : head.headers()) {
       String name = field.getKey().toLowerCase(Locale.ROOT);
-      boolean ofOrigins =
-          name.startsWith(OF_ORIGINS)
+      boolean isCors =
+          name.startsWith(CORS_PREFIX)
               || (name.equals("vary") && field.getValue().equalsIgnoreCase("origin"));
-      if (!NOT_RETURNED.contains(name) && !ofOrigins) {
+      if (!NOT_RETURNED.contains(name) && !isCors) {
         fields = fields.concat(Response.field(new AsciiString(name), field.getValue()));
       }
     }
@@ -122,12 +122,12 @@ final class ForwardedHeaders {
         outcome(head, body));
   }
 
-  /** What it counts as here. A problem says what became of a write. */
+  /** Returns the outcome for this node's metrics. A 503 states a write's outcome in its body. */
   private static RequestOutcome outcome(HttpResponse head, ByteBuf body) {
-    RequestOutcome ofStatus = RequestOutcome.of(head.status());
-    return ofStatus == RequestOutcome.UNAVAILABLE
+    RequestOutcome statusOutcome = RequestOutcome.of(head.status());
+    return statusOutcome == RequestOutcome.UNAVAILABLE
             && body.toString(StandardCharsets.UTF_8).contains("\"outcome\":\"unknown\"")
         ? RequestOutcome.UNKNOWN
-        : ofStatus;
+        : statusOutcome;
   }
 }

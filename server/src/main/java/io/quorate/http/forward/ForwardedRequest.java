@@ -23,29 +23,30 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request on its way to the leader. It waits while there is none, and is sent again if the
- * leader cannot have carried it out, or may carry it out twice. Owned by the loop of its client.
+ * One request being forwarded to the leader. The request waits while there is no leader, and is
+ * retried if the leader cannot have executed it or if it is idempotent. Owned by the client
+ * connection's event loop.
  */
 final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
 
   private static final byte[] NO_BODY = {};
   private static final String IDEMPOTENCY_KEY = "idempotency-key";
 
-  /** Statuses of writes that may be tried again. */
-  private static final Set<Integer> REFUSALS = Set.of(429, 503, 507);
+  /** Statuses that reject a write but allow a retry. */
+  private static final Set<Integer> RETRYABLE_STATUSES = Set.of(429, 503, 507);
 
-  /** Before it is sent again; twice as long each time, up to the second. */
-  private static final long FIRST_PAUSE_MILLIS = 20;
+  /** Backoff before the first retry. Doubles on each retry, up to {@link #MAX_BACKOFF_MILLIS}. */
+  private static final long INITIAL_BACKOFF_MILLIS = 20;
 
-  private static final long LONGEST_PAUSE_MILLIS = 200;
+  private static final long MAX_BACKOFF_MILLIS = 200;
 
-  /** How often it looks whether another node leads by now. */
-  private static final long LOOK_MILLIS = 250;
+  /** Interval between checks for a new leader. */
+  private static final long POLL_MILLIS = 250;
 
-  /** The leader answers by the deadline, but the answer has to arrive. */
+  /** Time allowed after the deadline for the leader's response to arrive. */
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Digests of all data may take long. */
+  /** Grace period for administrative requests, because a digest of all data can be slow. */
   private static final long LONG_GRACE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private final Exchange exchange;
@@ -57,29 +58,29 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
   private final ReceivedBytes bodies;
   private final EventLoop loop;
 
-  /** Counts what it has begun: what comes of an earlier attempt is ignored. */
+  /** Identifies the current attempt. Results of earlier attempts are ignored. */
   private int attempt;
 
-  private long pauseMillis = FIRST_PAUSE_MILLIS;
+  private long backoffMillis = INITIAL_BACKOFF_MILLIS;
 
-  /** Where it was sent last. */
-  private String asked = "";
+  /** The URL of the last attempt. */
+  private String leaderUrl = "";
 
-  /** Null unless an answer is awaited on it. */
+  /** The connection on which a response is awaited, or null. */
   private @Nullable LeaderConnectionHandler connection;
 
-  /** Whether a write may have been carried out. */
+  /** Whether an earlier attempt may have applied the write. */
   private boolean mayBeApplied;
 
-  /** Whether its timeout is no longer all there. */
+  /** Whether part of the timeout has been used up. */
   private boolean waited;
 
-  private boolean over;
+  private boolean done;
 
-  private @Nullable Future<?> nextLook;
+  private @Nullable Future<?> nextPoll;
 
   /**
-   * @param waited whether it has waited before, so that less than its timeout is left
+   * @param waited whether the request has already used part of its timeout
    */
   ForwardedRequest(
       Exchange exchange,
@@ -100,9 +101,9 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
     exchange.whenDropped(this::drop);
   }
 
-  /** Sends it to the leader, as soon as one is known. */
+  /** Sends the request to the leader as soon as one is known. */
   void find() {
-    if (over) {
+    if (done) {
       return;
     }
     Optional<LeaderAddress> found = search.found();
@@ -111,57 +112,57 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
       if (url == null && mayBeApplied) {
         giveUp("has been replaced");
       } else if (url == null) {
-        end();
+        finish();
         new ToLeader(follower).handle(exchange);
       } else {
-        ask(url);
+        sendTo(url);
       }
-    } else if (search.isPromising() && leftNanos() > 0) {
+    } else if (search.isPromising() && remainingNanos() > 0) {
       waited = true;
-      search.await(leftNanos()).whenCompleteAsync(this::findAfterWait, loop);
+      search.await(remainingNanos()).whenCompleteAsync(this::afterLeaderWait, loop);
     } else if (mayBeApplied) {
       giveUp("no leader is known");
     } else {
-      end();
+      finish();
       exchange.respond(ToLeader.unknown(exchange, follower));
     }
   }
 
-  private void findAfterWait(@Nullable Object next, @Nullable Throwable tooManyWait) {
-    if (tooManyWait == null) {
+  private void afterLeaderWait(@Nullable Object next, @Nullable Throwable rejected) {
+    if (rejected == null) {
       find();
-    } else if (!over) {
-      giveUp("too many requests wait for it");
+    } else if (!done) {
+      giveUp("too many requests are waiting for a leader");
     }
   }
 
-  private long leftNanos() {
+  private long remainingNanos() {
     return deadlineNanos - System.nanoTime();
   }
 
-  private void ask(String url) {
-    asked = url;
-    int present = ++attempt;
-    lookLater(present, false);
+  private void sendTo(String url) {
+    leaderUrl = url;
+    int thisAttempt = ++attempt;
+    schedulePoll(thisAttempt, false);
     connections.take(
         loop,
         url,
         exchange.target().path().equals(Paths.FIGURES),
-        (taken, failure) -> {
-          if (over || attempt != present) {
-            if (taken != null) {
-              taken.giveBack();
+        (acquired, failure) -> {
+          if (done || attempt != thisAttempt) {
+            if (acquired != null) {
+              acquired.giveBack();
             }
-          } else if (taken == null) {
-            later("cannot be reached");
+          } else if (acquired == null) {
+            retryLater("cannot be reached");
           } else {
-            connection = taken;
-            taken.send(ForwardedHeaders.request(exchange, target(), taken.host(), body), this);
+            connection = acquired;
+            acquired.send(ForwardedHeaders.request(exchange, target(), acquired.host(), body), this);
           }
         });
   }
 
-  /** Path and query. The leader gets what is left of the timeout. */
+  /** Returns the path and query, with the timeout reduced to the remaining time. */
   private String target() {
     if (!waited) {
       return exchange.target().at("");
@@ -172,77 +173,77 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
         query.append(pair).append('&');
       }
     }
-    long leftMillis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(leftNanos()));
+    long leftMillis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(remainingNanos()));
     return exchange.target().with(query + "timeout=" + leftMillis + "ms").at("");
   }
 
-  private void lookLater(int present, boolean replaced) {
-    nextLook = loop.schedule(() -> look(present, replaced), LOOK_MILLIS, TimeUnit.MILLISECONDS);
+  private void schedulePoll(int thisAttempt, boolean replaced) {
+    nextPoll = loop.schedule(() -> poll(thisAttempt, replaced), POLL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /**
-   * Ends an attempt that takes too long, or that went to a node which no longer leads.
+   * Aborts an attempt that is overdue or that went to a former leader.
    *
-   * @param before whether another node led at the last look: the former leader gets the time to
-   *     answer
+   * @param replacedAtLastPoll whether the previous poll already saw a new leader. Waiting for a
+   *     second poll gives the former leader time to respond
    */
-  private void look(int present, boolean before) {
-    if (over || attempt != present) {
+  private void poll(int thisAttempt, boolean replacedAtLastPoll) {
+    if (done || attempt != thisAttempt) {
       return;
     }
     long graceNanos = exchange.isOfKeys() ? GRACE_NANOS : LONG_GRACE_NANOS;
-    boolean late = leftNanos() + graceNanos < 0;
+    boolean late = remainingNanos() + graceNanos < 0;
     boolean replaced =
-        search.found().map(LeaderAddress::forNodes).filter(url -> !url.equals(asked)).isPresent();
+        search.found().map(LeaderAddress::forNodes).filter(url -> !url.equals(leaderUrl)).isPresent();
     // Only the former leader knows the outcome of a request that cannot be resent.
-    boolean movesOn = before && replaced && (connection == null || mayResend());
-    if (!late && !movesOn) {
-      lookLater(present, replaced);
+    boolean abandon = replacedAtLastPoll && replaced && (connection == null || mayResend());
+    if (!late && !abandon) {
+      schedulePoll(thisAttempt, replaced);
       return;
     }
-    String why = late ? "has not answered in time" : "no longer leads";
+    String reason = late ? "did not respond in time" : "no longer leads";
     LeaderConnectionHandler open = connection;
     if (open == null) {
-      later(why);
+      retryLater(reason);
     } else {
-      open.fail(why);
+      open.fail(reason);
     }
   }
 
   @Override
-  public void answered(Response answer) {
+  public void answered(Response response) {
     connection = null;
-    if (over) {
-      answer.release();
-    } else if (answer.status().equals(HttpResponseStatus.TEMPORARY_REDIRECT)) {
-      answer.release();
-      later("no longer leads");
-    } else if (mayBeApplied && REFUSALS.contains(answer.status().code())) {
-      answer.release(); // it says that nothing was applied, which is only true of this attempt
-      later("refuses writes at present");
-    } else if (mayBeApplied && answer.status().codeClass() == HttpStatusClass.CLIENT_ERROR) {
-      answer.release();
+    if (done) {
+      response.release();
+    } else if (response.status().equals(HttpResponseStatus.TEMPORARY_REDIRECT)) {
+      response.release();
+      retryLater("no longer leads");
+    } else if (mayBeApplied && RETRYABLE_STATUSES.contains(response.status().code())) {
+      response.release(); // its not_applied outcome holds for this attempt only
+      retryLater("is currently rejecting writes");
+    } else if (mayBeApplied && response.status().codeClass() == HttpStatusClass.CLIENT_ERROR) {
+      response.release();
       giveUp(
           "refused a second copy of the request with "
-              + answer.status()
+              + response.status()
               + ", but the first may still be applied");
     } else {
-      end();
-      exchange.respond(answer);
+      finish();
+      exchange.respond(response);
     }
   }
 
   @Override
-  public void broken(String why) {
+  public void broken(String reason) {
     connection = null;
-    if (over) {
+    if (done) {
       return;
     }
     mayBeApplied |= !isRead();
     if (mayResend()) {
-      later(why);
+      retryLater(reason);
     } else {
-      giveUp(why);
+      giveUp(reason);
     }
   }
 
@@ -255,52 +256,52 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
     return isRead() || (exchange.isOfKeys() && exchange.headers().contains(IDEMPOTENCY_KEY));
   }
 
-  /** Sends it again after a pause, if there is time. */
-  private void later(String why) {
+  /** Retries after a backoff, unless the deadline has passed. */
+  private void retryLater(String reason) {
     endAttempt();
     waited = true;
-    if (leftNanos() <= 0) {
-      giveUp(why);
+    if (remainingNanos() <= 0) {
+      giveUp(reason);
       return;
     }
-    loop.schedule(this::find, pauseMillis, TimeUnit.MILLISECONDS);
-    pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
+    loop.schedule(this::find, backoffMillis, TimeUnit.MILLISECONDS);
+    backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
   }
 
-  private void giveUp(String why) {
-    end();
-    String leader = asked.isEmpty() ? "the leader" : "the leader at " + asked;
-    Problem problem = Problem.unavailable(leader + ": " + why);
+  private void giveUp(String reason) {
+    finish();
+    String leader = leaderUrl.isEmpty() ? "the leader" : "the leader at " + leaderUrl;
+    Problem problem = Problem.unavailable(leader + ": " + reason);
     exchange.respond(
         mayBeApplied
             ? problem.outcome(Problem.Outcome.UNKNOWN).counted(RequestOutcome.UNKNOWN).toResponse()
             : exchange.refusal(problem.counted(RequestOutcome.NOT_LEADING)));
   }
 
-  /** The client has gone. What the leader has received, it carries out. */
+  /** Handles a client disconnect. The leader still executes whatever it has received. */
   private void drop() {
-    if (!over) {
-      end();
+    if (!done) {
+      finish();
       LeaderConnectionHandler open = connection;
       if (open != null) {
-        open.fail("the client has gone");
+        open.fail("the client disconnected");
       }
     }
   }
 
-  private void end() {
-    over = true;
+  private void finish() {
+    done = true;
     endAttempt();
     bodies.release(body.length);
-    body = NO_BODY; // something may refer to this request until its timeout
+    body = NO_BODY; // this request may stay referenced until its timeout
   }
 
   private void endAttempt() {
     attempt++;
-    Future<?> scheduled = nextLook;
+    Future<?> scheduled = nextPoll;
     if (scheduled != null) {
       scheduled.cancel(false);
-      nextLook = null;
+      nextPoll = null;
     }
   }
 }

@@ -25,19 +25,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** One connection to the leader: one request at a time. Owned by its loop. */
+/** One connection to the leader, with at most one request in flight. Owned by its event loop. */
 final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObject> {
 
-  /** Learns how a request ended: one of the two is called, once. */
+  /** Receives the result of a request. Exactly one of the two callbacks is called, once. */
   interface Receiver {
 
-    /** The leader answered; a long body may still be coming. */
-    void answered(Response answer);
+    /** The leader responded. A large body may still be streaming. */
+    void answered(Response response);
 
-    /** There will be no answer. The leader may have carried out the request. */
-    void broken(String why);
+    /** The request failed without a response. The leader may have executed it. */
+    void broken(String reason);
 
-    /** A longer body is passed on while it comes. */
+    /** Larger bodies are streamed instead of buffered. */
     default int mostBytesAtOnce() {
       return 64 << 10;
     }
@@ -45,34 +45,34 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
 
   private static final String EVENTS = Response.EVENTS.toString();
 
-  private static final Pattern KEPT_SECONDS = Pattern.compile("(?i)\\btimeout=([0-9]{1,6})");
+  private static final Pattern KEEP_ALIVE_TIMEOUT = Pattern.compile("(?i)\\btimeout=([0-9]{1,6})");
 
   private final String host;
 
-  /** Takes the connection back into its pool. */
+  /** Returns the connection to its pool. */
   private final Consumer<Channel> release;
 
   private @Nullable Channel channel;
 
-  /** Null while it is idle, and while a long body is coming. */
+  /** Null while the connection is idle or a body is streaming. */
   private @Nullable Receiver receiver;
 
-  private HttpMethod asked = HttpMethod.GET;
+  private HttpMethod method = HttpMethod.GET;
 
-  /** Null before the answer begins. */
+  /** Null until the response head arrives. */
   private @Nullable HttpResponse head;
 
-  /** What has come of a body of which nothing was passed on. */
-  private ByteBuf collected = Unpooled.EMPTY_BUFFER;
+  /** The body received so far, unless it is being streamed. */
+  private ByteBuf buffered = Unpooled.EMPTY_BUFFER;
 
-  /** A long body that is coming; null if there is none. */
-  private @Nullable StreamedBody coming;
+  /** The body being streamed, or null. */
+  private @Nullable StreamedBody streaming;
 
-  /** Until then, the leader keeps the connection open. */
-  private long keptUntilNanos = Long.MAX_VALUE;
+  /** The leader keeps the connection open until this time. */
+  private long keepAliveUntilNanos = Long.MAX_VALUE;
 
   /**
-   * @param host of the leader, as the field of that name takes it
+   * @param host the value of the Host header
    */
   LeaderConnectionHandler(String host, Consumer<Channel> release) {
     this.host = host;
@@ -83,19 +83,19 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     return host;
   }
 
-  /** Whether a request may be sent: one that crosses the leader's close is lost. */
+  /** Whether the connection can be reused. A request that races with the leader's close is lost. */
   boolean isUsable(long nowNanos) {
-    return keptUntilNanos == Long.MAX_VALUE || nowNanos - keptUntilNanos < 0;
+    return keepAliveUntilNanos == Long.MAX_VALUE || nowNanos - keepAliveUntilNanos < 0;
   }
 
-  /** Sends a request. The connection must be idle, and be taken from its pool. */
+  /** Sends a request. The connection must be idle and acquired from its pool. */
   void send(FullHttpRequest request, Receiver newReceiver) {
     Channel open = channel;
-    if (open == null || receiver != null || coming != null) {
-      throw new IllegalStateException("not open, or busy");
+    if (open == null || receiver != null || streaming != null) {
+      throw new IllegalStateException("the connection is closed or busy");
     }
     receiver = newReceiver;
-    asked = request.method();
+    method = request.method();
     open.writeAndFlush(request)
         .addListener(
             (ChannelFutureListener)
@@ -106,35 +106,35 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
                 });
   }
 
-  /** Gives the connection back without having used it. */
+  /** Returns the connection to its pool unused. */
   void giveBack() {
-    release.accept(end());
+    release.accept(reset());
   }
 
-  /** Closes the connection; a request under way gets no answer, or half of one. */
-  void fail(String why) {
+  /** Fails the request in flight, if any, and closes the connection. */
+  void fail(String reason) {
     Receiver waiting = receiver;
-    StreamedBody broken = coming;
-    if (waiting == null && broken == null) {
+    StreamedBody aborted = streaming;
+    if (waiting == null && aborted == null) {
       return;
     }
-    Channel open = end();
+    Channel open = reset();
     open.close();
     release.accept(open);
-    if (broken != null) {
-      broken.breakOff(why);
+    if (aborted != null) {
+      aborted.breakOff(reason);
     } else if (waiting != null) {
-      waiting.broken(why);
+      waiting.broken(reason);
     }
   }
 
-  /** Forgets the request. */
-  private Channel end() {
+  /** Clears the state of the current request. */
+  private Channel reset() {
     receiver = null;
-    coming = null;
+    streaming = null;
     head = null;
-    collected.release();
-    collected = Unpooled.EMPTY_BUFFER;
+    buffered.release();
+    buffered = Unpooled.EMPTY_BUFFER;
     Channel open = channel;
     if (open == null) {
       throw new IllegalStateException("a request without a connection");
@@ -150,83 +150,83 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
   @Override
   protected void channelRead0(ChannelHandlerContext ctx, HttpObject message) {
     if (message.decoderResult().isFailure()) {
-      fail("its answer is not valid HTTP");
+      fail("its response is not valid HTTP");
       return;
     }
     if (message instanceof HttpResponse response
         && response.status().codeClass() != HttpStatusClass.INFORMATIONAL) {
       head = response;
-      collected = ctx.alloc().buffer();
+      buffered = ctx.alloc().buffer();
     }
-    HttpResponse begun = head;
-    if (message instanceof HttpContent content && begun != null) {
-      take(ctx, begun, content);
+    HttpResponse responseHead = head;
+    if (message instanceof HttpContent content && responseHead != null) {
+      onContent(ctx, responseHead, content);
     }
   }
 
-  private void take(ChannelHandlerContext ctx, HttpResponse begun, HttpContent content) {
+  private void onContent(ChannelHandlerContext ctx, HttpResponse responseHead, HttpContent content) {
     boolean last = content instanceof LastHttpContent;
-    StreamedBody body = coming;
+    StreamedBody body = streaming;
     if (body != null) {
       body.add(content.content().retain());
     } else {
-      collected.writeBytes(content.content());
-      boolean events = begun.headers().get(HttpHeaderNames.CONTENT_TYPE, "").equals(EVENTS);
-      int mostBytes = receiver == null ? 0 : receiver.mostBytesAtOnce();
-      if (!last && (events || collected.readableBytes() > mostBytes)) {
-        body = new StreamedBody(ctx.channel(), length(begun), events, this::fail);
-        body.add(collected);
-        collected = Unpooled.EMPTY_BUFFER;
-        coming = body;
-        pass(ForwardedHeaders.answer(begun, Unpooled.EMPTY_BUFFER, body));
+      buffered.writeBytes(content.content());
+      boolean events = responseHead.headers().get(HttpHeaderNames.CONTENT_TYPE, "").equals(EVENTS);
+      int maxBytes = receiver == null ? 0 : receiver.mostBytesAtOnce();
+      if (!last && (events || buffered.readableBytes() > maxBytes)) {
+        body = new StreamedBody(ctx.channel(), length(responseHead), events, this::fail);
+        body.add(buffered);
+        buffered = Unpooled.EMPTY_BUFFER;
+        streaming = body;
+        deliver(ForwardedHeaders.answer(responseHead, Unpooled.EMPTY_BUFFER, body));
       }
     }
     if (last) {
-      finish(begun, body);
+      finish(responseHead, body);
     }
   }
 
-  private void finish(HttpResponse begun, @Nullable StreamedBody body) {
-    Response whole =
-        body == null ? ForwardedHeaders.answer(begun, collected.retain(), ofHead(begun)) : null;
+  private void finish(HttpResponse responseHead, @Nullable StreamedBody body) {
+    Response complete =
+        body == null ? ForwardedHeaders.answer(responseHead, buffered.retain(), headBody(responseHead)) : null;
     Receiver waiting = receiver;
-    Channel open = end();
-    open.config().setAutoRead(true); // a slow client may have stopped it
-    if (HttpUtil.isKeepAlive(begun)) {
-      noteKept(begun);
+    Channel open = reset();
+    open.config().setAutoRead(true); // backpressure may have turned it off
+    if (HttpUtil.isKeepAlive(responseHead)) {
+      recordKeepAlive(responseHead);
     } else {
       open.close();
     }
     release.accept(open);
     if (body != null) {
       body.end();
-    } else if (waiting != null && whole != null) {
-      waiting.answered(whole);
+    } else if (waiting != null && complete != null) {
+      waiting.answered(complete);
     }
   }
 
-  /** The answer to a HEAD tells the length of a body that does not come. */
-  private @Nullable BodyParts ofHead(HttpResponse begun) {
-    return asked.equals(HttpMethod.HEAD) ? new NoParts(length(begun)) : null;
+  /** A HEAD response declares a length but has no body. */
+  private @Nullable BodyParts headBody(HttpResponse responseHead) {
+    return method.equals(HttpMethod.HEAD) ? new NoParts(length(responseHead)) : null;
   }
 
-  private static long length(HttpResponse begun) {
-    return HttpUtil.getContentLength(begun, BodyParts.UNKNOWN_LENGTH);
+  private static long length(HttpResponse responseHead) {
+    return HttpUtil.getContentLength(responseHead, BodyParts.UNKNOWN_LENGTH);
   }
 
-  private void pass(Response begun) {
+  private void deliver(Response responseHead) {
     Receiver waiting = receiver;
     receiver = null;
     if (waiting != null) {
-      waiting.answered(begun);
+      waiting.answered(responseHead);
     }
   }
 
-  private void noteKept(HttpResponse begun) {
-    Matcher told = KEPT_SECONDS.matcher(begun.headers().get(HttpHeaderValues.KEEP_ALIVE, ""));
-    keptUntilNanos =
+  private void recordKeepAlive(HttpResponse responseHead) {
+    Matcher timeout = KEEP_ALIVE_TIMEOUT.matcher(responseHead.headers().get(HttpHeaderValues.KEEP_ALIVE, ""));
+    keepAliveUntilNanos =
         System.nanoTime()
-            + (told.find() ? TimeUnit.SECONDS.toNanos(Long.parseLong(told.group(1))) : 0);
+            + (timeout.find() ? TimeUnit.SECONDS.toNanos(Long.parseLong(timeout.group(1))) : 0);
   }
 
   @Override

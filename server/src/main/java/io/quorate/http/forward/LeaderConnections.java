@@ -27,136 +27,134 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's connections to the leader for its clients' requests. Each event loop has its own, so
- * that a request stays on the loop of its client. Any thread may call.
+ * Connection pools for forwarding client requests to the leader. Each event loop has its own pools,
+ * so a request stays on its client's event loop. Thread-safe.
  */
 public final class LeaderConnections {
 
-  /** For each event loop; further requests wait for one of them. */
-  private static final int MOST_OF_LOOP = 256;
+  /** Maximum connections per pool. Further requests wait for a free one. */
+  private static final int MAX_POOL_SIZE = 256;
 
-  private static final int MOST_PART_BYTES = 64 << 10;
+  private static final int MAX_CHUNK_BYTES = 64 << 10;
 
   /**
-   * @param endless whether answers on these connections go on for as long as clients like, so that
-   *     they must not keep others waiting
+   * @param endless whether the pool is for unbounded streams, which must not block other requests
    */
-  private record Place(EventLoop loop, String url, boolean endless, boolean encrypted) {}
+  private record PoolKey(EventLoop loop, String url, boolean endless, boolean encrypted) {}
 
-  /** How long a node that speaks no TLS yet is asked without. */
-  private static final long PLAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
+  /** How long to use plaintext with a peer that does not support TLS yet. */
+  private static final long PLAINTEXT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Class<? extends Channel> channelType;
   private final Credentials credentials;
-  private final PlatformNames names;
+  private final PlatformNames resolver;
   private final long timeoutNanos;
 
-  /** When to try TLS again with the nodes that speak none yet, by their URLs. */
+  /** When to retry TLS with each plaintext peer, by URL. */
   private final Map<String, Long> plainUntilNanos = new ConcurrentHashMap<>();
 
-  private final AbstractChannelPoolMap<Place, ChannelPool> pools =
+  private final AbstractChannelPoolMap<PoolKey, ChannelPool> pools =
       new AbstractChannelPoolMap<>() {
         @Override
-        protected ChannelPool newPool(Place place) {
-          return pool(place);
+        protected ChannelPool newPool(PoolKey key) {
+          return pool(key);
         }
       };
 
   /**
-   * @param credentials shown to the leader
-   * @param timeoutNanos how long opening a connection may take
+   * @param credentials presented to the leader
+   * @param timeoutNanos the connect timeout
    */
   public LeaderConnections(
       Class<? extends Channel> channelType, Credentials credentials, long timeoutNanos) {
     this.channelType = channelType;
     this.credentials = credentials;
-    this.names = new PlatformNames(new NameResolver(timeoutNanos));
+    this.resolver = new PlatformNames(new NameResolver(timeoutNanos));
     this.timeoutNanos = timeoutNanos;
   }
 
   /**
-   * Takes an idle connection to the node at this URL, or opens one.
+   * Acquires an idle connection to the node at this URL, or opens one.
    *
-   * @param endless whether the answer goes on for as long as the client likes
-   * @param taken gets the connection, or why there is none; on the loop
+   * @param endless whether the response is an unbounded stream
+   * @param callback receives the connection or the failure, on {@code loop}
    */
   void take(
       EventLoop loop,
       String url,
       boolean endless,
-      BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> taken) {
+      BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> callback) {
     Long plainUntil = plainUntilNanos.get(url);
     boolean plain = plainUntil != null && plainUntil - System.nanoTime() > 0;
-    take(
-        new Place(loop, url, endless, mustEncrypt(url) || (credentials.triesToEncrypt() && !plain)),
-        taken);
+    acquire(new PoolKey(loop, url, endless, mustEncrypt(url) || (credentials.triesToEncrypt() && !plain)),
+        callback);
   }
 
   private boolean mustEncrypt(String url) {
     return url.startsWith("https:") || credentials.alwaysEncrypts();
   }
 
-  private void take(
-      Place place, BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> taken) {
+  private void acquire(
+      PoolKey key, BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> callback) {
     pools
-        .get(place)
+        .get(key)
         .acquire()
         .addListener(
             (FutureListener<Channel>)
                 opened -> {
                   if (opened.isSuccess()) {
-                    awaitTls(place, opened.getNow(), taken);
+                    awaitTls(key, opened.getNow(), callback);
                   } else {
-                    taken.accept(null, opened.cause());
+                    callback.accept(null, opened.cause());
                   }
                 });
   }
 
-  /** Hands a connection over once it is encrypted, if it is to be. */
+  /** Passes the connection to the callback after its TLS handshake, if it has one. */
   private void awaitTls(
-      Place place,
+      PoolKey key,
       Channel opened,
-      BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> taken) {
+      BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> callback) {
     SslHandler tls = opened.pipeline().get(SslHandler.class);
     if (tls == null) {
-      taken.accept(of(opened), null);
+      callback.accept(handlerOf(opened), null);
       return;
     }
     tls.handshakeFuture()
         .addListener(
-            shaken -> {
-              if (shaken.isSuccess()) {
-                taken.accept(of(opened), null);
+            handshake -> {
+              if (handshake.isSuccess()) {
+                callback.accept(handlerOf(opened), null);
               } else {
-                of(opened).giveBack();
-                if (shaken.cause() instanceof NotSslRecordException && !mustEncrypt(place.url())) {
-                  plainUntilNanos.put(place.url(), System.nanoTime() + PLAIN_NANOS);
-                  take(new Place(place.loop(), place.url(), place.endless(), false), taken);
+                handlerOf(opened).giveBack();
+                if (handshake.cause() instanceof NotSslRecordException && !mustEncrypt(key.url())) {
+                  plainUntilNanos.put(key.url(), System.nanoTime() + PLAINTEXT_NANOS);
+                  acquire(new PoolKey(key.loop(), key.url(), key.endless(), false), callback);
                 } else {
-                  taken.accept(null, TlsFailure.of(shaken.cause()));
+                  callback.accept(null, TlsFailure.of(handshake.cause()));
                 }
               }
             });
   }
 
-  /** What this node shows to the leader when it asks in its own name; empty if nothing. */
+  /** Returns the Authorization value for this node's own requests; empty if there is none. */
   String authorization() {
     return credentials.authorization();
   }
 
-  private static LeaderConnectionHandler of(Channel channel) {
+  private static LeaderConnectionHandler handlerOf(Channel channel) {
     return channel.pipeline().get(LeaderConnectionHandler.class);
   }
 
-  private ChannelPool pool(Place place) {
+  private ChannelPool pool(PoolKey key) {
     HttpUrl url =
-        HttpUrl.parse(place.url())
-            .orElseThrow(() -> new IllegalStateException("no URL of a node: " + place.url()));
+        HttpUrl.parse(key.url())
+            .orElseThrow(() -> new IllegalStateException("not a node URL: " + key.url()));
     Bootstrap bootstrap =
         new Bootstrap()
-            .group(place.loop())
+            .group(key.loop())
             .channel(channelType)
-            .resolver(names)
+            .resolver(resolver)
             .option(ChannelOption.TCP_NODELAY, true)
             .option(
                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
@@ -167,7 +165,7 @@ public final class LeaderConnections {
         new AbstractChannelPoolHandler() {
           @Override
           public void channelCreated(Channel channel) {
-            if (place.encrypted()) {
+            if (key.encrypted()) {
               channel
                   .pipeline()
                   .addLast(
@@ -178,20 +176,20 @@ public final class LeaderConnections {
                 .pipeline()
                 .addLast(
                     new HttpClientCodec(
-                        new HttpDecoderConfig().setMaxChunkSize(MOST_PART_BYTES), false, true))
-                .addLast(new LeaderConnectionHandler(url.hostField(), pools.get(place)::release));
+                        new HttpDecoderConfig().setMaxChunkSize(MAX_CHUNK_BYTES), false, true))
+                .addLast(new LeaderConnectionHandler(url.hostField(), pools.get(key)::release));
           }
         },
         new ChannelHealthChecker() {
           @Override
           public Future<Boolean> isHealthy(Channel channel) {
-            boolean usable = channel.isActive() && of(channel).isUsable(System.nanoTime());
+            boolean usable = channel.isActive() && handlerOf(channel).isUsable(System.nanoTime());
             return channel.eventLoop().newSucceededFuture(usable);
           }
         },
-        null, // a request has its own time limit
+        null, // each request has its own timeout
         -1,
-        MOST_OF_LOOP,
+        MAX_POOL_SIZE,
         Integer.MAX_VALUE, // MAX_REQUESTS limits them
         false,
         true);

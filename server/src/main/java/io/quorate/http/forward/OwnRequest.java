@@ -14,31 +14,32 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
-/** A request that a node sends in its own name, not for a client. Owned by one loop. */
+/** A request that a node sends on its own behalf, not for a client. Owned by one event loop. */
  public final class OwnRequest implements LeaderConnectionHandler.Receiver {
 
-  /** How long the answer may take: a machine that is gone closes no connection. */
+  /** The response timeout. Needed because a dead host does not close its connections. */
    public static final long LIMIT_SECONDS = 10;
 
   /** Enough for the status of the largest cluster. */
-  private static final int MOST_ANSWER_BYTES = 2 << 20;
+  private static final int MAX_RESPONSE_BYTES = 2 << 20;
 
   private final HttpMethod method;
   private final String target;
   private final String body;
-  private final BiConsumer<HttpResponseStatus, String> then;
-  private boolean over;
+  private final BiConsumer<HttpResponseStatus, String> callback;
+  private boolean done;
 
   /**
    * @param target path and query
-   * @param then gets status and body of the answer; if there is none, 503 and why not
+   * @param callback receives the response status and body, or 503 and the reason if there is no
+   *     response
    */
    public OwnRequest(
-      HttpMethod method, String target, String body, BiConsumer<HttpResponseStatus, String> then) {
+      HttpMethod method, String target, String body, BiConsumer<HttpResponseStatus, String> callback) {
     this.method = method;
     this.target = target;
     this.body = body;
-    this.then = then;
+    this.callback = callback;
   }
 
    public void send(String url, LeaderConnections connections, EventLoop loop) {
@@ -46,12 +47,12 @@ import java.util.function.BiConsumer;
         loop,
         url,
         false,
-        (taken, failure) -> {
-          if (taken == null) {
+        (connection, failure) -> {
+          if (connection == null) {
             broken("it cannot be reached");
           } else {
-            loop.schedule(() -> expire(taken), LIMIT_SECONDS, TimeUnit.SECONDS);
-            taken.send(request(taken.host(), connections.authorization()), this);
+            loop.schedule(() -> expire(connection), LIMIT_SECONDS, TimeUnit.SECONDS);
+            connection.send(request(connection.host(), connections.authorization()), this);
           }
         });
   }
@@ -66,7 +67,7 @@ import java.util.function.BiConsumer;
     request
         .headers()
         .set(HttpHeaderNames.HOST, host)
-        // A name may stand for several nodes, and the next request should be free to find another.
+        // A name may resolve to several nodes, so let the next request reach another one.
         .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE)
         .set(HttpHeaderNames.CONTENT_LENGTH, request.content().readableBytes());
     if (!authorization.isEmpty()) {
@@ -76,27 +77,27 @@ import java.util.function.BiConsumer;
   }
 
   private void expire(LeaderConnectionHandler connection) {
-    if (!over) {
-      connection.fail("it has not answered in time");
+    if (!done) {
+      connection.fail("it did not respond in time");
     }
   }
 
   @Override
   public int mostBytesAtOnce() {
-    return MOST_ANSWER_BYTES;
+    return MAX_RESPONSE_BYTES;
   }
 
   @Override
-  public void answered(Response answer) {
-    over = true;
-    String text = answer.body().toString(StandardCharsets.UTF_8);
-    answer.release();
-    then.accept(answer.status(), text);
+  public void answered(Response response) {
+    done = true;
+    String text = response.body().toString(StandardCharsets.UTF_8);
+    response.release();
+    callback.accept(response.status(), text);
   }
 
   @Override
-  public void broken(String why) {
-    over = true;
-    then.accept(HttpResponseStatus.SERVICE_UNAVAILABLE, why);
+  public void broken(String reason) {
+    done = true;
+    callback.accept(HttpResponseStatus.SERVICE_UNAVAILABLE, reason);
   }
 }

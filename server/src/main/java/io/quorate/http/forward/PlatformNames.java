@@ -10,35 +10,35 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** Lets Netty's clients look names up as links do, without blocking a loop. */
+/** Adapts the non-blocking {@link NameResolver} of the replication links for Netty bootstraps. */
 final class PlatformNames extends AddressResolverGroup<InetSocketAddress> {
 
-  private final NameResolver names;
+  private final NameResolver resolver;
 
-  PlatformNames(NameResolver names) {
-    this.names = names;
+  PlatformNames(NameResolver resolver) {
+    this.resolver = resolver;
   }
 
   @Override
   protected AddressResolver<InetSocketAddress> newResolver(EventExecutor executor) {
     return new InetNameResolver(executor) {
       @Override
-      protected void doResolve(String host, Promise<InetAddress> found) {
-        names
+      protected void doResolve(String host, Promise<InetAddress> promise) {
+        resolver
             .resolve(host)
             .whenComplete(
-                (address, unresolved) -> {
-                  if (unresolved == null) {
-                    found.setSuccess(address);
+                (address, failure) -> {
+                  if (failure == null) {
+                    promise.setSuccess(address);
                   } else {
-                    found.setFailure(unresolved);
+                    promise.setFailure(failure);
                   }
                 });
       }
 
       @Override
-      protected void doResolveAll(String host, Promise<List<InetAddress>> found) {
-        found.setFailure(new UnsupportedOperationException("one address is enough"));
+      protected void doResolveAll(String host, Promise<List<InetAddress>> promise) {
+        promise.setFailure(new UnsupportedOperationException("one address is enough"));
       }
     }.asAddressResolver();
   }

@@ -13,36 +13,36 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A long body on its way from the leader to a client. The leader is only read from while little of
- * the body waits for the client. Owned by the loop of both connections.
+ * A response body streamed from the leader to a client, with backpressure: reading from the leader
+ * pauses while too much is queued. Owned by the event loop that both connections share.
  */
 final class StreamedBody implements BodyParts {
 
-  private static final int MOST_WAITING_BYTES = 256 << 10;
+  private static final int MAX_QUEUED_BYTES = 256 << 10;
 
-  /** How long the leader may send nothing while the client waits. */
-  private static final long MOST_SILENCE_SECONDS = 30;
+  /** Read timeout for the leader while the client is waiting for a part. */
+  private static final long READ_TIMEOUT_SECONDS = 30;
 
   private final Channel leader;
   private final long length;
   private final boolean endless;
   private final Consumer<String> stop;
   private final ArrayDeque<ByteBuf> parts = new ArrayDeque<>();
-  private int waitingBytes;
-  private @Nullable CompletableFuture<@Nullable ByteBuf> asked;
-  private @Nullable Future<?> endOfSilence;
+  private int queuedBytes;
+  private @Nullable CompletableFuture<@Nullable ByteBuf> pendingRead;
+  private @Nullable Future<?> readTimeout;
 
-  /** No more will come. */
+  /** Whether no further parts will arrive. */
   private boolean ended;
 
-  /** Why the rest does not come; null if nothing is missing. */
-  private @Nullable String broken;
+  /** Why the body was truncated; null if it was not. */
+  private @Nullable String abortReason;
 
   /**
-   * @param leader the connection that it comes on
-   * @param length -1 if it is not known
-   * @param endless whether it goes on for as long as the client likes
-   * @param stop closes that connection
+   * @param leader the connection to the leader
+   * @param length -1 if unknown
+   * @param endless whether the body is an unbounded stream
+   * @param stop closes the connection to the leader
    */
   StreamedBody(Channel leader, long length, boolean endless, Consumer<String> stop) {
     this.leader = leader;
@@ -51,74 +51,74 @@ final class StreamedBody implements BodyParts {
     this.stop = stop;
   }
 
-  /** The next part has come; it is released once it is sent. */
+  /** Queues a part, which is released once it is sent. */
   void add(ByteBuf part) {
     if (ended) {
       part.release();
       return;
     }
-    waitingBytes += part.readableBytes();
+    queuedBytes += part.readableBytes();
     parts.add(part);
-    if (waitingBytes > MOST_WAITING_BYTES) {
+    if (queuedBytes > MAX_QUEUED_BYTES) {
       leader.config().setAutoRead(false);
     }
-    serve();
+    deliver();
   }
 
-  /** The last part has come. */
+  /** Marks the end of the body. */
   void end() {
     ended = true;
-    serve();
+    deliver();
   }
 
-  void breakOff(String why) {
-    broken = why;
+  void breakOff(String reason) {
+    abortReason = reason;
     end();
   }
 
-  private void serve() {
-    CompletableFuture<@Nullable ByteBuf> waiting = asked;
+  private void deliver() {
+    CompletableFuture<@Nullable ByteBuf> waiting = pendingRead;
     ByteBuf part = waiting == null ? null : parts.poll();
     if (waiting == null || (part == null && !ended)) {
       return;
     }
-    asked = null;
-    endSilence();
+    pendingRead = null;
+    cancelReadTimeout();
     if (part != null) {
-      waitingBytes -= part.readableBytes();
-      if (!ended && waitingBytes <= MOST_WAITING_BYTES / 2) {
+      queuedBytes -= part.readableBytes();
+      if (!ended && queuedBytes <= MAX_QUEUED_BYTES / 2) {
         leader.config().setAutoRead(true);
       }
       waiting.complete(part);
-    } else if (broken == null) {
+    } else if (abortReason == null) {
       waiting.complete(null);
     } else {
-      waiting.completeExceptionally(new BrokenOffException("the leader's answer: " + broken));
+      waiting.completeExceptionally(new BrokenOffException("the leader's response: " + abortReason));
     }
   }
 
   @Override
   public CompletionStage<@Nullable ByteBuf> next() {
     CompletableFuture<@Nullable ByteBuf> part = new CompletableFuture<>();
-    asked = part;
-    serve();
-    if (asked != null) {
-      endOfSilence =
+    pendingRead = part;
+    deliver();
+    if (pendingRead != null) {
+      readTimeout =
           leader
               .eventLoop()
               .schedule(
-                  () -> stop.accept("nothing came for " + MOST_SILENCE_SECONDS + " s"),
-                  MOST_SILENCE_SECONDS,
+                  () -> stop.accept("no data arrived for " + READ_TIMEOUT_SECONDS + " s"),
+                  READ_TIMEOUT_SECONDS,
                   TimeUnit.SECONDS);
     }
     return part;
   }
 
-  private void endSilence() {
-    Future<?> scheduled = endOfSilence;
+  private void cancelReadTimeout() {
+    Future<?> scheduled = readTimeout;
     if (scheduled != null) {
       scheduled.cancel(false);
-      endOfSilence = null;
+      readTimeout = null;
     }
   }
 
@@ -144,17 +144,17 @@ final class StreamedBody implements BodyParts {
   public void close() {
     parts.forEach(ByteBuf::release);
     parts.clear();
-    endSilence();
+    cancelReadTimeout();
     if (!ended) {
       ended = true;
-      stop.accept("the client has gone");
+      stop.accept("the client disconnected");
     }
   }
 
   @Override
   public void giveUp() {
-    CompletableFuture<@Nullable ByteBuf> waiting = asked;
-    asked = null;
+    CompletableFuture<@Nullable ByteBuf> waiting = pendingRead;
+    pendingRead = null;
     if (waiting != null) {
       waiting.complete(null);
     }

@@ -1,4 +1,4 @@
-/** Carries requests to the leader, for clients that do not follow redirects. */
+/** Forwards requests to the leader, for clients that do not follow redirects. */
 @NullMarked
 package io.quorate.http.forward;
 

@@ -18,103 +18,105 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the body of a batch: a JSON list of {@link BatchItem items}, each with a different key. If
- * anything is wrong, the whole batch is refused.
+ * Parses the body of a batch: a JSON array of {@link BatchItem items} with distinct keys. Any error
+ * rejects the entire batch.
  */
 final class BatchBody {
 
   static final int MOST_ITEMS = 1000;
 
-  /** How many more bytes items may take in the log and in replication than as JSON. */
-  private static final int LEEWAY_BYTES = 4 << 10;
+  /**
+   * How far the encoded size of the items in the log and in replication may exceed the body limit.
+   */
+  private static final int SLACK_BYTES = 4 << 10;
 
   private final byte[] body;
-  private final Faults faults;
+  private final Faults errors;
   private final List<Change> changes = new ArrayList<>();
-  private final Map<Key, Integer> places = new HashMap<>();
+  private final Map<Key, Integer> positions = new HashMap<>();
   private long bytes;
 
-  /** Place of the item that is being read, from 1 on; 0 before the first. */
-  private int place;
+  /** The 1-based position of the current item; 0 before the first. */
+  private int position;
 
-  private BatchBody(byte[] body, Faults faults) {
+  private BatchBody(byte[] body, Faults errors) {
     this.body = body;
-    this.faults = faults;
+    this.errors = errors;
   }
 
   /**
-   * The changes that the body asks for.
+   * Returns the changes in the body.
    *
-   * @param maxValueBytes largest value, and about the most that all items take together:
-   *     replication and the log have room for a write of that size
+   * @param maxValueBytes the maximum value size, which is also the approximate limit for all items
+   *     together, because replication and the log are sized for one such write
    */
-  static List<Change> read(byte[] body, int maxValueBytes, Faults faults) {
-    BatchBody batch = new BatchBody(body, faults);
+  static List<Change> read(byte[] body, int maxValueBytes, Faults errors) {
+    BatchBody batch = new BatchBody(body, errors);
     try (JsonParser parser = JsonText.FACTORY.createParser(body)) {
       batch.read(parser);
     } catch (JsonProcessingException malformed) {
-      batch.wrongAtPlace("the body is not a JSON list: " + JsonText.describe(malformed));
+      batch.itemError("the body is not a JSON list: " + JsonText.describe(malformed));
     } catch (CharConversionException otherEncoding) {
-      batch.wrongAtPlace("the body is not a JSON list: it is not UTF-8");
+      batch.itemError("the body is not a JSON list: it is not UTF-8");
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
-    long mostBytes = (long) maxValueBytes + LEEWAY_BYTES;
-    if (batch.bytes > mostBytes) {
-      faults.note(
+    long maxBytes = (long) maxValueBytes + SLACK_BYTES;
+    if (batch.bytes > maxBytes) {
+      errors.note(
           HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
           "the batch has "
               + batch.bytes
               + " bytes: keys, values and "
               + MutationBytes.TOGETHER_OVERHEAD_BYTES
               + " for each item; a batch may have up to "
-              + mostBytes);
+              + maxBytes);
     }
     return batch.changes;
   }
 
   private void read(JsonParser parser) throws IOException {
     if (parser.nextToken() != JsonToken.START_ARRAY) {
-      faults.badRequest("the body is not a JSON list");
+      errors.badRequest("the body is not a JSON list");
     }
-    while (!faults.any() && parser.nextToken() != JsonToken.END_ARRAY) {
-      if (place == MOST_ITEMS) {
-        faults.badRequest(
+    while (!errors.any() && parser.nextToken() != JsonToken.END_ARRAY) {
+      if (position == MOST_ITEMS) {
+        errors.badRequest(
             "the list has more than " + MOST_ITEMS + " items; a batch takes 1 to " + MOST_ITEMS);
       } else {
-        place++;
+        position++;
         readItem(parser);
       }
     }
-    if (!faults.any() && changes.isEmpty()) {
-      faults.badRequest("the list is empty; a batch takes 1 to " + MOST_ITEMS + " items");
-    } else if (!faults.any() && parser.nextToken() != null) {
-      faults.badRequest("the body continues after the JSON list");
+    if (!errors.any() && changes.isEmpty()) {
+      errors.badRequest("the list is empty; a batch takes 1 to " + MOST_ITEMS + " items");
+    } else if (!errors.any() && parser.nextToken() != null) {
+      errors.badRequest("the body continues after the JSON list");
     }
   }
 
   private void readItem(JsonParser parser) throws IOException {
     if (parser.currentToken() != JsonToken.START_OBJECT) {
-      wrongAtPlace("it is not a JSON object");
+      itemError("it is not a JSON object");
       return;
     }
-    Faults ofItem = new Faults();
-    Change change = BatchItem.read(parser, body, ofItem);
-    if (ofItem.any()) {
-      wrongAtPlace(ofItem.detail());
+    Faults itemErrors = new Faults();
+    Change change = BatchItem.read(parser, body, itemErrors);
+    if (itemErrors.any()) {
+      itemError(itemErrors.detail());
       return;
     }
     byte[] value = change.value();
     bytes += MutationBytes.TOGETHER_OVERHEAD_BYTES + (long) change.key().bytes().length;
     bytes += value == null ? 0 : value.length;
     changes.add(change);
-    Integer same = places.putIfAbsent(change.key(), place);
-    if (same != null) {
-      wrongAtPlace("its key is also that of item " + same + "; a batch takes each key once");
+    Integer duplicate = positions.putIfAbsent(change.key(), position);
+    if (duplicate != null) {
+      itemError("its key is also that of item " + duplicate + "; a batch takes each key once");
     }
   }
 
-  private void wrongAtPlace(String wrong) {
-    faults.badRequest(place == 0 ? wrong : "item " + place + ": " + wrong);
+  private void itemError(String message) {
+    errors.badRequest(position == 0 ? message : "item " + position + ": " + message);
   }
 }

@@ -15,10 +15,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The answers to the client of a batch.
+ * Formats the responses to a batch.
  *
- * @param keys keys of the items, in the order of the items and of their versions
- * @param weak places of items, from 1 on, whose {@code if_match} has weak tags
+ * @param keys the items' keys, in item order, which is also version order
+ * @param weak the 1-based positions of the items whose {@code if_match} has weak tags
  */
 record BatchResponses(List<Key> keys, Set<Integer> weak) implements WritingClient.Words {
 
@@ -26,7 +26,7 @@ record BatchResponses(List<Key> keys, Set<Integer> weak) implements WritingClien
     List<Key> keys = changes.stream().map(Change::key).toList();
     Set<Integer> weak =
         IntStream.rangeClosed(1, changes.size())
-            .filter(place -> changes.get(place - 1).condition().matchIsWeak())
+            .filter(position -> changes.get(position - 1).condition().matchIsWeak())
             .boxed()
             .collect(Collectors.toUnmodifiableSet());
     return new BatchResponses(keys, weak);
@@ -46,7 +46,10 @@ record BatchResponses(List<Key> keys, Set<Integer> weak) implements WritingClien
         });
   }
 
-  /** Counts the versions up, because the leader may know only the last one of a repeated write. */
+  /**
+   * Derives the versions from the last one, which may be all that the leader knows of a replayed
+   * write.
+   */
   private void writes(JsonGenerator json, long versionBefore) throws IOException {
     long version = versionBefore;
     for (Key key : keys) {

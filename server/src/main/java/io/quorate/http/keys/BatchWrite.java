@@ -12,35 +12,35 @@ import io.quorate.replication.api.LeaderReplica;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** POST of several puts and deletes on the leader: all are carried out, or none. */
+/** POST of an atomic batch of puts and deletes on the leader. */
 public final class BatchWrite implements Action {
 
   private final LeaderReplica leader;
   private final HttpCounts counts;
-  private final @Nullable Action presentRole;
+  private final @Nullable Action currentRole;
   private final int maxValueBytes;
 
   /**
-   * @param maxValueBytes longest body
-   * @param presentRole takes a request up again in a later role of this node; null if clients are
+   * @param maxValueBytes maximum body size
+   * @param currentRole dispatches a request again after a role change; null if clients are
    *     redirected
    */
   public BatchWrite(
-      LeaderReplica leader, HttpCounts counts, int maxValueBytes, @Nullable Action presentRole) {
+      LeaderReplica leader, HttpCounts counts, int maxValueBytes, @Nullable Action currentRole) {
     this.leader = leader;
     this.counts = counts;
-    this.presentRole = presentRole;
+    this.currentRole = currentRole;
     this.maxValueBytes = maxValueBytes;
   }
 
   @Override
   public void handle(Exchange exchange) {
-    Faults faults = new Faults();
-    WriteTerms terms = read(exchange, faults);
+    Faults errors = new Faults();
+    WriteTerms options = parseHead(exchange, errors);
     List<Change> changes =
-        faults.any() ? List.of() : BatchBody.read(exchange.body(), maxValueBytes, faults);
-    if (faults.any()) {
-      exchange.refuse(faults);
+        errors.any() ? List.of() : BatchBody.read(exchange.body(), maxValueBytes, errors);
+    if (errors.any()) {
+      exchange.refuse(errors);
       return;
     }
     if (!changes.stream().allMatch(change -> exchange.login().covers(change.key()))) {
@@ -48,26 +48,26 @@ public final class BatchWrite implements Action {
       return;
     }
     long now = exchange.takenNanos(System.nanoTime());
-    WritingClient client =
+    WritingClient responder =
         new WritingClient(
-            exchange, terms.responses(BatchResponses.of(changes)), counts, now, presentRole);
-    leader.write(terms.request(changes, now, client));
+            exchange, options.responses(BatchResponses.of(changes)), counts, now, currentRole);
+    leader.write(options.request(changes, now, responder));
   }
 
   @Override
   public @Nullable Response refusedWithoutBody(Exchange exchange) {
-    Faults faults = new Faults();
-    read(exchange, faults);
-    return faults.any() ? exchange.refusal(faults) : null;
+    Faults errors = new Faults();
+    parseHead(exchange, errors);
+    return errors.any() ? exchange.refusal(errors) : null;
   }
 
-  private WriteTerms read(Exchange exchange, Faults faults) {
+  private WriteTerms parseHead(Exchange exchange, Faults errors) {
     if (exchange.headers().contains(HttpHeaderNames.IF_MATCH)
         || exchange.headers().contains(HttpHeaderNames.IF_NONE_MATCH)) {
-      faults.badRequest(
+      errors.badRequest(
           "If-Match and If-None-Match apply to a single key; in a batch, use if_match and"
               + " if_none_match of the items");
     }
-    return WriteTerms.of(exchange, leader, faults);
+    return WriteTerms.of(exchange, leader, errors);
   }
 }

@@ -14,11 +14,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code If-Match} and {@code If-None-Match} (RFC 9110, section 13.1). A well-formed entity
+ * Parses {@code If-Match} and {@code If-None-Match} (RFC 9110, section 13.1). A well-formed entity
  * tag that this store never creates is accepted, and matches nothing.
  *
  * <pre>
- *  field = "*" / [ tag ] *( "," [ tag ] ), with a tag at least
+ *  field = "*" / [ tag ] *( "," [ tag ] ), with at least one tag
  *  tag   = [ "W/" ] DQUOTE *( 0x21 / 0x23 to 0x7e / above 0x7f ) DQUOTE
  * </pre>
  */
@@ -29,31 +29,31 @@ final class Conditions {
 
   private Conditions() {}
 
-  static Condition of(Exchange exchange, Faults faults) {
+  static Condition of(Exchange exchange, Faults errors) {
     HttpHeaders headers = exchange.headers();
     if (headers.isEmpty()) {
       return Condition.NONE;
     }
-    EntityTags match = tags(headers, HttpHeaderNames.IF_MATCH, false, faults);
-    EntityTags noneMatch = tags(headers, HttpHeaderNames.IF_NONE_MATCH, true, faults);
+    EntityTags match = tags(headers, HttpHeaderNames.IF_MATCH, false, errors);
+    EntityTags noneMatch = tags(headers, HttpHeaderNames.IF_NONE_MATCH, true, errors);
     return match == null && noneMatch == null ? Condition.NONE : new Condition(match, noneMatch);
   }
 
   /**
-   * The tags of a header field; null if the field is missing.
+   * Returns the tags of a header, or null if the header is missing.
    *
-   * @param weakly whether a weak tag matches what the strong one does
+   * @param weakComparison whether a weak tag matches like the strong one
    */
   private static @Nullable EntityTags tags(
-      HttpHeaders headers, CharSequence name, boolean weakly, Faults faults) {
+      HttpHeaders headers, CharSequence name, boolean weakComparison, Faults errors) {
     List<String> fields = headers.getAll(name);
     if (fields.isEmpty()) {
       return null;
     }
     String text = String.join(",", fields).strip();
-    EntityTags tags = tags(text, weakly);
+    EntityTags tags = tags(text, weakComparison);
     if (tags == null) {
-      faults.badRequest(
+      errors.badRequest(
           display(name)
               + ": "
               + PercentCode.shown(text)
@@ -64,22 +64,22 @@ final class Conditions {
   }
 
   /**
-   * The tags in the value of a field; null if it is malformed.
+   * Returns the tags in a header value, or null if the value is malformed.
    *
-   * @param weakly whether a weak tag matches what the strong one does
+   * @param weakComparison whether a weak tag matches like the strong one
    */
-  static @Nullable EntityTags tags(String text, boolean weakly) {
-    return text.equals("*") ? EntityTags.ANY : list(text, weakly);
+  static @Nullable EntityTags tags(String text, boolean weakComparison) {
+    return text.equals("*") ? EntityTags.ANY : list(text, weakComparison);
   }
 
   private static String display(CharSequence name) {
     return HttpHeaderNames.IF_MATCH.contentEquals(name) ? "If-Match" : "If-None-Match";
   }
 
-  /** Null when it is no list of tags. */
-  private static @Nullable EntityTags list(String text, boolean weakly) {
-    List<Revision> tokens = new ArrayList<>();
-    boolean named = false;
+  /** Returns null if the text is not a list of tags. */
+  private static @Nullable EntityTags list(String text, boolean weakComparison) {
+    List<Revision> revisions = new ArrayList<>();
+    boolean nonEmpty = false;
     boolean unmatched = false;
     int at = 0;
     do {
@@ -91,18 +91,18 @@ final class Conditions {
         if (!text.startsWith(QUOTE, close)) {
           return null;
         }
-        named = true;
-        if (!weak || weakly) {
-          Parameters.token(text.substring(open + 1, close)).ifPresent(tokens::add);
+        nonEmpty = true;
+        if (!weak || weakComparison) {
+          Parameters.token(text.substring(open + 1, close)).ifPresent(revisions::add);
         }
-        unmatched |= weak && !weakly;
+        unmatched |= weak && !weakComparison;
         at = skipSpace(text, close + 1);
       }
     } while (text.startsWith(",", at++));
-    return named && at > text.length() ? new EntityTags(false, tokens, unmatched) : null;
+    return nonEmpty && at > text.length() ? new EntityTags(false, revisions, unmatched) : null;
   }
 
-  /** Index of the first character that cannot stand in a tag. */
+  /** Returns the index of the first character that is not allowed in a tag. */
   private static int endOfTag(String text, int from) {
     int at = from;
     while (at < text.length() && inTag(text.charAt(at))) {

@@ -25,11 +25,11 @@ public final class FollowerRead implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    Faults faults = new Faults();
+    Faults errors = new Faults();
     ReadRequest read =
-        ReadRequest.of(exchange, Consistency.LOCAL, follower.defaultTimeoutNanos(), faults);
-    if (faults.any()) {
-      exchange.refuse(faults);
+        ReadRequest.of(exchange, Consistency.LOCAL, follower.defaultTimeoutNanos(), errors);
+    if (errors.any()) {
+      exchange.refuse(errors);
     } else if (read.consistency() == Consistency.CONFIRMED) {
       toLeader.handle(exchange);
     } else {
@@ -48,8 +48,7 @@ public final class FollowerRead implements Action {
     return Problem.unavailable(
             replica instanceof FollowerReplica follower && follower.isRemoved()
                 ? "this node was removed from its cluster"
-                : "this follower has not caught up with its leader since it started or was last"
-                    + " sent all that the leader holds")
+                : "this follower has not caught up with its leader since its start or its last full resync")
         .counted(RequestOutcome.NOT_LEVEL)
         .toResponse();
   }

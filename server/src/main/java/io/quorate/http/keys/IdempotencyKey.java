@@ -19,27 +19,27 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code Idempotency-Key}. A digest tells whether a request that repeats the key asks for the
- * same: the same changes of the same keys, under the same conditions. The timeout and the quorum
- * are not part of the digest.
+ * Parses {@code Idempotency-Key}. A digest of the changes, keys and conditions shows whether a
+ * request that reuses the key is a true retry. The timeout and the quorum are not part of the
+ * digest.
  */
 final class IdempotencyKey {
 
-  private static final AsciiString FIELD = AsciiString.cached("idempotency-key");
+  private static final AsciiString HEADER = AsciiString.cached("idempotency-key");
 
   private IdempotencyKey() {}
 
-  /** The key; empty where there is none. */
-  static Optional<String> of(Exchange exchange, Faults faults) {
+  /** Returns the idempotency key, if the request has one. */
+  static Optional<String> of(Exchange exchange, Faults errors) {
     List<String> fields =
-        exchange.headers().isEmpty() ? List.of() : exchange.headers().getAll(FIELD);
+        exchange.headers().isEmpty() ? List.of() : exchange.headers().getAll(HEADER);
     if (fields.isEmpty()) {
       return Optional.empty();
     }
     String id = fields.get(0).strip();
     boolean isVisible = id.chars().allMatch(character -> character > ' ' && character < 0x7f);
     return fields.size() > 1 || id.isEmpty() || id.length() > Receipt.MAX_ID_LENGTH || !isVisible
-        ? faults.badRequest(
+        ? errors.badRequest(
             "Idempotency-Key: "
                 + PercentCode.shown(String.join(",", fields))
                 + ": it takes 1 to "
@@ -49,7 +49,7 @@ final class IdempotencyKey {
         : Optional.of(id);
   }
 
-  /** The key and digest of a request with these changes; null if it has no key. */
+  /** Returns the key with the digest of these changes, or null if there is no key. */
   static WriteRequest.@Nullable Once mark(Optional<String> id, List<Change> changes) {
     return id.isEmpty() ? null : new WriteRequest.Once(id.get(), payload(changes));
   }
@@ -89,8 +89,8 @@ final class IdempotencyKey {
   private static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException everyPlatformHasIt) {
-      throw new IllegalStateException(everyPlatformHasIt);
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException(impossible);
     }
   }
 }

@@ -21,18 +21,18 @@ public final class KeyListOfFollower implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    Faults faults = new Faults();
-    KeyListRequest read = KeyListRequest.of(exchange.query(), Consistency.LOCAL, faults);
-    if (faults.any()) {
-      exchange.refuse(faults);
+    Faults errors = new Faults();
+    KeyListRequest read = KeyListRequest.of(exchange.query(), Consistency.LOCAL, errors);
+    if (errors.any()) {
+      exchange.refuse(errors);
     } else if (read.consistency() == Consistency.CONFIRMED) {
       toLeader.handle(exchange);
     } else {
-      KeyListResponse.read(exchange, follower, read, this::shown);
+      KeyListResponse.read(exchange, follower, read, this::toResponse);
     }
   }
 
-  private Response shown(KeyPage page) {
+  private Response toResponse(KeyPage page) {
     // Checked after the page is read: keys may be missing if a snapshot began to arrive meanwhile.
     return follower.isCaughtUp() ? KeyListResponse.of(page) : FollowerRead.notCaughtUp(follower);
   }

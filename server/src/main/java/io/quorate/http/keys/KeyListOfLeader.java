@@ -9,7 +9,7 @@ import io.quorate.http.text.Faults;
 import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.replication.api.LeaderReplica;
 
-/** GET and HEAD of a page of keys on the leader, read on the connection's loop if possible. */
+/** GET and HEAD of a page of keys on the leader, read on the connection's event loop if possible. */
 public final class KeyListOfLeader implements Action {
 
   private final LeaderReplica leader;
@@ -20,10 +20,10 @@ public final class KeyListOfLeader implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    Faults faults = new Faults();
-    KeyListRequest read = KeyListRequest.of(exchange.query(), Consistency.CONFIRMED, faults);
-    if (faults.any()) {
-      exchange.refuse(faults);
+    Faults errors = new Faults();
+    KeyListRequest read = KeyListRequest.of(exchange.query(), Consistency.CONFIRMED, errors);
+    if (errors.any()) {
+      exchange.refuse(errors);
     } else if (leader.isBetweenLeaders()) {
       LeaderRead.whenServing(exchange, leader, () -> read(exchange, read));
     } else {
@@ -32,10 +32,10 @@ public final class KeyListOfLeader implements Action {
   }
 
   private void read(Exchange exchange, KeyListRequest read) {
-    KeyListResponse.read(exchange, leader, read, page -> shown(read, page));
+    KeyListResponse.read(exchange, leader, read, page -> toResponse(read, page));
   }
 
-  private Response shown(KeyListRequest read, KeyPage page) {
+  private Response toResponse(KeyListRequest read, KeyPage page) {
     // Checked after the page is read, as in LeaderRead: what holds now also held when each of the
     // keys was read.
     ServingState serving =

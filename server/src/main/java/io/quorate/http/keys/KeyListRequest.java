@@ -11,44 +11,44 @@ import io.quorate.http.text.Query;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a GET or HEAD of a page of keys asks for.
+ * The parameters of a key listing.
  *
- * @param prefix empty where it is left out
- * @param after empty where it is left out
+ * @param prefix empty if omitted
+ * @param after empty if omitted
  */
 record KeyListRequest(Key prefix, Key after, int limit, Consistency consistency) {
 
   static final int MOST_KEYS = 1000;
-  private static final int KEYS_WHEN_LEFT_OUT = 100;
+  private static final int DEFAULT_LIMIT = 100;
 
-  static KeyListRequest of(Query query, Consistency whenLeftOut, Faults faults) {
+  static KeyListRequest of(Query query, Consistency defaultConsistency, Faults errors) {
     return new KeyListRequest(
-        Parameters.bound(query, "prefix", faults),
-        Parameters.bound(query, "after", faults),
-        limit(query, faults),
-        Parameters.consistency(query, whenLeftOut, faults));
+        Parameters.bound(query, "prefix", errors),
+        Parameters.bound(query, "after", errors),
+        limit(query, errors),
+        Parameters.consistency(query, defaultConsistency, errors));
   }
 
-  /** The page as it was at one moment; null if writes interfered or the store is partial. */
+  /** Reads a consistent page optimistically. Null if writes interfered or the store is partial. */
   @Nullable KeyPage pageAtOneMoment(Store store) {
-    return KeyPage.atOneMoment(store, prefix, after, limit, shown());
+    return KeyPage.atOneMoment(store, prefix, after, limit, visibility());
   }
 
-  /** The page of a store that does not change meanwhile. */
+  /** Reads the page from a store that is not being modified. */
   KeyPage page(Store store) {
-    return KeyPage.of(store, prefix, after, limit, shown());
+    return KeyPage.of(store, prefix, after, limit, visibility());
   }
 
-  private KeyPage.Shown shown() {
+  private KeyPage.Shown visibility() {
     return consistency == Consistency.LOCAL ? KeyPage.Shown.NEWEST : KeyPage.Shown.CONFIRMED;
   }
 
-  private static int limit(Query query, Faults faults) {
-    String text = query.parameter("limit", faults);
-    long number = text.isEmpty() ? KEYS_WHEN_LEFT_OUT : Parameters.number(text);
+  private static int limit(Query query, Faults errors) {
+    String text = query.parameter("limit", errors);
+    long number = text.isEmpty() ? DEFAULT_LIMIT : Parameters.number(text);
     return number >= 1 && number <= MOST_KEYS
         ? (int) number
-        : faults.badRequest(
+        : errors.badRequest(
             "limit="
                 + PercentCode.shown(text)
                 + ": limit takes a number of keys, 1 to "

@@ -16,14 +16,14 @@ final class KeyListResponse {
   private KeyListResponse() {}
 
   /**
-   * Reads the page and answers with what {@code shown} makes of it. If too many writes interfere,
-   * the loop that owns the store reads the page, because nothing changes there meanwhile.
+   * Reads the page and responds with it, mapped by {@code toResponse}. If concurrent writes defeat
+   * the optimistic read, the page is read on the event loop that owns the store.
    */
   static void read(
-      Exchange exchange, Replica replica, KeyListRequest asked, Function<KeyPage, Response> shown) {
-    KeyPage page = asked.pageAtOneMoment(replica.store());
+      Exchange exchange, Replica replica, KeyListRequest request, Function<KeyPage, Response> toResponse) {
+    KeyPage page = request.pageAtOneMoment(replica.store());
     if (page != null) {
-      exchange.respond(shown.apply(page));
+      exchange.respond(toResponse.apply(page));
     } else {
       AsyncResponse.answer(
           exchange,
@@ -33,8 +33,8 @@ final class KeyListResponse {
                   store ->
                       store.isPartial()
                           ? Optional.<KeyPage>empty()
-                          : Optional.of(asked.page(store))),
-          still -> still.map(shown).orElseGet(() -> FollowerRead.notCaughtUp(replica)));
+                          : Optional.of(request.page(store))),
+          result -> result.map(toResponse).orElseGet(() -> FollowerRead.notCaughtUp(replica)));
     }
   }
 

@@ -21,30 +21,30 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** The answers to reads of a key. */
+/** Builds the responses to key reads. */
 public final class KeyResponses {
 
   private static final AsciiString VARY =
       Response.field(HttpHeaderNames.VARY, HttpHeaderNames.ACCEPT);
-  private static final AsciiString VALUE_FIELDS =
+  private static final AsciiString VALUE_HEADERS =
       VARY.concat(Response.field(AsciiString.cached("x-content-type-options"), "nosniff"));
 
-  /** A longer value is converted to JSON while it is sent. */
+  /** Larger values are converted to JSON incrementally while they are sent. */
   public static final int MOST_BYTES_AT_ONCE = 64 << 10;
 
-  /** JSON made in one turn: well under a millisecond, because there may be many readers. */
+  /** JSON produced per event loop task: well under a millisecond, as there may be many readers. */
   private static final int PIECE_BYTES = 48 << 10;
 
   private KeyResponses() {}
 
   /**
-   * The value of the entry, as its bytes or as JSON; 404 if the entry is null or a tombstone; 412
-   * or 304 if the condition does not hold.
+   * Returns the entry's value as raw bytes or JSON, 404 if the entry is null or a tombstone, or 412
+   * or 304 if the condition fails.
    */
   static Response of(Exchange exchange, ReadRequest read, @Nullable Entry entry, Store store) {
     Condition condition = read.condition();
     if (!condition.matches(entry)) {
-      return unmet(condition, entry).toResponse().with(VARY);
+      return preconditionFailed(condition, entry).toResponse().with(VARY);
     }
     if (entry != null && !condition.matchesNone(entry)) {
       return Response.notModified(entry.revision()).with(VARY);
@@ -52,7 +52,7 @@ public final class KeyResponses {
     return of(exchange, read.key(), entry, store);
   }
 
-  private static Problem unmet(Condition condition, @Nullable Entry entry) {
+  private static Problem preconditionFailed(Condition condition, @Nullable Entry entry) {
     Problem problem =
         Problem.of(
             HttpResponseStatus.PRECONDITION_FAILED,
@@ -70,13 +70,13 @@ public final class KeyResponses {
     if (json && value.length > MOST_BYTES_AT_ONCE) {
       return Response.ofParts(Response.JSON, new Pieces(largeJson(key, entry, value, store)))
           .of(entry.revision())
-          .with(VALUE_FIELDS);
+          .with(VALUE_HEADERS);
     }
     return new Response(
         HttpResponseStatus.OK,
         json ? Response.JSON : Response.OCTETS,
         entry.revision(),
-        VALUE_FIELDS,
+        VALUE_HEADERS,
         Unpooled.wrappedBuffer(json ? json(key, entry, value, store) : value));
   }
 
@@ -85,7 +85,7 @@ public final class KeyResponses {
         json -> {
           json.writeStringField("key", key.toString());
           value(json, value);
-          writeFacts(json, entry, store);
+          writeMetadata(json, entry, store);
         });
   }
 
@@ -93,10 +93,10 @@ public final class KeyResponses {
     return new LargeObject(
         JsonText.beginning(json -> json.writeStringField("key", key.toString())),
         new ValueText(value, PIECE_BYTES),
-        JsonText.ending(json -> writeFacts(json, entry, store)));
+        JsonText.ending(json -> writeMetadata(json, entry, store)));
   }
 
-  private static void writeFacts(JsonGenerator json, Entry entry, Store store) throws IOException {
+  private static void writeMetadata(JsonGenerator json, Entry entry, Store store) throws IOException {
     json.writeNumberField("version", entry.version());
     json.writeNumberField("epoch", entry.epoch());
     if (entry.expiresAtMillis() != 0) {

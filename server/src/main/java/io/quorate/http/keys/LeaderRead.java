@@ -15,7 +15,7 @@ import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.replication.api.LeaderReplica;
 import java.util.Optional;
 
-/** GET and HEAD of a key on the leader, read without leaving the connection's loop. */
+/** GET and HEAD of a key on the leader, read without leaving the connection's event loop. */
 public final class LeaderRead implements Action {
 
   private final LeaderReplica leader;
@@ -26,11 +26,11 @@ public final class LeaderRead implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    Faults faults = new Faults();
+    Faults errors = new Faults();
     ReadRequest read =
-        ReadRequest.of(exchange, Consistency.CONFIRMED, leader.defaultTimeoutNanos(), faults);
-    if (faults.any()) {
-      exchange.refuse(faults);
+        ReadRequest.of(exchange, Consistency.CONFIRMED, leader.defaultTimeoutNanos(), errors);
+    if (errors.any()) {
+      exchange.refuse(errors);
     } else if (leader.isBetweenLeaders()) {
       whenServing(exchange, leader, () -> read(exchange, read));
     } else {
@@ -39,10 +39,10 @@ public final class LeaderRead implements Action {
   }
 
   private void read(Exchange exchange, ReadRequest read) {
-    MinVersion.answer(exchange, leader, read, () -> answer(exchange, read));
+    MinVersion.answer(exchange, leader, read, () -> readAndCheck(exchange, read));
   }
 
-  /** Reads once a leader serves: the nodes are electing one, or have just elected this one. */
+  /** Defers a read until a leader is serving, during an election or just after this node won it. */
   static void whenServing(Exchange exchange, LeaderReplica leader, Runnable reading) {
     long timeoutNanos =
         Parameters.timeoutNanos(exchange.query(), leader.defaultTimeoutNanos(), new Faults());
@@ -57,13 +57,13 @@ public final class LeaderRead implements Action {
         found -> reading.run());
   }
 
-  private Response answer(Exchange exchange, ReadRequest read) {
+  private Response readAndCheck(Exchange exchange, ReadRequest read) {
     Key key = read.key();
     boolean local = read.consistency() == Consistency.LOCAL;
     Entry entry = local ? leader.store().newest(key) : leader.store().confirmed(key);
     // Read first, then check. If this node leads and its lease holds now, both were so when the
     // value was read. No other leader can have confirmed a newer value by then, so the read is
-    // linearizable. In the other order, the lease could end after the check, and another leader
+    // linearizable. In the other order, the lease could expire after the check, and another leader
     // confirm a write before the value is read.
     ServingState serving = local ? leader.servingState() : leader.confirmedReadState();
     return serving.isServing()
@@ -71,7 +71,7 @@ public final class LeaderRead implements Action {
         : refused(serving);
   }
 
-  /** Refuses a read for this reason. */
+  /** Returns the 503 for a read that this serving state does not allow. */
   static Response refused(ServingState serving) {
     return Problem.unavailable(serving.describe())
         .counted(

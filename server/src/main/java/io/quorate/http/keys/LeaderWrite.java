@@ -19,72 +19,72 @@ import org.jspecify.annotations.Nullable;
 /** PUT and DELETE of a key on the leader. */
 public final class LeaderWrite implements Action {
 
-  /** What the head of a write asks for. */
-  private record Wanted(Key key, Condition condition, long ttlMillis, WriteTerms terms) {}
+  /** The parsed head of a write. */
+  private record WriteHead(Key key, Condition condition, long ttlMillis, WriteTerms options) {}
 
   private final LeaderReplica leader;
   private final HttpCounts counts;
-  private final @Nullable Action presentRole;
-  private final WritingClient.Words plainly;
-  private final WritingClient.Words weakly;
+  private final @Nullable Action currentRole;
+  private final WritingClient.Words defaultFormat;
+  private final WritingClient.Words weakTagFormat;
 
   /**
-   * @param presentRole takes a request up again in a later role of this node; null if clients are
+   * @param currentRole dispatches a request again after a role change; null if clients are
    *     redirected
    */
-  public LeaderWrite(LeaderReplica leader, HttpCounts counts, @Nullable Action presentRole) {
+  public LeaderWrite(LeaderReplica leader, HttpCounts counts, @Nullable Action currentRole) {
     this.leader = leader;
     this.counts = counts;
-    this.presentRole = presentRole;
-    this.plainly = WriteResponses.ofKey(leader.store(), false);
-    this.weakly = WriteResponses.ofKey(leader.store(), true);
+    this.currentRole = currentRole;
+    this.defaultFormat = WriteResponses.ofKey(leader.store(), false);
+    this.weakTagFormat = WriteResponses.ofKey(leader.store(), true);
   }
 
   @Override
   public void handle(Exchange exchange) {
-    Faults faults = new Faults();
-    Wanted asked = read(exchange, faults);
-    if (faults.any()) {
-      exchange.refuse(faults);
+    Faults errors = new Faults();
+    WriteHead head = parseHead(exchange, errors);
+    if (errors.any()) {
+      exchange.refuse(errors);
     } else {
-      write(exchange, asked);
+      write(exchange, head);
     }
   }
 
-  private void write(Exchange exchange, Wanted asked) {
+  private void write(Exchange exchange, WriteHead head) {
     boolean delete = exchange.method().equals(HttpMethod.DELETE);
     byte[] value = delete ? null : exchange.body();
-    Change change = new Change(asked.key(), value, asked.condition(), asked.ttlMillis());
+    Change change = new Change(head.key(), value, head.condition(), head.ttlMillis());
     long now = exchange.takenNanos(System.nanoTime());
-    WritingClient.Words words =
-        asked.terms().responses(asked.condition().matchIsWeak() ? weakly : plainly);
-    WritingClient client = new WritingClient(exchange, words, counts, now, presentRole);
-    leader.write(asked.terms().request(List.of(change), now, client));
+    WritingClient.Words format =
+        head.options().responses(head.condition().matchIsWeak() ? weakTagFormat : defaultFormat);
+    WritingClient responder = new WritingClient(exchange, format, counts, now, currentRole);
+    leader.write(head.options().request(List.of(change), now, responder));
   }
 
   @Override
   public @Nullable Response refusedWithoutBody(Exchange exchange) {
-    Faults faults = new Faults();
-    read(exchange, faults);
-    return faults.any() ? exchange.refusal(faults) : null;
+    Faults errors = new Faults();
+    parseHead(exchange, errors);
+    return errors.any() ? exchange.refusal(errors) : null;
   }
 
-  private Wanted read(Exchange exchange, Faults faults) {
+  private WriteHead parseHead(Exchange exchange, Faults errors) {
     boolean put = exchange.method().equals(HttpMethod.PUT);
     String range = exchange.headers().get(HttpHeaderNames.CONTENT_RANGE);
     if (range != null && put) {
-      faults.badRequest(
+      errors.badRequest(
           "Content-Range: "
               + PercentCode.shown(range)
               + ": a PUT replaces the whole value, not a part");
     }
-    Key key = exchange.key(faults);
-    WriteTerms terms = WriteTerms.of(exchange, leader, faults);
-    Condition condition = Conditions.of(exchange, faults);
-    long ttlMillis = Parameters.ttlMillis(exchange.query(), faults);
+    Key key = exchange.key(errors);
+    WriteTerms options = WriteTerms.of(exchange, leader, errors);
+    Condition condition = Conditions.of(exchange, errors);
+    long ttlMillis = Parameters.ttlMillis(exchange.query(), errors);
     if (ttlMillis > 0 && !put) {
-      faults.badRequest("a delete takes no ttl");
+      errors.badRequest("a delete takes no ttl");
     }
-    return new Wanted(key, condition, ttlMillis, terms);
+    return new WriteHead(key, condition, ttlMillis, options);
   }
 }

@@ -12,42 +12,42 @@ import io.quorate.replication.api.Replica;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Makes a read wait until this node has the version that it asks for. */
+/** Delays a read until this node has reached its {@code min_version}. */
 final class MinVersion {
 
   private MinVersion() {}
 
-  /** Answers the read once this node has its {@code min_version}, or at once if it has none. */
+  /** Responds once this node has reached {@code min_version}, or immediately if none is given. */
   static void answer(
       Exchange exchange, Replica replica, ReadRequest read, Supplier<Response> reading) {
     if (read.minVersion().isEmpty()) {
       exchange.respond(reading.get());
       return;
     }
-    Revision token = read.minVersion().get();
+    Revision revision = read.minVersion().get();
     long now = System.nanoTime();
-    long leftNanos = Math.max(0, read.timeoutNanos() - (now - exchange.takenNanos(now)));
-    CompletableFuture<Reached> awaited = replica.node().awaitVersion(token, leftNanos);
+    long remainingNanos = Math.max(0, read.timeoutNanos() - (now - exchange.takenNanos(now)));
+    CompletableFuture<Reached> awaited = replica.node().awaitVersion(revision, remainingNanos);
     exchange.whenDropped(() -> awaited.cancel(false));
     AsyncResponse.answer(
         exchange,
         awaited,
-        reached -> reached == Reached.YES ? reading.get() : missing(reached, token).toResponse());
+        reached -> reached == Reached.YES ? reading.get() : missing(reached, revision).toResponse());
   }
 
-  private static Problem missing(Reached reached, Revision token) {
+  private static Problem missing(Reached reached, Revision revision) {
     if (reached == Reached.LOST) {
       return Problem.of(
           HttpResponseStatus.GONE,
           "min_version="
-              + token
+              + revision
               + " was lost when the cluster was restored from an older backup; read without it");
     }
     return reached == Reached.TOO_MANY_WAIT
         ? Problem.unavailable("too many reads are waiting for a min_version already")
         : Problem.of(
                 HttpResponseStatus.GATEWAY_TIMEOUT,
-                "this node did not reach min_version=" + token + " in time")
+                "this node did not reach min_version=" + revision + " in time")
             .counted(RequestOutcome.NOT_REACHED);
   }
 }

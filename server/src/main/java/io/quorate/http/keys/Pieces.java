@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** A body whose pieces are made without delay when they are asked for. */
+/** A streamed body whose parts are produced synchronously by an iterator. */
 record Pieces(Iterator<byte[]> pieces) implements BodyParts {
 
   @Override

@@ -11,10 +11,10 @@ import io.quorate.http.text.Query;
 import java.util.Optional;
 
 /**
- * What a GET or HEAD of a key asks for.
+ * The parameters of a key read.
  *
- * @param minVersion the version that the node must have before it answers
- * @param timeoutNanos how long to wait for that
+ * @param minVersion the revision that the node must reach before it responds
+ * @param timeoutNanos how long to wait for that revision
  */
 record ReadRequest(
     Key key,
@@ -24,20 +24,20 @@ record ReadRequest(
     long timeoutNanos) {
 
   /**
-   * @param whenLeftOut the consistency if the request names none
-   * @param defaultTimeoutNanos the timeout if the request names none
+   * @param defaultConsistency used if the request specifies no consistency
+   * @param defaultTimeoutNanos used if the request specifies no timeout
    */
   static ReadRequest of(
-      Exchange exchange, Consistency whenLeftOut, long defaultTimeoutNanos, Faults faults) {
-    Key key = exchange.key(faults);
-    Condition condition = Conditions.of(exchange, faults);
+      Exchange exchange, Consistency defaultConsistency, long defaultTimeoutNanos, Faults errors) {
+    Key key = exchange.key(errors);
+    Condition condition = Conditions.of(exchange, errors);
     Query query = exchange.query();
     if (query.isEmpty()) {
-      return new ReadRequest(key, whenLeftOut, condition, Optional.empty(), 0);
+      return new ReadRequest(key, defaultConsistency, condition, Optional.empty(), 0);
     }
-    Consistency consistency = Parameters.consistency(query, whenLeftOut, faults);
-    long timeoutNanos = Parameters.timeoutNanos(query, defaultTimeoutNanos, faults);
-    Optional<Revision> minVersion = Parameters.minVersion(query, faults);
+    Consistency consistency = Parameters.consistency(query, defaultConsistency, errors);
+    long timeoutNanos = Parameters.timeoutNanos(query, defaultTimeoutNanos, errors);
+    Optional<Revision> minVersion = Parameters.minVersion(query, errors);
     return new ReadRequest(key, consistency, condition, minVersion, timeoutNanos);
   }
 }

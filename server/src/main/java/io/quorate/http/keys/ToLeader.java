@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A follower's answer to what only the leader can serve: a redirect to the leader. While the
- * leadership changes hands, the request waits for the next leader.
+ * Redirects leader-only requests from a follower to the leader. During a leader change, the request
+ * waits for the next leader.
  */
 public final class ToLeader implements Action {
 
@@ -32,24 +32,24 @@ public final class ToLeader implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    Response known = refusedWithoutBody(exchange);
-    if (known != null) {
-      exchange.respond(known);
+    Response immediate = refusedWithoutBody(exchange);
+    if (immediate != null) {
+      exchange.respond(immediate);
       return;
     }
-    // A wrong timeout is for the leader to refuse.
+    // The leader rejects an invalid timeout, so errors are ignored here.
     long timeoutNanos =
         Parameters.timeoutNanos(exchange.query(), follower.defaultTimeoutNanos(), new Faults());
-    AsyncResponse.answer(exchange, search.await(timeoutNanos), found -> answer(exchange, found));
+    AsyncResponse.answer(exchange, search.await(timeoutNanos), found -> redirect(exchange, found));
   }
 
   @Override
   public @Nullable Response refusedWithoutBody(Exchange exchange) {
     Optional<LeaderAddress> found = search.found();
-    return found.isEmpty() && search.isPromising() ? null : answer(exchange, found);
+    return found.isEmpty() && search.isPromising() ? null : redirect(exchange, found);
   }
 
-  private Response answer(Exchange exchange, Optional<LeaderAddress> found) {
+  private Response redirect(Exchange exchange, Optional<LeaderAddress> found) {
     if (found.isEmpty()) {
       return unknown(exchange, follower);
     }
@@ -61,12 +61,12 @@ public final class ToLeader implements Action {
             .header(HttpHeaderNames.LOCATION, exchange.at(url)));
   }
 
-  /** Refuses a request because this node knows of no leader. */
+  /** Returns the 503 of a node that knows of no leader. */
   public static Response unknown(Exchange exchange, FollowerReplica follower) {
     return exchange.refusal(
         Problem.unavailable(
-                "this node does not lead, and does not know of a leader: "
-                    + follower.unready().orElse("it is looking for one"))
+                "this node is not the leader and knows of no leader: "
+                    + follower.unready().orElse("it is searching for one"))
             .counted(RequestOutcome.NOT_LEADING));
   }
 }

@@ -15,7 +15,7 @@ import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.WriteReport;
 import java.util.Optional;
 
-/** Shows what the leader remembers of one write. */
+/** Reports the replication status of a write that the leader still remembers. */
 public final class WriteReports implements Action {
 
   private final LeaderReplica leader;
@@ -27,28 +27,28 @@ public final class WriteReports implements Action {
   @Override
   public void handle(Exchange exchange) {
     String text = exchange.target().path().substring(Paths.WRITES.length());
-    Optional<Revision> token = Parameters.token(text);
-    if (token.isEmpty()) {
+    Optional<Revision> revision = Parameters.token(text);
+    if (revision.isEmpty()) {
       exchange.refuse(
           Problem.notFound(
-              PercentCode.shown(text) + " is not the token of a write; a token is epoch.version"));
+              PercentCode.shown(text) + " is not a valid revision; use epoch.version, such as 1.42"));
       return;
     }
     Login login = exchange.login();
     AsyncResponse.answer(
         exchange,
-        leader.find(token.get()),
-        found -> shown(token.get(), found.filter(report -> login.covers(report.key()))));
+        leader.find(revision.get()),
+        found -> toResponse(revision.get(), found.filter(report -> login.covers(report.key()))));
   }
 
-  private static Response shown(Revision token, Optional<WriteReport> found) {
+  private static Response toResponse(Revision revision, Optional<WriteReport> found) {
     return found
         .map(report -> Response.json(json(report)))
         .orElseGet(
             () ->
                 Problem.notFound(
                         "version "
-                            + token
+                            + revision
                             + " was never assigned by this leader, or is no longer remembered")
                     .toResponse());
   }

@@ -19,7 +19,7 @@ import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.text.AsciiText;
 import io.quorate.http.text.JsonText;
 
-/** Tells a client how its write ended, as docs/api/failed-writes.md describes. */
+/** Builds the responses to writes, as described in docs/api/failed-writes.md. */
 final class WriteResponses {
 
   private static final AsciiString KEY = AsciiString.cached("{\"key\":\"");
@@ -29,20 +29,22 @@ final class WriteResponses {
   private static final AsciiString REQUIRED = AsciiString.cached(",\"required\":");
   private static final AsciiString EXPIRES = AsciiString.cached(",\"expires_at_ms\":");
 
-  /** Says that the answer is the one to an earlier request with the same idempotency key. */
+  /**
+   * Marks a response as the replayed result of an earlier request with the same idempotency key.
+   */
   static final AsciiString REPLAYED =
       Response.field(AsciiString.cached("idempotency-replayed"), "true");
 
   private WriteResponses() {}
 
-  /** Added to a failed condition: a client that retries with the current weak tag must know. */
+  /** Appended to a failed condition, so that a client does not keep retrying with a weak tag. */
   static final String WEAK_TAG =
       "; it contains a weak tag (W/), which never matches: send the tag without W/";
 
   /**
-   * The answers to the client of a PUT or DELETE in this store.
+   * Returns the response format for a PUT or DELETE in this store.
    *
-   * @param weak whether its condition has weak tags
+   * @param weak whether the condition has weak tags
    */
   static WritingClient.Words ofKey(Store store, boolean weak) {
     return new WritingClient.Words() {
@@ -59,22 +61,23 @@ final class WriteResponses {
   }
 
   /**
-   * The answer to a write that got a version. On the leader's loop, which owns the write.
+   * Returns the response to a write that was assigned a version. Call on the leader's event loop, which
+   * owns the write.
    *
-   * @param words make the body for a confirmed write
+   * @param format produces the body for a confirmed write
    */
-  static Response answered(Write write, Waiter.Outcome answer, WritingClient.Words words) {
-    return switch (answer) {
-      case CONFIRMED -> confirmed(write, words);
+  static Response answered(Write write, Waiter.Outcome outcome, WritingClient.Words format) {
+    return switch (outcome) {
+      case CONFIRMED -> confirmed(write, format);
       case UNCONFIRMED -> unconfirmed(write);
       case UNKNOWN -> unknown(write);
     };
   }
 
   /**
-   * The answer to a write that got no version.
+   * Returns the problem for a write that was rejected before it was assigned a version.
    *
-   * @param weak whether the condition has weak tags; only matters if it does not hold
+   * @param weak whether the condition has weak tags, which matters only if the condition failed
    */
   static Problem refused(Refusal refusal, Exchange exchange, boolean weak) {
     HttpResponseStatus status =
@@ -85,7 +88,7 @@ final class WriteResponses {
                   : HttpResponseStatus.TEMPORARY_REDIRECT;
           case CONDITION_UNMET -> HttpResponseStatus.PRECONDITION_FAILED;
           case OTHER_PAYLOAD -> HttpResponseStatus.UNPROCESSABLE_ENTITY;
-          // It was possible when the request was read: a node has left since.
+          // The quorum was valid when the request was parsed, but a node has since been removed.
           case IMPOSSIBLE_QUORUM -> HttpResponseStatus.SERVICE_UNAVAILABLE;
           case NOT_LEADING, TOO_FEW_CONNECTED, CONDITION_UNCERTAIN ->
               HttpResponseStatus.SERVICE_UNAVAILABLE;
@@ -100,13 +103,13 @@ final class WriteResponses {
     if (location != null) {
       problem.header(HttpHeaderNames.LOCATION, exchange.at(location));
     }
-    Revision token = refusal.revision();
-    if (token == null) {
+    Revision revision = refusal.revision();
+    if (revision == null) {
       return problem;
     }
     return refusal.kind() == Refusal.Kind.OTHER_PAYLOAD
-        ? problem.number("version", token.version()).number("epoch", token.epoch())
-        : problem.etag(token);
+        ? problem.number("version", revision.version()).number("epoch", revision.epoch())
+        : problem.etag(revision);
   }
 
   private static RequestOutcome outcomeOf(Refusal refusal) {
@@ -125,17 +128,17 @@ final class WriteResponses {
     };
   }
 
-  private static Response confirmed(Write write, WritingClient.Words words) {
+  private static Response confirmed(Write write, WritingClient.Words format) {
     return new Response(
         HttpResponseStatus.OK,
         Response.JSON,
         write.last().revision(),
         AsciiString.EMPTY_STRING,
-        Unpooled.wrappedBuffer(words.confirmed(write)));
+        Unpooled.wrappedBuffer(format.confirmed(write)));
   }
 
   private static Response unconfirmed(Write write) {
-    return withFacts(
+    return withDetails(
             write,
             Problem.of(
                 HttpResponseStatus.GATEWAY_TIMEOUT,
@@ -151,17 +154,16 @@ final class WriteResponses {
   }
 
   private static Response unknown(Write write) {
-    return withFacts(
+    return withDetails(
             write,
             Problem.unavailable(
-                "this node stopped leading before the quorum confirmed the write; whether it"
-                    + " stays is unknown"),
+                "this node stopped leading before the quorum confirmed the write; the write may or may not survive"),
             Problem.Outcome.UNKNOWN)
         .counted(RequestOutcome.UNKNOWN)
         .toResponse();
   }
 
-  private static Problem withFacts(Write write, Problem problem, Problem.Outcome outcome) {
+  private static Problem withDetails(Write write, Problem problem, Problem.Outcome outcome) {
     return problem
         .outcome(outcome)
         .number("acked", write.acknowledgements())

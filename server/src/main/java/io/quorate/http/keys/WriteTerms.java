@@ -18,61 +18,63 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the head of a write asks for, apart from the changes themselves.
+ * The options of a write, apart from the changes themselves.
  *
- * @param required the quorum
- * @param timeoutNanos how long its client waits for the quorum
- * @param idempotencyKey empty where there is none
- * @param badQuorum why {@code w} is invalid, if the request has an idempotency key. It may have
- *     been valid for the first request, before a node was removed
+ * @param required the write quorum
+ * @param timeoutNanos how long the client waits for the quorum
+ * @param idempotencyKey empty if there is none
+ * @param badQuorum why {@code w} is invalid, if the request has an idempotency key. The quorum may
+ *     have been valid for the original request, before a node was removed
  */
 record WriteTerms(
     int required, long timeoutNanos, Optional<String> idempotencyKey, @Nullable String badQuorum) {
 
-  /** No cluster has this quorum, so the leader accepts the write only as a repeat. */
+  /** No cluster has this quorum, so the leader accepts the write only as a retry. */
   private static final int IMPOSSIBLE = -1;
 
-  static WriteTerms of(Exchange exchange, LeaderReplica leader, Faults faults) {
+  static WriteTerms of(Exchange exchange, LeaderReplica leader, Faults errors) {
     Settings settings = leader.settings();
     Query query = exchange.query();
     QuorumRange range = new QuorumRange(leader.followers(), leader.minWriteQuorum());
-    Optional<String> key = IdempotencyKey.of(exchange, faults);
-    Faults ofQuorum = key.isPresent() ? new Faults() : faults;
-    int required = Parameters.quorum(query, range, settings.writeQuorum(), ofQuorum);
-    long timeoutNanos = Parameters.timeoutNanos(query, settings.writeTimeoutNanos(), faults);
-    return key.isPresent() && ofQuorum.any()
-        ? new WriteTerms(IMPOSSIBLE, timeoutNanos, key, ofQuorum.detail())
+    Optional<String> key = IdempotencyKey.of(exchange, errors);
+    Faults quorumErrors = key.isPresent() ? new Faults() : errors;
+    int required = Parameters.quorum(query, range, settings.writeQuorum(), quorumErrors);
+    long timeoutNanos = Parameters.timeoutNanos(query, settings.writeTimeoutNanos(), errors);
+    return key.isPresent() && quorumErrors.any()
+        ? new WriteTerms(IMPOSSIBLE, timeoutNanos, key, quorumErrors.detail())
         : new WriteTerms(required, timeoutNanos, key, null);
   }
 
-  /** The same responses, except that the refusal of a {@link #badQuorum} is a 400. */
-  WritingClient.Words responses(WritingClient.Words usual) {
+  /** Wraps a response format so that the rejection of a {@link #badQuorum} is a 400. */
+  WritingClient.Words responses(WritingClient.Words delegate) {
     String detail = badQuorum;
     if (detail == null) {
-      return usual;
+      return delegate;
     }
     return new WritingClient.Words() {
       @Override
       public byte[] confirmed(Write write) {
-        return usual.confirmed(write);
+        return delegate.confirmed(write);
       }
 
       @Override
       public Problem refused(Refusal refusal, Exchange exchange) {
         return refusal.kind() == Refusal.Kind.IMPOSSIBLE_QUORUM
             ? Problem.badRequest(detail)
-            : usual.refused(refusal, exchange);
+            : delegate.refused(refusal, exchange);
       }
     };
   }
 
-  /** A write of these changes, taken up at this time. */
-  WriteRequest request(List<Change> changes, long takenNanos, Waiter waiter) {
+  /**
+   * Builds the write request for these changes, with its timeout starting at {@code startNanos}.
+   */
+  WriteRequest request(List<Change> changes, long startNanos, Waiter waiter) {
     return new WriteRequest(
         changes,
         IdempotencyKey.mark(idempotencyKey, changes),
         required,
-        takenNanos + timeoutNanos,
+        startNanos + timeoutNanos,
         waiter);
   }
 }

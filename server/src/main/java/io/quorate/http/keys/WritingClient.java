@@ -9,74 +9,76 @@ import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Problem;
 import org.jspecify.annotations.Nullable;
 
-/** The client of a write, answered once its outcome is known. Owned by the leader's loop. */
+/** Responds to a write once its outcome is known. Owned by the leader's event loop. */
 final class WritingClient implements Waiter {
 
-  /** The words of the answer, which depend on the kind of request. */
+  /** Formats the responses for one kind of write request. */
   interface Words {
 
-    /** The body of the answer once the quorum has the write. */
+    /** Returns the response body for a write that reached its quorum. */
     byte[] confirmed(Write write);
 
-    /** Why nothing was written. */
+    /** Returns the problem for a rejected write. */
     Problem refused(Refusal refusal, Exchange exchange);
   }
 
   private final Exchange exchange;
-  private final Words words;
+  private final Words format;
   private final HttpCounts counts;
-  private final long takenNanos;
-
-  /** Takes the request up again if this node no longer leads; null if its client is redirected. */
-  private final @Nullable Runnable again;
-
-  private boolean repeats;
+  private final long startNanos;
 
   /**
-   * @param takenNanos when the write was taken up
-   * @param presentRole takes a request up again in a later role of this node; null if clients are
+   * Dispatches the request again if this node has lost leadership; null if clients are redirected.
+   */
+  private final @Nullable Runnable redispatch;
+
+  private boolean replayed;
+
+  /**
+   * @param startNanos when the write was first dispatched
+   * @param currentRole dispatches a request again after a role change; null if clients are
    *     redirected
    */
   WritingClient(
       Exchange exchange,
-      Words words,
+      Words format,
       HttpCounts counts,
-      long takenNanos,
-      @Nullable Action presentRole) {
+      long startNanos,
+      @Nullable Action currentRole) {
     this.exchange = exchange;
-    this.words = words;
+    this.format = format;
     this.counts = counts;
-    this.takenNanos = takenNanos;
-    this.again = presentRole == null ? null : again(exchange, takenNanos, presentRole);
+    this.startNanos = startNanos;
+    this.redispatch = currentRole == null ? null : redispatch(exchange, startNanos, currentRole);
   }
 
-  private static Runnable again(Exchange exchange, long takenNanos, Action presentRole) {
+  private static Runnable redispatch(Exchange exchange, long startNanos, Action currentRole) {
     byte[] body = exchange.body();
     return () -> {
       exchange.body(body);
-      exchange.waitsSince(takenNanos);
-      presentRole.handle(exchange);
+      exchange.waitsSince(startNanos);
+      currentRole.handle(exchange);
     };
   }
 
   @Override
   public void repeats() {
-    repeats = true;
+    replayed = true;
   }
 
   @Override
-  public void completed(Write write, Waiter.Outcome answer) {
-    counts.written(write.required(), System.nanoTime() - takenNanos);
-    var response = WriteResponses.answered(write, answer, words);
-    exchange.respond(repeats ? response.with(WriteResponses.REPLAYED) : response);
+  public void completed(Write write, Waiter.Outcome outcome) {
+    counts.written(write.required(), System.nanoTime() - startNanos);
+    var response = WriteResponses.answered(write, outcome, format);
+    exchange.respond(replayed ? response.with(WriteResponses.REPLAYED) : response);
   }
 
   @Override
   public void refused(Refusal refusal) {
-    if (refusal.kind() == Refusal.Kind.MOVED && again != null) {
-      exchange.loop().execute(again);
+    if (refusal.kind() == Refusal.Kind.MOVED && redispatch != null) {
+      exchange.loop().execute(redispatch);
     } else {
-      exchange.refuse(words.refused(refusal, exchange));
+      exchange.refuse(format.refused(refusal, exchange));
     }
   }
 }

@@ -23,61 +23,60 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Twice a second, one server-sent event:
+ * Sends one server-sent event twice a second:
  *
  * <pre>
  *  data: {"status":{as /v1/status},"config":{as /v1/config},"writes":[
  *         {"token":"1.17","w":3,"ack_us":[412,null,530]}, ... ]}
  * </pre>
  *
- * {@code ack_us} has, for each follower in the order of the status, how long its acknowledgement
- * took in microseconds; null if it had not come after three seconds.
+ * {@code ack_us} has each follower's acknowledgement latency in microseconds, in the order of the status. A null means no acknowledgement within three seconds.
  */
 final class FigureEvents implements BodyParts {
 
-  private static final long PAUSE_MILLIS = 500;
+  private static final long INTERVAL_MILLIS = 500;
   private static final long NANOS_PER_MICRO = 1_000;
 
   private final LeaderReplica leader;
   private final Credentials credentials;
   private final EventLoop loop;
-  private final WatchLimiter.Place place;
-  private boolean begun;
+  private final WatchLimiter.Place permit;
+  private boolean started;
 
-  /** How many sampled writes it has passed; negative before the first event, which has none. */
-  private long seen = -1;
+  /** Cursor into the sampled writes. Negative before the first event, which contains no writes. */
+  private long cursor = -1;
 
   /** Written by any thread. */
   private volatile boolean ended;
 
-  /** Takes back {@link #ended} being set when the client's token is. */
-  private final Runnable forget;
+  /** Unregisters the callback that sets {@link #ended} when the client's token is revoked. */
+  private final Runnable unregister;
 
   FigureEvents(
-      LeaderReplica leader, Credentials credentials, Exchange exchange, WatchLimiter.Place place) {
+      LeaderReplica leader, Credentials credentials, Exchange exchange, WatchLimiter.Place permit) {
     this.leader = leader;
     this.credentials = credentials;
     this.loop = exchange.loop();
-    this.place = place;
-    this.forget = credentials.whileInForce(exchange.login(), () -> ended = true);
+    this.permit = permit;
+    this.unregister = credentials.whileInForce(exchange.login(), () -> ended = true);
   }
 
   @Override
   public CompletionStage<@Nullable ByteBuf> next() {
     CompletableFuture<@Nullable ByteBuf> part = new CompletableFuture<>();
-    loop.schedule(() -> make(part), begun ? PAUSE_MILLIS : 0, TimeUnit.MILLISECONDS);
+    loop.schedule(() -> produce(part), started ? INTERVAL_MILLIS : 0, TimeUnit.MILLISECONDS);
     return part;
   }
 
-  private void make(CompletableFuture<@Nullable ByteBuf> part) {
-    if (ended || (begun && !leader.servingState().isServing())) {
+  private void produce(CompletableFuture<@Nullable ByteBuf> part) {
+    if (ended || (started && !leader.servingState().isServing())) {
       part.complete(null);
       return;
     }
-    begun = true;
+    started = true;
     leader
         .status()
-        .thenCombine(leader.samples(seen), this::event)
+        .thenCombine(leader.samples(cursor), this::event)
         .whenCompleteAsync(
             (event, failure) -> {
               if (event == null) {
@@ -90,7 +89,7 @@ final class FigureEvents implements BodyParts {
   }
 
   private ByteBuf event(NodeStatus status, Samples samples) {
-    seen = samples.through();
+    cursor = samples.through();
     byte[] json =
         JsonText.object(
             generator -> {
@@ -141,13 +140,13 @@ final class FigureEvents implements BodyParts {
 
   @Override
   public void readerMayBeGone() {
-    place.offer(() -> ended = true);
+    permit.offer(() -> ended = true);
   }
 
   @Override
   public void close() {
     ended = true;
-    forget.run();
-    place.leave();
+    unregister.run();
+    permit.leave();
   }
 }

@@ -11,21 +11,22 @@ import io.quorate.http.watch.WatchLimiter;
 import io.quorate.replication.api.LeaderReplica;
 
 /**
- * Sends the leader's figures as server-sent events, until the client goes or the leader changes.
+ * Streams the leader's live statistics as server-sent events, until the client disconnects or the
+ * leader changes.
  */
 public final class FiguresAction implements Action {
 
   private final LeaderReplica leader;
   private final Credentials credentials;
-  private final WatchLimiter places;
+  private final WatchLimiter limiter;
 
   /**
-   * @param places shared with watches
+   * @param limiter shared with watches
    */
-  public FiguresAction(LeaderReplica leader, Credentials credentials, WatchLimiter places) {
+  public FiguresAction(LeaderReplica leader, Credentials credentials, WatchLimiter limiter) {
     this.leader = leader;
     this.credentials = credentials;
-    this.places = places;
+    this.limiter = limiter;
   }
 
   @Override
@@ -36,12 +37,12 @@ public final class FiguresAction implements Action {
     }
     AsyncResponse.then(
         exchange,
-        places.take(),
-        taken ->
-            taken.ifPresentOrElse(
-                place ->
+        limiter.take(),
+        acquired ->
+            acquired.ifPresentOrElse(
+                permit ->
                     exchange.respond(
-                        WatchAction.events(new FigureEvents(leader, credentials, exchange, place))),
+                        WatchAction.events(new FigureEvents(leader, credentials, exchange, permit))),
                 () -> exchange.refuse(Problem.unavailable("too many watches are open"))));
   }
 }

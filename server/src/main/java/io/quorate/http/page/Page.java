@@ -15,15 +15,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The page that shows the cluster to people. It is plain HTML with modules, and needs nothing from
- * elsewhere.
+ * Serves the cluster dashboard: plain HTML and JavaScript modules with no external dependencies.
  */
 public final class Page {
 
-  /** Where its files are. */
+  /** Path prefix of the page's assets. */
   public static final String FILES = "/page/";
 
-  private static final String ITSELF = "index.html";
+  private static final String INDEX = "index.html";
 
   private static final Map<String, AsciiString> TYPES =
       Map.of(
@@ -32,30 +31,30 @@ public final class Page {
           "js", AsciiString.cached("text/javascript; charset=utf-8"),
           "svg", AsciiString.cached("image/svg+xml"));
 
-  /** Nothing may come from another host. */
+  /** Forbids resources from other hosts. */
   private static final AsciiString POLICY =
       Response.field(
           AsciiString.cached("content-security-policy"),
           "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
               + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
 
-  /** Read when they are first asked for. */
-  private static final Map<String, byte[]> READ = new ConcurrentHashMap<>();
+  /** File contents, loaded on first request. */
+  private static final Map<String, byte[]> CACHE = new ConcurrentHashMap<>();
 
   private Page() {}
 
-  /** The page for browsers, which ask for HTML; other programs learn that there is nothing. */
+  /** Serves the page to clients that prefer HTML. Other clients get 404. */
   public static void show(Exchange exchange) {
-    boolean reads = exchange.method().equals(HttpMethod.GET) || exchange.isHead();
-    if (reads
+    boolean isRead = exchange.method().equals(HttpMethod.GET) || exchange.isHead();
+    if (isRead
         && Accepted.prefers(exchange.headers().getAll("accept"), "text/html", "application/json")) {
-      exchange.respond(file(ITSELF).with(POLICY));
+      exchange.respond(file(INDEX).with(POLICY));
     } else {
       exchange.refuse(Problem.notFound("there is nothing at /"));
     }
   }
 
-  /** One of its files. */
+  /** Serves one of the page's assets. */
   public static void showFile(Exchange exchange) {
     String path = exchange.target().path();
     String name = path.substring(FILES.length());
@@ -68,7 +67,7 @@ public final class Page {
 
   private static Response file(String name) {
     AsciiString type = TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), Response.OCTETS);
-    byte[] bytes = READ.computeIfAbsent(name, Page::read);
+    byte[] bytes = CACHE.computeIfAbsent(name, Page::read);
     return Response.of(HttpResponseStatus.OK, type, Unpooled.wrappedBuffer(bytes));
   }
 

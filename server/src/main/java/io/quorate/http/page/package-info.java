@@ -1,4 +1,4 @@
-/** The page for people who come with a browser, and the figures that it shows. */
+/** The browser dashboard and its live statistics. */
 @NullMarked
 package io.quorate.http.page;
 

@@ -13,27 +13,27 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the body of a request, up to the limit of its route and within the route's budget, and
- * passes the request on once the body is complete. A request that breaks off or cannot be decoded
- * is never passed on. A body that the route does not take is read and dropped.
+ * Aggregates a request body, within the route's size limit and memory budget, and passes the
+ * request on once the body is complete. A truncated or malformed request is never passed on. A body
+ * that the route does not use is read and discarded.
  */
 public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
 
-  /** Allocated at first for a body that is declared longer; the array grows as bytes come. */
-  private static final int FIRST_BYTES = 16 << 10;
+  /** Initial allocation for a body that is declared larger. The array grows as bytes arrive. */
+  private static final int INITIAL_BYTES = 16 << 10;
 
   private static final byte[] EMPTY = {};
 
   /** The request whose body is being received; null while input is ignored. */
   private @Nullable Exchange current;
 
-  /** Empty where the body is not kept. */
+  /** Empty if the body is discarded. */
   private byte[] body = EMPTY;
 
-  /** How much of the body has come. */
+  /** Body bytes received so far. */
   private int length;
 
-  /** Where {@link #reservedBytes} were taken from. */
+  /** The budget that {@link #reservedBytes} is charged to. */
   private @Nullable ReceivedBytes budget;
 
   /** Invariant: at least the length of {@link #body}; 0 while there is no {@link #current}. */
@@ -45,7 +45,7 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
       if (message instanceof Exchange exchange) {
         begin(exchange);
       } else if (message instanceof HttpContent part) {
-        take(ctx, part);
+        onContent(ctx, part);
       } else {
         ctx.fireChannelRead(message);
       }
@@ -64,30 +64,30 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
     length = 0;
     budget = exchange.match().budget();
     long declared = exchange.declaredLength();
-    if (declared <= 0 || grow((int) Math.min(declared, FIRST_BYTES))) {
+    if (declared <= 0 || grow((int) Math.min(declared, INITIAL_BYTES))) {
       current = exchange;
     } else {
       exchange.respond(BodyLimitHandler.overBudget(exchange).closing());
     }
   }
 
-  private void take(ChannelHandlerContext ctx, HttpContent part) {
+  private void onContent(ChannelHandlerContext ctx, HttpContent part) {
     Exchange exchange = current;
     if (exchange == null) {
       return;
     }
     current = null;
     Response refusal =
-        part.decoderResult().isFailure() ? broken(exchange, part.decoderResult().cause()) : null;
+        part.decoderResult().isFailure() ? malformed(exchange, part.decoderResult().cause()) : null;
     if (refusal == null) {
       refusal = append(exchange, part.content());
     }
     if (refusal == null && part instanceof LastHttpContent) {
       if (exchange.declaredLength() < 0 || length == exchange.declaredLength()) {
-        pass(ctx, exchange);
+        fireComplete(ctx, exchange);
         return;
       }
-      refusal = broken(exchange, null);
+      refusal = malformed(exchange, null);
     }
     if (refusal == null) {
       current = exchange;
@@ -96,7 +96,7 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void pass(ChannelHandlerContext ctx, Exchange exchange) {
+  private void fireComplete(ChannelHandlerContext ctx, Exchange exchange) {
     exchange.stopAwaiting();
     if (budget != null) {
       exchange.body(length == body.length ? body : Arrays.copyOf(body, length));
@@ -104,12 +104,12 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
     ctx.fireChannelRead(exchange);
   }
 
-  private static Response broken(Exchange exchange, @Nullable Throwable cause) {
+  private static Response malformed(Exchange exchange, @Nullable Throwable cause) {
     return exchange.refusal(
         BrokenRequest.problem(cause, "the body is not framed as RFC 9112 requires"));
   }
 
-  /** Appends these bytes; returns the refusal if they cannot be taken, otherwise null. */
+  /** Appends these bytes. Returns the rejection if they exceed a limit, otherwise null. */
   private @Nullable Response append(Exchange exchange, ByteBuf bytes) {
     int more = bytes.readableBytes();
     int limit = exchange.match().maxBodyBytes();
@@ -118,9 +118,9 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
     }
     if (budget != null && length + more > body.length) {
       long declared = exchange.declaredLength();
-      long most = declared < 0 ? limit : declared;
+      long maxBytes = declared < 0 ? limit : declared;
       long grown = Math.max(length + more, 2L * body.length);
-      if (!grow((int) (grown > most / 2 ? most : grown))) {
+      if (!grow((int) (grown > maxBytes / 2 ? maxBytes : grown))) {
         return BodyLimitHandler.overBudget(exchange);
       }
     }
@@ -131,7 +131,10 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
     return null;
   }
 
-  /** Makes room for this many bytes; false if the budget has none. A body not kept needs none. */
+  /**
+   * Grows the buffer to this size; false if the budget is exhausted. A discarded body needs no
+   * buffer.
+   */
   private boolean grow(int bytes) {
     ReceivedBytes from = budget;
     if (from == null) {

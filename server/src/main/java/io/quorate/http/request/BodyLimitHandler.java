@@ -11,8 +11,8 @@ import io.quorate.http.exchange.ReceivedBytes;
 import io.quorate.http.exchange.RequestOutcome;
 
 /**
- * Refuses a body before any of it is read, if its declared length exceeds the limit of its route or
- * the memory that is free now.
+ * Rejects a body before any of it is read, if its declared length exceeds the route's limit or the
+ * free memory budget.
  */
 @Sharable
 public final class BodyLimitHandler extends ChannelInboundHandlerAdapter {
@@ -44,7 +44,7 @@ public final class BodyLimitHandler extends ChannelInboundHandlerAdapter {
 
   public static Response overBudget(Exchange exchange) {
     return exchange.refusal(
-        Problem.unavailable("this node is receiving as many bytes of request bodies as it may hold")
+        Problem.unavailable("this node's memory for incoming request bodies is exhausted; retry later")
             .counted(RequestOutcome.BODIES_FULL));
   }
 }

@@ -4,35 +4,38 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.http.exchange.Problem;
 import org.jspecify.annotations.Nullable;
 
-/** Why the decoder gives up on a request; the cause of a failed {@code DecoderResult}. */
+/** Why the decoder rejects a request. Used as the cause of a failed {@code DecoderResult}. */
 @SuppressWarnings("serial") // never serialized
 public final class BrokenRequest extends IllegalArgumentException {
 
   private final HttpResponseStatus status;
 
-  private BrokenRequest(HttpResponseStatus status, String sentence) {
-    super(sentence);
+  private BrokenRequest(HttpResponseStatus status, String detail) {
+    super(detail);
     this.status = status;
   }
 
-  /** A request that is not HTTP/1.1. */
-  static BrokenRequest malformed(String sentence) {
-    return new BrokenRequest(HttpResponseStatus.BAD_REQUEST, sentence);
+  /** A request that is not valid HTTP/1.1. */
+  static BrokenRequest malformed(String detail) {
+    return new BrokenRequest(HttpResponseStatus.BAD_REQUEST, detail);
   }
 
-  /** A request whose client took too long. */
-  public static BrokenRequest late(String sentence) {
-    return new BrokenRequest(HttpResponseStatus.REQUEST_TIMEOUT, sentence);
+  /** A request that did not arrive in time. */
+  public static BrokenRequest late(String detail) {
+    return new BrokenRequest(HttpResponseStatus.REQUEST_TIMEOUT, detail);
   }
 
-  /** What the client is told; {@code otherwise} if the cause is none of this class. */
-  static Problem problem(@Nullable Throwable cause, String otherwise) {
-    return cause instanceof BrokenRequest broken
-        ? Problem.of(broken.status, String.valueOf(broken.getMessage()))
-        : Problem.badRequest(otherwise);
+  /**
+   * Maps a decoder failure to a problem. Other causes than this class get {@code fallback} as
+   * detail.
+   */
+  static Problem problem(@Nullable Throwable cause, String fallback) {
+    return cause instanceof BrokenRequest invalid
+        ? Problem.of(invalid.status, String.valueOf(invalid.getMessage()))
+        : Problem.badRequest(fallback);
   }
 
-  /** Leaves the trace out: the origin is known, and any client can cause as many as it likes. */
+  /** Omits the stack trace: the origin is known, and any client can trigger this at will. */
   @Override
   public synchronized Throwable fillInStackTrace() {
     return this;

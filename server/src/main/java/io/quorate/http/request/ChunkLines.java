@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the line before each chunk of a body, because Netty's decoder accepts some that RFC 9112,
+ * Validates the chunk-size lines of a body, because Netty's decoder accepts some that RFC 9112,
  * section 7.1, does not allow.
  *
  * <pre>
@@ -36,50 +36,50 @@ public final class ChunkLines {
 
   private static final int LINE_END_BYTES = 2;
 
-  /** Bytes of a chunk, and of the line end after it, that are still to be decoded. */
-  private long left;
+  /** Bytes of the current chunk and its CRLF that remain to be decoded. */
+  private long remaining;
 
-  /** Length of a line that was checked and is not decoded yet. */
+  /** Length of a line that has been validated but not yet decoded. */
   private int lineBytes;
 
   private boolean lastSeen;
 
-  /** What is wrong with the next line; null if nothing is, or if no such line is next. */
+  /** Returns the error in the next chunk-size line; null if it is valid or no such line is next. */
   @Nullable BrokenRequest fault(ByteBuf in) {
-    if (left > 0 || lineBytes > 0 || lastSeen) {
+    if (remaining > 0 || lineBytes > 0 || lastSeen) {
       return null;
     }
-    int there = Math.min(in.readableBytes(), MOST_BYTES);
-    int length = in.bytesBefore(there, (byte) '\n') + 1;
+    int available = Math.min(in.readableBytes(), MOST_BYTES);
+    int length = in.bytesBefore(available, (byte) '\n') + 1;
     if (length == 0) {
-      return there < MOST_BYTES ? null : fault("longer than " + MOST_BYTES + " bytes");
+      return available < MOST_BYTES ? null : invalidLine("longer than " + MOST_BYTES + " bytes");
     }
     String text = in.toString(in.readerIndex(), length, StandardCharsets.ISO_8859_1);
     Matcher line = LINE.matcher(text);
     if (!line.matches()) {
-      return fault(PercentCode.shown(text.strip()));
+      return invalidLine(PercentCode.shown(text.strip()));
     }
     long size = Long.parseLong(line.group(1), 16);
     if (size > Integer.MAX_VALUE) {
-      return fault(PercentCode.shown(text.strip()));
+      return invalidLine(PercentCode.shown(text.strip()));
     }
     lineBytes = length;
     lastSeen = size == 0;
-    left = lastSeen ? 0 : size + LINE_END_BYTES;
+    remaining = lastSeen ? 0 : size + LINE_END_BYTES;
     return null;
   }
 
-  private static BrokenRequest fault(String came) {
+  private static BrokenRequest invalidLine(String received) {
     return BrokenRequest.malformed(
         "a chunk begins with an invalid line, "
-            + came
+            + received
             + "; it takes a size in hexadecimal digits, and extensions as in RFC 9112");
   }
 
-  /** Notes that this many more bytes are decoded. */
+  /** Records that this many more bytes were decoded. */
   void decoded(int bytes) {
     if (bytes > 0 && !lastSeen) {
-      left -= bytes - lineBytes;
+      remaining -= bytes - lineBytes;
       lineBytes = 0;
     }
   }

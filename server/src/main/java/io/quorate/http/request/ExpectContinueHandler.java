@@ -13,8 +13,8 @@ import io.quorate.http.text.PercentCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves {@code Expect: 100-continue}. A request that would be refused with any body is refused
- * before the body is sent; any other is told to go on.
+ * Handles {@code Expect: 100-continue}. A request that would be rejected regardless of its body is
+ * rejected before the body is sent. Any other gets 100 Continue.
  */
 @Sharable
 public final class ExpectContinueHandler extends ChannelInboundHandlerAdapter {

@@ -20,25 +20,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses requests whose head breaks HTTP/1.1 (RFC 9112) or a limit. It is then uncertain where the
- * request ends, so the connection is closed after the refusal.
+ * Rejects requests whose head violates HTTP/1.1 (RFC 9112) or a limit. The end of such a request is
+ * uncertain, so the connection is closed after the response.
  */
 @Sharable
 public final class HeadValidationHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
-    Problem broken = message instanceof Exchange exchange ? broken(exchange.head()) : null;
-    if (broken == null) {
+    Problem problem = message instanceof Exchange exchange ? validate(exchange.head()) : null;
+    if (problem == null) {
       ctx.fireChannelRead(message);
     } else {
-      ((Exchange) message).respond(broken.outcome(Problem.Outcome.NOT_APPLIED).toResponse().closing());
+      ((Exchange) message).respond(problem.outcome(Problem.Outcome.NOT_APPLIED).toResponse().closing());
     }
   }
 
-  private static @Nullable Problem broken(HttpRequest head) {
+  private static @Nullable Problem validate(HttpRequest head) {
     if (head.decoderResult().isFailure()) {
-      return undecoded(head.decoderResult().cause());
+      return decodeFailure(head.decoderResult().cause());
     }
     HttpVersion version = head.protocolVersion();
     if (version.majorVersion() != 1 || !version.protocolName().equals("HTTP")) {
@@ -57,10 +57,10 @@ public final class HeadValidationHandler extends ChannelInboundHandlerAdapter {
               + PercentCode.shown(head.uri())
               + " is not valid; it must be a path, or http:// or https:// with a host and a path");
     }
-    return brokenField(version, head.headers());
+    return validateHeaders(version, head.headers());
   }
 
-  private static @Nullable Problem brokenField(HttpVersion version, HttpHeaders headers) {
+  private static @Nullable Problem validateHeaders(HttpVersion version, HttpHeaders headers) {
     int hosts = count(headers, HttpHeaderNames.HOST);
     if (hosts > 1 || (hosts == 0 && version.isKeepAliveDefault())) {
       return Problem.badRequest("the request has " + hosts + " Host fields; it must have one");
@@ -88,7 +88,7 @@ public final class HeadValidationHandler extends ChannelInboundHandlerAdapter {
     return values.size();
   }
 
-  private static Problem undecoded(@Nullable Throwable cause) {
+  private static Problem decodeFailure(@Nullable Throwable cause) {
     if (cause instanceof TooLongHttpLineException) {
       return Problem.of(
           HttpResponseStatus.REQUEST_URI_TOO_LONG,

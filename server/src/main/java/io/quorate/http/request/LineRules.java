@@ -8,15 +8,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses lines of a head or of trailers that Netty's decoder accepts, but RFC 9112 does not:
+ * Rejects head and trailer lines that Netty's decoder accepts, but RFC 9112 does not:
  *
  * <ul>
- *   <li>words of the request line that are not separated by one space, or that have control
- *       characters; a version that is not in capitals
+ *   <li>elements of the request line that are not separated by one space, or that have control
+ *       characters; a version that is not in upper case
  *   <li>a field that continues on the next line (obs-fold): Netty's decoder joins the lines, but
  *       another recipient may see two fields
  *   <li>a second Content-Length, which the decoder drops in HTTP/1.0; framing fields in trailers,
- *       which it drops; Sec-WebSocket-Key1, after which it takes eight bytes for a body
+ *       which it drops; Sec-WebSocket-Key1, after which it reads an eight-byte body
  *   <li>a line end before the request line that is not CRLF
  * </ul>
  *
@@ -45,7 +45,7 @@ public final class LineRules {
 
   private boolean lengthSeen;
 
-  /** Where the last decoded word of the request line ends; -1 before the first. */
+  /** Where the last decoded element of the request line ends; -1 before the first. */
   private int wordEnd;
 
   void beginHead() {
@@ -60,7 +60,9 @@ public final class LineRules {
     afterField = false;
   }
 
-  /** Notes the bytes that are decoded next; returns what is wrong with their beginning, or null. */
+  /**
+   * Sets the buffer to be decoded next. Returns an error if it begins with an obs-fold, or null.
+   */
   @Nullable BrokenRequest begin(ByteBuf bytes) {
     source = bytes;
     return afterField ? folded(bytes) : null;
@@ -74,19 +76,19 @@ public final class LineRules {
         : null;
   }
 
-  /** Whether these bytes begin with a line end, or with half of one. */
+  /** Whether these bytes begin with CR or LF. */
   static boolean isLineEnd(ByteBuf bytes) {
     byte first = bytes.getByte(bytes.readerIndex());
     return first == '\r' || first == '\n';
   }
 
-  /** Checks a word of the request line. */
+  /** Validates one element of the request line. */
   void word(byte[] line, int start, int length) {
-    boolean parted = wordEnd < 0 ? start == 0 : start == wordEnd + 1 && line[wordEnd] == ' ';
+    boolean valid = wordEnd < 0 ? start == 0 : start == wordEnd + 1 && line[wordEnd] == ' ';
     for (int i = start; i < start + length; i++) {
-      parted &= line[i] < 0 || (line[i] > ' ' && line[i] != 0x7f);
+      valid &= line[i] < 0 || (line[i] > ' ' && line[i] != 0x7f);
     }
-    if (!parted) {
+    if (!valid) {
       throw BrokenRequest.malformed(
           "the request line is malformed; it takes a method, a target and a version, separated by"
               + " single spaces, without control characters");
@@ -103,13 +105,13 @@ public final class LineRules {
     }
   }
 
-  /** Checks a field of a head or of trailers whose line has been read. */
+  /** Validates a header or trailer whose line has just been read. */
   void field(AsciiString name) {
     afterField = true;
     ByteBuf rest = source;
-    BrokenRequest fault = rest == null ? null : folded(rest);
-    if (fault != null) {
-      throw fault;
+    BrokenRequest error = rest == null ? null : folded(rest);
+    if (error != null) {
+      throw error;
     }
     if (inTrailers) {
       if (NOT_IN_TRAILERS.contains(name.toLowerCase())) {
@@ -122,7 +124,7 @@ public final class LineRules {
       lengthSeen = true;
     } else if (HttpHeaderNames.SEC_WEBSOCKET_KEY1.contentEqualsIgnoreCase(name)) {
       throw BrokenRequest.malformed(
-          name + " asks for a WebSocket, which this node does not support");
+          name + " requests a WebSocket, which this node does not support");
     }
   }
 }

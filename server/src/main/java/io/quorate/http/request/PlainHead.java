@@ -16,8 +16,7 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the head of a plain request: one that has only one possible reading, breaks no rule and no
- * limit, and asks for nothing beyond its first line and its Content-Length. Any other request is
+ * Parses the head of a fast-path request: one that is unambiguous, violates no rule or limit, and has no headers that affect its handling other than those below. Any other request is
  * left to {@link RequestDecoder}.
  *
  * <pre>
@@ -36,30 +35,30 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * Field names and keep-alive may be in any letter case; SP is a space, visible is 0x21 to 0x7e.
- * Each thread has one instance: what it has read is valid until the thread reads the next head.
+ * Each thread has one instance: its results are valid until the thread parses the next head.
  */
 public final class PlainHead {
 
-  /** Most heads are shorter, and are copied at once. */
-  private static final int FIRST_BYTES = 512;
+  /** Size of the first copy, which covers most heads. */
+  private static final int INITIAL_BYTES = 512;
 
-  private static final int MOST_BYTES = 2048;
-  private static final int MOST_LENGTH_DIGITS = 9;
+  private static final int MAX_BYTES = 2048;
+  private static final int MAX_LENGTH_DIGITS = 9;
 
   private static final int CLUSTER_DIGITS = 16;
   private static final int KEY = 1;
   private static final int QUERY = 2;
   private static final int VALUE = 4;
 
-  /** What each byte may be part of. */
-  private static final byte[] PART_OF = partOf();
+  /** The character classes of each byte, as a bit set. */
+  private static final byte[] CHAR_CLASSES = charClasses();
 
   private static final AsciiString END_OF_LINE = AsciiString.cached(" HTTP/1.1\r\n");
   private static final AsciiString HOST_NAME = AsciiString.cached("host:");
   private static final AsciiString LENGTH_NAME = AsciiString.cached("content-length:");
   private static final AsciiString CONNECTION_NAME = AsciiString.cached("connection:");
   private static final AsciiString ACCEPT_NAME = AsciiString.cached("accept:");
-  private static final AsciiString LOGIN_NAME = AsciiString.cached("authorization:");
+  private static final AsciiString AUTHORIZATION_NAME = AsciiString.cached("authorization:");
   private static final AsciiString AGENT_NAME = AsciiString.cached("user-agent:");
   private static final AsciiString ENCODING_NAME = AsciiString.cached("accept-encoding:");
   private static final AsciiString TYPE_NAME = AsciiString.cached("content-type:");
@@ -67,7 +66,7 @@ public final class PlainHead {
   private static final AsciiString KEEP_ALIVE = AsciiString.cached("keep-alive");
   private static final AsciiString ANYTHING = AsciiString.cached("*/*");
 
-  private static final FastThreadLocal<PlainHead> OF_THREAD =
+  private static final FastThreadLocal<PlainHead> THREAD_LOCAL =
       new FastThreadLocal<>() {
         @Override
         protected PlainHead initialValue() {
@@ -76,7 +75,7 @@ public final class PlainHead {
       };
 
   /** The copied part of the head, followed by a zero, which no rule accepts. */
-  private final byte[] bytes = new byte[MOST_BYTES + 1];
+  private final byte[] bytes = new byte[MAX_BYTES + 1];
 
   /** Index of the next byte to read. */
   private int at;
@@ -88,57 +87,57 @@ public final class PlainHead {
   private int contentLength;
   private int loginStart;
 
-  /** 0 if the head has no login. */
+  /** 0 if the head has no Authorization header. */
   private int loginEnd;
 
-  /** The last query that was read: many requests in a row have the same. */
+  /** The last parsed query, cached because consecutive requests often repeat it. */
   private Query lastQuery = Query.NONE;
 
   private boolean clusterSeen;
 
-  /** The last cluster ID that was read: all appends have the same. */
+  /** The last parsed cluster ID, cached because all appends have the same one. */
   private String lastCluster = "";
 
   private PlainHead() {}
 
   static PlainHead ofThisThread() {
-    return OF_THREAD.get();
+    return THREAD_LOCAL.get();
   }
 
-  private static byte[] partOf() {
-    byte[] partOf = new byte[256];
+  private static byte[] charClasses() {
+    byte[] charClasses = new byte[256];
     for (int c = ' '; c <= '~'; c++) {
       boolean common = Character.isLetterOrDigit(c) || "-._".indexOf(c) >= 0;
-      partOf[c] =
+      charClasses[c] =
           (byte)
               (VALUE
                   | (common || "~!$&'()*+,;=:@/".indexOf(c) >= 0 ? KEY : 0)
                   | (common || "~=&".indexOf(c) >= 0 ? QUERY : 0));
     }
-    return partOf;
+    return charClasses;
   }
 
   /**
-   * Reads the head at the reader index of {@code in}, and leaves the index there.
+   * Parses the head at the reader index of {@code in}, without advancing the index.
    *
-   * @param mostBytes longest head
-   * @return the form of the request; null if its head is incomplete or not plain
+   * @param maxBytes maximum head length
+   * @return the request's form, or null if the head is incomplete or does not qualify
    */
-  @Nullable Form read(ByteBuf in, Form[] forms, int mostBytes) {
-    int there = Math.min(in.readableBytes(), Math.min(mostBytes, MOST_BYTES));
-    int copied = Math.min(there, FIRST_BYTES);
+  @Nullable Form read(ByteBuf in, Form[] forms, int maxBytes) {
+    int available = Math.min(in.readableBytes(), Math.min(maxBytes, MAX_BYTES));
+    int copied = Math.min(available, INITIAL_BYTES);
     copy(in, copied);
     for (Form form : forms) {
-      if (beginsAs(form.beginning())) {
-        return isPlain(form) || (copied < there && isPlainIn(in, there, form)) ? form : null;
+      if (startsWith(form.beginning())) {
+        return parse(form) || (copied < available && copyAndParse(in, available, form)) ? form : null;
       }
     }
     return null;
   }
 
-  private boolean isPlainIn(ByteBuf in, int count, Form form) {
+  private boolean copyAndParse(ByteBuf in, int count, Form form) {
     copy(in, count);
-    return isPlain(form);
+    return parse(form);
   }
 
   private void copy(ByteBuf in, int count) {
@@ -146,7 +145,7 @@ public final class PlainHead {
     bytes[count] = 0;
   }
 
-  /** How long the head is. */
+  /** Returns the length of the head. */
   int length() {
     return at;
   }
@@ -156,12 +155,12 @@ public final class PlainHead {
     return contentLength;
   }
 
-  /** Whether it has the field Authorization. */
+  /** Whether the head has an Authorization header. */
   boolean hasLogin() {
     return loginEnd > 0;
   }
 
-  /** Who sent the request. */
+  /** Returns the caller's identity. */
   Login login(Caller caller) {
     return !hasLogin() ? caller.login() : caller.login(bytes, loginStart, loginEnd);
   }
@@ -200,7 +199,7 @@ public final class PlainHead {
     return true;
   }
 
-  private boolean isPlain(Form form) {
+  private boolean parse(Form form) {
     at = form.beginning().length;
     keyEnd = at;
     queryEnd = at;
@@ -208,18 +207,18 @@ public final class PlainHead {
     clusterSeen = false;
     contentLength = -1;
     loginEnd = 0;
-    if ((form.keyed() && !takeKey()) || !take(END_OF_LINE)) {
+    if ((form.keyed() && !consumeKey()) || !consume(END_OF_LINE)) {
       return false;
     }
     while (bytes[at] != '\r') {
-      if (!takeField()) {
+      if (!consumeHeader()) {
         return false;
       }
     }
     return endOfLine() && hostSeen && form.bodied() == (contentLength >= 0);
   }
 
-  private boolean takeKey() {
+  private boolean consumeKey() {
     keyStart = at;
     skip(KEY);
     keyEnd = at;
@@ -231,47 +230,47 @@ public final class PlainHead {
     return keyEnd > keyStart && keyEnd - keyStart <= Key.MAX_BYTES && queryEnd != keyEnd + 1;
   }
 
-  /** False for a field that is not named here: it may mean something. */
-  private boolean takeField() {
+  /** Returns false for any header not listed here, because it may affect the request. */
+  private boolean consumeHeader() {
     return switch (bytes[at] | 0x20) {
-      case 'h' -> take(HOST_NAME) && host();
-      case 'q' -> take(CLUSTER_NAME) && clusterOnce();
-      case 'u' -> take(AGENT_NAME) && anyValue();
+      case 'h' -> consume(HOST_NAME) && host();
+      case 'q' -> consume(CLUSTER_NAME) && clusterOnce();
+      case 'u' -> consume(AGENT_NAME) && anyValue();
       case 'a' ->
-          take(ACCEPT_NAME)
+          consume(ACCEPT_NAME)
               ? value(ANYTHING)
-              : take(LOGIN_NAME) ? loginOnce() : take(ENCODING_NAME) && anyValue();
+              : consume(AUTHORIZATION_NAME) ? loginOnce() : consume(ENCODING_NAME) && anyValue();
       case 'c' ->
-          take(LENGTH_NAME)
+          consume(LENGTH_NAME)
               ? contentLengthOnce()
-              : take(CONNECTION_NAME) ? value(KEEP_ALIVE) : take(TYPE_NAME) && anyValue();
+              : consume(CONNECTION_NAME) ? value(KEEP_ALIVE) : consume(TYPE_NAME) && anyValue();
       default -> false;
     };
   }
 
   private boolean host() {
-    boolean again = hostSeen;
+    boolean duplicate = hostSeen;
     hostSeen = true;
     skipSpaces();
     int start = at;
     at = HostName.end(bytes, start, bytes.length);
-    return !again && at > start && endOfLine();
+    return !duplicate && at > start && endOfLine();
   }
 
   private boolean contentLengthOnce() {
-    boolean again = contentLength >= 0;
+    boolean duplicate = contentLength >= 0;
     skipSpaces();
     int start = at;
     int number = 0;
-    while (bytes[at] >= '0' && bytes[at] <= '9' && at - start < MOST_LENGTH_DIGITS) {
+    while (bytes[at] >= '0' && bytes[at] <= '9' && at - start < MAX_LENGTH_DIGITS) {
       number = 10 * number + bytes[at++] - '0';
     }
     contentLength = number;
-    return !again && at > start && endOfLine();
+    return !duplicate && at > start && endOfLine();
   }
 
   private boolean loginOnce() {
-    boolean again = loginEnd > 0;
+    boolean duplicate = loginEnd > 0;
     skipSpaces();
     loginStart = at;
     skip(VALUE);
@@ -279,11 +278,11 @@ public final class PlainHead {
     while (loginEnd > loginStart && bytes[loginEnd - 1] == ' ') {
       loginEnd--;
     }
-    return !again && endOfLine();
+    return !duplicate && endOfLine();
   }
 
   private boolean clusterOnce() {
-    boolean again = clusterSeen;
+    boolean duplicate = clusterSeen;
     clusterSeen = true;
     skipSpaces();
     int start = at;
@@ -292,7 +291,7 @@ public final class PlainHead {
       same = same && bytes[at] == lastCluster.charAt(at - start);
       at++;
     }
-    if (again || at - start < CLUSTER_DIGITS) {
+    if (duplicate || at - start < CLUSTER_DIGITS) {
       return false;
     }
     if (!same) {
@@ -303,7 +302,7 @@ public final class PlainHead {
 
   private boolean value(AsciiString expected) {
     skipSpaces();
-    return take(expected) && endOfLine();
+    return consume(expected) && endOfLine();
   }
 
   private boolean anyValue() {
@@ -323,24 +322,24 @@ public final class PlainHead {
     }
   }
 
-  private void skip(int part) {
-    while ((PART_OF[bytes[at] & 0xff] & part) != 0) {
+  private void skip(int charClass) {
+    while ((CHAR_CLASSES[bytes[at] & 0xff] & charClass) != 0) {
       at++;
     }
   }
 
-  private boolean take(AsciiString expected) {
-    boolean is = is(expected, at);
-    at += is ? expected.length() : 0;
-    return is;
+  private boolean consume(AsciiString expected) {
+    boolean matches = matchesAt(expected, at);
+    at += matches ? expected.length() : 0;
+    return matches;
   }
 
-  private boolean beginsAs(byte[] beginning) {
+  private boolean startsWith(byte[] beginning) {
     return Arrays.equals(bytes, 0, beginning.length, beginning, 0, beginning.length);
   }
 
   /** Lower-case letters of {@code expected} match either case. */
-  private boolean is(AsciiString expected, int start) {
+  private boolean matchesAt(AsciiString expected, int start) {
     byte[] wanted = expected.array();
     for (int i = 0; i < wanted.length; i++) {
       byte b = bytes[start + i];

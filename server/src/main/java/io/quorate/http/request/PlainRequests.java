@@ -13,19 +13,19 @@ import io.quorate.http.exchange.Routes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fast path for frequent plain requests: reads and writes of keys, and what a leader sends all
- * the time. A request that is not plain, has not come completely or is too large is left to the
- * decoder, and so is its refusal.
+ * The fast path for the most frequent requests: key reads and writes, and replication appends. A
+ * request that does not qualify, is incomplete or is too large falls back to Netty's decoder, which
+ * also produces any rejection.
  */
 public final class PlainRequests {
 
-  private static final byte[] NOTHING = {};
+  private static final byte[] EMPTY = {};
 
   private final Form[] forms;
-  private final int mostHeadBytes;
+  private final int maxHeadBytes;
 
-  private PlainRequests(int mostHeadBytes, Form... forms) {
-    this.mostHeadBytes = mostHeadBytes;
+  private PlainRequests(int maxHeadBytes, Form... forms) {
+    this.maxHeadBytes = maxHeadBytes;
     this.forms = forms;
   }
 
@@ -39,28 +39,28 @@ public final class PlainRequests {
         Form.of(routes, HttpMethod.DELETE, Paths.KEYS));
   }
 
-  /** Leaves every request to the decoder. */
+  /** Returns an instance with the fast path disabled. */
   public static PlainRequests none() {
     return new PlainRequests(0);
   }
 
   /**
-   * Reads the next request; null, with nothing read, if it is left to the decoder.
+   * Decodes the next request. Returns null and consumes nothing if the request must fall back.
    *
-   * @param caller who sends it
+   * @param caller the remote end of the connection
    */
   public @Nullable PlainRequest read(ByteBuf in, Caller caller) {
     PlainHead head = PlainHead.ofThisThread();
-    Form form = head.read(in, forms, mostHeadBytes);
+    Form form = head.read(in, forms, maxHeadBytes);
     if (form == null) {
       return null;
     }
     int bodyBytes = Math.max(0, head.contentLength());
-    if (bodyBytes > in.readableBytes() - head.length() || !takes(form.match(), bodyBytes)) {
+    if (bodyBytes > in.readableBytes() - head.length() || !acceptsBody(form.match(), bodyBytes)) {
       return null;
     }
     in.skipBytes(head.length());
-    byte[] body = NOTHING;
+    byte[] body = EMPTY;
     if (bodyBytes > 0) {
       body = new byte[bodyBytes];
       in.readBytes(body);
@@ -72,11 +72,11 @@ public final class PlainRequests {
         head.query(),
         body,
         login,
-        head.hasLogin() ? caller.shown() : NOTHING,
+        head.hasLogin() ? caller.shown() : EMPTY,
         head.cluster());
   }
 
-  private static boolean takes(Routes.Match match, int bodyBytes) {
+  private static boolean acceptsBody(Routes.Match match, int bodyBytes) {
     ReceivedBytes budget = match.budget();
     return budget == null
         ? bodyBytes == 0

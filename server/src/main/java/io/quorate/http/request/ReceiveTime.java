@@ -8,72 +8,72 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how long a client may take to send a head, and to send a body, each from its first byte;
- * bytes that trickle in do not extend the time. Bodies from other nodes may take ten times as long,
- * because they may be long and come over a slow link. Owned by the connection's loop.
+ * Limits the time to receive a head and a body, each measured from its first byte, so trickling
+ * bytes do not extend it. Peer bodies get ten times as long, because they may be large and cross a
+ * slow link. Owned by the connection's event loop.
  */
 public final class ReceiveTime {
 
-  private static final int NODE_FACTOR = 10;
+  private static final int PEER_FACTOR = 10;
 
-  private enum Running {
+  private enum Phase {
     NONE,
     HEAD,
     BODY
   }
 
   private final HttpOptions.Timeouts timeouts;
-  private final Consumer<BrokenRequest> giveUp;
+  private final Consumer<BrokenRequest> onTimeout;
 
-  private Running running = Running.NONE;
+  private Phase phase = Phase.NONE;
 
-  /** Null exactly while none is running. */
-  private @Nullable Future<?> end;
+  /** Null if and only if no timer is running. */
+  private @Nullable Future<?> timer;
 
   /**
-   * @param giveUp called when the time is over, with what to tell the client
+   * @param onTimeout called with the error for the client when the timer expires
    */
-  ReceiveTime(HttpOptions.Timeouts timeouts, Consumer<BrokenRequest> giveUp) {
+  ReceiveTime(HttpOptions.Timeouts timeouts, Consumer<BrokenRequest> onTimeout) {
     this.timeouts = timeouts;
-    this.giveUp = giveUp;
+    this.onTimeout = onTimeout;
   }
 
-  /** Part of a head has come. */
+  /** Starts the head timer unless it is already running. */
   void head(ChannelHandlerContext ctx) {
-    run(ctx, Running.HEAD, timeouts.headNanos(), "the head of the request");
+    start(ctx, Phase.HEAD, timeouts.headNanos(), "the head of the request");
   }
 
-  /** Part of a body has come. */
-  void body(ChannelHandlerContext ctx, boolean ofNode) {
-    run(
+  /** Starts the body timer unless it is already running. */
+  void body(ChannelHandlerContext ctx, boolean fromPeer) {
+    start(
         ctx,
-        Running.BODY,
-        ofNode ? NODE_FACTOR * timeouts.bodyNanos() : timeouts.bodyNanos(),
+        Phase.BODY,
+        fromPeer ? PEER_FACTOR * timeouts.bodyNanos() : timeouts.bodyNanos(),
         "the body");
   }
 
-  /** Stops the time: nothing that has begun is incomplete, or the time for another part begins. */
+  /** Cancels the timer, because nothing is partially received or another timer is starting. */
   void none() {
-    Future<?> scheduled = end;
+    Future<?> scheduled = timer;
     if (scheduled != null) {
       scheduled.cancel(false);
-      end = null;
-      running = Running.NONE;
+      timer = null;
+      phase = Phase.NONE;
     }
   }
 
-  private void run(ChannelHandlerContext ctx, Running what, long nanos, String name) {
-    if (running == what) {
+  private void start(ChannelHandlerContext ctx, Phase next, long nanos, String name) {
+    if (phase == next) {
       return;
     }
     none();
-    running = what;
-    end = ctx.executor().schedule(() -> end(name, nanos), nanos, TimeUnit.NANOSECONDS);
+    phase = next;
+    timer = ctx.executor().schedule(() -> expire(name, nanos), nanos, TimeUnit.NANOSECONDS);
   }
 
-  private void end(String name, long nanos) {
+  private void expire(String name, long nanos) {
     none();
-    giveUp.accept(
+    onTimeout.accept(
         BrokenRequest.late(
             name
                 + " was not complete "

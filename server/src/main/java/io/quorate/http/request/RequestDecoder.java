@@ -23,44 +23,44 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes requests, and can be paused between two of them. Received bytes then stay undecoded, so
- * that beyond its limit of requests a connection holds no more than the bytes of one read. A
- * complete plain request is passed on as a {@link PlainRequest}, any other as Netty's decoder
- * decodes it. A request fails if Netty's decoder fails, if it breaks {@link LineRules} or {@link
- * ChunkLines}, or if it takes too long. After a failed request nothing more is decoded.
+ * Decodes requests, and can be paused between two of them. Input then stays undecoded, so a
+ * connection at its request limit buffers at most one read. A complete fast-path request is emitted
+ * as a {@link PlainRequest}, and any other as Netty's usual messages. A request fails if Netty's
+ * decoder fails, if {@link LineRules} or {@link ChunkLines} rejects it, or if it times out. Nothing
+ * is decoded after a failed request.
  */
 public final class RequestDecoder extends HttpRequestDecoder {
 
   /** What the next byte belongs to. */
-  private enum Part {
+  private enum State {
     /** A request that has not begun, or an empty line before it. */
     NEXT_REQUEST,
     HEAD,
-    /** A body of which nothing has come. */
-    BODY_BEGINNING,
+    /** A body whose first byte has not arrived. */
+    BODY_START,
     BODY,
-    /** Nothing: all further input is ignored. */
-    NOTHING
+    /** All further input is discarded. */
+    DISCARDING
   }
 
-  private final Serving serving;
+  private final Serving currentRoutes;
   private final Caller caller;
-  private final LineRules rules = new LineRules();
-  private final ReceiveTime time;
+  private final LineRules validator = new LineRules();
+  private final ReceiveTime timeout;
   private @Nullable ChannelHandlerContext context;
   private boolean paused;
-  private Part part = Part.NEXT_REQUEST;
+  private State state = State.NEXT_REQUEST;
 
-  /** Checks the body that is being decoded; null if it is not in chunks. */
+  /** Validates the current body; null unless it is chunked. */
   private @Nullable ChunkLines chunkLines;
 
-  /** Whether the body that is being received comes from another node. */
-  private boolean ofNode;
+  /** Whether the current body comes from a peer. */
+  private boolean fromPeer;
 
-  /** The event that the client will send no more, held back while paused. */
-  private @Nullable Object heldEnd;
+  /** The input shutdown event, deferred while paused. */
+  private @Nullable Object deferredShutdown;
 
-  public RequestDecoder(Serving serving, HttpOptions options, Caller caller) {
+  public RequestDecoder(Serving currentRoutes, HttpOptions options, Caller caller) {
     super(
         new HttpDecoderConfig()
             .setMaxInitialLineLength(options.maxInitialLineBytes())
@@ -70,9 +70,9 @@ public final class RequestDecoder extends HttpRequestDecoder {
             .setAllowDuplicateContentLengths(false)
             .setStrictLineParsing(true)
             .setUseRfc9112TransferEncoding(true));
-    this.serving = serving;
+    this.currentRoutes = currentRoutes;
     this.caller = caller;
-    this.time = new ReceiveTime(options.timeouts(), this::giveUp);
+    this.timeout = new ReceiveTime(options.timeouts(), this::giveUp);
   }
 
   @Override
@@ -89,7 +89,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
     paused = true;
   }
 
-  /** Decodes what was received meanwhile. May pause again at once. */
+  /** Decodes the input buffered during the pause. May pause again immediately. */
   public void resume() throws Exception {
     paused = false;
     ChannelHandlerContext ctx = context;
@@ -97,20 +97,20 @@ public final class RequestDecoder extends HttpRequestDecoder {
       return;
     }
     channelRead(ctx, Unpooled.EMPTY_BUFFER);
-    Object end = heldEnd;
-    if (end != null && !paused) {
-      heldEnd = null;
-      super.userEventTriggered(ctx, end);
+    Object shutdown = deferredShutdown;
+    if (shutdown != null && !paused) {
+      deferredShutdown = null;
+      super.userEventTriggered(ctx, shutdown);
     }
   }
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) throws Exception {
     super.channelRead(ctx, message);
-    switch (part) {
-      case HEAD -> time.head(ctx);
-      case BODY -> time.body(ctx, ofNode);
-      case NEXT_REQUEST, BODY_BEGINNING, NOTHING -> time.none();
+    switch (state) {
+      case HEAD -> timeout.head(ctx);
+      case BODY -> timeout.body(ctx, fromPeer);
+      case NEXT_REQUEST, BODY_START, DISCARDING -> timeout.none();
     }
   }
 
@@ -120,17 +120,17 @@ public final class RequestDecoder extends HttpRequestDecoder {
     if (paused || !buffer.isReadable()) {
       return;
     }
-    if (part == Part.NOTHING) {
+    if (state == State.DISCARDING) {
       buffer.skipBytes(buffer.readableBytes());
       return;
     }
-    if (part == Part.NEXT_REQUEST && (takePlain(buffer, out) || takeEmptyLine(buffer))) {
+    if (state == State.NEXT_REQUEST && (decodeFastPath(buffer, out) || skipEmptyLine(buffer))) {
       return;
     }
-    BrokenRequest fault = begin(buffer);
-    if (fault != null) {
+    BrokenRequest error = validate(buffer);
+    if (error != null) {
       buffer.skipBytes(buffer.readableBytes());
-      out.add(failed(fault));
+      out.add(failed(error));
       return;
     }
     int before = out.size();
@@ -141,22 +141,22 @@ public final class RequestDecoder extends HttpRequestDecoder {
       lines.decoded(buffer.readerIndex() - start);
     }
     for (Object decoded : out.subList(before, out.size())) {
-      note((HttpObject) decoded);
+      onDecoded((HttpObject) decoded);
     }
   }
 
-  private boolean takePlain(ByteBuf buffer, List<Object> out) {
-    PlainRequest plain = serving.now().plainRequests().read(buffer, caller);
-    if (plain == null) {
+  private boolean decodeFastPath(ByteBuf buffer, List<Object> out) {
+    PlainRequest request = currentRoutes.now().plainRequests().read(buffer, caller);
+    if (request == null) {
       return false;
     }
-    time.none();
-    out.add(plain);
+    timeout.none();
+    out.add(request);
     return true;
   }
 
-  /** Skips an empty line. Also true if only half of one is there, which then stays. */
-  private static boolean takeEmptyLine(ByteBuf buffer) {
+  /** Skips an empty line. Also returns true for a lone CR, which stays in the buffer. */
+  private static boolean skipEmptyLine(ByteBuf buffer) {
     int at = buffer.readerIndex();
     boolean mayBeOne = buffer.getByte(at) == '\r';
     if (mayBeOne && buffer.readableBytes() > 1 && buffer.getByte(at + 1) == '\n') {
@@ -166,75 +166,75 @@ public final class RequestDecoder extends HttpRequestDecoder {
     return mayBeOne && buffer.readableBytes() == 1;
   }
 
-  /** Checks these bytes before Netty's decoder reads them; returns what is wrong, or null. */
-  private @Nullable BrokenRequest begin(ByteBuf buffer) {
-    if (part == Part.NEXT_REQUEST) {
-      part = Part.HEAD;
-      rules.beginHead();
+  /** Validates the input before Netty's decoder reads it. Returns the error, or null. */
+  private @Nullable BrokenRequest validate(ByteBuf buffer) {
+    if (state == State.NEXT_REQUEST) {
+      state = State.HEAD;
+      validator.beginHead();
       if (LineRules.isLineEnd(buffer)) {
         return BrokenRequest.malformed(LineRules.LINE_END);
       }
-    } else if (part == Part.BODY_BEGINNING) {
-      part = Part.BODY;
+    } else if (state == State.BODY_START) {
+      state = State.BODY;
     }
     ChunkLines lines = chunkLines;
-    BrokenRequest fault = lines == null ? null : lines.fault(buffer);
-    return fault == null ? rules.begin(buffer) : fault;
+    BrokenRequest error = lines == null ? null : lines.fault(buffer);
+    return error == null ? validator.begin(buffer) : error;
   }
 
-  private void note(HttpObject decoded) {
+  private void onDecoded(HttpObject decoded) {
     if (decoded.decoderResult().isFailure()) {
-      part = Part.NOTHING;
+      state = State.DISCARDING;
     } else if (decoded instanceof LastHttpContent) {
-      part = Part.NEXT_REQUEST;
+      state = State.NEXT_REQUEST;
       chunkLines = null;
-      time.none();
+      timeout.none();
     } else if (decoded instanceof HttpRequest head) {
-      part = Part.BODY_BEGINNING;
-      rules.beginTrailers();
+      state = State.BODY_START;
+      validator.beginTrailers();
       chunkLines = HttpUtil.isTransferEncodingChunked(head) ? new ChunkLines() : null;
-      ofNode = head.uri().startsWith(Paths.REPLICATION);
-      time.none();
+      fromPeer = head.uri().startsWith(Paths.REPLICATION);
+      timeout.none();
     }
   }
 
-  /** The failed request or body, in place of what would have been decoded; nothing follows it. */
-  private HttpObject failed(BrokenRequest fault) {
+  /** Creates the failed request or content that replaces the next message, and stops decoding. */
+  private HttpObject failed(BrokenRequest error) {
     HttpObject failed =
-        part == Part.HEAD
+        state == State.HEAD
             ? createInvalidMessage()
             : new DefaultLastHttpContent(Unpooled.EMPTY_BUFFER);
-    failed.setDecoderResult(DecoderResult.failure(fault));
-    part = Part.NOTHING;
+    failed.setDecoderResult(DecoderResult.failure(error));
+    state = State.DISCARDING;
     return failed;
   }
 
-  /** Refuses the request that has begun; false if none has. */
-  public boolean giveUp(BrokenRequest fault) {
+  /** Fails the partially received request. Returns false if there is none. */
+  public boolean giveUp(BrokenRequest error) {
     ChannelHandlerContext ctx = context;
-    if (ctx == null || part == Part.NEXT_REQUEST || part == Part.NOTHING) {
+    if (ctx == null || state == State.NEXT_REQUEST || state == State.DISCARDING) {
       return false;
     }
-    ctx.fireChannelRead(failed(fault));
+    ctx.fireChannelRead(failed(error));
     ctx.fireChannelReadComplete();
     return true;
   }
 
   @Override
   protected String splitFirstWordInitialLine(byte[] line, int start, int length) {
-    rules.word(line, start, length);
+    validator.word(line, start, length);
     return super.splitFirstWordInitialLine(line, start, length);
   }
 
   @Override
   protected String splitSecondWordInitialLine(byte[] line, int start, int length) {
-    rules.word(line, start, length);
+    validator.word(line, start, length);
     return super.splitSecondWordInitialLine(line, start, length);
   }
 
   @Override
   protected String splitThirdWordInitialLine(byte[] line, int start, int length) {
-    rules.word(line, start, length);
+    validator.word(line, start, length);
     return super.splitThirdWordInitialLine(line, start, length);
   }
 
@@ -247,14 +247,14 @@ public final class RequestDecoder extends HttpRequestDecoder {
   @Override
   protected AsciiString splitHeaderName(byte[] line, int start, int length) {
     AsciiString name = super.splitHeaderName(line, start, length);
-    rules.field(name);
+    validator.field(name);
     return name;
   }
 
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) throws Exception {
     if (paused) {
-      // The decoder's own method would read on, because it has decoded nothing.
+      // The superclass would trigger another read, because nothing was decoded.
       ctx.fireChannelReadComplete();
     } else {
       super.channelReadComplete(ctx);
@@ -264,7 +264,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
     if (paused && event instanceof ChannelInputShutdownEvent) {
-      heldEnd = event;
+      deferredShutdown = event;
     } else {
       super.userEventTriggered(ctx, event);
     }
@@ -272,7 +272,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
 
   @Override
   public void channelInactive(ChannelHandlerContext ctx) throws Exception {
-    time.none();
+    timeout.none();
     super.channelInactive(ctx);
   }
 

@@ -5,12 +5,12 @@ import io.quorate.http.exchange.Routes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The routes that a node serves now; they change with its role. They are looked up once for each
- * request, so that one role answers it to its end.
+ * Holds the routes of the node's current role. They are looked up once per request, so a single
+ * role handles a request from start to finish.
  */
 public final class Serving {
 
-  /** The routes of one role, and which requests to them take the fast path. */
+  /** The routes of one role and their fast-path decoder. */
   public record Part(Routes routes, PlainRequests plainRequests) {
 
     public static Part of(Routes routes, HttpOptions options) {
@@ -18,30 +18,30 @@ public final class Serving {
     }
   }
 
-  /** Null before there is any. */
-  private volatile @Nullable Part part;
+  /** Null until the first routes are set. */
+  private volatile @Nullable Part active;
 
   /** Serves nothing yet. */
   public Serving() {}
 
-  public Serving(Part part) {
-    this.part = part;
+  public Serving(Part active) {
+    this.active = active;
   }
 
-  /** Answers requests by these routes from now on. Any thread. */
+  /** Uses these routes for all new requests. Thread-safe. */
   public synchronized void become(Part next) {
-    part = next;
+    active = next;
   }
 
-  /** The same, but only if nothing is served yet. */
+  /** Sets these routes only if none are set yet. */
   public synchronized void begin(Part first) {
-    if (part == null) {
-      part = first;
+    if (active == null) {
+      active = first;
     }
   }
 
   public Part now() {
-    Part current = part;
+    Part current = active;
     if (current == null) {
       throw new IllegalStateException("accepted a connection before there is anything to serve");
     }

@@ -1,4 +1,4 @@
-/** From the bytes of a connection to complete requests: heads, bodies and their time limits. */
+/** Request decoding: heads, bodies and their timeouts. */
 @NullMarked
 package io.quorate.http.request;
 

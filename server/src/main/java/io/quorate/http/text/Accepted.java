@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Reads {@code Accept} (RFC 9110, section 12.5.1) as far as two representations need it: one of the
- * two is sent, whatever the client asks for.
+ * Parses {@code Accept} (RFC 9110, section 12.5.1) just enough to choose between two
+ * representations. One of the two is always sent, whatever the header says.
  */
 public final class Accepted {
 
   private Accepted() {}
 
-  /** Whether a value is wanted as JSON and not as its bytes. */
+  /** Whether the client prefers a value as JSON to its raw bytes. */
   public static boolean json(List<String> lines) {
     return prefers(lines, "application/json", "application/octet-stream");
   }
@@ -31,17 +31,17 @@ public final class Accepted {
     if (accept.isEmpty() || accept.equals("*/*")) {
       return false;
     }
-    double ofOne = 0;
-    double ofOther = 0;
+    double oneWeight = 0;
+    double otherWeight = 0;
     for (String range : accept.toLowerCase(Locale.ROOT).split(",", -1)) {
       String[] parts = range.split(";", -1);
       if (parts[0].trim().equals(one)) {
-        ofOne = Math.max(ofOne, weight(parts));
+        oneWeight = Math.max(oneWeight, weight(parts));
       } else if (parts[0].trim().equals(other)) {
-        ofOther = Math.max(ofOther, weight(parts));
+        otherWeight = Math.max(otherWeight, weight(parts));
       }
     }
-    return ofOne > 0 && ofOne >= ofOther;
+    return oneWeight > 0 && oneWeight >= otherWeight;
   }
 
   private static double weight(String[] parts) {

@@ -6,17 +6,17 @@ import io.netty.util.concurrent.FastThreadLocal;
 import java.util.Arrays;
 
 /**
- * Builds text of one byte per character in an array that each thread reuses. Must not be kept: the
- * next {@link #begin} on the thread overwrites it.
+ * Builds single-byte text in a reusable thread-local array. Do not retain the builder: the thread's
+ * next {@link #begin} overwrites it.
  */
 public final class AsciiText {
 
-  private static final int FIRST_BYTES = 1024;
+  private static final int INITIAL_BYTES = 1024;
 
   /** An array that has grown beyond this is not kept for the next text. */
-  private static final int MOST_KEPT_BYTES = 16 << 10;
+  private static final int MAX_RETAINED_BYTES = 16 << 10;
 
-  private static final FastThreadLocal<AsciiText> OF_THREAD =
+  private static final FastThreadLocal<AsciiText> THREAD_LOCAL =
       new FastThreadLocal<>() {
         @Override
         protected AsciiText initialValue() {
@@ -24,17 +24,17 @@ public final class AsciiText {
         }
       };
 
-  private byte[] bytes = new byte[FIRST_BYTES];
+  private byte[] bytes = new byte[INITIAL_BYTES];
   private int length;
 
   private AsciiText() {}
 
-  /** The text of this thread, empty. */
+  /** Returns this thread's builder, cleared. */
   public static AsciiText begin() {
-    AsciiText text = OF_THREAD.get();
+    AsciiText text = THREAD_LOCAL.get();
     text.length = 0;
-    if (text.bytes.length > MOST_KEPT_BYTES) {
-      text.bytes = new byte[FIRST_BYTES];
+    if (text.bytes.length > MAX_RETAINED_BYTES) {
+      text.bytes = new byte[INITIAL_BYTES];
     }
     return text;
   }
@@ -64,7 +64,7 @@ public final class AsciiText {
     return this;
   }
 
-  /** In decimal; not negative. */
+  /** Appends a non-negative number in decimal. */
   public AsciiText add(long number) {
     int digits = digits(number);
     ensure(digits);

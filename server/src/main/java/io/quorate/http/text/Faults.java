@@ -4,8 +4,8 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects what is wrong with a request while it is read. Only the first fault counts: a stand-in
- * replaces what cannot be read, reading goes on, and the caller checks for faults once, at the end.
+ * Collects validation errors while a request is parsed, and keeps only the first. A placeholder
+ * replaces each invalid value so that parsing can continue, and the caller checks once at the end.
  */
 public final class Faults {
 
@@ -13,40 +13,40 @@ public final class Faults {
   private String detail = "";
 
   /**
-   * Notes a fault that is answered 400.
+   * Records an error with status 400.
    *
-   * @param wrong names what is wrong, what came and what is allowed
-   * @return the stand-in
+   * @param message states what is invalid, what was received and what is allowed
+   * @return the placeholder
    */
-  public <T> T badRequest(String wrong, T standIn) {
-    badRequest(wrong);
-    return standIn;
+  public <T> T badRequest(String message, T placeholder) {
+    badRequest(message);
+    return placeholder;
   }
 
-  /** The same without a stand-in. */
-  public void badRequest(String wrong) {
-    note(HttpResponseStatus.BAD_REQUEST, wrong);
+  /** Records an error with status 400. */
+  public void badRequest(String message) {
+    note(HttpResponseStatus.BAD_REQUEST, message);
   }
 
-  /** Notes a fault that is answered with this status. */
-  public void note(HttpResponseStatus answered, String wrong) {
+  /** Records an error with this status. */
+  public void note(HttpResponseStatus errorStatus, String message) {
     if (status == null) {
-      status = answered;
-      detail = wrong;
+      status = errorStatus;
+      detail = message;
     }
   }
 
-  /** Whether anything was wrong. */
+  /** Whether an error was recorded. */
   public boolean any() {
     return status != null;
   }
 
-  /** The status to answer with; only meaningful if anything was wrong. */
+  /** Returns the status of the first error. Meaningful only if there is one. */
   public HttpResponseStatus status() {
     return status == null ? HttpResponseStatus.BAD_REQUEST : status;
   }
 
-  /** The first fault in words; empty if nothing was wrong. */
+  /** Returns the message of the first error, or an empty string. */
   public String detail() {
     return detail;
   }

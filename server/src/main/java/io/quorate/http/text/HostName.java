@@ -5,18 +5,18 @@ import io.netty.util.NetUtil;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The host by which a client addresses a node (RFC 9112, section 3.2, and RFC 3986, section 3.2.2).
+ * Validates the host in a Host header or request target (RFC 9112, section 3.2, and RFC 3986, section 3.2.2).
  *
  * <pre>
  *  host    = ( name / "[" IPv6 address "]" ) [ ":" *digit ]
  *  name    = *( letter / digit / one of -._~!$&amp;'()*+,;= / "%" 2hexdigit )
  * </pre>
  *
- * Addresses of later IP versions, which begin with a v, are refused: there are none.
+ * IPvFuture literals, which begin with a v, are rejected because no such version exists.
  */
 public final class HostName {
 
-  /** Whether a name may have the byte, apart from percent-encoding. */
+  /** The bytes allowed in a name, apart from percent-encoding. */
   private static final boolean[] IN_NAME = marked("-._~!$&'()*+,;=", 'z');
 
   private static final boolean[] IN_ADDRESS = marked(":.", 'f');
@@ -37,7 +37,7 @@ public final class HostName {
     return marked;
   }
 
-  /** Whether the whole text is a host. */
+  /** Whether the entire text is a valid host. */
   public static boolean is(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
     return end(bytes, 0, bytes.length) == bytes.length;
@@ -91,7 +91,9 @@ public final class HostName {
         : start;
   }
 
-  /** Checks an IPv4 address at the end by itself: Netty takes one only after certain groups. */
+  /**
+   * Validates an embedded IPv4 address separately, as Netty accepts one only after certain groups.
+   */
   private static boolean isAddress(String text) {
     int tail = text.lastIndexOf(':') + 1;
     return text.indexOf('.') < 0

@@ -13,12 +13,12 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes JSON. What is written is one line for every client: some take U+0085, U+2028 and
- * U+2029 for line ends, so these are escaped.
+ * JSON helpers. Output is always a single line: U+0085, U+2028 and U+2029 are escaped, because some
+ * clients treat them as line breaks.
  */
 public final class JsonText {
 
-  /** Its parsers refuse duplicate fields. */
+  /** Creates parsers that reject duplicate fields. */
   public static final JsonFactory FACTORY =
       JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
@@ -26,19 +26,19 @@ public final class JsonText {
 
   private JsonText() {}
 
-  /** What is wrong with a text, without the parser's remark about where the text came from. */
+  /** Returns the parser's error message without its source location. */
   public static String describe(JsonProcessingException malformed) {
     String message = malformed.getOriginalMessage();
-    int place = message.indexOf(" (start marker at");
-    return place < 0 ? message : message.substring(0, place);
+    int index = message.indexOf(" (start marker at");
+    return index < 0 ? message : message.substring(0, index);
   }
 
-  /** Writes part of a text. */
+  /** Writes the fields of an object. */
   public interface Part {
     void write(JsonGenerator json) throws IOException;
   }
 
-  /** An object whose fields {@code fields} writes, as UTF-8. */
+  /** Returns the UTF-8 encoding of an object whose fields {@code fields} writes. */
   public static byte[] object(Part fields) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
     try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
@@ -48,19 +48,19 @@ public final class JsonText {
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
-    return inOneLine(bytes.toByteArray());
+    return escapeLineBreaks(bytes.toByteArray());
   }
 
-  private static byte[] inOneLine(byte[] json) {
+  private static byte[] escapeLineBreaks(byte[] json) {
     for (int i = 0; i < json.length; i++) {
       if (json[i] < 0 && isLineEnd(json, i)) {
-        return inOneLine(new String(json, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
+        return escapeLineBreaks(new String(json, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
       }
     }
     return json;
   }
 
-  /** Whether one of the three line ends begins there, in UTF-8: c2 85, e2 80 a8, e2 80 a9. */
+  /** Whether a Unicode line break starts at this index. In UTF-8: c2 85, e2 80 a8 or e2 80 a9. */
   private static boolean isLineEnd(byte[] json, int at) {
     int first = json[at] & 0xff;
     int second = at + 1 < json.length ? json[at + 1] & 0xff : 0;
@@ -69,25 +69,25 @@ public final class JsonText {
         || (first == 0xe2 && second == 0x80 && (third | 1) == 0xa9);
   }
 
-  private static String inOneLine(String json) {
+  private static String escapeLineBreaks(String json) {
     return json.replace("\u0085", "\\u0085")
         .replace("\u2028", "\\u2028")
         .replace("\u2029", "\\u2029");
   }
 
-  /** A text escaped for a place between quotation marks, as UTF-8. */
+  /** Escapes text for use inside a JSON string, as UTF-8. */
   public static byte[] quoted(String text) {
-    return inOneLine(JsonStringEncoder.getInstance().quoteAsUTF8(text));
+    return escapeLineBreaks(JsonStringEncoder.getInstance().quoteAsUTF8(text));
   }
 
-  /** An object that more fields follow: it ends with a comma instead of a brace. */
+  /** Returns the start of an object, which ends with a comma instead of a brace. */
   public static byte[] beginning(Part fields) {
     byte[] text = object(fields);
     text[text.length - 1] = ',';
     return text;
   }
 
-  /** An object that follows other fields: it begins with a comma instead of a brace. */
+  /** Returns the end of an object, which starts with a comma instead of a brace. */
   public static byte[] ending(Part fields) {
     byte[] text = object(fields);
     text[0] = ',';

@@ -4,8 +4,8 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * A JSON object with a large value in it, piece by piece. A piece may be empty, but making it still
- * takes a turn of its own.
+ * Produces a JSON object with one large value incrementally. A piece may be empty, which bounds the
+ * work per event loop task.
  */
 public final class LargeObject implements Iterator<byte[]> {
 
@@ -21,8 +21,8 @@ public final class LargeObject implements Iterator<byte[]> {
   private Stage stage = Stage.BEFORE;
 
   /**
-   * @param before all up to the value's field, comma included
-   * @param after all after the value, from the comma on
+   * @param before everything before the value's field, including the comma
+   * @param after everything after the value, starting with the comma
    */
   public LargeObject(byte[] before, ValueText value, byte[] after) {
     this.before = before;

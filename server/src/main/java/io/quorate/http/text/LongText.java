@@ -3,9 +3,9 @@ package io.quorate.http.text;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a long text of a JSON document (RFC 8259, section 7) as UTF-8. Decoding to characters first
- * would take six times the memory. Malformed text is left to the parser, which reads over it
- * afterwards.
+ * Decodes a large JSON string (RFC 8259, section 7) directly to UTF-8. Decoding to characters first
+ * would need six times the memory. Syntax errors are left to the parser, which skips over the
+ * string afterwards.
  */
 public final class LongText {
 
@@ -13,7 +13,7 @@ public final class LongText {
 
   private final byte[] json;
 
-  /** Null while it is only measured. */
+  /** Null during the first pass, which only measures the length. */
   private byte @Nullable [] text;
 
   private int length;
@@ -23,22 +23,21 @@ public final class LongText {
   }
 
   /**
-   * The text whose opening quotation mark is at this index; null where half of a surrogate pair
-   * stands alone in it.
+   * Decodes the string whose opening quote is at this index. Null if it has an unpaired surrogate.
    */
   public static byte @Nullable [] utf8(byte[] json, int quote) {
-    LongText reading = new LongText(json);
-    if (!reading.read(quote + 1)) {
+    LongText decoder = new LongText(json);
+    if (!decoder.read(quote + 1)) {
       return null;
     }
-    byte[] text = new byte[reading.length];
-    reading.text = text;
-    reading.length = 0;
-    reading.read(quote + 1);
+    byte[] text = new byte[decoder.length];
+    decoder.text = text;
+    decoder.length = 0;
+    decoder.read(quote + 1);
     return text;
   }
 
-  /** False if half of a surrogate pair stands alone. */
+  /** Returns false on an unpaired surrogate. */
   private boolean read(int start) {
     int at = start;
     while (at < json.length && json[at] != '"') {
@@ -60,14 +59,14 @@ public final class LongText {
           addCharacter(unit);
         }
       } else {
-        add(at + 1 < json.length ? named(json[at + 1]) : 0);
+        add(at + 1 < json.length ? unescape(json[at + 1]) : 0);
         at += 2;
       }
     }
     return true;
   }
 
-  /** What a backslash, u and four digits at this index stand for; 0 if they are not there. */
+  /** Returns the code unit of the Unicode escape at this index, or 0 if there is none. */
   private int unit(int at) {
     if (at + ESCAPE_BYTES > json.length || json[at] != '\\' || json[at + 1] != 'u') {
       return 0;
@@ -79,7 +78,7 @@ public final class LongText {
     return unit;
   }
 
-  private static int named(byte letter) {
+  private static int unescape(byte letter) {
     return switch (letter) {
       case 'b' -> '\b';
       case 'f' -> '\f';

@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/** Reads the query parameters that docs/api.md describes. */
+/** Parses the query parameters that docs/api.md describes. */
 public final class Parameters {
 
   /** A hundred years. */
   private static final long MAX_TTL_MILLIS = TimeUnit.DAYS.toMillis(36_500);
 
-  private static final int MOST_DIGITS = 12;
+  private static final int MAX_DIGITS = 12;
 
   private Parameters() {}
 
@@ -22,9 +22,9 @@ public final class Parameters {
     LOCAL
   }
 
-  /** {@code w}: how many followers must have confirmed a write. */
-  public static int quorum(Query query, QuorumRange range, int defaultQuorum, Faults faults) {
-    String text = query.parameter("w", faults);
+  /** {@code w}: how many followers must acknowledge a write. */
+  public static int quorum(Query query, QuorumRange range, int defaultQuorum, Faults errors) {
+    String text = query.parameter("w", errors);
     long number =
         switch (text) {
           case "" -> defaultQuorum;
@@ -39,48 +39,48 @@ public final class Parameters {
         text.isEmpty()
             ? "w is not set, which means " + defaultQuorum
             : "w=" + PercentCode.shown(text);
-    return faults.badRequest(
+    return errors.badRequest(
         sent + ": w takes " + range.numbers() + ", majority or all", defaultQuorum);
   }
 
-  /** A parameter that is {@code true} or {@code false}; false if it is left out. */
-  public static boolean flag(Query query, String name, Faults faults) {
-    String text = query.parameter(name, faults);
+  /** A parameter that is {@code true} or {@code false}; false if omitted. */
+  public static boolean flag(Query query, String name, Faults errors) {
+    String text = query.parameter(name, errors);
     return switch (text) {
       case "true" -> true;
       case "", "false" -> false;
       default ->
-          faults.badRequest(
+          errors.badRequest(
               name + "=" + PercentCode.shown(text) + ": " + name + " takes true or false", false);
     };
   }
 
   /** {@code timeout}, in nanoseconds. */
-  public static long timeoutNanos(Query query, long defaultNanos, Faults faults) {
-    String text = query.parameter("timeout", faults);
+  public static long timeoutNanos(Query query, long defaultNanos, Faults errors) {
+    String text = query.parameter("timeout", errors);
     if (text.isEmpty()) {
       return defaultNanos;
     }
     OptionalLong nanos = TimeText.timeoutNanos(text);
     return nanos.isPresent()
         ? nanos.getAsLong()
-        : faults.badRequest(
+        : errors.badRequest(
             "timeout=" + PercentCode.shown(text) + ": timeout takes " + TimeText.TIMEOUT,
             defaultNanos);
   }
 
-  /** {@code ttl}: after how many milliseconds a value expires; 0 if it is left out. */
-  public static long ttlMillis(Query query, Faults faults) {
-    String text = query.parameter("ttl", faults);
-    return text.isEmpty() ? 0 : ttlMillis(text, faults);
+  /** {@code ttl}: after how many milliseconds a value expires; 0 if omitted. */
+  public static long ttlMillis(Query query, Faults errors) {
+    String text = query.parameter("ttl", errors);
+    return text.isEmpty() ? 0 : ttlMillis(text, errors);
   }
 
   /** The milliseconds in the text of a {@code ttl}. */
-  public static long ttlMillis(String text, Faults faults) {
+  public static long ttlMillis(String text, Faults errors) {
     long millis = TimeText.millis(text);
     return millis > 0 && millis <= MAX_TTL_MILLIS
         ? millis
-        : faults.badRequest(
+        : errors.badRequest(
             "ttl="
                 + PercentCode.shown(text)
                 + ": ttl takes a number with its unit, such as 500ms or 30s, above 0 and up to "
@@ -90,96 +90,96 @@ public final class Parameters {
   }
 
   /** {@code consistency} of a read. */
-  public static Consistency consistency(Query query, Consistency whenLeftOut, Faults faults) {
-    String text = query.parameter("consistency", faults);
+  public static Consistency consistency(Query query, Consistency defaultConsistency, Faults errors) {
+    String text = query.parameter("consistency", errors);
     return switch (text) {
-      case "" -> whenLeftOut;
+      case "" -> defaultConsistency;
       case "confirmed" -> Consistency.CONFIRMED;
       case "local" -> Consistency.LOCAL;
       default ->
-          faults.badRequest(
+          errors.badRequest(
               "consistency=" + PercentCode.shown(text) + ": consistency takes confirmed or local",
-              whenLeftOut);
+              defaultConsistency);
     };
   }
 
-  /** {@code max_lag}, in versions; unlimited if it is left out. */
-  public static long maxLag(Query query, Faults faults) {
-    String text = query.parameter("max_lag", faults);
+  /** {@code max_lag}, in versions; unlimited if omitted. */
+  public static long maxLag(Query query, Faults errors) {
+    String text = query.parameter("max_lag", errors);
     long number = text.isEmpty() ? Long.MAX_VALUE : number(text);
     return number >= 0
         ? number
-        : faults.badRequest(
+        : errors.badRequest(
             "max_lag="
                 + PercentCode.shown(text)
                 + ": max_lag takes a number of versions, 0 or more",
             0L);
   }
 
-  /** {@code min_version}: the version that this node must have; empty if it is left out. */
-  public static Optional<Revision> minVersion(Query query, Faults faults) {
-    return token(query, "min_version", faults);
+  /** {@code min_version}: the revision that this node must reach; empty if omitted. */
+  public static Optional<Revision> minVersion(Query query, Faults errors) {
+    return token(query, "min_version", errors);
   }
 
-  /** A parameter that is a token; empty if it is left out. */
-  public static Optional<Revision> token(Query query, String name, Faults faults) {
-    String text = query.parameter(name, faults);
-    return text.isEmpty() ? Optional.empty() : token(name, name + "=", text, faults);
+  /** Parses a revision parameter; empty if omitted. */
+  public static Optional<Revision> token(Query query, String name, Faults errors) {
+    String text = query.parameter(name, errors);
+    return text.isEmpty() ? Optional.empty() : token(name, name + "=", text, errors);
   }
 
   /**
-   * A token that does not come from the query.
+   * Parses a revision from a source other than the query.
    *
-   * @param name of the field that holds it
-   * @param shown printed before the value if that is wrong
+   * @param name the header or field that holds the revision
+   * @param errorPrefix precedes the value in the error message
    */
-  public static Optional<Revision> token(String name, String shown, String text, Faults faults) {
-    Optional<Revision> token = token(text);
-    return token.isPresent()
-        ? token
-        : faults.badRequest(
-            shown
+  public static Optional<Revision> token(String name, String errorPrefix, String text, Faults errors) {
+    Optional<Revision> revision = token(text);
+    return revision.isPresent()
+        ? revision
+        : errors.badRequest(
+            errorPrefix
                 + PercentCode.shown(text)
                 + ": "
                 + name
-                + " takes a token such as 1.42: epoch and version",
-            token);
+                + " takes a revision such as 1.42: epoch and version",
+            revision);
   }
 
-  /** Empty if the text is no token: a token has one spelling, without leading zeros. */
+  /** Parses a revision in canonical form, without leading zeros. Empty for any other text. */
   public static Optional<Revision> token(String text) {
-    return Revision.parse(text).filter(token -> token.toString().equals(text));
+    return Revision.parse(text).filter(revision -> revision.toString().equals(text));
   }
 
-  /** A key or the beginning of one; empty where the parameter is left out or is empty. */
-  public static Key bound(Query query, String name, Faults faults) {
-    String encoded = query.encodedOnce(name, faults);
+  /** Parses a key or key prefix. Returns an empty key if the parameter is omitted or empty. */
+  public static Key bound(Query query, String name, Faults errors) {
+    String encoded = query.encodedOnce(name, errors);
     byte[] bytes = PercentCode.decode(encoded);
-    String wrong;
+    String problem;
     if (bytes == null) {
-      wrong = "is not percent-encoded: each % needs two hexadecimal digits";
+      problem = "is not percent-encoded: each % needs two hexadecimal digits";
     } else if (bytes.length > Key.MAX_BYTES) {
-      wrong = "has " + bytes.length + " bytes";
+      problem = "has " + bytes.length + " bytes";
     } else if (!PercentCode.isUtf8(bytes)) {
-      wrong = "is not UTF-8";
+      problem = "is not UTF-8";
     } else {
       return new Key(bytes);
     }
-    return faults.badRequest(
+    return errors.badRequest(
         name
             + "="
             + PercentCode.shown(encoded)
             + " "
-            + wrong
+            + problem
             + "; "
             + name
             + " takes up to 512 bytes of UTF-8",
         PercentCode.NO_KEY);
   }
 
-  /** A number of nothing but digits; -1 for anything else, and for more digits than make sense. */
+  /** Parses an unsigned decimal number. Returns -1 for other text and for too many digits. */
   public static long number(String text) {
-    if (text.isEmpty() || text.length() > MOST_DIGITS) {
+    if (text.isEmpty() || text.length() > MAX_DIGITS) {
       return -1;
     }
     long number = 0;

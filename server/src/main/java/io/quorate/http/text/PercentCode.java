@@ -11,70 +11,69 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Percent-encoding (RFC 3986, section 2.1) of UTF-8. A plus sign stays a plus sign, as in paths;
- * {@link Query} has turned those of queries into spaces before. Bytes above 127 that came without
- * encoding, as one character each, are taken as they are.
+ * {@link Query} has already replaced those in queries with spaces. Unencoded bytes above 127, which arrive as one character each, pass through unchanged.
  */
 public final class PercentCode {
 
-  /** Stands in for a key that cannot be read. */
+  /** Placeholder for an invalid key. */
   public static final Key NO_KEY = new Key(new byte[0]);
 
-  private static final int SHOWN_CHARACTERS = 40;
+  private static final int MAX_EXCERPT_CHARACTERS = 40;
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
   private static final char[] DIGITS = "0123456789ABCDEF".toCharArray();
 
   private PercentCode() {}
 
-  /** The key that {@code encoded} spells. */
-  public static Key key(String encoded, Faults faults) {
+  /** Decodes and validates a key. */
+  public static Key key(String encoded, Faults errors) {
     if (encoded.isEmpty()) {
-      return faults.badRequest("the key is empty; a key is 1 to 512 bytes of UTF-8", NO_KEY);
+      return errors.badRequest("the key is empty; a key is 1 to 512 bytes of UTF-8", NO_KEY);
     }
     byte[] bytes = decode(encoded);
     if (bytes == null) {
-      return faults.badRequest(
+      return errors.badRequest(
           "the key "
               + shown(encoded)
               + " is not percent-encoded: each % needs two hexadecimal digits",
           NO_KEY);
     }
     if (bytes.length > Key.MAX_BYTES) {
-      faults.note(
+      errors.note(
           HttpResponseStatus.REQUEST_URI_TOO_LONG,
           "the key has " + bytes.length + " bytes; a key is 1 to 512 bytes of UTF-8");
       return NO_KEY;
     }
     if (!isUtf8(bytes)) {
-      return faults.badRequest(
+      return errors.badRequest(
           "the key " + shown(encoded) + " is not UTF-8; a key is 1 to 512 bytes of UTF-8", NO_KEY);
     }
     return new Key(bytes);
   }
 
-  /** The text that {@code encoded} spells, or {@code encoded} itself where it spells none. */
+  /** Decodes text. Returns {@code encoded} unchanged if it is malformed. */
   static String text(String encoded) {
     byte[] bytes = encoded.indexOf('%') < 0 ? null : decode(encoded);
     return bytes == null ? encoded : new String(bytes, StandardCharsets.UTF_8);
   }
 
-  /** What a client sent, shortened to quote it back to the client in one line. */
+  /** Truncates and sanitizes client input for quoting in a one-line message. */
   public static String shown(String sent) {
     String text =
-        sent.length() <= SHOWN_CHARACTERS
+        sent.length() <= MAX_EXCERPT_CHARACTERS
             ? sent
-            : sent.substring(0, cutBetweenCharacters(sent, SHOWN_CHARACTERS))
+            : sent.substring(0, cutBetweenCharacters(sent, MAX_EXCERPT_CHARACTERS))
                 + "... ("
                 + sent.length()
                 + " characters)";
     return CONTROL.matcher(text).replaceAll("?");
   }
 
-  /** This length, or one less if the text would then end within a character. */
+  /** Returns this length, or one less if it would split a surrogate pair. */
   private static int cutBetweenCharacters(String text, int length) {
     return Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length;
   }
 
-  /** Encodes what may not stand in a header field: all that is not printable ASCII. */
+  /** Encodes everything but printable ASCII, for use in a header. */
   public static String printable(String target) {
     StringBuilder encoded = new StringBuilder(target.length());
     for (int i = 0; i < target.length(); i++) {
@@ -106,16 +105,16 @@ public final class PercentCode {
     }
   }
 
-  /** The bytes that {@code encoded} spells; null where a % does not have two hexadecimal digits. */
+  /** Decodes to bytes. Returns null if a % is not followed by two hexadecimal digits. */
   static byte @Nullable [] decode(String encoded) {
     byte[] bytes = new byte[encoded.length()];
     int length = 0;
     for (int i = 0; i < encoded.length(); i++) {
       char c = encoded.charAt(i);
       if (c == '%') {
-        boolean whole = i + 2 < encoded.length();
-        int high = whole ? hexDigit(encoded.charAt(i + 1)) : -1;
-        int low = whole ? hexDigit(encoded.charAt(i + 2)) : -1;
+        boolean complete = i + 2 < encoded.length();
+        int high = complete ? hexDigit(encoded.charAt(i + 1)) : -1;
+        int low = complete ? hexDigit(encoded.charAt(i + 2)) : -1;
         if (high < 0 || low < 0) {
           return null;
         }
@@ -128,7 +127,7 @@ public final class PercentCode {
     return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
   }
 
-  /** -1 where it is none. */
+  /** Returns the value of a hexadecimal digit, or -1. */
   static int hexDigit(char c) {
     return c < 0x80 ? Character.digit(c, 16) : -1;
   }

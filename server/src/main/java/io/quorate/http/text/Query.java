@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The query of a target, still encoded as forms are (WHATWG URL, section 5): a plus sign is a
- * space. Names may be in any letter case.
+ * A query string, still form-encoded (WHATWG URL, section 5), so a plus sign is a space. Names are
+ * case-insensitive.
  *
- * @param text empty where there is none
+ * @param text empty if there is no query
  */
 public record Query(String text) {
 
@@ -17,30 +17,32 @@ public record Query(String text) {
     return text.isEmpty();
   }
 
-  /** The decoded value of a parameter; empty if it is missing. Faults: it is empty or repeated. */
-  public String parameter(String name, Faults faults) {
-    return PercentCode.text(encodedOnce(name, false, faults));
+  /**
+   * Returns a parameter's decoded value, or "" if missing. An empty or repeated one is an error.
+   */
+  public String parameter(String name, Faults errors) {
+    return PercentCode.text(encodedOnce(name, false, errors));
   }
 
-  /** The value of a parameter, still percent-encoded; empty where it is not there, or is empty. */
-  String encodedOnce(String name, Faults faults) {
-    return encodedOnce(name, true, faults);
+  /** Returns a parameter's value, still percent-encoded, or "" if it is missing or empty. */
+  String encodedOnce(String name, Faults errors) {
+    return encodedOnce(name, true, errors);
   }
 
-  private String encodedOnce(String name, boolean mayBeEmpty, Faults faults) {
+  private String encodedOnce(String name, boolean mayBeEmpty, Faults errors) {
     String found = "";
-    boolean there = false;
+    boolean seen = false;
     for (int start = 0; start < text.length(); ) {
       int end = endOfPair(start);
       int afterName = endOfName(start, end);
-      if (names(name, start, afterName)) {
-        if (there) {
-          return faults.badRequest(name + " occurs more than once; send it once", "");
+      if (nameEquals(name, start, afterName)) {
+        if (seen) {
+          return errors.badRequest(name + " occurs more than once; send it once", "");
         }
-        there = true;
+        seen = true;
         found = value(afterName, end);
         if (found.isEmpty() && !mayBeEmpty) {
-          return faults.badRequest(name + " is empty; give it a value or leave it out", "");
+          return errors.badRequest(name + " is empty; give it a value or leave it out", "");
         }
       }
       start = end + 1;
@@ -48,12 +50,12 @@ public record Query(String text) {
     return found;
   }
 
-  /** The first value of a parameter, still percent-encoded; empty where it is not there. */
+  /** Returns a parameter's first value, still percent-encoded, or "" if it is missing. */
   public String encodedParameter(String name) {
     for (int start = 0; start < text.length(); ) {
       int end = endOfPair(start);
       int afterName = endOfName(start, end);
-      if (names(name, start, afterName)) {
+      if (nameEquals(name, start, afterName)) {
         return value(afterName, end);
       }
       start = end + 1;
@@ -61,7 +63,7 @@ public record Query(String text) {
     return "";
   }
 
-  /** All names except the known ones, as they came. */
+  /** Returns all parameter names except the known ones, undecoded. */
   public List<String> namesBut(List<String> known) {
     List<String> others = List.of();
     for (int start = 0; start < text.length(); ) {
@@ -78,7 +80,7 @@ public record Query(String text) {
 
   private boolean isOneOf(List<String> names, int start, int end) {
     for (int i = 0; i < names.size(); i++) {
-      if (names(names.get(i), start, end)) {
+      if (nameEquals(names.get(i), start, end)) {
         return true;
       }
     }
@@ -99,7 +101,7 @@ public record Query(String text) {
     return equals < 0 ? endOfPair : Math.min(equals, endOfPair);
   }
 
-  private boolean names(String name, int start, int end) {
+  private boolean nameEquals(String name, int start, int end) {
     int length = end - start;
     if (length == name.length() && text.regionMatches(true, start, name, 0, length)) {
       return true;

@@ -3,13 +3,13 @@ package io.quorate.http.text;
 import io.quorate.core.data.Membership;
 
 /**
- * Which quorums a leader takes: 0, and {@code least} to {@code followers}.
+ * The write quorums that a leader accepts: 0, and {@link #least} to {@link #followers}.
  *
- * @param least 1 or more
+ * @param least at least 1
  */
 public record QuorumRange(int followers, int least) {
 
-  /** {@code majority} of the followers; 0 where there are none. */
+  /** {@code majority} of the followers; 0 if there are none. */
   public int majority() {
     return Membership.majority(followers);
   }
@@ -18,7 +18,7 @@ public record QuorumRange(int followers, int least) {
     return quorum == 0 || (quorum >= least && quorum <= followers);
   }
 
-  /** The range in words, for a client that asked for another quorum. */
+  /** Describes the range for an error message. */
   public String numbers() {
     if (least == 1) {
       return "0 to " + followers;

@@ -4,15 +4,15 @@ import io.netty.handler.codec.http.HttpMethod;
 import java.util.List;
 
 /**
- * What a request line asks for, still encoded.
+ * A request target, still percent-encoded.
  *
- * @param raw path and query as they came, beginning with a slash
+ * @param raw the path and query as received, beginning with a slash
  */
 public record Target(String raw, String path, Query query) {
 
   private static final List<String> SCHEMES = List.of("http://", "https://");
 
-  /** Takes {@code /path?query}, and {@code http://authority/path?query} for the same, or https. */
+  /** Parses the origin form {@code /path?query}, or the absolute form with http or https. */
   public static Target of(String uri) {
     String raw = uri.startsWith("/") ? uri : originForm(uri);
     int question = raw.indexOf('?');
@@ -27,17 +27,17 @@ public record Target(String raw, String path, Query query) {
   }
 
   /**
-   * The URL of the same target at another node, as a Location takes it.
+   * Returns the URL of this target on another node, for a Location header.
    *
-   * @param url of the node, without a slash at the end
+   * @param url the node's URL, without a trailing slash
    */
   public String at(String url) {
     return url + PercentCode.printable(raw);
   }
 
   /**
-   * Whether a request line may have it (RFC 9112, section 3.2): what {@link #of} takes, or {@code
-   * *} of OPTIONS.
+   * Whether a target is valid (RFC 9112, section 3.2): a form that {@link #of} parses, or an
+   * asterisk with OPTIONS.
    */
   public static boolean mayBe(HttpMethod method, String uri) {
     if (uri.startsWith("/")) {

@@ -3,10 +3,10 @@ package io.quorate.http.text;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/** How long something may take, as clients write it: a whole number with its unit, ms or s. */
+/** Parses durations in requests: an integer with the unit ms or s. */
 public final class TimeText {
 
-  /** What a timeout takes. */
+  /** Describes valid timeouts for an error message. */
   public static final String TIMEOUT =
       "a number with its unit, such as 250ms or 2s, above 0 and up to 3600s";
 
@@ -14,7 +14,7 @@ public final class TimeText {
 
   private TimeText() {}
 
-  /** A timeout; empty for what is none. */
+  /** Parses a timeout. Empty if the text is invalid or out of range. */
   public static OptionalLong timeoutNanos(String text) {
     long millis = millis(text);
     return millis <= 0 || millis > MAX_TIMEOUT_MILLIS
@@ -22,7 +22,7 @@ public final class TimeText {
         : OptionalLong.of(TimeUnit.MILLISECONDS.toNanos(millis));
   }
 
-  /** -1 for what is no time. */
+  /** Parses a duration. Returns -1 if the text is invalid. */
   static long millis(String text) {
     if (text.endsWith("ms")) {
       return Parameters.number(text.substring(0, text.length() - 2));

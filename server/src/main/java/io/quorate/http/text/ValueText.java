@@ -6,24 +6,22 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A large value as part of a JSON object, made piece by piece: as text it may be six times as long,
- * and each piece takes well under a millisecond. First the value is scanned, to find out which of
- * two fields it belongs in.
+ * Encodes a large value as a JSON field incrementally. Escaping can make the value six times as long, and each piece takes well under a millisecond. A first pass scans the value to choose the field.
  *
  * <pre>
- *  "value":"  piece  piece ...  "          where the value is UTF-8
- *  "value_base64":"  piece  piece ...  "   where it is not
+ *  "value":"  piece  piece ...  "          if the value is UTF-8
+ *  "value_base64":"  piece  piece ...  "   otherwise
  * </pre>
  */
 public final class ValueText {
 
   /** Bytes of the value that are scanned at a time. */
-  private static final int LOOKED_THROUGH_BYTES = 64 << 10;
+  private static final int SCAN_BYTES = 64 << 10;
 
-  /** Most bytes of text that one byte may become. */
-  private static final int MOST_ESCAPED = 6;
+  /** Maximum encoded size of one byte. */
+  private static final int MAX_ESCAPED_BYTES = 6;
 
-  private static final byte[] NOTHING = {};
+  private static final byte[] EMPTY = {};
   private static final byte[] QUOTE = {'"'};
 
   private final byte[] value;
@@ -32,67 +30,67 @@ public final class ValueText {
   private final int pieceBytes;
 
   /** How far the value has been scanned, or written. */
-  private int through;
+  private int position;
 
   private boolean utf8 = true;
 
   private enum Stage {
-    LOOKING,
+    SCANNING,
     WRITING,
     WRITTEN
   }
 
-  private Stage stage = Stage.LOOKING;
+  private Stage stage = Stage.SCANNING;
 
   /**
-   * @param mostBytes longest piece
+   * @param maxBytes maximum size of a piece
    */
-  public ValueText(byte[] value, int mostBytes) {
+  public ValueText(byte[] value, int maxBytes) {
     this.value = value;
-    this.pieceBytes = mostBytes / MOST_ESCAPED / 3 * 3;
+    this.pieceBytes = maxBytes / MAX_ESCAPED_BYTES / 3 * 3;
   }
 
   /** The next piece, which may be empty; null after the last. */
   public byte @Nullable [] next() {
     return switch (stage) {
-      case LOOKING -> look();
+      case SCANNING -> scan();
       case WRITING -> write();
       case WRITTEN -> null;
     };
   }
 
-  private byte[] look() {
-    int end = endOfCharacter(through + LOOKED_THROUGH_BYTES);
-    utf8 = PercentCode.isUtf8(Arrays.copyOfRange(value, through, end));
-    through = end;
+  private byte[] scan() {
+    int end = endOfCharacter(position + SCAN_BYTES);
+    utf8 = PercentCode.isUtf8(Arrays.copyOfRange(value, position, end));
+    position = end;
     if (utf8 && end < value.length) {
-      return NOTHING;
+      return EMPTY;
     }
     stage = Stage.WRITING;
-    through = 0;
+    position = 0;
     return (utf8 ? "\"value\":\"" : "\"value_base64\":\"").getBytes(StandardCharsets.US_ASCII);
   }
 
   private byte[] write() {
-    if (through == value.length) {
+    if (position == value.length) {
       stage = Stage.WRITTEN;
       return QUOTE;
     }
-    int begin = through;
+    int begin = position;
     int end = Math.min(value.length, begin + pieceBytes);
-    through = utf8 ? endOfCharacter(end) : end;
+    position = utf8 ? endOfCharacter(end) : end;
     return utf8
-        ? JsonText.quoted(new String(value, begin, through - begin, StandardCharsets.UTF_8))
-        : Base64.getEncoder().encode(Arrays.copyOfRange(value, begin, through));
+        ? JsonText.quoted(new String(value, begin, position - begin, StandardCharsets.UTF_8))
+        : Base64.getEncoder().encode(Arrays.copyOfRange(value, begin, position));
   }
 
-  /** At or a little before this place, so that no character of UTF-8 is cut in two. */
-  private int endOfCharacter(int place) {
-    if (place >= value.length) {
+  /** Returns the last UTF-8 character boundary at or before this index. */
+  private int endOfCharacter(int index) {
+    if (index >= value.length) {
       return value.length;
     }
-    int end = place;
-    while (end > place - 3 && (value[end] & 0xc0) == 0x80) {
+    int end = index;
+    while (end > index - 3 && (value[end] & 0xc0) == 0x80) {
       end--;
     }
     return end;

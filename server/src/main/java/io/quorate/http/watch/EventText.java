@@ -16,8 +16,7 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of a watch as server-sent events (WHATWG HTML, section 9.2). Their JSON has no line
- * ends, so each field is one line.
+ * Encodes watch events as server-sent events (WHATWG HTML, section 9.2). Their JSON has no line breaks, so each field is one line.
  *
  * <pre>
  *  id: 3.17                        : watching after 3.16
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *  data: {"key":"a", ... }
  * </pre>
  *
- * An id without data is no event, but tells the client where to resume.
+ * An id without data dispatches no event, but updates the client's resume position.
  */
 public final class EventText {
 
@@ -40,17 +39,17 @@ public final class EventText {
         }
 
         @Override
-        public @Nullable Iterator<byte[]> pieces(Mutation event, int mostBytes) {
+        public @Nullable Iterator<byte[]> pieces(Mutation event, int maxBytes) {
           byte[] value = event.value();
           return value == null || value.length <= KeyResponses.MOST_BYTES_AT_ONCE
               ? null
-              : EventText.pieces(event, value, mostBytes);
+              : EventText.pieces(event, value, maxBytes);
         }
       };
 
   private EventText() {}
 
-  /** A comment, which clients ignore, and the id after which they resume from then on. */
+  /** Encodes a comment, which clients ignore, and the id to resume after. */
   static byte[] comment(String text, Revision reached) {
     return bytes(": " + text + "\nid: " + reached + "\n\n");
   }
@@ -59,11 +58,11 @@ public final class EventText {
     return event(event.revision(), event.isDelete() ? "delete" : "put", json(event));
   }
 
-  private static Iterator<byte[]> pieces(Mutation event, byte[] value, int mostBytes) {
-    byte[] begin = beginning(event.revision(), "put");
+  private static Iterator<byte[]> pieces(Mutation event, byte[] value, int maxBytes) {
+    byte[] prefix = eventPrefix(event.revision(), "put");
     byte[] key = JsonText.beginning(json -> json.writeStringField("key", event.key().toString()));
-    byte[] facts = JsonText.ending(json -> writeFacts(json, event));
-    return new LargeObject(joined(begin, key), new ValueText(value, mostBytes), joined(facts, END));
+    byte[] metadata = JsonText.ending(json -> writeMetadata(json, event));
+    return new LargeObject(concat(prefix, key), new ValueText(value, maxBytes), concat(metadata, END));
   }
 
   static byte[] of(WatchPart.Alive alive) {
@@ -83,14 +82,14 @@ public final class EventText {
   }
 
   private static byte[] event(Revision id, String kind, byte[] data) {
-    return joined(beginning(id, kind), data, END);
+    return concat(eventPrefix(id, kind), data, END);
   }
 
-  private static byte[] beginning(Revision id, String kind) {
+  private static byte[] eventPrefix(Revision id, String kind) {
     return bytes("id: " + id + "\nevent: " + kind + "\ndata: ");
   }
 
-  private static byte[] joined(byte[]... parts) {
+  private static byte[] concat(byte[]... parts) {
     int bytes = 0;
     for (byte[] part : parts) {
       bytes += part.length;
@@ -110,11 +109,11 @@ public final class EventText {
           if (value != null) {
             KeyResponses.value(json, value);
           }
-          writeFacts(json, event);
+          writeMetadata(json, event);
         });
   }
 
-  private static void writeFacts(JsonGenerator json, Mutation event) throws IOException {
+  private static void writeMetadata(JsonGenerator json, Mutation event) throws IOException {
     json.writeNumberField("version", event.version());
     json.writeNumberField("epoch", event.epoch());
     if (event.attributes().expiresAtMillis() != 0) {

@@ -18,53 +18,50 @@ import io.quorate.replication.api.Replica;
 import io.quorate.replication.api.WatchStart;
 import java.util.concurrent.CompletionStage;
 
-/**
- * Sends confirmed writes as server-sent events, as they come. The connection serves nothing else
- * from then on.
- */
+/** Streams confirmed writes as server-sent events. The connection serves no further requests. */
 public final class WatchAction implements Action {
 
-  /** Makes nginx pass on each event as it comes, even if it compresses. */
+  /** Disables nginx's buffering, even with compression on. */
   private static final AsciiString UNBUFFERED =
       Response.field(AsciiString.cached("x-accel-buffering"), "no");
 
   private final Replica replica;
   private final HttpOptions.Watching options;
   private final Credentials credentials;
-  private final WatchLimiter places;
+  private final WatchLimiter limiter;
   private final EventTexts texts;
 
   /**
-   * @param texts texts of events, shared by all watches of this node
+   * @param texts cache of encoded events, shared by all watches of this node
    */
   public WatchAction(
       Replica replica,
       HttpOptions.Watching options,
       Credentials credentials,
-      WatchLimiter places,
+      WatchLimiter limiter,
       EventTexts texts) {
     this.replica = replica;
     this.options = options;
     this.credentials = credentials;
-    this.places = places;
+    this.limiter = limiter;
     this.texts = texts;
   }
 
   @Override
   public void handle(Exchange exchange) {
-    Faults faults = new Faults();
-    WatchRequest asked = WatchRequest.of(exchange, faults);
-    if (faults.any()) {
-      exchange.refuse(faults);
+    Faults errors = new Faults();
+    WatchRequest request = WatchRequest.of(exchange, errors);
+    if (errors.any()) {
+      exchange.refuse(errors);
     } else if (exchange.isHead()) {
       exchange.respond(events(NoParts.INSTANCE));
     } else {
       AsyncResponse.then(
           exchange,
-          places.take(),
-          taken ->
-              taken.ifPresentOrElse(
-                  place -> begin(exchange, asked, place), () -> refuse(exchange)));
+          limiter.take(),
+          acquired ->
+              acquired.ifPresentOrElse(
+                  permit -> begin(exchange, request, permit), () -> refuse(exchange)));
     }
   }
 
@@ -72,31 +69,34 @@ public final class WatchAction implements Action {
     exchange.refuse(Problem.unavailable(options.most() + " watches are open, which is the limit"));
   }
 
-  private void begin(Exchange exchange, WatchRequest asked, WatchLimiter.Place place) {
+  private void begin(Exchange exchange, WatchRequest request, WatchLimiter.Place permit) {
     CompletionStage<WatchStart> starting =
         replica
             .node()
-            .watch(asked.after().orElse(null), asked.prefix(), options.heartbeatNanos(), texts);
+            .watch(request.after().orElse(null), request.prefix(), options.heartbeatNanos(), texts);
     starting.whenComplete(
         (start, failure) -> {
           if (!(start instanceof WatchStart.Begun)) {
-            place.leave();
+            permit.leave();
           }
         });
-    AsyncResponse.answer(exchange, starting, start -> answer(exchange, start, place));
+    AsyncResponse.answer(exchange, starting, start -> toResponse(exchange, start, permit));
   }
 
-  private Response answer(Exchange exchange, WatchStart start, WatchLimiter.Place place) {
+  private Response toResponse(Exchange exchange, WatchStart start, WatchLimiter.Place permit) {
     if (start instanceof WatchStart.Begun begun) {
-      Runnable forget =
+      Runnable unregister =
           credentials.whileInForce(
-              exchange.login(), () -> begun.stream().end("the token of the client is gone"));
-      return events(new WatchEvents(begun.stream(), begun.after(), exchange.loop(), place, forget));
+              exchange.login(), () -> begun.stream().end("the client's token was revoked"));
+      return events(new WatchEvents(begun.stream(), begun.after(), exchange.loop(), permit, unregister));
     }
     return gone(((WatchStart.Gone) start).oldest()).toResponse();
   }
 
-  /** Closes the connection afterwards: a later request on it would wait forever. */
+  /**
+   * Creates an event stream response. The connection is closed afterwards, because a pipelined
+   * request would wait forever.
+   */
   public static Response events(BodyParts parts) {
     return Response.ofParts(Response.EVENTS, parts).with(UNBUFFERED).closing();
   }

@@ -12,31 +12,31 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** A watch as the body of an answer: a comment at once, then events until the watch ends. */
+/** The response body of a watch: an initial comment, then events until the watch ends. */
 final class WatchEvents implements BodyParts {
 
   private final WatchStream stream;
   private final Executor loop;
-  private final WatchLimiter.Place place;
+  private final WatchLimiter.Place permit;
   private final Runnable onClose;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   /** The comment that is sent first; null once it was sent. */
   private @Nullable ByteBuf opening;
 
-  /** Whether the last part was made. */
+  /** Whether the last part has been produced. */
   private boolean ended;
 
   /**
-   * @param loop makes the bytes
-   * @param place given back when the watch is closed
+   * @param loop runs the encoding
+   * @param permit released when the watch is closed
    * @param onClose run when the watch is closed
    */
   WatchEvents(
-      WatchStream stream, Revision after, Executor loop, WatchLimiter.Place place, Runnable onClose) {
+      WatchStream stream, Revision after, Executor loop, WatchLimiter.Place permit, Runnable onClose) {
     this.stream = stream;
     this.loop = loop;
-    this.place = place;
+    this.permit = permit;
     this.onClose = onClose;
     this.opening = Unpooled.wrappedBuffer(EventText.comment("watching after " + after, after));
   }
@@ -77,12 +77,12 @@ final class WatchEvents implements BodyParts {
 
   @Override
   public void readerMayBeGone() {
-    place.offer(() -> stream.end("the client closed its side, and another client needs the place"));
+    permit.offer(() -> stream.end("the client closed its side, and another client needs the watch slot"));
   }
 
   @Override
   public void giveUp() {
-    stream.end("the client does not read it");
+    stream.end("the client is not reading");
   }
 
   @Override
@@ -90,7 +90,7 @@ final class WatchEvents implements BodyParts {
     if (closed.compareAndSet(false, true)) {
       stream.close();
       onClose.run();
-      place.leave();
+      permit.leave();
     }
   }
 }

@@ -8,117 +8,116 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Places for watches. A client that sends no more may still read, or may be gone: this node knows
- * only when the connection rejects what is sent next. Such a client keeps its place until another
- * client wants one, so clients that reconnect together find room, however many they are. Any
- * thread.
+ * Limits the number of open watches. A half-closed client may still be reading or may be gone, and
+ * the node finds out only when a write fails. Such a client keeps its permit until another client
+ * needs one, so any number of clients can reconnect at the same time. Thread-safe.
  */
 public final class WatchLimiter {
 
   /**
-   * How long a client waits for a place: this node may not have read yet that its last connection
-   * ended.
+   * How long a client waits for a permit, because this node may not have seen the end of the
+   * client's previous connection yet.
    */
   private static final long WAIT_MILLIS = 1000;
 
-  /** A place that is taken. */
+  /** An acquired permit. */
   public final class Place {
 
-    private boolean left;
+    private boolean released;
 
-    /** Ends the watch that has the place; does nothing until the place is offered. */
-    private Runnable end = () -> {};
+    /** Ends the watch that holds this permit. A no-op until the permit is evictable. */
+    private Runnable onEvict = () -> {};
 
-    /** Gives it back; later calls do nothing. */
+    /** Releases the permit. Idempotent. */
     public void leave() {
       synchronized (WatchLimiter.this) {
-        if (left) {
+        if (released) {
           return;
         }
-        left = true;
-        offered.remove(this);
-        taken--;
+        released = true;
+        evictable.remove(this);
+        inUse--;
       }
-      give();
+      assignPermits();
     }
 
-    /** Lets another client take the place, which then ends this watch by {@code endOfWatch}. */
-    public void offer(Runnable endOfWatch) {
+    /** Lets another client evict this watch, in which case {@code endWatch} is run. */
+    public void offer(Runnable endWatch) {
       synchronized (WatchLimiter.this) {
-        if (left) {
+        if (released) {
           return;
         }
-        end = endOfWatch;
-        offered.add(this);
+        onEvict = endWatch;
+        evictable.add(this);
       }
-      give();
+      assignPermits();
     }
   }
 
-  /** A client that waits for a place. */
-  private static final class Newcomer {
-    final CompletableFuture<Optional<Place>> place = new CompletableFuture<>();
+  /** A client waiting for a permit. */
+  private static final class Waiter {
+    final CompletableFuture<Optional<Place>> permit = new CompletableFuture<>();
   }
 
-  private final int most;
+  private final int maxWatches;
 
-  /** Invariant: at most {@link #most}. This field and the next two are guarded by this object. */
-  private int taken;
+  /** Invariant: at most {@link #maxWatches}. This field and the next two are guarded by this object. */
+  private int inUse;
 
-  private final Set<Place> offered = new LinkedHashSet<>();
-  private final Set<Newcomer> newcomers = new LinkedHashSet<>();
+  private final Set<Place> evictable = new LinkedHashSet<>();
+  private final Set<Waiter> waiters = new LinkedHashSet<>();
 
-  public WatchLimiter(int most) {
-    this.most = most;
+  public WatchLimiter(int maxWatches) {
+    this.maxWatches = maxWatches;
   }
 
-  /** Takes a place as soon as there is one; empty if there is none for a second. */
+  /** Acquires a permit. Empty if none becomes available within a second. */
   public CompletionStage<Optional<Place>> take() {
-    if (most == 0) {
+    if (maxWatches == 0) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
-    Newcomer newcomer = new Newcomer();
+    Waiter waiter = new Waiter();
     synchronized (this) {
-      newcomers.add(newcomer);
+      waiters.add(waiter);
     }
-    give();
-    if (!newcomer.place.isDone()) {
-      newcomer
-          .place
+    assignPermits();
+    if (!waiter.permit.isDone()) {
+      waiter
+          .permit
           .completeOnTimeout(Optional.empty(), WAIT_MILLIS, TimeUnit.MILLISECONDS)
-          .thenRun(() -> forget(newcomer));
+          .thenRun(() -> removeWaiter(waiter));
     }
-    return newcomer.place;
+    return waiter.permit;
   }
 
-  private synchronized void forget(Newcomer newcomer) {
-    newcomers.remove(newcomer);
+  private synchronized void removeWaiter(Waiter waiter) {
+    waiters.remove(waiter);
   }
 
-  /** Gives places to waiting clients, while there are both. */
-  private void give() {
+  /** Assigns free or evictable permits to waiting clients, until either runs out. */
+  private void assignPermits() {
     while (true) {
-      Newcomer newcomer;
-      Runnable end = () -> {};
+      Waiter waiter;
+      Runnable onEvict = () -> {};
       synchronized (this) {
-        if (newcomers.isEmpty() || (taken == most && offered.isEmpty())) {
+        if (waiters.isEmpty() || (inUse == maxWatches && evictable.isEmpty())) {
           return;
         }
-        newcomer = newcomers.iterator().next();
-        newcomers.remove(newcomer);
-        if (taken < most) {
-          taken++;
+        waiter = waiters.iterator().next();
+        waiters.remove(waiter);
+        if (inUse < maxWatches) {
+          inUse++;
         } else {
-          Place oldest = offered.iterator().next();
-          offered.remove(oldest);
-          oldest.left = true;
-          end = oldest.end;
+          Place oldest = evictable.iterator().next();
+          evictable.remove(oldest);
+          oldest.released = true;
+          onEvict = oldest.onEvict;
         }
       }
-      end.run();
-      Place place = new Place();
-      if (!newcomer.place.complete(Optional.of(place))) {
-        place.leave();
+      onEvict.run();
+      Place permit = new Place();
+      if (!waiter.permit.complete(Optional.of(permit))) {
+        permit.leave();
       }
     }
   }

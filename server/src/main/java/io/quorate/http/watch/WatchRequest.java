@@ -9,37 +9,35 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a GET of the watch asks for.
+ * The parameters of a watch.
  *
- * @param prefix of the keys; empty where it is left out
- * @param after the watch begins after this version; empty for new writes only
+ * @param prefix the key prefix; empty if omitted
+ * @param after the watch starts after this revision; empty for new writes only
  */
 record WatchRequest(Key prefix, Optional<Revision> after) {
 
   private static final String LAST_EVENT_ID = "Last-Event-ID";
 
-  static WatchRequest of(Exchange exchange, Faults faults) {
-    Key prefix = Parameters.bound(exchange.query(), "prefix", faults);
-    Optional<Revision> from = Parameters.token(exchange.query(), "from", faults);
-    Optional<Revision> last = lastEventId(exchange, faults);
+  static WatchRequest of(Exchange exchange, Faults errors) {
+    Key prefix = Parameters.bound(exchange.query(), "prefix", errors);
+    Optional<Revision> from = Parameters.token(exchange.query(), "from", errors);
+    Optional<Revision> last = lastEventId(exchange, errors);
     return new WatchRequest(prefix, last.or(() -> from.map(WatchRequest::before)));
   }
 
-  /** It takes precedence over {@code from} in the URL, which is the same at each reconnection. */
-  private static Optional<Revision> lastEventId(Exchange exchange, Faults faults) {
+  /** The header overrides {@code from}, because the URL stays the same on every reconnect. */
+  private static Optional<Revision> lastEventId(Exchange exchange, Faults errors) {
     List<String> sent = exchange.headers().getAll(LAST_EVENT_ID);
     if (sent.size() > 1) {
-      return faults.badRequest(
+      return errors.badRequest(
           LAST_EVENT_ID + " occurs more than once; send it once", Optional.empty());
     }
     return sent.isEmpty()
         ? Optional.empty()
-        : Parameters.token(LAST_EVENT_ID, LAST_EVENT_ID + ": ", sent.get(0), faults);
+        : Parameters.token(LAST_EVENT_ID, LAST_EVENT_ID + ": ", sent.get(0), errors);
   }
 
-  /**
-   * The token just before this one. No version is 0, so nothing is between 0 and the first version.
-   */
+  /** Returns the revision just before this one. Versions start at 1, so 0 precedes all writes. */
   private static Revision before(Revision first) {
     return new Revision(first.epoch(), Math.max(0, first.version() - 1));
   }

@@ -13,10 +13,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a body of many parts in chunks (RFC 9112, section 7.1). Each part is asked for when the
- * connection can take it, so that no more than one part and the socket's buffer are in memory. If
- * the parts fail, the last chunk is never sent and the connection is closed, so that no client
- * takes half of the body for the whole. Owned by the connection's loop.
+ * Writes a streamed body in chunks (RFC 9112, section 7.1). The next part is requested only when
+ * the channel is writable, so at most one part and the outbound buffer are in memory. If the source
+ * fails, the connection is closed without the last chunk, so that no client mistakes a truncated
+ * body for a complete one. Owned by the connection's event loop.
  */
 final class ChunkedResponseWriter {
 
@@ -24,47 +24,47 @@ final class ChunkedResponseWriter {
 
   private final ChannelHandlerContext ctx;
   private final BodyParts parts;
-  private final Outgoing outgoing;
+  private final Outgoing writer;
   private final Traffic traffic;
 
-  /** Whether a part was asked for and has not come. */
-  private boolean asking;
+  /** Whether a part has been requested and has not arrived. */
+  private boolean awaitingPart;
 
-  /** Nothing more is asked for. */
+  /** Whether no further parts are requested. */
   private boolean ended;
 
-  ChunkedResponseWriter(ChannelHandlerContext ctx, BodyParts parts, Outgoing outgoing, Traffic traffic) {
+  ChunkedResponseWriter(ChannelHandlerContext ctx, BodyParts parts, Outgoing writer, Traffic traffic) {
     this.ctx = ctx;
     this.parts = parts;
-    this.outgoing = outgoing;
+    this.writer = writer;
     this.traffic = traffic;
   }
 
-  /** Whether this node, and not the client, is waited for. */
+  /** Whether the writer is waiting for the source rather than for the client. */
   boolean isAsking() {
-    return asking;
+    return awaitingPart;
   }
 
-  /** Asks for the next part if the connection can take it. */
+  /** Requests the next part if the channel is writable. */
   void goOn() {
-    if (asking || ended || !ctx.channel().isWritable()) {
+    if (awaitingPart || ended || !ctx.channel().isWritable()) {
       return;
     }
-    asking = true;
+    awaitingPart = true;
     try {
-      parts.next().whenComplete(this::hop);
+      parts.next().whenComplete(this::schedulePart);
     } catch (RuntimeException bug) {
-      hop(null, bug);
+      schedulePart(null, bug);
     }
   }
 
   /**
-   * Takes each part in a turn of its own, so that other connections have theirs in between. This
-   * needs a timer: plain tasks run for up to a second before the loop looks at sockets.
+   * Handles each part in a separate task, so that other connections are served in between. This
+   * needs a scheduled task: ordinary tasks run for up to a second before the event loop polls for I/O.
    */
-  private void hop(@Nullable ByteBuf part, @Nullable Throwable failure) {
+  private void schedulePart(@Nullable ByteBuf part, @Nullable Throwable failure) {
     try {
-      ctx.executor().schedule(() -> take(part, failure), 1, TimeUnit.NANOSECONDS);
+      ctx.executor().schedule(() -> onPart(part, failure), 1, TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException stopped) {
       if (part != null) {
         part.release();
@@ -72,8 +72,8 @@ final class ChunkedResponseWriter {
     }
   }
 
-  private void take(@Nullable ByteBuf part, @Nullable Throwable failure) {
-    asking = false;
+  private void onPart(@Nullable ByteBuf part, @Nullable Throwable failure) {
+    awaitingPart = false;
     if (failure != null) {
       log(failure);
     }
@@ -87,11 +87,11 @@ final class ChunkedResponseWriter {
       ctx.channel().close();
     } else if (part == null) {
       end();
-      outgoing.lastChunk(ctx);
+      writer.lastChunk(ctx);
     } else {
       traffic.notePart();
-      outgoing.chunk(ctx, part);
-      outgoing.flush(ctx);
+      writer.chunk(ctx, part);
+      writer.flush(ctx);
       goOn();
     }
   }
@@ -105,17 +105,17 @@ final class ChunkedResponseWriter {
     }
   }
 
-  /** The client sends no more. */
+  /** Called when the client has shut down its output. */
   void readerMayBeGone() {
     parts.readerMayBeGone();
   }
 
-  /** The node stops: ends an endless body. */
+  /** Ends an unbounded body, on shutdown. */
   void finish() {
     parts.finish();
   }
 
-  /** The connection is gone. */
+  /** Called when the connection has closed. */
   void drop() {
     if (!ended) {
       end();
@@ -125,7 +125,7 @@ final class ChunkedResponseWriter {
 
   private void end() {
     ended = true;
-    if (!asking) {
+    if (!awaitingPart) {
       parts.close();
     }
   }

@@ -15,21 +15,21 @@ import io.quorate.http.text.AsciiText;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts the connections of a server. One beyond the limit is answered 503 and closed; if many are
- * being refused like this already, it is closed without an answer. Where clients may speak TLS, the
- * answer waits for their first request.
+ * Enforces the connection limit. An excess connection gets 503 and is closed. If many are already
+ * being rejected, it is closed without a response. With TLS enabled, the 503 waits for the client's
+ * first request.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails is seen as the channel closing
+@SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel
 @Sharable
 public final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
 
-  private static final int TOLD_AT_A_TIME = 64;
+  private static final int MAX_GRACEFUL_REJECTIONS = 64;
   private static final AttributeKey<Boolean> REFUSED =
       AttributeKey.valueOf(ConnectionLimitHandler.class, "refused");
 
   private final int maxConnections;
 
-  /** How long to wait for the first request; 0 to answer at once. */
+  /** How long to wait for the first request; 0 to respond immediately. */
   private final long waitNanos;
 
   private final Framing framing;
@@ -37,7 +37,7 @@ public final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
 
   /**
    * @param waitNanos how long to wait for the first request of a connection beyond the limit; 0 to
-   *     answer at once
+   *     respond immediately
    */
   public ConnectionLimitHandler(int maxConnections, long waitNanos, Framing framing, HttpCounts counts) {
     this.framing = framing;
@@ -55,7 +55,7 @@ public final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
     }
     counts.refusedConnections.increment();
     ctx.channel().attr(REFUSED).set(true);
-    if (count - maxConnections > TOLD_AT_A_TIME) {
+    if (count - maxConnections > MAX_GRACEFUL_REJECTIONS) {
       ctx.channel().unsafe().closeForcibly();
       channelInactive(ctx);
     } else if (waitNanos == 0) {
@@ -88,10 +88,10 @@ public final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
   }
 
   private ByteBuf refusal() {
-    Response answer =
+    Response response =
         Problem.unavailable(maxConnections + " connections are open, which is the limit").toResponse();
     AsciiText head = AsciiText.begin();
-    framing.closingHead(head, answer);
-    return Unpooled.wrappedBuffer(Unpooled.wrappedBuffer(head.toBytes()), answer.body());
+    framing.closingHead(head, response);
+    return Unpooled.wrappedBuffer(Unpooled.wrappedBuffer(head.toBytes()), response.body());
   }
 }

@@ -4,54 +4,57 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 
-/** Adds what one connection holds to the totals of its node. Owned by the connection's loop. */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails is seen as the channel closing
+/**
+ * Accounts one connection's requests and response bytes to the node's totals. Owned by the
+ * connection's event loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel
 final class ConnectionLoad {
 
   private final NodeLoad load;
-  private final StalledClient client;
+  private final StalledClient stallDetector;
 
-  /** What this connection has added to the totals of its node. */
+  /** This connection's contribution to the node's totals. */
   private int requests;
 
   private long heldBytes;
   private long unsentBytes;
 
-  /** This many unsent bytes are not added to the totals of the node, but limited otherwise. */
-  private long ownBytes;
+  /** Unsent bytes that are exempt from the node's totals, because another limit covers them. */
+  private long exemptBytes;
 
-  /** Bytes still to be handed over of an answer whose beginning is handed over. */
-  private long behindBytes;
+  /** Bytes of a partly written response that are not yet written to the channel. */
+  private long unwrittenBytes;
 
-  /** Whether a listener waits until all is sent. */
+  /** Whether a listener is waiting for the outbound buffer to drain. */
   private boolean awaitsSent;
 
   private boolean ended;
 
   /**
-   * @param answerNanos how long a client may go without reading any of its answers
+   * @param stallTimeoutNanos how long a client may go without reading any of its responses
    */
-  ConnectionLoad(NodeLoad load, long answerNanos) {
+  ConnectionLoad(NodeLoad load, long stallTimeoutNanos) {
     this.load = load;
-    this.client = new StalledClient(answerNanos, this::countUnsent);
+    this.stallDetector = new StalledClient(stallTimeoutNanos, this::countUnsent);
   }
 
-  /** These bytes are handed to the socket, to be flushed. */
+  /** Records bytes written to the channel but not yet flushed. */
   void handOver(long bytes) {
-    client.handOver(bytes);
+    stallDetector.handOver(bytes);
   }
 
-  /** This many bytes of an answer are still to be handed over. */
+  /** Sets how many bytes of the current response are not yet written to the channel. */
   void behind(long bytes) {
     if (!ended) {
-      load.addAnswerBytes(bytes - behindBytes);
-      behindBytes = bytes;
+      load.addAnswerBytes(bytes - unwrittenBytes);
+      unwrittenBytes = bytes;
     }
   }
 
   /**
-   * @param open requests without an answer, or whose answer waits behind another
-   * @param held bytes of the answers that wait
+   * @param open requests whose response is pending or queued behind another
+   * @param held bytes of the queued responses
    */
   void open(int open, long held) {
     if (open != requests && !ended) {
@@ -64,7 +67,7 @@ final class ConnectionLoad {
     }
   }
 
-  /** To be called after each flush: counts what the socket did not take. */
+  /** Counts the bytes that the socket did not accept. Call after each flush. */
   void flushed(ChannelHandlerContext ctx) {
     countUnsent(ctx);
     if (unsentBytes > 0 && !awaitsSent && !ended) {
@@ -74,11 +77,11 @@ final class ConnectionLoad {
           .addListener(sent -> ctx.executor().execute(() -> allSent(ctx)));
     }
     if (unsentBytes > 0 && !ended) {
-      client.watch(ctx, unsentBytes);
+      stallDetector.watch(ctx, unsentBytes);
     }
   }
 
-  /** Whether part of an answer is on its way to the client. */
+  /** Whether response bytes are waiting in the outbound buffer. */
   boolean isSending(ChannelHandlerContext ctx) {
     return unsent(ctx) > 0;
   }
@@ -103,13 +106,13 @@ final class ConnectionLoad {
   }
 
   private long shared(long unsent) {
-    return Math.max(0, unsent - ownBytes);
+    return Math.max(0, unsent - exemptBytes);
   }
 
-  /** From now on, this many unsent bytes are not added to the totals of the node. */
+  /** Exempts this many unsent bytes from the node's totals. */
   void own(long bytes) {
     long before = shared(unsentBytes);
-    ownBytes = bytes;
+    exemptBytes = bytes;
     load.addAnswerBytes(shared(unsentBytes) - before);
   }
 
@@ -118,12 +121,12 @@ final class ConnectionLoad {
     return buffer == null ? 0 : buffer.totalPendingWriteBytes() - buffer.currentProgress();
   }
 
-  /** The connection is gone. */
+  /** Removes a closed connection's contribution. */
   void end() {
     open(0, 0);
     behind(0);
     count(0);
     ended = true;
-    client.end();
+    stallDetector.end();
   }
 }

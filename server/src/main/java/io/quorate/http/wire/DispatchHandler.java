@@ -11,18 +11,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has each complete request answered by its route. Exceptions that no handler expected end here:
- * they are logged once and the connection is closed, after a 500 if a route threw them.
+ * Dispatches each complete request to its route, and handles unexpected exceptions: they are logged
+ * once and close the connection, after a 500 if a route threw them.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails is seen as the channel closing
+@SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel
 public final class DispatchHandler extends ChannelInboundHandlerAdapter {
 
   private static final Logger LOG = LoggerFactory.getLogger(DispatchHandler.class);
 
-  private final HttpPipeliningHandler order;
+  private final HttpPipeliningHandler pipelining;
 
-  public DispatchHandler(HttpPipeliningHandler order) {
-    this.order = order;
+  public DispatchHandler(HttpPipeliningHandler pipelining) {
+    this.pipelining = pipelining;
   }
 
   @Override
@@ -41,7 +41,9 @@ public final class DispatchHandler extends ChannelInboundHandlerAdapter {
     exchange.dropBody();
   }
 
-  /** The same for a body that came in one read; it counts as being received meanwhile. */
+  /**
+   * Dispatches a request whose body arrived in one read, charging the body to the budget meanwhile.
+   */
   static void dispatchReceived(Exchange exchange) {
     ReceivedBytes budget = exchange.match().budget();
     int length = exchange.body().length;
@@ -63,7 +65,7 @@ public final class DispatchHandler extends ChannelInboundHandlerAdapter {
     } else {
       LOG.error("connection {} failed", ctx.channel(), cause);
     }
-    order.ignoreInput();
+    pipelining.ignoreInput();
     ctx.close();
   }
 }

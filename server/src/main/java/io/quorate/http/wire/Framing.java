@@ -18,22 +18,22 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Writes the heads of answers (RFC 9112), as the request and the connection require. */
+/** Encodes response heads (RFC 9112) according to the request and the connection state. */
 public final class Framing {
 
   private static final AsciiString VERSION = AsciiString.cached("HTTP/1.1 ");
   static final AsciiString LINE_END = AsciiString.cached("\r\n");
   private static final AsciiString OK_LINE = AsciiString.cached("HTTP/1.1 200 OK\r\n");
-  private static final AsciiString CONTENT_TYPE = beginning(HttpHeaderNames.CONTENT_TYPE);
+  private static final AsciiString CONTENT_TYPE = headerPrefix(HttpHeaderNames.CONTENT_TYPE);
   private static final AsciiString KEEP_ALIVE = AsciiString.cached("keep-alive");
-  private static final AsciiString ETAG = beginning(HttpHeaderNames.ETAG);
-  private static final AsciiString CONTENT_LENGTH = beginning(HttpHeaderNames.CONTENT_LENGTH);
+  private static final AsciiString ETAG = headerPrefix(HttpHeaderNames.ETAG);
+  private static final AsciiString CONTENT_LENGTH = headerPrefix(HttpHeaderNames.CONTENT_LENGTH);
   private static final AsciiString CHUNKED =
       Response.field(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
   private static final AsciiString CLOSE =
       Response.field(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
 
-  /** An answer may be outdated at any moment (RFC 9111, section 5.2.2.5). */
+  /** Any response can become stale at any moment (RFC 9111, section 5.2.2.5). */
   private static final AsciiString NO_STORE =
       Response.field(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE);
 
@@ -42,7 +42,7 @@ public final class Framing {
   /** A complete 100 Continue. */
   static final AsciiString GO_ON = AsciiString.cached("HTTP/1.1 100 Continue\r\n\r\n");
 
-  /** After the last byte of a body in chunks. */
+  /** Terminates a chunked body. */
   static final AsciiString LAST_CHUNK = AsciiString.cached("0\r\n\r\n");
 
   private static final long MILLIS_PER_SECOND = 1000;
@@ -54,97 +54,96 @@ public final class Framing {
 
   private record Date(long second, AsciiString field) {}
 
-  /** Formatted once a second; whoever finds it old replaces it. */
-  private static volatile Date newestDate = new Date(0, AsciiString.EMPTY_STRING);
+  /** Cached for one second. Any thread that finds it stale replaces it. */
+  private static volatile Date cachedDate = new Date(0, AsciiString.EMPTY_STRING);
 
   /** The end of a head if the connection stays open. */
-  private final AsciiString stays;
+  private final AsciiString keepAliveSuffix;
 
   /** The end of a head if the connection is closed. */
-  private final AsciiString closes;
+  private final AsciiString closeSuffix;
 
   private final AllowedOrigins origins;
 
   public Framing(HttpOptions options) {
     AsciiString always = NO_STORE.concat(options.origins().ofAll());
-    this.stays = always.concat(keepAlive(options.timeouts().idleNanos())).concat(LINE_END);
-    this.closes = always.concat(CLOSE_END);
+    this.keepAliveSuffix = always.concat(keepAlive(options.timeouts().idleNanos())).concat(LINE_END);
+    this.closeSuffix = always.concat(CLOSE_END);
     this.origins = options.origins();
   }
 
   /**
-   * Tells how long the connection may be used again: a tenth less than it may idle, so that a
-   * client that obeys has closed it before. The field takes only whole seconds.
+   * Advertises a keep-alive timeout 10% below the idle timeout, so that a compliant client closes
+   * first. The header allows only whole seconds.
    */
   private static AsciiString keepAlive(long idleNanos) {
-    AsciiString stays = Response.field(HttpHeaderNames.CONNECTION, HttpHeaderValues.KEEP_ALIVE);
+    AsciiString keepAliveSuffix = Response.field(HttpHeaderNames.CONNECTION, HttpHeaderValues.KEEP_ALIVE);
     long seconds = TimeUnit.NANOSECONDS.toSeconds(idleNanos - idleNanos / 10);
     return idleNanos < TimeUnit.SECONDS.toNanos(1)
-        ? stays
-        : stays.concat(Response.field(KEEP_ALIVE, "timeout=" + Math.max(1, seconds)));
+        ? keepAliveSuffix
+        : keepAliveSuffix.concat(Response.field(KEEP_ALIVE, "timeout=" + Math.max(1, seconds)));
   }
 
-  private static AsciiString beginning(AsciiString name) {
+  private static AsciiString headerPrefix(AsciiString name) {
     return new AsciiString(name + ": ");
   }
 
   /**
-   * The head of the answer to this request, with the empty line. Nodes get no fields about
-   * keep-alive and caches: they have their own rules for connections, and there is no cache between
-   * them.
+   * Encodes the response head for this request, including the final empty line. Peers get no
+   * keep-alive or cache headers: they manage their own connections, and no cache is between them.
    */
-  void head(AsciiText text, Exchange exchange, Response answer, boolean last) {
-    upToLength(text, answer, exchange.takesChunks());
+  void head(AsciiText text, Exchange exchange, Response response, boolean last) {
+    statusAndHeaders(text, response, exchange.takesChunks());
     text.add(IgnoredParameters.field(exchange)).add(date());
     if (exchange.isOfNode()) {
       text.add(last ? CLOSE_END : LINE_END);
     } else {
-      text.add(origins.of(exchange)).add(last ? closes : stays);
+      text.add(origins.of(exchange)).add(last ? closeSuffix : keepAliveSuffix);
     }
   }
 
-  /** The head of an answer that belongs to no request, after which the connection is closed. */
-  void closingHead(AsciiText text, Response answer) {
-    upToLength(text, answer, true);
-    text.add(closes);
+  /** Encodes the head of an unsolicited response, after which the connection is closed. */
+  void closingHead(AsciiText text, Response response) {
+    statusAndHeaders(text, response, true);
+    text.add(closeSuffix);
   }
 
-  private static void upToLength(AsciiText text, Response answer, boolean takesChunks) {
-    HttpResponseStatus status = answer.status();
+  private static void statusAndHeaders(AsciiText text, Response response, boolean supportsChunked) {
+    HttpResponseStatus status = response.status();
     if (status.equals(HttpResponseStatus.OK)) {
       text.add(OK_LINE);
     } else {
       text.add(VERSION).add(new AsciiString(status.toString())).add(LINE_END);
     }
-    boolean tellsOfBody = !answer.contentType().isEmpty();
-    if (tellsOfBody) {
-      text.add(CONTENT_TYPE).add(answer.contentType()).add(LINE_END);
+    boolean hasContentHeaders = !response.contentType().isEmpty();
+    if (hasContentHeaders) {
+      text.add(CONTENT_TYPE).add(response.contentType()).add(LINE_END);
     }
-    Revision etag = answer.etag();
+    Revision etag = response.etag();
     if (etag != null) {
       text.add(ETAG).add('"').add(etag.epoch()).add('.').add(etag.version()).add('"');
       text.add(LINE_END);
     }
-    text.add(answer.fields());
-    if (!tellsOfBody) {
+    text.add(response.fields());
+    if (!hasContentHeaders) {
       return;
     }
-    BodyParts parts = answer.parts();
-    long length = parts == null ? answer.body().readableBytes() : parts.length();
+    BodyParts parts = response.parts();
+    long length = parts == null ? response.body().readableBytes() : parts.length();
     if (length != BodyParts.UNKNOWN_LENGTH) {
       text.add(CONTENT_LENGTH).add(length).add(LINE_END);
-    } else if (takesChunks) {
+    } else if (supportsChunked) {
       text.add(CHUNKED);
     }
   }
 
   private static AsciiString date() {
     long second = System.currentTimeMillis() / MILLIS_PER_SECOND;
-    Date date = newestDate;
+    Date date = cachedDate;
     if (date.second() != second) {
       String text = DATE_FORMAT.format(Instant.ofEpochSecond(second));
       date = new Date(second, Response.field(HttpHeaderNames.DATE, text));
-      newestDate = date;
+      cachedDate = date;
     }
     return date.field();
   }

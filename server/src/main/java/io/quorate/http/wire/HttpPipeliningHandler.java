@@ -24,17 +24,17 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the requests of a connection in the order in which they came, and decides when the
- * connection closes. Stops reading while too many requests or too large answers wait, or while the
- * client does not read its answers.
+ * Writes a connection's responses in request order, and decides when the connection closes. Pauses
+ * reading while too many requests or response bytes are pending, or while the client is not
+ * reading.
  *
- * <p>Turns the head of each request into an {@link Exchange} for the next handlers, and passes the
- * parts of the body on as they are; a {@link PlainRequest} is dispatched at once. Answers that
- * become known while a batch is read are flushed together at its end; later ones are flushed once
- * per turn of the loop. A call that brings an answer never makes this connection read on, because
- * the caller may be in the middle of a change.
+ * <p>Wraps each request head in an {@link Exchange} for the next handlers, and passes body content
+ * on unchanged. A {@link PlainRequest} is dispatched directly. Responses that complete during a
+ * read are flushed together when the read completes, and later ones once per event loop iteration.
+ * Completing a response never resumes reading synchronously, because the caller may be in the
+ * middle of a state change.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails is seen as the channel closing
+@SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel
 public final class HttpPipeliningHandler extends ChannelDuplexHandler implements Connection {
 
   private final RequestDecoder decoder;
@@ -43,26 +43,26 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   private final Guard guard;
   private final NodeLoad nodeLoad;
   private final ConnectionLoad load;
-  private final OpenRequests open;
+  private final OpenRequests pending;
   private final HttpCounts counts;
   private @Nullable ChannelHandlerContext context;
 
   /** The newest request, until its body is complete. */
   private @Nullable Exchange receiving;
 
-  private final Outgoing outgoing;
+  private final Outgoing writer;
 
   private final Runnable drain = this::drain;
   private boolean readingBatch;
   private boolean drainScheduled;
 
-  /** No further request is taken, and the connection is closed after the last open one. */
-  private boolean lastTaken;
+  /** Whether no further request is accepted. The connection closes after the last pending one. */
+  private boolean closing;
 
-  /** The client sends no more. */
-  private boolean readerMayBeGone;
+  /** Whether the client has shut down its output. */
+  private boolean inputShutdown;
 
-  /** All further input is ignored. */
+  /** Whether all further input is discarded. */
   private boolean ignoresInput;
 
   public HttpPipeliningHandler(
@@ -80,9 +80,9 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     this.guard = guard;
     this.nodeLoad = nodeLoad;
     this.load = new ConnectionLoad(nodeLoad, options.timeouts().answerNanos());
-    this.open = new OpenRequests(options.maxPipelinedRequests());
+    this.pending = new OpenRequests(options.maxPipelinedRequests());
     this.counts = counts;
-    this.outgoing = new Outgoing(framing, traffic, load, this::endParts);
+    this.writer = new Outgoing(framing, traffic, load, this::onStreamEnd);
   }
 
   @Override
@@ -93,24 +93,24 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
     readingBatch = true;
-    if (ignoresInput || (lastTaken && begins(message))) {
+    if (ignoresInput || (closing && startsRequest(message))) {
       ignoresInput = true;
       ReferenceCountUtil.release(message);
       return;
     }
     traffic.notePart();
-    if (message instanceof PlainRequest plain) {
-      Exchange exchange = new Exchange(this, plain);
-      open.add(exchange);
-      answer(exchange);
+    if (message instanceof PlainRequest request) {
+      Exchange exchange = new Exchange(this, request);
+      pending.add(exchange);
+      dispatchFastPath(exchange);
       pauseIfDue(ctx);
       return;
     }
     if (message instanceof HttpRequest head) {
       Exchange exchange = new Exchange(this, head);
-      lastTaken = !exchange.keepAlive();
+      closing = !exchange.keepAlive();
       receiving = exchange;
-      open.add(exchange);
+      pending.add(exchange);
       ctx.fireChannelRead(exchange);
       return;
     }
@@ -121,18 +121,18 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     pauseIfDue(ctx);
   }
 
-  private void answer(Exchange plain) {
-    if (!guard.refuses(plain, false)) {
-      Problem refusal = nodeLoad.refusal(plain);
+  private void dispatchFastPath(Exchange request) {
+    if (!guard.refuses(request, false)) {
+      Problem refusal = nodeLoad.refusal(request);
       if (refusal == null) {
-        DispatchHandler.dispatchReceived(plain);
+        DispatchHandler.dispatchReceived(request);
       } else {
-        plain.refuse(refusal);
+        request.refuse(refusal);
       }
     }
   }
 
-  private static boolean begins(Object message) {
+  private static boolean startsRequest(Object message) {
     return message instanceof PlainRequest || message instanceof HttpRequest;
   }
 
@@ -144,13 +144,13 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   }
 
   private boolean mustPause(ChannelHandlerContext ctx) {
-    return open.isFull() || !outgoing.isTaken(ctx);
+    return pending.isFull() || !writer.isTaken(ctx);
   }
 
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) {
     readingBatch = false;
-    flushKnown(ctx);
+    flushResponses(ctx);
     if (decoder.isPaused() && !mustPause(ctx)) {
       scheduleDrain(ctx);
     }
@@ -162,7 +162,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     if (ctx.channel().isWritable() && decoder.isPaused()) {
       scheduleDrain(ctx);
     }
-    outgoing.goOnWithParts();
+    writer.goOnWithParts();
     ctx.fireChannelWritabilityChanged();
   }
 
@@ -170,12 +170,12 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
     if (event instanceof ChannelInputShutdownEvent) {
       if (receiving != null && receiving.known() == null) {
-        open.remove(receiving);
+        pending.remove(receiving);
         receiving = null;
         ignoresInput = true;
       }
-      readerMayBeGone = true;
-      outgoing.readerMayBeGone();
+      inputShutdown = true;
+      writer.readerMayBeGone();
       closeAfterLast();
     }
     ctx.fireUserEventTriggered(event);
@@ -184,30 +184,30 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
     ignoresInput = true;
-    open.drop();
-    outgoing.drop();
+    pending.drop();
+    writer.drop();
     load.end();
     ctx.fireChannelInactive();
   }
 
-  /** Sends what is answered before the connection closes. */
+  /** Flushes the written responses before closing. */
   @Override
   public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
-    outgoing.flush(ctx);
+    writer.flush(ctx);
     ctx.close(promise);
   }
 
-  /** The node stops: does the same as {@link #closeAfterLast}, and ends an endless answer. */
+  /** Shuts down gracefully: like {@link #closeAfterLast}, but also ends an unbounded response. */
   public void stop() {
     closeAfterLast();
-    outgoing.finishParts();
+    writer.finishParts();
   }
 
-  /** Takes no further request, and closes the connection once the open ones are answered. */
+  /** Stops accepting requests, and closes the connection after the last pending response. */
   private void closeAfterLast() {
-    lastTaken = true;
+    closing = true;
     ChannelHandlerContext ctx = context;
-    if (ctx != null && open.isEmpty() && !outgoing.isSendingParts()) {
+    if (ctx != null && pending.isEmpty() && !writer.isSendingParts()) {
       ignoresInput = true;
       ctx.channel().close();
     }
@@ -219,14 +219,14 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     context().channel().close();
   }
 
-  /** Whether a complete request waits for this node. */
+  /** Whether a complete request is waiting for this node rather than for the client. */
   boolean awaitsAnswer() {
-    return outgoing.isSendingParts()
-        ? outgoing.awaitsPart()
-        : open.size() > (receiving == null ? 0 : 1);
+    return writer.isSendingParts()
+        ? writer.awaitsPart()
+        : pending.size() > (receiving == null ? 0 : 1);
   }
 
-  /** Whether part of an answer is on its way to the client. */
+  /** Whether response bytes are waiting in the outbound buffer. */
   boolean isSending(ChannelHandlerContext ctx) {
     return load.isSending(ctx);
   }
@@ -246,22 +246,22 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     return caller;
   }
 
-  /** Ignores all further input: it is no longer known where a request begins in it. */
+  /** Discards all further input, because the request boundaries are lost. */
   void ignoreInput() {
     ignoresInput = true;
   }
 
   @Override
-  public void complete(Exchange exchange, Response answer) {
+  public void complete(Exchange exchange, Response response) {
     ChannelHandlerContext ctx = context();
     if (ctx.executor().inEventLoop()) {
-      completeInLoop(ctx, exchange, answer);
+      completeInLoop(ctx, exchange, response);
       return;
     }
     try {
-      ctx.executor().execute(() -> completeInLoop(ctx, exchange, answer));
+      ctx.executor().execute(() -> completeInLoop(ctx, exchange, response));
     } catch (RejectedExecutionException stopped) {
-      answer.release();
+      response.release();
     }
   }
 
@@ -273,23 +273,23 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     return ctx;
   }
 
-  private void completeInLoop(ChannelHandlerContext ctx, Exchange exchange, Response answer) {
+  private void completeInLoop(ChannelHandlerContext ctx, Exchange exchange, Response response) {
     if (exchange.known() != null) {
-      answer.release();
+      response.release();
       return;
     }
-    counts.answered(exchange.asked(), answer.outcome());
+    counts.answered(exchange.asked(), response.outcome());
     if (exchange.isAudited()) {
-      AuditLog.answered(exchange, answer.status());
+      AuditLog.answered(exchange, response.status());
     }
     if (!ctx.channel().isActive()) {
-      answer.release();
+      response.release();
       return;
     }
-    open.know(exchange, answer);
-    ignoresInput |= answer.closes();
+    pending.know(exchange, response);
+    ignoresInput |= response.closes();
     if (readingBatch) {
-      writeKnown(ctx);
+      writeReadyResponses(ctx);
     } else {
       scheduleDrain(ctx);
     }
@@ -299,7 +299,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   public void askForBody() {
     ChannelHandlerContext ctx = context;
     if (ctx != null && ctx.channel().isActive()) {
-      writeKnown(ctx);
+      writeReadyResponses(ctx);
     }
   }
 
@@ -316,14 +316,14 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     if (ctx == null || !ctx.channel().isActive()) {
       return;
     }
-    writeKnown(ctx);
-    flushKnown(ctx);
+    writeReadyResponses(ctx);
+    flushResponses(ctx);
     if (decoder.isPaused() && !mustPause(ctx)) {
-      readOn(ctx);
+      resumeReading(ctx);
     }
   }
 
-  private void readOn(ChannelHandlerContext ctx) {
+  private void resumeReading(ChannelHandlerContext ctx) {
     readingBatch = true;
     try {
       decoder.resume();
@@ -331,7 +331,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
       ctx.fireExceptionCaught(failure);
     }
     readingBatch = false;
-    flushKnown(ctx);
+    flushResponses(ctx);
     if (!decoder.isPaused()) {
       ctx.channel().config().setAutoRead(true);
     } else if (!mustPause(ctx)) {
@@ -339,51 +339,51 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     }
   }
 
-  private void flushKnown(ChannelHandlerContext ctx) {
-    outgoing.flush(ctx);
-    load.open(open.size(), open.heldBytes());
+  private void flushResponses(ChannelHandlerContext ctx) {
+    writer.flush(ctx);
+    load.open(pending.size(), pending.heldBytes());
   }
 
-  private void writeKnown(ChannelHandlerContext ctx) {
+  private void writeReadyResponses(ChannelHandlerContext ctx) {
     for (Exchange first = next(); first != null; first = next()) {
-      Response answer = first.known();
-      if (answer == null) {
+      Response response = first.known();
+      if (response == null) {
         if (first.awaitsContinue()) {
           first.stopAwaiting();
-          outgoing.goOn(ctx);
+          writer.goOn(ctx);
         }
         return;
       }
-      open.removeFirst(answer);
+      pending.removeFirst(response);
       boolean last =
-          answer.closes()
+          response.closes()
               || !first.keepAlive()
-              || (answer.parts() != null && !first.takesChunks())
-              || (lastTaken && open.isEmpty());
-      outgoing.add(ctx, first, answer, last);
-      if (readerMayBeGone) {
-        outgoing.readerMayBeGone();
+              || (response.parts() != null && !first.takesChunks())
+              || (closing && pending.isEmpty());
+      writer.add(ctx, first, response, last);
+      if (inputShutdown) {
+        writer.readerMayBeGone();
       }
       if (last) {
-        lastTaken = true;
+        closing = true;
         ignoresInput = true;
-        open.drop();
-        outgoing.closeWhenSent(ctx);
+        pending.drop();
+        writer.closeWhenSent(ctx);
         return;
       }
     }
   }
 
-  /** The request whose turn it is; null while there is none. */
+  /** Returns the request whose response is written next, or null. */
   private @Nullable Exchange next() {
-    return outgoing.isSendingParts() ? null : open.first();
+    return writer.isSendingParts() ? null : pending.first();
   }
 
-  private void endParts() {
+  private void onStreamEnd() {
     ChannelHandlerContext ctx = context;
-    if (ctx != null && lastTaken && open.isEmpty()) {
+    if (ctx != null && closing && pending.isEmpty()) {
       ignoresInput = true;
-      outgoing.closeWhenSent(ctx);
+      writer.closeWhenSent(ctx);
     }
     drain();
   }

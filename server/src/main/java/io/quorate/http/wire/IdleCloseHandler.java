@@ -7,29 +7,28 @@ import io.quorate.http.request.BrokenRequest;
 import io.quorate.http.request.RequestDecoder;
 
 /**
- * Closes a connection that has been idle for the time limit, or up to a quarter longer. Idle means:
- * no head of a request was completed, nothing of a body came, no request waited for its answer and
- * no answer was on its way. A request that has begun is refused first. A connection that has
- * carried a request and waits for the next may idle half as long again, which is more than its
- * client was told. Leaders use some of their connections rarely, so one that has carried a request
- * of a leader may idle ten times as long.
+ * Closes a connection that has been idle for the timeout, or up to a quarter longer. Idle means
+ * that no request head was completed, no body bytes arrived, and no response was pending or being
+ * sent. A partially received request is rejected first. A keep-alive connection between requests
+ * gets 1.5 times the timeout, which is more than was advertised to its client. A connection that a
+ * leader has used gets ten times the timeout, because leaders use some connections rarely.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails is seen as the channel closing
+@SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel
 public final class IdleCloseHandler extends ChannelInboundHandlerAdapter {
 
   private static final int CHECKS = 4;
   private static final int LINK_CHECKS = 10 * CHECKS;
 
-  /** Half as long again, for clients that send about as often as they may idle. */
-  private static final int CHECKS_AFTER_ANSWERS = CHECKS + CHECKS / 2;
+  /** 1.5 times the timeout, for clients whose request interval is close to the timeout. */
+  private static final int KEEP_ALIVE_CHECKS = CHECKS + CHECKS / 2;
 
   private final RequestDecoder decoder;
-  private final HttpPipeliningHandler order;
+  private final HttpPipeliningHandler pipelining;
   private final Traffic traffic;
   private final RepeatedCheck checks;
 
   /** Checks in a row that found the connection idle. */
-  private int quietChecks;
+  private int idleChecks;
 
   /** What {@link Traffic#parts} was at the last check. */
   private long partsSeen;
@@ -37,9 +36,9 @@ public final class IdleCloseHandler extends ChannelInboundHandlerAdapter {
   /**
    * @param idleNanos how long a connection may idle
    */
-  public IdleCloseHandler(RequestDecoder decoder, HttpPipeliningHandler order, Traffic traffic, long idleNanos) {
+  public IdleCloseHandler(RequestDecoder decoder, HttpPipeliningHandler pipelining, Traffic traffic, long idleNanos) {
     this.decoder = decoder;
-    this.order = order;
+    this.pipelining = pipelining;
     this.traffic = traffic;
     this.checks = new RepeatedCheck(idleNanos / CHECKS, this::isInUse);
   }
@@ -58,11 +57,11 @@ public final class IdleCloseHandler extends ChannelInboundHandlerAdapter {
 
   /** Whether the connection may stay open; closes it if not. */
   private boolean isInUse(ChannelHandlerContext ctx) {
-    boolean busy = order.awaitsAnswer() || order.isSending(ctx);
+    boolean busy = pipelining.awaitsAnswer() || pipelining.isSending(ctx);
     boolean received = traffic.parts() != partsSeen;
     partsSeen = traffic.parts();
-    quietChecks = busy ? 0 : received ? 1 : quietChecks + 1;
-    if (quietChecks > (traffic.isOfLeader() ? LINK_CHECKS : CHECKS)
+    idleChecks = busy ? 0 : received ? 1 : idleChecks + 1;
+    if (idleChecks > (traffic.isOfLeader() ? LINK_CHECKS : CHECKS)
         && (decoder.giveUp(idle()) || !mayBeUsedAgain())) {
       ctx.close();
       return false;
@@ -70,9 +69,9 @@ public final class IdleCloseHandler extends ChannelInboundHandlerAdapter {
     return true;
   }
 
-  /** A client that was told how long it may idle may be about to send its next request. */
+  /** A client that relies on the advertised timeout may be about to send its next request. */
   private boolean mayBeUsedAgain() {
-    return traffic.parts() > 0 && quietChecks <= CHECKS_AFTER_ANSWERS;
+    return traffic.parts() > 0 && idleChecks <= KEEP_ALIVE_CHECKS;
   }
 
   private static BrokenRequest idle() {

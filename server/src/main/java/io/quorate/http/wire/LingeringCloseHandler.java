@@ -16,16 +16,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes a connection so that its last answer arrives: sends all that is written, shuts down its
- * own side, and drops what the client still sends, within limits, before it closes the socket.
- * Closing a socket with unread bytes would reset the connection, and the client would lose the
- * answer.
+ * Implements a lingering close: flushes, shuts down the output, and discards input for a limited
+ * time and size before closing the socket. Closing a socket with unread input would reset the
+ * connection, and the client would lose the last response.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails is seen as the channel closing
+@SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel
 public final class LingeringCloseHandler extends ChannelDuplexHandler {
 
   private static final long LINGER_MILLIS = 2_000;
-  private static final long MOST_DROPPED_BYTES = 8 << 20;
+  private static final long MAX_DROPPED_BYTES = 8 << 20;
 
   private @Nullable ChannelPromise closing;
   private long droppedBytes;
@@ -40,7 +39,7 @@ public final class LingeringCloseHandler extends ChannelDuplexHandler {
     ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener((ChannelFuture sent) -> linger(ctx, sent));
   }
 
-  /** Closes a connection whose client does not read, and drops what is still to be sent. */
+  /** Closes a stalled connection immediately and discards its unsent data. */
   static void cut(Channel channel) {
     ChannelHandlerContext first = channel.pipeline().context(LingeringCloseHandler.class);
     if (first == null) {
@@ -51,15 +50,15 @@ public final class LingeringCloseHandler extends ChannelDuplexHandler {
   }
 
   /**
-   * For a body that ends with the connection: until {@link #whole} is called, the connection is
-   * reset when it ends, even if this node ends, so that the client does not take a part for the
-   * whole body.
+   * For a body delimited by closing the connection: until {@link #whole} is called, any close is a
+   * reset, even if this process dies, so that the client cannot mistake a truncated body for a
+   * complete one.
    */
   static void resetUnlessWhole(Channel channel) {
     channel.config().setOption(ChannelOption.SO_LINGER, 0);
   }
 
-  /** Notes that the whole body is sent, unless that failed. */
+  /** Restores the normal close if the body was sent completely. */
   static void whole(Future<?> sent) {
     if (sent.isSuccess()) {
       ((ChannelFuture) sent).channel().config().setOption(ChannelOption.SO_LINGER, -1);
@@ -99,7 +98,7 @@ public final class LingeringCloseHandler extends ChannelDuplexHandler {
     }
     droppedBytes += message instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
     ReferenceCountUtil.release(message);
-    if (droppedBytes > MOST_DROPPED_BYTES) {
+    if (droppedBytes > MAX_DROPPED_BYTES) {
       closeNow(ctx);
     }
   }

@@ -7,7 +7,7 @@ import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 
-/** Refuses requests beyond the limits of the node, before their bodies are read. */
+/** Rejects requests that exceed the node-wide limits, before their bodies are read. */
 @Sharable
 public final class LoadLimitHandler extends ChannelInboundHandlerAdapter {
 

@@ -10,44 +10,44 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all connections of a node hold together. Beyond the limits, requests for keys are refused,
- * but not those of other nodes or about the node. Each connection updates the totals after each
- * batch that it reads, so each loop exceeds the limits by one batch at most. Any thread.
+ * The pending requests and unread response bytes of all connections. Above the limits, key-value
+ * requests are rejected, but peer and administrative requests are not. A connection updates the
+ * totals after each read batch, so each event loop overshoots by at most one batch. Thread-safe.
  */
 public final class NodeLoad {
 
-  private final int mostRequests;
-  private final long mostAnswerBytes;
+  private final int maxRequests;
+  private final long maxResponseBytes;
   private final AtomicInteger requests = new AtomicInteger();
-  private final AtomicLong answerBytes = new AtomicLong();
+  private final AtomicLong responseBytes = new AtomicLong();
 
   public NodeLoad(HttpOptions options) {
-    this.mostRequests = options.maxRequests();
-    this.mostAnswerBytes = options.maxAnswerBytes();
+    this.maxRequests = options.maxRequests();
+    this.maxResponseBytes = options.maxAnswerBytes();
   }
 
-  void addRequests(int more) {
-    requests.addAndGet(more);
+  void addRequests(int delta) {
+    requests.addAndGet(delta);
   }
 
-  void addAnswerBytes(long more) {
-    answerBytes.addAndGet(more);
+  void addAnswerBytes(long delta) {
+    responseBytes.addAndGet(delta);
   }
 
-  /** Why this request is refused; null if it is not. */
+  /** Returns the problem if this request must be rejected, otherwise null. */
   @Nullable Problem refusal(Exchange exchange) {
-    boolean manyRequests = requests.get() >= mostRequests;
-    boolean manyBytes = answerBytes.get() >= mostAnswerBytes;
-    if (!(manyRequests || manyBytes) || !exchange.isOfKeys()) {
+    boolean tooManyRequests = requests.get() >= maxRequests;
+    boolean tooManyBytes = responseBytes.get() >= maxResponseBytes;
+    if (!(tooManyRequests || tooManyBytes) || !exchange.isOfKeys()) {
       return null;
     }
-    return manyRequests
+    return tooManyRequests
         ? Problem.of(
             HttpResponseStatus.TOO_MANY_REQUESTS,
-            mostRequests + " requests are waiting for their responses, which is the limit")
+            maxRequests + " requests are waiting for their responses, which is the limit")
         : Problem.unavailable(
                 "responses of "
-                    + mostAnswerBytes
+                    + maxResponseBytes
                     + " bytes are waiting for clients to read them, which is the limit")
             .counted(RequestOutcome.ANSWERS_FULL);
   }

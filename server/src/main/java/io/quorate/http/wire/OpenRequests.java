@@ -6,81 +6,83 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of one connection that are not answered yet, oldest first, and the answers among
- * them that are known and wait for their turn. Owned by the connection's loop.
+ * The requests of one connection whose responses are not yet written, oldest first. A completed
+ * response waits here until all earlier ones are written. Owned by the connection's event loop.
  */
 final class OpenRequests {
 
-  /** Bytes of answers that may wait behind an unknown one. */
-  private static final long MOST_HELD_BYTES = 1 << 20;
+  /** Maximum response bytes queued behind an incomplete request. */
+  private static final long MAX_HELD_BYTES = 1 << 20;
 
-  private final int most;
+  private final int capacity;
 
-  /** Invariant: at most {@link #most}, because no request is taken while it is full. */
-  private final ArrayDeque<Exchange> open = new ArrayDeque<>();
+  /**
+   * Invariant: at most {@link #capacity} entries, because reading pauses while the queue is full.
+   */
+  private final ArrayDeque<Exchange> queue = new ArrayDeque<>();
 
-  /** Bytes of the bodies of the known answers in {@link #open}. */
+  /** Total body size of the completed responses in {@link #queue}. */
   private long heldBytes;
 
-  OpenRequests(int most) {
-    this.most = most;
+  OpenRequests(int capacity) {
+    this.capacity = capacity;
   }
 
-  /** Whether no further request may be taken. */
+  /** Whether no further request may be accepted. */
   boolean isFull() {
-    return open.size() >= most || heldBytes > MOST_HELD_BYTES;
+    return queue.size() >= capacity || heldBytes > MAX_HELD_BYTES;
   }
 
   boolean isEmpty() {
-    return open.isEmpty();
+    return queue.isEmpty();
   }
 
   int size() {
-    return open.size();
+    return queue.size();
   }
 
-  /** Bytes of the answers that wait for their turn. */
+  /** Returns the total body size of the queued responses. */
   long heldBytes() {
     return heldBytes;
   }
 
   void add(Exchange exchange) {
-    open.add(exchange);
+    queue.add(exchange);
   }
 
-  /** Forgets one whose answer is not known. */
+  /** Removes a request that has no response yet. */
   void remove(Exchange exchange) {
-    open.remove(exchange);
+    queue.remove(exchange);
   }
 
-  /** Holds the answer of an open request until its turn. */
-  void know(Exchange exchange, Response answer) {
-    exchange.know(answer);
-    heldBytes += answer.body().readableBytes();
+  /** Stores a request's response until it can be written. */
+  void know(Exchange exchange, Response response) {
+    exchange.know(response);
+    heldBytes += response.body().readableBytes();
   }
 
-  /** The oldest; null when there is none. */
+  /** Returns the oldest request, or null. */
   @Nullable Exchange first() {
-    return open.peek();
+    return queue.peek();
   }
 
-  /** Takes the oldest out, whose answer is this one. */
-  void removeFirst(Response answer) {
-    open.remove();
-    heldBytes -= answer.body().readableBytes();
+  /** Removes the oldest request, whose response is given. */
+  void removeFirst(Response response) {
+    queue.remove();
+    heldBytes -= response.body().readableBytes();
   }
 
-  /** Forgets all, and the answers that wait. */
+  /** Abandons all requests and releases the queued responses. */
   void drop() {
-    for (Exchange dropped : open) {
-      Response answer = dropped.known();
-      if (answer == null) {
+    for (Exchange dropped : queue) {
+      Response response = dropped.known();
+      if (response == null) {
         dropped.drop();
       } else {
-        answer.release();
+        response.release();
       }
     }
-    open.clear();
+    queue.clear();
     heldBytes = 0;
   }
 }

@@ -15,222 +15,226 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers the answers of one connection, so that those of a burst leave in one buffer with one
- * flush. Owned by the connection's loop.
+ * Coalesces the responses of one connection, so that a burst is sent in one buffer with one flush.
+ * Owned by the connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails is seen as the channel closing
+@SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel
 final class Outgoing {
 
-  /** A longer body is handed over uncopied: a buffer that grows to hold it is copied again. */
-  private static final int MOST_COPIED_BYTES = 8 << 10;
+  /**
+   * Larger bodies are written without copying, because growing the buffer would copy them twice.
+   */
+  private static final int MAX_COPIED_BYTES = 8 << 10;
 
-  /** A longer body is handed over in slices, so that others have their turn in between. */
-  private static final int MOST_BYTES_AT_ONCE = 128 << 10;
+  /** Larger bodies are written in slices, so that other connections are served in between. */
+  private static final int MAX_SLICE_BYTES = 128 << 10;
 
-  /** Beyond this, gathered answers are handed over before more are added. */
-  private static final int MOST_GATHERED_BYTES = 32 << 10;
+  /** Above this size, the coalescing buffer is written before more is added. */
+  private static final int MAX_COALESCED_BYTES = 32 << 10;
 
-  private static final int LEAST_BYTES = 512;
+  private static final int MIN_BUFFER_BYTES = 512;
 
-  /** Marks for an endless answer: what waits for its client exceeds them by one part at most. */
+  /** Water marks for an unbounded response. Its unsent bytes exceed them by at most one part. */
   private static final WriteBufferWaterMark ENDLESS_MARKS =
       new WriteBufferWaterMark(4 << 10, 8 << 10);
 
-  /** The most that waits then: the marks, a part of 8 KiB and its framing. */
+  /**
+   * Maximum unsent bytes of an unbounded response: the high water mark, an 8 KiB part and framing.
+   */
   private static final int ENDLESS_BYTES = 20 << 10;
 
-  /** Null when nothing is gathered. Handed over before the turn of the loop ends, or dropped. */
-  private @Nullable ByteBuf gathered;
+  /** The coalescing buffer; null if empty. Written or dropped within one event loop iteration. */
+  private @Nullable ByteBuf coalesced;
 
-  /** Size of the last burst: the next will be about as large. */
-  private int expectedBytes = LEAST_BYTES;
+  /** Size of the last burst, used as the estimate for the next. */
+  private int expectedBytes = MIN_BUFFER_BYTES;
 
   private boolean flushDue;
 
   private final Framing framing;
   private final Traffic traffic;
   private final ConnectionLoad load;
-  private final Runnable partsSent;
+  private final Runnable onStreamEnd;
 
-  /** The body that is being sent in parts; null when none is. */
-  private @Nullable ChunkedResponseWriter parts;
+  /** The writer of the current streamed body, or null. */
+  private @Nullable ChunkedResponseWriter stream;
 
-  /** How the client knows where such a body ends. */
-  private enum End {
+  /** How a streamed body is delimited. */
+  private enum Delimiter {
     LAST_CHUNK,
-    /** The whole body is there, and counts as memory that waits for the client. */
+    /** By Content-Length. The entire body is in memory and counts as unread response bytes. */
     LENGTH,
-    /** The length is known, but the body is still being made. */
-    LENGTH_OF_PARTS,
+    /** By Content-Length, but the body is still being produced. */
+    STREAMED_LENGTH,
     CLOSE
   }
 
-  private End end = End.LAST_CHUNK;
+  private Delimiter delimiter = Delimiter.LAST_CHUNK;
 
-  /** Bytes of a body of known length that are still to be handed over. */
-  private long behindBytes;
+  /** Bytes of an in-memory body that are not yet written to the channel. */
+  private long unwrittenBytes;
 
   /**
-   * @param partsSent run when the last part of an answer is written, but not flushed yet
+   * @param onStreamEnd run when the last part of a response is written but not yet flushed
    */
-  Outgoing(Framing framing, Traffic traffic, ConnectionLoad load, Runnable partsSent) {
+  Outgoing(Framing framing, Traffic traffic, ConnectionLoad load, Runnable onStreamEnd) {
     this.framing = framing;
     this.traffic = traffic;
     this.load = load;
-    this.partsSent = partsSent;
+    this.onStreamEnd = onStreamEnd;
   }
 
-  /** Whether the client takes its answers, so that more may be written. */
+  /** Whether the client is reading fast enough for more to be written. */
   boolean isTaken(ChannelHandlerContext ctx) {
-    return bytes() < ctx.channel().bytesBeforeUnwritable();
+    return coalescedBytes() < ctx.channel().bytesBeforeUnwritable();
   }
 
-  private int bytes() {
-    ByteBuf buffer = gathered;
+  private int coalescedBytes() {
+    ByteBuf buffer = coalesced;
     return buffer == null ? 0 : buffer.readableBytes();
   }
 
   /** Writes 100 Continue. */
   void goOn(ChannelHandlerContext ctx) {
-    room(ctx, Framing.GO_ON.length()).writeBytes(Framing.GO_ON.array());
+    bufferFor(ctx, Framing.GO_ON.length()).writeBytes(Framing.GO_ON.array());
   }
 
-  /** Whether the last answer is not complete yet, so that no other may be added. */
+  /** Whether a response is still streaming, so that no other may be added. */
   boolean isSendingParts() {
-    return parts != null;
+    return stream != null;
   }
 
-  /** Whether the source of the parts is waited for, and not the client. */
+  /** Whether the stream is waiting for its source rather than for the client. */
   boolean awaitsPart() {
-    ChunkedResponseWriter sending = parts;
+    ChunkedResponseWriter sending = stream;
     return sending != null && sending.isAsking();
   }
 
-  /** To be called when the client takes more. */
+  /** Resumes the streamed body. Call when the channel becomes writable. */
   void goOnWithParts() {
-    ChunkedResponseWriter sending = parts;
+    ChunkedResponseWriter sending = stream;
     if (sending != null) {
       sending.goOn();
     }
   }
 
-  /** The client sends no more. */
+  /** Called when the client has shut down its output. */
   void readerMayBeGone() {
-    ChunkedResponseWriter sending = parts;
+    ChunkedResponseWriter sending = stream;
     if (sending != null) {
       sending.readerMayBeGone();
     }
   }
 
-  /** The node stops: ends an endless answer. */
+  /** Ends an unbounded response, on shutdown. */
   void finishParts() {
-    ChunkedResponseWriter sending = parts;
+    ChunkedResponseWriter sending = stream;
     if (sending != null) {
       sending.finish();
     }
   }
 
-  /** Adds an answer, without its body if the request was a HEAD. */
-  void add(ChannelHandlerContext ctx, Exchange exchange, Response answer, boolean last) {
+  /** Adds a response, omitting the body for a HEAD request. */
+  void add(ChannelHandlerContext ctx, Exchange exchange, Response response, boolean last) {
     AsciiText head = AsciiText.begin();
-    framing.head(head, exchange, answer, last);
-    ByteBuf body = answer.body();
+    framing.head(head, exchange, response, last);
+    ByteBuf body = response.body();
     int bodyBytes = exchange.isHead() ? 0 : body.readableBytes();
-    if (bodyBytes > MOST_COPIED_BYTES) {
-      head.writeTo(room(ctx, head.length()));
-      handOver(ctx);
-      if (bodyBytes > MOST_BYTES_AT_ONCE) {
-        behindBytes = bodyBytes;
-        load.behind(behindBytes);
-        begin(ctx, new Slices(body, MOST_BYTES_AT_ONCE), End.LENGTH);
+    if (bodyBytes > MAX_COPIED_BYTES) {
+      head.writeTo(bufferFor(ctx, head.length()));
+      writeCoalesced(ctx);
+      if (bodyBytes > MAX_SLICE_BYTES) {
+        unwrittenBytes = bodyBytes;
+        load.behind(unwrittenBytes);
+        startStream(ctx, new Slices(body, MAX_SLICE_BYTES), Delimiter.LENGTH);
       } else {
         write(ctx, body);
       }
       return;
     }
-    ByteBuf buffer = room(ctx, head.length() + bodyBytes);
+    ByteBuf buffer = bufferFor(ctx, head.length() + bodyBytes);
     head.writeTo(buffer);
     buffer.writeBytes(body, bodyBytes);
     body.release();
-    BodyParts made = exchange.isHead() ? null : answer.parts();
-    if (made != null) {
-      if (made.isEndless()) {
+    BodyParts source = exchange.isHead() ? null : response.parts();
+    if (source != null) {
+      if (source.isEndless()) {
         ctx.channel().config().setWriteBufferWaterMark(ENDLESS_MARKS);
         load.own(ENDLESS_BYTES);
       }
-      if (made.length() != BodyParts.UNKNOWN_LENGTH) {
-        begin(ctx, made, End.LENGTH_OF_PARTS);
+      if (source.length() != BodyParts.UNKNOWN_LENGTH) {
+        startStream(ctx, source, Delimiter.STREAMED_LENGTH);
       } else if (exchange.takesChunks()) {
-        begin(ctx, made, End.LAST_CHUNK);
+        startStream(ctx, source, Delimiter.LAST_CHUNK);
       } else {
         LingeringCloseHandler.resetUnlessWhole(ctx.channel());
-        begin(ctx, made, End.CLOSE);
+        startStream(ctx, source, Delimiter.CLOSE);
       }
     }
   }
 
-  private void begin(ChannelHandlerContext ctx, BodyParts made, End knownBy) {
-    end = knownBy;
-    ChunkedResponseWriter sending = new ChunkedResponseWriter(ctx, made, this, traffic);
-    parts = sending;
+  private void startStream(ChannelHandlerContext ctx, BodyParts source, Delimiter delimitedBy) {
+    delimiter = delimitedBy;
+    ChunkedResponseWriter sending = new ChunkedResponseWriter(ctx, source, this, traffic);
+    stream = sending;
     sending.goOn();
   }
 
-  /** Writes one part of a body. An empty one is left out: as a chunk, it would end the body. */
+  /** Writes one part of a body. An empty part is skipped, because an empty chunk ends the body. */
   void chunk(ChannelHandlerContext ctx, ByteBuf part) {
     if (!part.isReadable()) {
       part.release();
       return;
     }
-    if (end == End.LENGTH) {
-      behindBytes -= part.readableBytes();
-      load.behind(behindBytes);
+    if (delimiter == Delimiter.LENGTH) {
+      unwrittenBytes -= part.readableBytes();
+      load.behind(unwrittenBytes);
     }
-    if (end != End.LAST_CHUNK) {
+    if (delimiter != Delimiter.LAST_CHUNK) {
       flushDue = true;
-      handOver(ctx);
+      writeCoalesced(ctx);
       write(ctx, part);
       return;
     }
     String size = Integer.toHexString(part.readableBytes());
-    ByteBuf buffer = room(ctx, size.length() + 2);
+    ByteBuf buffer = bufferFor(ctx, size.length() + 2);
     buffer.writeCharSequence(size, StandardCharsets.US_ASCII);
     buffer.writeBytes(Framing.LINE_END.array());
-    handOver(ctx);
+    writeCoalesced(ctx);
     write(ctx, part);
-    room(ctx, 2).writeBytes(Framing.LINE_END.array());
+    bufferFor(ctx, 2).writeBytes(Framing.LINE_END.array());
   }
 
-  /** Ends a body in parts. */
+  /** Ends a streamed body. */
   void lastChunk(ChannelHandlerContext ctx) {
     flushDue = true;
-    switch (end) {
+    switch (delimiter) {
       case LAST_CHUNK ->
-          room(ctx, Framing.LAST_CHUNK.length()).writeBytes(Framing.LAST_CHUNK.array());
-      case LENGTH, LENGTH_OF_PARTS, CLOSE -> {}
+          bufferFor(ctx, Framing.LAST_CHUNK.length()).writeBytes(Framing.LAST_CHUNK.array());
+      case LENGTH, STREAMED_LENGTH, CLOSE -> {}
     }
-    parts = null;
-    partsSent.run();
+    stream = null;
+    onStreamEnd.run();
   }
 
-  private ByteBuf room(ChannelHandlerContext ctx, int bytes) {
+  private ByteBuf bufferFor(ChannelHandlerContext ctx, int bytes) {
     flushDue = true;
-    if (bytes() > MOST_GATHERED_BYTES) {
-      handOver(ctx);
+    if (coalescedBytes() > MAX_COALESCED_BYTES) {
+      writeCoalesced(ctx);
     }
-    ByteBuf buffer = gathered;
+    ByteBuf buffer = coalesced;
     if (buffer == null) {
       buffer = ctx.alloc().directBuffer(Math.max(expectedBytes, bytes));
-      gathered = buffer;
+      coalesced = buffer;
     }
     return buffer;
   }
 
-  private void handOver(ChannelHandlerContext ctx) {
-    ByteBuf buffer = gathered;
+  private void writeCoalesced(ChannelHandlerContext ctx) {
+    ByteBuf buffer = coalesced;
     if (buffer != null) {
-      gathered = null;
-      expectedBytes = Math.max(LEAST_BYTES, buffer.readableBytes());
+      coalesced = null;
+      expectedBytes = Math.max(MIN_BUFFER_BYTES, buffer.readableBytes());
       write(ctx, buffer);
     }
   }
@@ -241,14 +245,14 @@ final class Outgoing {
   }
 
   /**
-   * Closes the connection when all is sent; the caller still has to flush. Does nothing while parts
-   * are under way: it is to be called again when they are sent.
+   * Closes the connection once everything is sent. The caller must still flush. Does nothing while
+   * a body is streaming, and must be called again when the stream ends.
    */
   void closeWhenSent(ChannelHandlerContext ctx) {
-    if (parts == null) {
-      handOver(ctx);
+    if (stream == null) {
+      writeCoalesced(ctx);
       ChannelFuture sent = ctx.write(Unpooled.EMPTY_BUFFER);
-      if (end == End.CLOSE) {
+      if (delimiter == Delimiter.CLOSE) {
         sent.addListener(LingeringCloseHandler::whole);
       }
       sent.addListener(ChannelFutureListener.CLOSE);
@@ -258,20 +262,20 @@ final class Outgoing {
   void flush(ChannelHandlerContext ctx) {
     if (flushDue) {
       flushDue = false;
-      handOver(ctx);
+      writeCoalesced(ctx);
       ctx.flush();
       load.flushed(ctx);
     }
   }
 
-  /** Drops what is not handed over. */
+  /** Discards everything not yet written to the channel. */
   void drop() {
-    ChunkedResponseWriter sending = parts;
+    ChunkedResponseWriter sending = stream;
     if (sending != null) {
       sending.drop();
     }
-    ByteBuf buffer = gathered;
-    gathered = null;
+    ByteBuf buffer = coalesced;
+    coalesced = null;
     flushDue = false;
     if (buffer != null) {
       buffer.release();

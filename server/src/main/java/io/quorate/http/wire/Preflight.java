@@ -12,9 +12,8 @@ import io.quorate.http.exchange.Exchange;
 import java.util.regex.Pattern;
 
 /**
- * Answers a browser that asks, before a page of another origin sends a request, whether the page
- * may do so (WHATWG Fetch, section 4.8). The answer does not depend on the path: if the method or a
- * field is wrong, the request itself is refused.
+ * Handles CORS preflight requests (WHATWG Fetch, section 4.8). The response does not depend on the
+ * path: an invalid method or header is rejected in the actual request.
  */
 final class Preflight implements Action {
 
@@ -31,7 +30,7 @@ final class Preflight implements Action {
     this.origins = origins;
   }
 
-  /** Whether the request is a preflight of a page that may use this node. */
+  /** Whether the request is a preflight from an allowed origin. */
   boolean is(Exchange exchange) {
     return exchange.method().equals(HttpMethod.OPTIONS)
         && exchange.headers().contains(HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD)

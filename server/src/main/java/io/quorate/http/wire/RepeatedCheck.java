@@ -6,17 +6,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a check on a connection at intervals. Owned by the connection's loop. */
+/** Runs a check on a connection at intervals. Owned by the connection's event loop. */
 final class RepeatedCheck {
 
   private final long intervalNanos;
   private final Predicate<ChannelHandlerContext> check;
 
-  /** Null while it does not run. */
+  /** Null while the check is stopped. */
   private @Nullable Future<?> next;
 
   /**
-   * @param check returns whether it is to run again
+   * @param check returns whether to run again
    */
   RepeatedCheck(long intervalNanos, Predicate<ChannelHandlerContext> check) {
     this.intervalNanos = intervalNanos;
@@ -27,7 +27,7 @@ final class RepeatedCheck {
     return next != null;
   }
 
-  /** The first check comes after one interval. */
+  /** Schedules the first check after one interval. */
   void start(ChannelHandlerContext ctx) {
     next = ctx.executor().schedule(() -> run(ctx), intervalNanos, TimeUnit.NANOSECONDS);
   }

@@ -10,18 +10,18 @@ import io.quorate.http.exchange.RequestKind;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.request.Serving;
 
-/** Finds the route that answers a request, which also limits the length of its body. */
+/** Matches a request to its route, which also determines the body size limit. */
 @Sharable
 public final class RoutingHandler extends ChannelInboundHandlerAdapter {
 
-  private final Serving serving;
+  private final Serving currentRoutes;
   private final Preflight preflight;
-  private final Routes.Match ofPreflight;
+  private final Routes.Match preflightRoute;
 
-  public RoutingHandler(Serving serving, HttpOptions options) {
-    this.serving = serving;
+  public RoutingHandler(Serving currentRoutes, HttpOptions options) {
+    this.currentRoutes = currentRoutes;
     this.preflight = new Preflight(options.origins());
-    this.ofPreflight =
+    this.preflightRoute =
         new Routes.Match(
             Needs.NOTHING, preflight, options.maxValueBytes(), null, RequestKind.OTHER);
   }
@@ -31,8 +31,8 @@ public final class RoutingHandler extends ChannelInboundHandlerAdapter {
     if (message instanceof Exchange exchange) {
       exchange.match(
           preflight.is(exchange)
-              ? ofPreflight
-              : serving
+              ? preflightRoute
+              : currentRoutes
                   .now()
                   .routes()
                   .find(exchange.method(), exchange.target().path())

@@ -7,10 +7,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A large body, slice by slice: a socket copies what it is given, and would copy the whole body at
- * once.
+ * Streams a large body in slices. The transport copies each buffer it is given, and would otherwise
+ * copy the entire body at once.
  *
- * @param body owned by this
+ * @param body released on close
  */
 record Slices(ByteBuf body, int mostBytes) implements BodyParts {
 

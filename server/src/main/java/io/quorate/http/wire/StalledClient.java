@@ -4,8 +4,8 @@ import io.netty.channel.ChannelHandlerContext;
 import java.util.function.ToLongFunction;
 
 /**
- * Closes a connection whose client has read nothing of its answers for the time limit, or up to a
- * quarter longer. Owned by the connection's loop.
+ * Closes a connection whose client has read no response bytes for the timeout, or up to a quarter
+ * longer. Owned by the connection's event loop.
  */
 final class StalledClient {
 
@@ -14,50 +14,50 @@ final class StalledClient {
   private final ToLongFunction<ChannelHandlerContext> unsentBytes;
   private final RepeatedCheck checks;
 
-  /** Bytes ever handed to the socket. */
-  private long handedBytes;
+  /** Total bytes written to the channel. */
+  private long writtenBytes;
 
-  /** How many of them the client had taken at the last check, less what the queue itself adds. */
-  private long takenBytes;
+  /** Bytes sent as of the last check, minus the outbound buffer's per-entry overhead. */
+  private long sentBytes;
 
-  /** Checks in a row that found nothing taken. */
-  private int quietChecks;
+  /** Consecutive checks without progress. */
+  private int stalledChecks;
 
   /**
-   * @param unsentBytes bytes that were handed to the socket and are not sent yet
+   * @param unsentBytes returns the bytes written to the channel but not yet sent
    */
-  StalledClient(long answerNanos, ToLongFunction<ChannelHandlerContext> unsentBytes) {
+  StalledClient(long timeoutNanos, ToLongFunction<ChannelHandlerContext> unsentBytes) {
     this.unsentBytes = unsentBytes;
-    this.checks = new RepeatedCheck(answerNanos / CHECKS, this::check);
+    this.checks = new RepeatedCheck(timeoutNanos / CHECKS, this::check);
   }
 
-  /** These bytes are handed to the socket, to be flushed. */
+  /** Records bytes written to the channel but not yet flushed. */
   void handOver(long bytes) {
-    handedBytes += bytes;
+    writtenBytes += bytes;
   }
 
-  /** The socket did not take all: watches the client until it has. */
+  /** Monitors the client until the unsent bytes have drained. */
   void watch(ChannelHandlerContext ctx, long unsent) {
     if (!checks.isRunning()) {
-      quietChecks = 0;
-      takenBytes = handedBytes - unsent;
+      stalledChecks = 0;
+      sentBytes = writtenBytes - unsent;
       checks.start(ctx);
     }
   }
 
   private boolean check(ChannelHandlerContext ctx) {
     long unsent = unsentBytes.applyAsLong(ctx);
-    long taken = handedBytes - unsent;
-    quietChecks = taken > takenBytes ? 0 : quietChecks + 1;
-    takenBytes = taken;
-    if (unsent > 0 && quietChecks >= CHECKS) {
+    long sent = writtenBytes - unsent;
+    stalledChecks = sent > sentBytes ? 0 : stalledChecks + 1;
+    sentBytes = sent;
+    if (unsent > 0 && stalledChecks >= CHECKS) {
       LingeringCloseHandler.cut(ctx.channel());
       return false;
     }
     return unsent > 0;
   }
 
-  /** The connection is gone. */
+  /** Stops monitoring a closed connection. */
   void end() {
     checks.stop();
   }

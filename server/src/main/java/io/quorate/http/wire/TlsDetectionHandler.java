@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out by the first byte of a connection whether its client speaks TLS, and decrypts it then:
- * a handshake begins with the byte 22 (RFC 8446, section 5.1), and a request with a letter or a
- * line end. The handshake may take as long as the head of a request.
+ * Detects TLS from a connection's first byte and installs an {@link SslHandler}. A handshake begins
+ * with the byte 22 (RFC 8446, section 5.1), and a request with a letter or a line break. The
+ * handshake has the same timeout as a request head.
  */
 public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
 
@@ -29,9 +29,9 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
 
   private static final int HANDSHAKE = 22;
 
-  private static final long TELL_NANOS = TimeUnit.MINUTES.toNanos(1);
-  private static final AtomicLong LAST_TOLD_NANOS =
-      new AtomicLong(System.nanoTime() - 2 * TELL_NANOS);
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final AtomicLong LAST_LOGGED_NANOS =
+      new AtomicLong(System.nanoTime() - 2 * LOG_INTERVAL_NANOS);
 
   private final Credentials credentials;
   private final Caller caller;
@@ -55,31 +55,31 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
     if (bytes.getByte(bytes.readerIndex()) == HANDSHAKE) {
       SslHandler tls = credentials.server(ctx.alloc());
       tls.setHandshakeTimeoutMillis(Math.max(1, TimeUnit.NANOSECONDS.toMillis(handshakeNanos)));
-      ctx.pipeline().addAfter(ctx.name(), null, new Ends(tls));
+      ctx.pipeline().addAfter(ctx.name(), null, new TlsEventHandler(tls));
       ctx.pipeline().addAfter(ctx.name(), null, tls);
     }
     ctx.fireChannelRead(message);
     ctx.pipeline().remove(this);
   }
 
-  /** Once a minute at most: anybody can make a handshake fail. */
-  private static void tellFailure(SocketAddress from, Throwable cause) {
+  /** Logs at most once a minute, because anyone can make a handshake fail. */
+  private static void logFailure(SocketAddress from, Throwable cause) {
     long now = System.nanoTime();
-    long last = LAST_TOLD_NANOS.get();
-    if (now - last > TELL_NANOS && LAST_TOLD_NANOS.compareAndSet(last, now)) {
+    long last = LAST_LOGGED_NANOS.get();
+    if (now - last > LOG_INTERVAL_NANOS && LAST_LOGGED_NANOS.compareAndSet(last, now)) {
       LOG.warn("refused a connection from {}: {}", from, TlsFailure.of(cause).getMessage());
     }
   }
 
-  /** Notes how the handshake ended, and tells the next handlers when the client sends no more. */
-  private final class Ends extends ChannelInboundHandlerAdapter {
+  /** Records the handshake result, and translates close_notify into an input shutdown event. */
+  private final class TlsEventHandler extends ChannelInboundHandlerAdapter {
 
     private final SslHandler tls;
 
-    /** Whether the connection is not encrypted, and so fails. */
+    /** Whether the handshake failed. */
     private boolean failed;
 
-    Ends(SslHandler tls) {
+    TlsEventHandler(SslHandler tls) {
       this.tls = tls;
     }
 
@@ -90,17 +90,17 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
         failed = !done.isSuccess();
         if (failed) {
           counts.failedHandshakes.increment();
-          tellFailure(ctx.channel().remoteAddress(), done.cause());
+          logFailure(ctx.channel().remoteAddress(), done.cause());
         } else {
-          caller.encrypted(hasShownCertificate());
+          caller.encrypted(hasPeerCertificate());
         }
       }
-      boolean ends = event instanceof SslCloseCompletionEvent;
-      ctx.fireUserEventTriggered(ends ? ChannelInputShutdownEvent.INSTANCE : event);
+      boolean closeNotify = event instanceof SslCloseCompletionEvent;
+      ctx.fireUserEventTriggered(closeNotify ? ChannelInputShutdownEvent.INSTANCE : event);
     }
 
-    /** One that was shown was issued by a CA of the nodes, or the handshake had failed. */
-    private boolean hasShownCertificate() {
+    /** A presented certificate is from a cluster CA, or the handshake would have failed. */
+    private boolean hasPeerCertificate() {
       try {
         return tls.engine().getSession().getPeerCertificates().length > 0;
       } catch (SSLPeerUnverifiedException none) {
@@ -111,7 +111,7 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
       if (failed) {
-        ctx.close(); // the cause was told with the end of the handshake
+        ctx.close(); // already logged with the handshake result
       } else {
         ctx.fireExceptionCaught(cause);
       }

@@ -1,6 +1,6 @@
 /**
- * Connections: the way of each request to its route, answers in the order of the requests, and
- * limits on what clients hold and for how long.
+ * Connection handling: routing and dispatch, response ordering, and limits on the resources and
+ * time that clients use.
  */
 @NullMarked
 package io.quorate.http.wire;

@@ -1,23 +1,23 @@
-// Requests to this node, which carries to the leader what only the leader can do.
+// Requests to this node, which forwards leader-only requests to the leader.
 
-/** The answer with its JSON, or with what is wrong. */
-export async function ask(method, path, body) {
+/** Sends a request. Resolves to the status, the parsed JSON and the error text, if any. */
+export async function request(method, path, body) {
   try {
-    const answer = await fetch(path, {
+    const response = await fetch(path, {
       method,
       body,
       headers: { Accept: 'application/json', 'Follower-Writes': 'forward' },
     });
-    const text = await answer.text();
+    const text = await response.text();
     let json = null;
     try {
       json = JSON.parse(text);
     } catch {
-      // Shown as it came.
+      // Not JSON: the raw text is shown instead.
     }
-    return { ok: answer.ok, status: answer.status, json, problem: json?.detail ?? text };
-  } catch (failed) {
-    return { ok: false, status: 0, json: null, problem: `no answer: ${failed.message}` };
+    return { ok: response.ok, status: response.status, json, problem: json?.detail ?? text };
+  } catch (error) {
+    return { ok: false, status: 0, json: null, problem: `no response: ${error.message}` };
   }
 }
 

@@ -1,4 +1,4 @@
-// The nodes, and one write after the other on its way to them, slowed down.
+// Draws the nodes and animates sampled writes in slow motion, one at a time.
 
 import { inMs, onWidth, shape, shortIds } from './dom.js';
 
@@ -8,25 +8,25 @@ const PAUSE_MS = 1300;
 
 function stateOf(follower) {
   if (follower.state === 'streaming') return follower.lag > 1000 ? `${follower.lag} behind` : 'up to date';
-  return follower.last_contact_ms > 1500 || follower.problem ? 'out of reach' : follower.state.replace('_', ' ');
+  return follower.last_contact_ms > 1500 || follower.problem ? 'unreachable' : follower.state.replace('_', ' ');
 }
 
 export class ClusterPicture {
-  constructor(place, text) {
-    this.place = place;
+  constructor(container, text) {
+    this.container = container;
     this.text = text;
     this.width = 0;
     this.nodes = [];
     this.next = null;
-    this.calm = matchMedia('(prefers-reduced-motion: reduce)');
-    onWidth(place, width => {
+    this.reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+    onWidth(container, width => {
       this.width = width;
       this.draw();
     });
     this.play();
   }
 
-  /** Shows the nodes of these figures, and soon their newest write. */
+  /** Updates the nodes and queues the newest write for animation. */
   show(figures) {
     const { status, writes } = figures;
     const followers = status.followers ?? [];
@@ -35,7 +35,7 @@ export class ClusterPicture {
       id: follower.id,
       name: names[index + 1],
       state: stateOf(follower),
-      gone: stateOf(follower) === 'out of reach',
+      gone: stateOf(follower) === 'unreachable',
     }));
     const leader = { name: names[0], epoch: status.epoch };
     const before = JSON.stringify([this.leader, this.nodes]);
@@ -45,7 +45,7 @@ export class ClusterPicture {
     if (before !== JSON.stringify([leader, nodes])) this.draw();
   }
 
-  /** Nobody leads. */
+  /** Shows the cluster without a leader. */
   showNone() {
     if (!this.leader) return;
     this.leader = null;
@@ -59,7 +59,7 @@ export class ClusterPicture {
     const box = Math.min(190, (width - 60) / 2);
     const height = Math.max(2, nodes.length) * ROW;
     const middle = height / 2;
-    const svg = shape('svg', { viewBox: `0 0 ${width} ${height}`, height, role: 'img', 'aria-label': this.words() });
+    const svg = shape('svg', { viewBox: `0 0 ${width} ${height}`, height, role: 'img', 'aria-label': this.describe() });
     this.lines = nodes.map((node, index) => {
       const y = index * ROW + ROW / 2;
       svg.append(shape('line', { class: node.gone || !this.leader ? 'link gone' : 'link', x1: box, y1: middle, x2: width - box, y2: y }));
@@ -79,52 +79,52 @@ export class ClusterPicture {
         rect,
         shape('text', { x: width - box + 12, y: y + 25 }, node.name),
         state);
-      return { rect, state, plain: rect.getAttribute('class'), words: node.state, style: state.getAttribute('class'), answered: false };
+      return { rect, state, plain: rect.getAttribute('class'), label: node.state, style: state.getAttribute('class'), acknowledged: false };
     });
     this.dots = nodes.map(() => shape('circle', { class: 'write', r: 7, visibility: 'hidden' }));
     svg.append(...this.dots);
-    this.place.replaceChildren(svg);
+    this.container.replaceChildren(svg);
   }
 
-  words() {
+  describe() {
     return this.leader
       ? `${this.leader.name} leads. ${this.nodes.map(node => `${node.name}: ${node.state}`).join('. ')}`
-      : 'No node leads.';
+      : 'There is no leader.';
   }
 
   async play() {
     for (;;) {
       const write = this.next;
       this.next = null;
-      if (write && this.marks && write.ack_us.length === this.nodes.length) await this.travel(write);
+      if (write && this.marks && write.ack_us.length === this.nodes.length) await this.animate(write);
       else await new Promise(done => setTimeout(done, 200));
     }
   }
 
-  /** One write: out to all followers and back, until the slowest has answered. */
-  travel(write) {
+  /** Animates one write's round trip to each follower, until the slowest has acknowledged. */
+  animate(write) {
     const times = write.ack_us.map(us => (us == null ? Infinity : us / 1000));
-    const came = times.filter(Number.isFinite).sort((a, b) => a - b);
-    const slowest = came.at(-1) ?? 1;
+    const arrived = times.filter(Number.isFinite).sort((a, b) => a - b);
+    const slowest = arrived.at(-1) ?? 1;
     const scale = SHOWN_MS / slowest;
-    const completes = came[write.w - 1];
+    const completes = arrived[write.w - 1];
     const slowed = Math.max(1, Number(scale.toPrecision(1)));
     this.text.textContent = `Write ${write.token}, slowed about ${slowed.toLocaleString('en')} times. It waits for ${write.w} of ${times.length}.`;
-    const svg = this.place.firstChild;
-    this.confirmed.textContent = write.w === 0 ? '✓ waits for nobody' : '';
+    const svg = this.container.firstChild;
+    this.confirmed.textContent = write.w === 0 ? '✓ no acks needed' : '';
     this.marks.forEach(mark => {
-      mark.answered = false;
-      mark.state.textContent = mark.words;
+      mark.acknowledged = false;
+      mark.state.textContent = mark.label;
       mark.state.setAttribute('class', mark.style);
       mark.rect.setAttribute('class', mark.plain);
     });
     const begin = performance.now();
-    const jump = this.calm.matches || document.hidden;
+    const jump = this.reducedMotion.matches || document.hidden;
     return new Promise(done => {
       const step = () => {
         const passed = jump ? Infinity : (performance.now() - begin) / scale;
-        if (svg !== this.place.firstChild) {
-          done(); // drawn anew
+        if (svg !== this.container.firstChild) {
+          done(); // the picture was redrawn
           return;
         }
         times.forEach((time, index) => {
@@ -134,7 +134,7 @@ export class ClusterPicture {
           const dot = this.dots[index];
           if (share >= 1 || !Number.isFinite(time)) {
             dot.setAttribute('visibility', 'hidden');
-            if (share >= 1 && !this.marks[index].answered) this.acknowledge(this.marks[index], time, write.w, completes);
+            if (share >= 1 && !this.marks[index].acknowledged) this.acknowledge(this.marks[index], time, write.w, completes);
           } else {
             dot.setAttribute('visibility', 'visible');
             dot.setAttribute('cx', line.x1 + (line.x2 - line.x1) * way);
@@ -149,11 +149,11 @@ export class ClusterPicture {
   }
 
   acknowledge(mark, time, w, completes) {
-    const counts = w > 0 && time <= completes;
-    mark.answered = true;
-    mark.state.textContent = counts ? `✓ ${inMs(time)}` : inMs(time);
-    mark.state.setAttribute('class', counts ? 'good strong' : 'quiet');
-    if (counts) mark.rect.setAttribute('class', 'box counted');
+    const inQuorum = w > 0 && time <= completes;
+    mark.acknowledged = true;
+    mark.state.textContent = inQuorum ? `✓ ${inMs(time)}` : inMs(time);
+    mark.state.setAttribute('class', inQuorum ? 'good strong' : 'quiet');
+    if (inQuorum) mark.rect.setAttribute('class', 'box counted');
     if (time === completes) this.confirmed.textContent = `✓ ${inMs(time)}`;
   }
 }

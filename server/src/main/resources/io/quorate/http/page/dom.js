@@ -1,4 +1,4 @@
-// Elements, and text that stays text.
+// DOM helpers. Strings become text nodes and are never parsed as HTML.
 
 const SVG = 'http://www.w3.org/2000/svg';
 
@@ -35,7 +35,7 @@ export function inMs(ms) {
   return `${ms.toFixed(digits)} ms`;
 }
 
-/** Ids of nodes without the part that all have in common. */
+/** Shortens node ids by dropping the host or port that does not distinguish them. */
 export function shortIds(ids) {
   const parts = ids.map(id => id.split(':'));
   const sameHost = parts.every(part => part[0] === parts[0][0]);

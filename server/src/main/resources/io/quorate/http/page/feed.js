@@ -1,12 +1,12 @@
-// The leader's figures. While there are none, it asks again and again.
+// The leader's live statistics. Reconnects until they arrive.
 
-const AGAIN_MS = 400;
+const RETRY_MS = 400;
 const SILENCE_MS = 1500;
 
-/** Has a stream open only while somebody can see the page: browsers allow few to one node. */
+/** Keeps a stream open only while the page is visible, because browsers limit connections per host. */
 export function whileVisible(open) {
   let source = null;
-  const look = () => {
+  const update = () => {
     if (document.hidden) {
       source?.close();
       source = null;
@@ -14,13 +14,13 @@ export function whileVisible(open) {
       source ??= open();
     }
   };
-  document.addEventListener('visibilitychange', look);
-  look();
+  document.addEventListener('visibilitychange', update);
+  update();
 }
 
 /**
  * @param {(figures: object) => void} arrived
- * @param {(sinceMs: number) => void} missing no figures have come for this long
+ * @param {(sinceMs: number) => void} missing called when no figures have arrived for this long
  */
 export function follow(arrived, missing) {
   let last = performance.now();
@@ -44,8 +44,8 @@ export function follow(arrived, missing) {
       return;
     }
     const closed = !source || source.readyState === EventSource.CLOSED;
-    // A leader that is cut off says nothing more, and does not close the stream either.
-    if (now - tried > (closed ? AGAIN_MS : 2 * SILENCE_MS) && (closed || now - last > SILENCE_MS)) open();
+    // A partitioned leader goes silent without closing the stream.
+    if (now - tried > (closed ? RETRY_MS : 2 * SILENCE_MS) && (closed || now - last > SILENCE_MS)) open();
     if (now - last > SILENCE_MS) missing(now - last);
   }, 250);
   open();

@@ -1,43 +1,43 @@
-// Keys to browse, read, write and watch.
+// Controls to list, read, write and watch keys.
 
-import { ask, keyPath } from './api.js';
+import { request, keyPath } from './api.js';
 import { element } from './dom.js';
 
 const SHOWN = 6;
 const SHOWN_VALUE = 60;
 
 export class Keys {
-  constructor(place) {
+  constructor(container) {
     this.prefix = element('input', { placeholder: 'keys that begin with…', 'aria-label': 'Prefix', oninput: () => this.list() });
     this.found = element('ul', { class: 'keys' });
     this.key = element('input', { placeholder: 'key', 'aria-label': 'Key' });
     this.value = element('textarea', { rows: 2, placeholder: 'value', 'aria-label': 'Value', oninput: () => (this.isBinary = false) });
-    this.answer = element('p', { class: 'answer', role: 'status' });
+    this.feedback = element('p', { class: 'feedback', role: 'status' });
     this.watched = element('ul', { 'aria-label': 'Confirmed writes' });
     this.watching = element('input', { type: 'checkbox', onchange: () => this.watch() });
     const button = (text, pressed, main) => element('button', { type: 'button', class: main ? 'main' : false, onclick: pressed }, text);
-    place.append(
+    container.append(
       element('div', { class: 'row' }, element('div', { class: 'wide' }, this.key), button('Read', () => this.read()), button('Delete', () => this.remove())),
       this.value,
       element('div', { class: 'row' }, button('Write', () => this.write(), true)),
-      this.answer,
+      this.feedback,
       element('div', { class: 'row' }, element('div', { class: 'wide' }, this.prefix), button('List', () => this.list())),
       this.found,
       element('label', { class: 'row' }, this.watching, element('span', {}, 'Watch confirmed writes')),
       this.watched);
   }
 
-  say(text, kind) {
-    this.answer.textContent = text;
-    this.answer.className = `answer ${kind}`;
+  report(text, kind) {
+    this.feedback.textContent = text;
+    this.feedback.className = `feedback ${kind}`;
   }
 
-  /** One page of keys: the first, or the one after a key. */
+  /** Lists one page of keys, starting after the given key. */
   async list(after = '') {
     const query = `limit=${SHOWN}&prefix=${encodeURIComponent(this.prefix.value)}&after=${encodeURIComponent(after)}`;
-    const { ok, json, problem } = await ask('GET', `v1/kv?${query}`);
+    const { ok, json, problem } = await request('GET', `v1/kv?${query}`);
     if (!ok) {
-      this.say(problem, 'bad');
+      this.report(problem, 'bad');
       return;
     }
     const shown = json.keys.map(({ key, epoch, version }) =>
@@ -52,34 +52,34 @@ export class Keys {
   }
 
   async read() {
-    const { ok, status, json, problem } = await ask('GET', keyPath(this.key.value));
+    const { ok, status, json, problem } = await request('GET', keyPath(this.key.value));
     if (ok) {
       this.isBinary = json.value == null;
       this.value.value = json.value ?? '';
-      this.say(`Version ${json.epoch}.${json.version}${this.isBinary ? ': bytes that are no text' : ''}`, 'good');
+      this.report(`Version ${json.epoch}.${json.version}${this.isBinary ? ': binary value' : ''}`, 'good');
     } else {
       this.value.value = '';
-      this.say(status === 404 ? 'There is no such key.' : problem, 'bad');
+      this.report(status === 404 ? 'There is no such key.' : problem, 'bad');
     }
   }
 
   async write() {
     if (this.isBinary) {
-      this.say('The value is bytes that are no text. Type a new one to replace it.', 'bad');
+      this.report('The value is binary. Type a new one to replace it.', 'bad');
       return;
     }
-    const { ok, json, problem } = await ask('PUT', keyPath(this.key.value), this.value.value);
+    const { ok, json, problem } = await request('PUT', keyPath(this.key.value), this.value.value);
     if (ok) {
-      this.say(`Confirmed by ${json.acks} followers as version ${json.epoch}.${json.version}`, 'good');
+      this.report(`Confirmed by ${json.acks} followers as version ${json.epoch}.${json.version}`, 'good');
       this.list();
     } else {
-      this.say(problem, 'bad');
+      this.report(problem, 'bad');
     }
   }
 
   async remove() {
-    const { ok, problem } = await ask('DELETE', keyPath(this.key.value));
-    this.say(ok ? 'Deleted' : problem, ok ? 'good' : 'bad');
+    const { ok, problem } = await request('DELETE', keyPath(this.key.value));
+    this.report(ok ? 'Deleted' : problem, ok ? 'good' : 'bad');
     this.list();
   }
 

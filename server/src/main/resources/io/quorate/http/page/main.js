@@ -1,6 +1,6 @@
 // Shows the cluster that this node belongs to.
 
-import { ask } from './api.js';
+import { request } from './api.js';
 import { byId } from './dom.js';
 import { ClusterPicture } from './cluster.js';
 import { follow } from './feed.js';
@@ -17,24 +17,24 @@ const parts = [
 ];
 new Keys(byId('keys')).list();
 
-function say(text) {
+function setSummary(text) {
   const summary = byId('summary');
   if (summary.textContent !== text) summary.textContent = text;
 }
 
-/** Figures are missing: nobody leads, or this node cannot tell. */
-let asking = false;
+/** Explains why no figures arrive: there is no leader, or this node cannot reach it. */
+let statusPending = false;
 async function explain(silence) {
-  if (asking) return;
-  asking = true;
-  const { json } = await ask('GET', 'v1/status');
-  asking = false;
+  if (statusPending) return;
+  statusPending = true;
+  const { json } = await request('GET', 'v1/status');
+  statusPending = false;
   if (!json) {
-    say('This node does not answer');
+    setSummary('This node does not respond');
   } else if (json.leader) {
-    say(`Waiting for news of ${json.leader}`);
+    setSummary(`Waiting for data from ${json.leader}`);
   } else {
-    say(`Nobody leads for ${Math.round(silence / 1000)} s`);
+    setSummary(`No leader for ${Math.round(silence / 1000)} s`);
     parts.forEach(part => part.showNone?.());
   }
 }
@@ -42,9 +42,9 @@ async function explain(silence) {
 follow(
   figures => {
     const followers = figures.status.followers ?? [];
-    const here = followers.filter(follower => follower.state === 'streaming').length;
-    const with_ = followers.length === here ? `all ${here} followers have` : `${here} of ${followers.length} followers have`;
-    say(figures.status.serving === false ? `${figures.status.id} is about to lead` : `${figures.status.id} leads, and ${with_} its writes`);
+    const streaming = followers.filter(follower => follower.state === 'streaming').length;
+    const coverage = followers.length === streaming ? `all ${streaming} followers have` : `${streaming} of ${followers.length} followers have`;
+    setSummary(figures.status.serving === false ? `${figures.status.id} is about to lead` : `${figures.status.id} leads, and ${coverage} its writes`);
     parts.forEach(part => part.show(figures));
   },
   silence => explain(silence));

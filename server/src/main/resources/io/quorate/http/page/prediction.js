@@ -1,9 +1,9 @@
-// What order statistics say of injected delays, and what sampled writes say.
+// Quorum latencies: predicted from the injected delays by order statistics, and measured from sampled writes.
 
 const DRAWS = 4000;
 
-/** Always the same chances, so that the prediction does not flicker. */
-function chances(seed) {
+/** A seeded random generator, so that the prediction does not flicker. */
+function seededRandom(seed) {
   let state = seed;
   return () => {
     state = (state + 0x6d2b79f5) | 0;
@@ -17,7 +17,7 @@ export function percentile(sorted, share) {
   return sorted.length === 0 ? NaN : sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))];
 }
 
-/** For each quorum from 1 on, p50 and p99 of the time until so many acknowledgements have come. */
+/** Returns p50 and p99 of the time to the w-th acknowledgement, for each quorum w from 1 up. */
 export function quorumTimes(writes, followers) {
   const byQuorum = Array.from({ length: followers }, () => []);
   for (const times of writes) {
@@ -30,12 +30,12 @@ export function quorumTimes(writes, followers) {
   });
 }
 
-/** The same from the delays alone: each is drawn uniformly between its bounds. */
+/** Predicts the same percentiles from the delays alone, each drawn uniformly from its range. */
 export function predicted(delays) {
-  const chance = chances(7);
+  const random = seededRandom(7);
   const writes = [];
   for (let draw = 0; draw < DRAWS; draw++) {
-    writes.push(delays.map(([least, most]) => least + (most - least) * chance()));
+    writes.push(delays.map(([min, max]) => min + (max - min) * random()));
   }
   return quorumTimes(writes, delays.length);
 }

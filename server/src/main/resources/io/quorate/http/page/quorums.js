@@ -13,11 +13,11 @@ function figure(ms) {
 }
 
 export class QuorumChart {
-  constructor(place, text) {
-    this.place = place;
+  constructor(container, text) {
+    this.container = container;
     this.text = text;
     this.writes = [];
-    onWidth(place, width => {
+    onWidth(container, width => {
       this.width = width;
       this.draw();
     });
@@ -53,22 +53,22 @@ export class QuorumChart {
 
   draw() {
     if (!this.width || !this.measured?.length) return;
-    const apart = this.width > 560;
-    const width = apart ? (this.width - 24) / 2 : this.width;
+    const sideBySide = this.width > 560;
+    const width = sideBySide ? (this.width - 24) / 2 : this.width;
     const panels = [['p50', 'Median'], ['p99', '99th percentile']].map(([statistic, title]) => this.panel(statistic, title, width));
-    const svg = shape('svg', { viewBox: `0 0 ${this.width} ${apart ? HEIGHT : 2 * HEIGHT + 12}`, 'aria-hidden': 'true' }, ...panels);
-    panels[1].setAttribute('transform', apart ? `translate(${width + 24} 0)` : `translate(0 ${HEIGHT + 12})`);
-    this.place.replaceChildren(svg, this.table());
+    const svg = shape('svg', { viewBox: `0 0 ${this.width} ${sideBySide ? HEIGHT : 2 * HEIGHT + 12}`, 'aria-hidden': 'true' }, ...panels);
+    panels[1].setAttribute('transform', sideBySide ? `translate(${width + 24} 0)` : `translate(0 ${HEIGHT + 12})`);
+    this.container.replaceChildren(svg, this.table());
   }
 
   panel(statistic, title, width) {
     const measured = this.measured.map(times => times[statistic]);
     const expected = this.expected.map(times => times[statistic]);
-    const most = Math.max(0.2, ...[...measured, ...expected].filter(Number.isFinite)) * 1.12;
+    const maxMs = Math.max(0.2, ...[...measured, ...expected].filter(Number.isFinite)) * 1.12;
     const count = measured.length;
     const column = width / count;
     const x = rank => column * (rank + 0.5);
-    const y = ms => HEIGHT - BOTTOM - (ms / most) * (HEIGHT - BOTTOM - TOP);
+    const y = ms => HEIGHT - BOTTOM - (ms / maxMs) * (HEIGHT - BOTTOM - TOP);
     const group = shape('g', {});
     if (this.chosen > 0) group.append(shape('rect', { class: 'band', x: column * (this.chosen - 1), y: TOP - 8, width: column, height: HEIGHT - TOP + 8, rx: 6 }));
     group.append(
@@ -95,7 +95,7 @@ export class QuorumChart {
     return group;
   }
 
-  /** The same for those who cannot see it. */
+  /** The same data as a table, for screen readers. */
   table() {
     const cells = (tag, texts) => element('tr', {}, ...texts.map(text => element(tag, {}, text)));
     return element('div', { class: 'hidden' }, element('table', {},

@@ -1,9 +1,9 @@
-// The write quorum, the injected delays, and a little traffic.
+// Controls for the write quorum, the injected delays and a small write load.
 
-import { ask, keyPath } from './api.js';
+import { request, keyPath } from './api.js';
 import { element, inMs } from './dom.js';
 
-/** What the delay sliders can choose, in milliseconds. */
+/** The steps of the delay sliders, in milliseconds. */
 const STEPS = [0, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
 
 const EVERY_MS = 50;
@@ -12,22 +12,22 @@ function nearest(ms) {
   return STEPS.reduce((best, step, index) => (Math.abs(step - ms) < Math.abs(STEPS[best] - ms) ? index : best), 0);
 }
 
-function slider(label, most, changed, words) {
+function slider(label, max, changed, format) {
   const output = element('output', {});
-  const input = element('input', { type: 'range', min: 0, max: most, value: 0, oninput: () => say(), onchange: () => changed(Number(input.value)) });
-  const say = () => {
-    output.textContent = words(Number(input.value));
+  const input = element('input', { type: 'range', min: 0, max: max, value: 0, oninput: () => updateOutput(), onchange: () => changed(Number(input.value)) });
+  const updateOutput = () => {
+    output.textContent = format(Number(input.value));
     input.setAttribute('aria-valuetext', output.textContent);
   };
   const row = element('label', { class: 'setting' }, element('span', {}, label), output, input);
   return {
     row,
     input,
-    /** Shows a value, unless somebody is moving the slider; the text may be more exact. */
+    /** Shows a value, unless the user is dragging the slider. The optional text gives the exact value. */
     set(value, text) {
       if (input.matches(':active')) return;
       input.value = value;
-      say();
+      updateOutput();
       if (text) output.textContent = text;
     },
   };
@@ -35,19 +35,19 @@ function slider(label, most, changed, words) {
 
 export class Settings {
   constructor(form) {
-    this.problem = element('p', { class: 'answer bad', role: 'alert' });
+    this.problem = element('p', { class: 'feedback bad', role: 'alert' });
     this.quorum = slider('Write quorum w: how many followers a write waits for', 1, w => this.change({ write_quorum: w }), w => `${w} of ${this.quorum?.input.max ?? 1}`);
     this.links = element('select', { 'aria-label': 'Links', onchange: () => this.showDelays() }, element('option', { value: '' }, 'all links'));
-    this.least = slider('Injected delay, from', STEPS.length - 1, () => this.changeDelays(this.least), index => inMs(STEPS[index]));
-    this.most = slider('to', STEPS.length - 1, () => this.changeDelays(this.most), index => inMs(STEPS[index]));
-    this.refusal = element('p', { class: 'answer bad' });
+    this.minDelay = slider('Injected delay, from', STEPS.length - 1, () => this.changeDelays(this.minDelay), index => inMs(STEPS[index]));
+    this.maxDelay = slider('to', STEPS.length - 1, () => this.changeDelays(this.maxDelay), index => inMs(STEPS[index]));
+    this.refusal = element('p', { class: 'feedback bad' });
     this.traffic = element('input', { type: 'checkbox', onchange: () => this.write() });
     form.addEventListener('submit', event => event.preventDefault());
     form.append(
       this.quorum.row,
       element('div', { class: 'row' }, element('span', {}, 'Delay of'), this.links),
-      this.least.row,
-      this.most.row,
+      this.minDelay.row,
+      this.maxDelay.row,
       element('label', { class: 'row' }, this.traffic, element('span', {}, 'Write 20 times a second from this page')),
       this.refusal,
       this.problem);
@@ -67,30 +67,30 @@ export class Settings {
   showDelays() {
     const own = this.config?.followers?.[this.links.value] ?? this.config;
     if (!own) return;
-    this.least.set(nearest(own.min_delay_ms), inMs(own.min_delay_ms));
-    this.most.set(nearest(own.max_delay_ms), inMs(own.max_delay_ms));
+    this.minDelay.set(nearest(own.min_delay_ms), inMs(own.min_delay_ms));
+    this.maxDelay.set(nearest(own.max_delay_ms), inMs(own.max_delay_ms));
   }
 
-  /** The slider that was moved takes the other one along. */
+  /** Applies the moved slider, and pushes the other bound along if the two would cross. */
   changeDelays(moved) {
     const chosen = STEPS[Number(moved.input.value)];
     const now = this.config.followers?.[this.links.value] ?? this.config;
-    const delays = moved === this.least
+    const delays = moved === this.minDelay
       ? { min_delay_ms: chosen, max_delay_ms: Math.max(chosen, now.max_delay_ms) }
       : { min_delay_ms: Math.min(chosen, now.min_delay_ms), max_delay_ms: chosen };
     this.change(this.links.value ? { followers: { [this.links.value]: delays } } : delays);
   }
 
   async change(settings) {
-    const answer = await ask('PATCH', 'v1/config', JSON.stringify(settings));
-    this.problem.textContent = answer.ok ? '' : answer.problem;
+    const response = await request('PATCH', 'v1/config', JSON.stringify(settings));
+    this.problem.textContent = response.ok ? '' : response.problem;
   }
 
   async write() {
     const run = (this.run = {});
     for (let number = 0; this.traffic.checked && this.run === run; number++) {
-      const answer = await ask('PUT', keyPath(`page/${number % 20}`), `written at ${new Date().toISOString()}`);
-      this.refusal.textContent = answer.ok ? '' : answer.problem;
+      const response = await request('PUT', keyPath(`page/${number % 20}`), `written at ${new Date().toISOString()}`);
+      this.refusal.textContent = response.ok ? '' : response.problem;
       await new Promise(done => setTimeout(done, EVERY_MS));
     }
   }
