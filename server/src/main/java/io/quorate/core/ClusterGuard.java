@@ -20,9 +20,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps nodes of other clusters, and disks at the wrong address, away from the rest of the core,
- * and agrees on the {@link ClusterIdentity}. Links pass every message through it first, and drop
- * those that it refuses. A null header stands for a release that sends none. Owned by {@link Node}.
+ * Rejects messages from other clusters and from disks at the wrong address, and runs the agreement
+ * on the {@link ClusterIdentity}. Links pass every message through the guard before the rest of the
+ * core sees it. A null header means that the sender runs release b189245 or c5182e6. Owned by
+ * {@link Node}.
  */
 public final class ClusterGuard {
 
@@ -33,24 +34,24 @@ public final class ClusterGuard {
   private final NodeState state;
   private final StoredIdentity stored;
   private final RoleManager roles;
-  private final PersistenceWaits persisting;
+  private final PersistenceWaits persistence;
 
-  /** Voters that have stored {@link #echoed}, this leader's proposal: bit f is follower f. */
+  /** The voters that have stored this leader's proposal, {@link #echoed}: bit f is follower f. */
   private long echoes;
 
   private ClusterIdentity echoed = ClusterIdentity.NONE;
 
-  ClusterGuard(NodeSettings settings, NodeState state, RoleManager roles, PersistenceWaits persisting) {
+  ClusterGuard(NodeSettings settings, NodeState state, RoleManager roles, PersistenceWaits persistence) {
     this.settings = settings;
     this.state = state;
     this.stored = state.cluster();
     this.roles = roles;
-    this.persisting = persisting;
+    this.persistence = persistence;
   }
 
   /**
-   * Recognizes restored data by its lack of a membership. Such a node votes only for epochs above
-   * the wall clock in milliseconds, so that no revision from before the restore is used again.
+   * Detects restored data, which has no membership. A restored node votes only in epochs above the
+   * wall time in milliseconds, so that no revision from before the restore is reused.
    */
   void start(long nowNanos) {
     Leadership entered = state.epochState().leadership();
@@ -59,7 +60,7 @@ public final class ClusterGuard {
             entered.id(), new Revision(entered.epoch(), state.applied().through()));
     ClusterIdentity own = stored.get();
     if (own.isFreshlyRestored() && !contents.equals(own.backup())) {
-      stored.derive(ClusterIdentity.NONE); // it was discarded, or an earlier release has run on it
+      stored.derive(ClusterIdentity.NONE); // the data was discarded, or a release without IDs ran on it
     } else if (own.id() == 0 && !state.isUninitialised() && state.membership() == null) {
       stored.derive(ClusterIdentity.restoredFrom(contents));
     }
@@ -79,7 +80,7 @@ public final class ClusterGuard {
     return new ClusterHeader(requestIdentity(), enteredEpoch(), unchallenged, to);
   }
 
-  /** A candidate speaks for the first cluster that responds, so that it never mixes two. */
+  /** A candidate sends the identity of the first cluster that responds, so it never mixes two. */
   private ClusterIdentity requestIdentity() {
     return isElecting() ? stored.preferred() : stored.get();
   }
@@ -90,7 +91,7 @@ public final class ClusterGuard {
         : roles.current().isCandidate();
   }
 
-  /** The header of a response. Without a disk, a follower that holds nothing is free to leave. */
+  /** The header of a response. An empty follower without a disk is free to join another cluster. */
   public ClusterHeader responseHeader() {
     boolean free = !settings.durable() && state.isEmpty() && !roles.current().isLeader();
     return free
@@ -102,7 +103,11 @@ public final class ClusterGuard {
     return state.epochState().leadership().epoch();
   }
 
-  /** Why this node refuses the request, worded to follow this node's name; null if it does not. */
+  /**
+   * Checks the cluster header of a request.
+   *
+   * @return why the request is refused, worded to follow this node's name; null if it is accepted
+   */
   public @Nullable String checkRequest(@Nullable ClusterHeader sender) {
     ClusterIdentity own = stored.get();
     if (sender == null) {
@@ -119,14 +124,15 @@ public final class ClusterGuard {
       return "was restored from a backup, and now drops that data to join cluster "
           + sender.identity().hex();
     }
-    return conflict != null || sender.to().isEmpty() ? conflict : misplacedAt(sender.to());
+    return conflict != null || sender.to().isEmpty() ? conflict : addressConflict(sender.to());
   }
 
   /**
-   * Checks the list of nodes in a heartbeat. A first node that lost its disk goes by its variables,
-   * and too short a list would elect it without the nodes that have the latest writes.
+   * Checks the membership in a heartbeat. A first node that lost its disk falls back on its
+   * configured list, and too short a list would elect it without the nodes that have the latest
+   * writes.
    *
-   * @return why this node refuses the heartbeat, worded to follow its name; null if it does not
+   * @return why the heartbeat is refused, worded to follow this node's name; null if it is accepted
    */
   public @Nullable String checkList(@Nullable ClusterHeader sender, Membership theirs) {
     Membership ours = state.membership();
@@ -148,7 +154,7 @@ public final class ClusterGuard {
             + ": correct FOLLOWER_URLS or CLUSTER_URLS of the first node";
   }
 
-  /** A peer is out of reach. Unless it may have voted, its identity no longer matters. */
+  /** A request to the peer failed. The peer's identity matters only if it may have voted. */
   void onLost(int peer) {
     if (!(roles.current() instanceof CandidateRole candidate) || candidate.election().isPreVote()) {
       stored.observe(peer, ClusterIdentity.NONE);
@@ -156,16 +162,17 @@ public final class ClusterGuard {
   }
 
   /**
-   * The marker stays until the discard is persisted, or a crash would make a voter of the backup.
+   * Keeps the restore marker until the discard is persisted. Otherwise a crash would leave a voter
+   * that holds the backup.
    */
   private void discardRestored() {
     if (!state.isUninitialised()) {
       state.discard();
-      persisting.then(() -> stored.derive(ClusterIdentity.NONE));
+      persistence.then(() -> stored.derive(ClusterIdentity.NONE));
     }
   }
 
-  private @Nullable String misplacedAt(String url) {
+  private @Nullable String addressConflict(String url) {
     Membership members = state.membership();
     return members != null && hasOwnDisk() ? members.misplacedAt(url) : null;
   }
@@ -174,9 +181,7 @@ public final class ClusterGuard {
     return settings.durable() && !state.isUninitialised() && !stored.get().isFreshlyRestored();
   }
 
-  /**
-   * The core has handled a heartbeat of this leadership: a follower takes its leader's identity.
-   */
+  /** Called after the core has handled a heartbeat: a follower adopts its leader's identity. */
   public void onHeartbeat(@Nullable ClusterHeader sender, Leadership leadership) {
     boolean follows =
         leadership.epoch() > 0 && !roles.current().isLeader() && state.votedFor().equals(leadership);
@@ -189,9 +194,10 @@ public final class ClusterGuard {
   }
 
   /**
-   * Checks a response to a heartbeat or a vote request, and learns from it.
+   * Checks the response to a heartbeat or a vote request, and records the peer's identity.
    *
-   * @return why it must be dropped, worded to follow the peer's name; null if it need not be
+   * @return why the response must be dropped, worded to follow the peer's name; null if it is
+   *     accepted
    */
   public @Nullable String checkResponse(int peer, @Nullable ClusterHeader responder, Reply reply) {
     ClusterHeader theirs =
@@ -209,12 +215,12 @@ public final class ClusterGuard {
         && !stored.get().isBinding()
         && reply.counts()
         && reply.votedFor().equals(leading.leader().leadership())) {
-      noteEcho(peer, theirs.identity());
+      recordEcho(peer, theirs.identity());
     }
     return null;
   }
 
-  private void noteEcho(int follower, ClusterIdentity theirs) {
+  private void recordEcho(int follower, ClusterIdentity theirs) {
     Membership members = state.membership();
     if (theirs.isBinding()) {
       stored.set(theirs);
@@ -227,8 +233,8 @@ public final class ClusterGuard {
   }
 
   /**
-   * Ends each step. A serving leader binds its proposal once as many followers have stored it as
-   * every write needs. Followers of an earlier release serve, but store nothing.
+   * Runs after each step. A serving leader makes its proposal binding once a minimum write quorum
+   * has stored it. Followers that run release b189245 or c5182e6 replicate, but store no identity.
    */
   void advance() {
     if (stored.get().isBinding()
@@ -241,7 +247,7 @@ public final class ClusterGuard {
     ClusterIdentity own = stored.get();
     int holders = own.equals(echoed) ? Long.bitCount(echoes) : 0;
     if (own.proposedEpoch() != leadership.epoch()) {
-      stored.propose(leadership.epoch(), leadership.id()); // the disk refused it at the election
+      stored.propose(leadership.epoch(), leadership.id()); // storing the proposal failed at the election
     } else if (!settings.durable()
         || holders >= Math.min(settings.minWriteQuorum(), serving.followers().size())) {
       stored.set(own.bound());

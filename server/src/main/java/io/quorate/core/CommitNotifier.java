@@ -11,7 +11,10 @@ import io.quorate.core.state.Reached;
 import io.quorate.core.state.VersionWaits;
 import java.util.function.Consumer;
 
-/** Tells watches, and readers that wait for a version, how far this node is. Owned by it. */
+/**
+ * Reports this node's progress to watches and to readers that wait for a version. Owned by
+ * {@link Node}.
+ */
 final class CommitNotifier {
 
   private final NodeState state;
@@ -28,60 +31,61 @@ final class CommitNotifier {
     this.feed = new Feed(state.history(), state.store());
   }
 
-  /** What is confirmed, for watches. */
+  /** The confirmed writes, for watches. */
   Feed feed() {
     return feed;
   }
 
   /** As {@link Node#awaitVersion}. */
-  Runnable await(Revision token, long deadlineNanos, Consumer<Reached> callback, long nowNanos) {
-    if (state.cluster().get().hasLost(token)) {
+  Runnable await(Revision revision, long deadlineNanos, Consumer<Reached> callback, long nowNanos) {
+    if (state.cluster().get().hasLost(revision)) {
       callback.accept(Reached.LOST);
-    } else if (has(token)) {
+    } else if (has(revision)) {
       callback.accept(Reached.YES);
     } else if (roles.isStopped() || deadlineNanos <= nowNanos) {
       callback.accept(Reached.NOT_IN_TIME);
     } else if (waits.isFull()) {
       callback.accept(Reached.TOO_MANY_WAIT);
     } else {
-      return waits.add(token, deadlineNanos, callback)::cancel;
+      return waits.add(revision, deadlineNanos, callback)::cancel;
     }
     return () -> {};
   }
 
-  private boolean has(Revision token) {
+  private boolean has(Revision revision) {
     return roles.current() instanceof LeaderRole leading
-        ? leading.isServing() && leading.leader().hasConfirmed(token)
-        : state.has(token);
+        ? leading.isServing() && leading.leader().hasConfirmed(revision)
+        : state.has(revision);
   }
 
-  /** Call this after each step. */
+  /** Runs after each step. */
   void notifyWaiters() {
-    showConfirmed();
+    publishConfirmed();
     if (!waits.isEmpty()) {
       if (!(roles.current() instanceof LeaderRole leading)) {
         waits.reached(
             new Revision(state.epochState().leadership().epoch(), state.applied().through()));
       } else if (leading.isServing()) {
-        Leader serving = leading.leader();
-        waits.reached(new Revision(serving.leadership().epoch(), serving.confirmedVersion()));
+        Leader leader = leading.leader();
+        waits.reached(new Revision(leader.leadership().epoch(), leader.confirmedVersion()));
       }
     }
   }
 
   /**
-   * Shows watches what is newly confirmed. What a leader has taken over counts only once it serves.
+   * Publishes newly confirmed writes to watches. Writes that a leader inherited are confirmed only
+   * once it serves.
    */
-  private void showConfirmed() {
+  private void publishConfirmed() {
     if (roles.current() instanceof LeaderRole leading && leading.isServing()) {
-      Leader serving = leading.leader();
-      feed.show(serving.confirmedVersion());
+      Leader leader = leading.leader();
+      feed.show(leader.confirmedVersion());
     } else if (!roles.current().isLeader() && follower.hasEntered()) {
       feed.show(Math.min(follower.confirmedVersion(), state.applied().through()));
     }
   }
 
-  /** Ends the waits that are over. */
+  /** Times out the waits whose deadline has passed. */
   void expire(long nowNanos) {
     waits.expire(nowNanos);
   }

@@ -44,42 +44,42 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node of a cluster, which follows, asks to lead, or leads, over the same state. Owned by one
- * thread; others only read its {@link Store}.
+ * One node of a cluster, and the entry point of the core. The node is a follower, a candidate or a
+ * leader over the same state; {@link RoleState} has the transitions. One thread owns the node;
+ * others only read its {@link Store}.
  *
- * <p>All times are nanoseconds of the caller's monotonic clock. An answer waits until everything
- * that it depends on is persisted.
+ * <p>All times are nanoseconds of the caller's monotonic clock. A reply is sent only once every
+ * record that it depends on is persisted.
  */
 public final class Node {
 
   private final NodeSettings settings;
   private final NodeState state;
   private final ClusterClock clock;
-  private final PersistenceWaits persisting;
+  private final PersistenceWaits persistence;
   private final Follower follower;
   private final RoleManager roles;
   private final TransitionSlot slot = new TransitionSlot();
   private final WriteGate gate;
   private final Switchover switchover;
   private final MembershipChange change;
-  private final PeerRequestHandler answers;
-  private final CommitNotifier progress;
+  private final PeerRequestHandler peerRequests;
+  private final CommitNotifier notifier;
   private final ClusterGuard guard;
 
   /**
-   * Does nothing before {@link #start}.
+   * Creates a node that is idle until {@link #start}.
    *
-   * @param state what was recovered from disk, or an empty state
-   * @param roleChanged called whenever this node starts or stops leading or asking to lead. When it
-   *     stops leading, the call comes before its store stops showing confirmed values and before
-   *     any other node learns of it
+   * @param state the state recovered from disk, or an empty one
+   * @param roleChanged called after each role transition. When a leader steps down, the call comes
+   *     before the store stops serving confirmed values and before any other node can notice
    */
   public Node(
       NodeSettings settings, NodeState state, Outbox outbox, Runnable roleChanged, long nowNanos) {
     this.settings = settings;
     this.state = state;
     this.clock = new ClusterClock(settings.wall(), state.store(), nowNanos);
-    this.persisting = new PersistenceWaits(state.disk());
+    this.persistence = new PersistenceWaits(state.disk());
     this.follower =
         new Follower(
             settings.process(),
@@ -89,49 +89,48 @@ public final class Node {
             settings.owedNanos(),
             nowNanos);
     VersionWaits waits = new VersionWaits(settings.limits().waitingWrites());
-    RoleFactory maker = new RoleFactory(settings, state, follower, persisting, outbox, clock, waits);
-    this.roles = new RoleManager(settings, state, maker, persisting, outbox, roleChanged);
-    this.progress = new CommitNotifier(state, follower, roles, waits);
-    this.guard = new ClusterGuard(settings, state, roles, persisting);
+    RoleFactory factory = new RoleFactory(settings, state, follower, persistence, outbox, clock, waits);
+    this.roles = new RoleManager(settings, state, factory, persistence, outbox, roleChanged);
+    this.notifier = new CommitNotifier(state, follower, roles, waits);
+    this.guard = new ClusterGuard(settings, state, roles, persistence);
     this.gate = new WriteGate(roles, slot, follower, settings.limits());
     this.switchover = new Switchover(roles, state, slot, outbox, settings.limits());
     MembershipRules rules = new MembershipRules(settings.durable(), settings.minWriteQuorum());
     this.change = new MembershipChange(state, roles, slot, switchover, rules, settings.limits());
     PullServer pulls = new PullServer(state, settings.process(), settings.limits().chunkBytes());
-    this.answers = new PeerRequestHandler(state, follower, roles, switchover, change, persisting, pulls);
+    this.peerRequests = new PeerRequestHandler(state, follower, roles, switchover, change, persistence, pulls);
   }
 
-  /** Begins to lead, to ask to lead, or to follow. A stored role outranks the configured one. */
+  /** Assumes the initial role. A stored role takes precedence over the configured one. */
   public void start(long nowNanos) {
     guard.start(nowNanos);
     roles.start(nowNanos);
   }
 
   /**
-   * Puts or deletes keys. The waiter learns the outcome, possibly before this returns. While the
-   * leadership changes hands, the write waits, and no later write with the same quorum overtakes
-   * it.
+   * Puts or deletes keys. The waiter gets the outcome, possibly before this method returns. During
+   * a change of leadership the write is held, and no later write with the same quorum overtakes it.
    */
-  public void put(WriteRequest asked, long nowNanos) {
-    gate.put(asked, nowNanos);
+  public void put(WriteRequest request, long nowNanos) {
+    gate.put(request, nowNanos);
     advance(nowNanos);
   }
 
   /**
-   * Calls back once, with whether this node got everything through the version before the deadline.
-   * On a leader, the version itself, or everything through it, must be confirmed; on any other
-   * node, everything through it must be applied.
+   * Waits until this node has reached the revision, and calls back once with the outcome. On a
+   * leader, the revision itself must be confirmed. On any other node, every version through the
+   * revision must be applied.
    *
-   * @return cancels the wait, on this node's thread; has no effect after the callback
+   * @return cancels the wait if run on this node's thread; has no effect after the callback
    */
   public Runnable awaitVersion(
-      Revision token, long deadlineNanos, Consumer<Reached> callback, long nowNanos) {
-    return progress.await(token, deadlineNanos, callback, nowNanos);
+      Revision revision, long deadlineNanos, Consumer<Reached> callback, long nowNanos) {
+    return notifier.await(revision, deadlineNanos, callback, nowNanos);
   }
 
   /**
-   * Ends each step: the role may have changed, held writes may go on, and whoever waits for a
-   * version, or watches, learns of this node's progress.
+   * Runs after each step: completes role transitions, releases held writes, and notifies watches
+   * and waiting readers.
    */
   private void advance(long nowNanos) {
     if (roles.isStopped()) {
@@ -141,10 +140,10 @@ public final class Node {
     guard.advance();
     change.advance(nowNanos);
     gate.release(nowNanos);
-    progress.notifyWaiters();
+    notifier.notifyWaiters();
   }
 
-  /** Does what is due. Call it every few milliseconds to tens of milliseconds. */
+  /** Runs the timers. Call it every few milliseconds to tens of milliseconds. */
   public void tick(long nowNanos) {
     if (!roles.isStopped()) {
       clock.look(nowNanos);
@@ -157,53 +156,53 @@ public final class Node {
       change.tick(nowNanos);
       gate.deleteExpired(nowNanos);
       advance(nowNanos);
-      progress.expire(nowNanos);
+      notifier.expire(nowNanos);
     }
   }
 
   /**
-   * Asks to lead, at an operator's request.
+   * Starts an election at an operator's request.
    *
-   * @param force whether too few grants are enough. With it, a node that leads can also start over,
-   *     as long as some follower has not entered its epoch
-   * @param answer called once, with the outcome
+   * @param force whether to win even without an election quorum. A leader may also be promoted by
+   *     force, which starts a new epoch, as long as some follower has not entered its current one
+   * @param callback called once, with the outcome
    */
   public void promote(
-      boolean force, long deadlineNanos, Consumer<PromotionOutcome> answer, long nowNanos) {
-    roles.promote(force, deadlineNanos, answer, nowNanos);
+      boolean force, long deadlineNanos, Consumer<PromotionOutcome> callback, long nowNanos) {
+    roles.promote(force, deadlineNanos, callback, nowNanos);
     advance(nowNanos);
   }
 
   /**
-   * Hands the leadership to a follower, at an operator's request. Writes wait meanwhile.
+   * Transfers the leadership to a follower at an operator's request. Writes are held meanwhile.
    *
    * @param to index of the follower
-   * @param answer called once, with the outcome
+   * @param callback called once, with the outcome
    */
   public void switchOver(
-      int to, long deadlineNanos, Consumer<TransitionOutcome> answer, long nowNanos) {
-    switchover.begin(to, deadlineNanos, answer, nowNanos);
+      int to, long deadlineNanos, Consumer<TransitionOutcome> callback, long nowNanos) {
+    switchover.begin(to, deadlineNanos, callback, nowNanos);
     advance(nowNanos);
   }
 
   /**
-   * Adds, removes or replaces a node of the cluster, at an operator's request. Writes wait while
-   * the next leadership begins.
+   * Adds, removes or replaces a node at an operator's request. Writes are held while each new epoch
+   * begins.
    *
-   * @param answer called once, with the outcome
+   * @param callback called once, with the outcome
    */
   public void changeMembers(
-      MembershipChangeRequest order, long deadlineNanos, Consumer<TransitionOutcome> answer, long nowNanos) {
-    change.begin(order, deadlineNanos, answer, nowNanos);
+      MembershipChangeRequest request, long deadlineNanos, Consumer<TransitionOutcome> callback, long nowNanos) {
+    change.begin(request, deadlineNanos, callback, nowNanos);
     advance(nowNanos);
   }
 
-  /** Why the nodes cannot be changed like this now, in words; null if they can. */
-  public @Nullable String rejection(MembershipChangeRequest order, long nowNanos) {
-    return change.rejection(order, nowNanos);
+  /** Why this membership change would be refused now; null if it would be accepted. */
+  public @Nullable String rejection(MembershipChangeRequest request, long nowNanos) {
+    return change.rejection(request, nowNanos);
   }
 
-  /** The settings that the next leader takes over have changed. Has no effect unless it leads. */
+  /** Stores the settings that the next leader inherits. Has no effect unless this node leads. */
   public void changeSettings(int writeQuorum, long minDelayNanos, long maxDelayNanos) {
     Membership members = state.membership();
     if (members != null && roles.current().isLeader()) {
@@ -211,23 +210,24 @@ public final class Node {
     }
   }
 
-  /** The follower answered the invitation to take over. */
+  /** Handles the transfer target's reply to its invitation. */
   public void onInviteReply(Reply reply, long nowNanos) {
     switchover.onInviteReply(reply);
     advance(nowNanos);
   }
 
   /**
-   * The cluster's time, by which values expire. Sent with each heartbeat and each reply to a
-   * candidate; 0 if this node is not certain of it.
+   * The cluster time, by which values expire; 0 if this node is not certain of it. Sent with each
+   * heartbeat and each reply to a candidate.
    */
   public long clusterMillis(long nowNanos) {
     return clock.isCertain() ? clock.millis(nowNanos) : 0;
   }
 
   /**
-   * The cluster's time when a heartbeat of this leadership was sent; 0 if the heartbeat did not
-   * say. Used only if this node follows that leadership.
+   * Handles the cluster time in a heartbeat, if this node follows the sender.
+   *
+   * @param clusterMillis 0 if the heartbeat had none
    */
   public void onTime(Leadership leadership, long clusterMillis, long nowNanos) {
     if (clusterMillis != 0 && !roles.current().isLeader() && follower.follows(leadership)) {
@@ -236,8 +236,9 @@ public final class Node {
   }
 
   /**
-   * The cluster's time when another node sent this reply; 0 if the reply did not say. Used only
-   * while this node is not certain.
+   * Handles the cluster time in a reply, unless this node is already certain of the time.
+   *
+   * @param clusterMillis 0 if the reply had none
    */
   public void onTime(Reply reply, long clusterMillis, long nowNanos) {
     if (clusterMillis != 0 && reply.counts()) {
@@ -245,52 +246,52 @@ public final class Node {
     }
   }
 
-  /** The leader that this node follows invites it to take over. */
-  public void onInvite(Leadership from, Consumer<Reply> answer, long nowNanos) {
-    answers.onInvite(from, answer, nowNanos);
+  /** Handles the leader's invitation to take over: the equivalent of Raft's TimeoutNow. */
+  public void onInvite(Leadership from, Consumer<Reply> callback, long nowNanos) {
+    peerRequests.onInvite(from, callback, nowNanos);
     advance(nowNanos);
   }
 
   /**
-   * Handles a heartbeat.
+   * Handles a heartbeat or a pre-vote request.
    *
-   * @param address where its sender is
-   * @param members the nodes as its sender knows them; ignored unless the sender leads
+   * @param address the sender's address
+   * @param members the sender's membership; stored only if this node follows the sender
    */
   public void onHeartbeat(
       Heartbeat heartbeat,
       LeaderAddress address,
       @Nullable Membership members,
-      Consumer<Reply> answer,
+      Consumer<Reply> callback,
       long nowNanos) {
-    answers.onHeartbeat(heartbeat, address, members, answer, nowNanos);
+    peerRequests.onHeartbeat(heartbeat, address, members, callback, nowNanos);
     advance(nowNanos);
   }
 
-  /** Mutations from the leader; answered once they, or newer ones, are persisted. */
-  public void onAppend(Append append, Consumer<Reply> answer, long nowNanos) {
-    answers.onAppend(append, answer, nowNanos);
+  /** Applies the leader's mutations, and replies once they, or newer ones, are persisted. */
+  public void onAppend(Append append, Consumer<Reply> callback, long nowNanos) {
+    peerRequests.onAppend(append, callback, nowNanos);
     advance(nowNanos);
   }
 
-  /** A part of the leader's state; answered once it is persisted. */
-  public void onSnapshot(SnapshotChunk chunk, Consumer<Reply> answer, long nowNanos) {
-    answers.onSnapshot(chunk, answer, nowNanos);
+  /** Receives a chunk of the leader's snapshot, and replies once it is persisted. */
+  public void onSnapshot(SnapshotChunk chunk, Consumer<Reply> callback, long nowNanos) {
+    peerRequests.onSnapshot(chunk, callback, nowNanos);
     advance(nowNanos);
   }
 
-  /** A candidate asks for this node's grant; a leader that grants stops leading. */
-  public void onVoteRequest(VoteRequest request, Consumer<Reply> answer, long nowNanos) {
-    answers.onVoteRequest(request, answer, nowNanos);
+  /** Handles a candidate's vote request. A leader that votes steps down. */
+  public void onVoteRequest(VoteRequest request, Consumer<Reply> callback, long nowNanos) {
+    peerRequests.onVoteRequest(request, callback, nowNanos);
     advance(nowNanos);
   }
 
-  /** A candidate with this node's grant asks for a part of its state; any other gets null. */
-  public void onPull(Pull pull, Consumer<@Nullable SnapshotChunk> answer, long nowNanos) {
-    answers.onPull(pull, answer, nowNanos);
+  /** Sends a chunk of this node's state to the candidate that it voted for; others get null. */
+  public void onPull(Pull pull, Consumer<@Nullable SnapshotChunk> callback, long nowNanos) {
+    peerRequests.onPull(pull, callback, nowNanos);
   }
 
-  /** Another node answered a heartbeat. */
+  /** Handles the reply to a heartbeat or a pre-vote request. */
   public void onHeartbeatReply(int peer, long number, Reply reply, long nowNanos) {
     RoleState role = roles.current();
     role.onHeartbeatReply(peer, number, reply, nowNanos);
@@ -300,31 +301,31 @@ public final class Node {
     advance(nowNanos);
   }
 
-  /** Another node answered a request for its grant. */
+  /** Handles the reply to a vote request. */
   public void onVoteReply(int peer, long number, Reply reply, long nowNanos) {
     roles.current().onVoteReply(peer, number, reply, nowNanos);
     advance(nowNanos);
   }
 
-  /** Another node answered a request for its state. */
+  /** Handles the reply to a pull. */
   public void onPulled(int peer, long number, @Nullable SnapshotChunk chunk, long nowNanos) {
     roles.current().onPulled(peer, number, chunk, nowNanos);
     advance(nowNanos);
   }
 
-  /** A follower answered an append. */
+  /** Handles the reply to an append. */
   public void onAppendReply(int peer, Reply reply, long nowNanos) {
     roles.current().onAppendReply(peer, reply, nowNanos);
     advance(nowNanos);
   }
 
-  /** A follower answered a chunk of a snapshot. */
+  /** Handles the reply to a snapshot chunk. */
   public void onSnapshotReply(int peer, SnapshotChunk chunk, Reply reply, long nowNanos) {
     roles.current().onSnapshotReply(peer, chunk, reply, nowNanos);
     advance(nowNanos);
   }
 
-  /** A request of this session failed, or was not answered in time. */
+  /** A request of this session failed or timed out. */
   public void onLost(int peer, long session, long nowNanos) {
     guard.onLost(peer);
     roles.current().onLost(peer, session, nowNanos);
@@ -333,18 +334,20 @@ public final class Node {
 
   /** The log is persisted through this position. */
   public void onPersisted(long position, long nowNanos) {
-    persisting.onPersisted(position);
+    persistence.onPersisted(position);
     roles.current().onPersisted(position);
     advance(nowNanos);
   }
 
-  /** Stops: waiting writes end with an unknown outcome; later ones are refused. */
+  /**
+   * Stops the node. Waiting writes complete with an unknown outcome, and later ones are refused.
+   */
   public void stop() {
     switchover.stop();
     change.stop();
     roles.stop();
     gate.expire(Long.MAX_VALUE);
-    progress.expire(Long.MAX_VALUE);
+    notifier.expire(Long.MAX_VALUE);
   }
 
   public RoleState role() {
@@ -372,7 +375,7 @@ public final class Node {
         follower.confirmedVersion());
   }
 
-  /** Whether this node, while it does not lead, may serve local reads. */
+  /** Whether this node may serve local reads while it is not the leader. */
   public boolean isCaughtUp() {
     return !roles.isRemoved()
         && (follower.isCaughtUp()
@@ -397,7 +400,7 @@ public final class Node {
     return settings.process();
   }
 
-  /** Whether it follows a leader that has made contact within a lease. */
+  /** Whether this node follows a leader that has made contact within the last lease. */
   public boolean hearsLeader(long nowNanos) {
     return gate.leaderAddress() != null && !roles.isLeaderSilent(nowNanos);
   }
@@ -407,8 +410,8 @@ public final class Node {
    */
   public boolean isLastResort(long nowNanos) {
     // Without disks there are no leases, so a follower does not notice that its leader is gone.
-    boolean hearsNone = settings.durable() ? !hearsLeader(nowNanos) : roles.current().isCandidate();
-    boolean leaderless = roles.current().isLeader() ? !roles.current().isServing() : hearsNone;
+    boolean noLiveLeader = settings.durable() ? !hearsLeader(nowNanos) : roles.current().isCandidate();
+    boolean leaderless = roles.current().isLeader() ? !roles.current().isServing() : noLiveLeader;
     return leaderless
         && !roles.isStopped()
         && state.isComplete()
@@ -416,12 +419,12 @@ public final class Node {
         && !roles.isRemoved();
   }
 
-  /** What is confirmed, for watches. */
+  /** The confirmed writes, for watches. */
   public Feed feed() {
-    return progress.feed();
+    return notifier.feed();
   }
 
-  /** Any thread may read it. */
+  /** The store, which any thread may read. */
   public Store store() {
     return state.store();
   }

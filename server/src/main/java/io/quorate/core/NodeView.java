@@ -4,13 +4,14 @@ import io.quorate.core.follower.LeaderAddress;
 import java.util.Optional;
 
 /**
- * What a node knows about its place in the cluster at one moment, for status, logs and redirects.
+ * An immutable view of a node's role and its leader, for status, logs and redirects.
  *
  * @param leaderAddress of the leader that the node follows; empty if it follows none
  * @param removed whether the node was removed from its cluster, and so serves nothing
  * @param automaticFailover whether the nodes elect a new leader without an operator
  * @param electionTimedOut whether the node is a candidate because no leader made contact
- * @param wantsToLead whether the node leads, runs without an operator, or will run again
+ * @param wantsToLead whether the node leads, is a candidate without an operator's request, or has
+ *     such an election scheduled
  * @param reconfiguring whether the node is ending its epoch, or has ended it, for a membership
  *     change
  * @param expectsLeader whether there will soon be a leader, even if the node knows of none

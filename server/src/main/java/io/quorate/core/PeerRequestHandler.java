@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the requests of other nodes. An answer that depends on records in the log waits until
- * they are persisted. Owned by {@link Node}.
+ * Handles the requests of other nodes. A reply that depends on log records is held until they are
+ * persisted. Owned by {@link Node}.
  */
 final class PeerRequestHandler {
 
@@ -30,7 +30,7 @@ final class PeerRequestHandler {
   private final RoleManager roles;
   private final Switchover switchover;
   private final MembershipChange change;
-  private final PersistenceWaits persisting;
+  private final PersistenceWaits persistence;
   private final PullServer pulls;
 
   PeerRequestHandler(
@@ -39,14 +39,14 @@ final class PeerRequestHandler {
       RoleManager roles,
       Switchover switchover,
       MembershipChange change,
-      PersistenceWaits persisting,
+      PersistenceWaits persistence,
       PullServer pulls) {
     this.state = state;
     this.follower = follower;
     this.roles = roles;
     this.switchover = switchover;
     this.change = change;
-    this.persisting = persisting;
+    this.persistence = persistence;
     this.pulls = pulls;
   }
 
@@ -54,25 +54,25 @@ final class PeerRequestHandler {
       Heartbeat heartbeat,
       LeaderAddress address,
       @Nullable Membership members,
-      Consumer<Reply> answer,
+      Consumer<Reply> respond,
       long nowNanos) {
-    if (refuses(heartbeat.minWriteQuorum(), heartbeat.leaseNanos(), answer, nowNanos)) {
+    if (refuseOnMismatch(heartbeat.minWriteQuorum(), heartbeat.leaseNanos(), respond, nowNanos)) {
       return;
     }
-    boolean asks = heartbeat.leadership().equals(Leadership.NONE);
-    boolean newer = !asks && heartbeat.leadership().epoch() > state.votedFor().epoch();
+    boolean isPreVote = heartbeat.leadership().equals(Leadership.NONE);
+    boolean newer = !isPreVote && heartbeat.leadership().epoch() > state.votedFor().epoch();
     if (newer && heartbeat.elected()) {
       roles.stepDown(nowNanos);
     }
-    if (asks) {
-      Reply held = withRole(follower.onHeartbeat(heartbeat, nowNanos), nowNanos);
-      Reply reply = withNewerMembers(roles.isRemoved() ? held.ofRemoved() : held, address, members);
-      persisting.then(() -> answer.accept(reply));
+    if (isPreVote) {
+      Reply progress = withRole(follower.onHeartbeat(heartbeat, nowNanos), nowNanos);
+      Reply reply = withNewerMembers(roles.isRemoved() ? progress.ofRemoved() : progress, address, members);
+      persistence.then(() -> respond.accept(reply));
       return;
     }
     if (roles.current().isLeader()) {
       Reply reply = reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
-      persisting.then(() -> answer.accept(reply));
+      persistence.then(() -> respond.accept(reply));
       return;
     }
     Reply reply = withCandidacy(follower.onHeartbeat(heartbeat, nowNanos));
@@ -85,56 +85,57 @@ final class PeerRequestHandler {
       switchover.onFollowing(heartbeat.leadership(), address, nowNanos);
       change.onFollowing(nowNanos);
     }
-    persisting.then(() -> answer.accept(reply));
+    persistence.then(() -> respond.accept(reply));
   }
 
-  /** Tells a node that asks of a change of the cluster's nodes that it has missed. */
-  private Reply withNewerMembers(Reply reply, LeaderAddress asks, @Nullable Membership theirs) {
+  /** Adds this node's membership to a pre-vote reply if the candidate's is out of date. */
+  private Reply withNewerMembers(Reply reply, LeaderAddress sender, @Nullable Membership theirs) {
     Membership ours = state.membership();
     long known = theirs == null ? 0 : theirs.config().epoch();
-    return ours == null || ours.config().epoch() <= known || asks.forNodes() == null
+    return ours == null || ours.config().epoch() <= known || sender.forNodes() == null
         ? reply
-        : reply.with(ours.seenBy(asks.forNodes()));
+        : reply.with(ours.seenBy(sender.forNodes()));
   }
 
   /**
-   * Refuses a sender with another value of a setting that all nodes must share; returns whether it
-   * did.
+   * Refuses a sender that differs in a setting that all nodes must share.
+   *
+   * @return whether the sender was refused
    */
-  private boolean refuses(
-      int minWriteQuorum, long leaseNanos, Consumer<Reply> answer, long nowNanos) {
-    Reply.Verdict difference = follower.difference(minWriteQuorum, leaseNanos);
-    if (difference != null) {
-      Reply reply = reply(difference, nowNanos);
-      persisting.then(() -> answer.accept(reply));
+  private boolean refuseOnMismatch(
+      int minWriteQuorum, long leaseNanos, Consumer<Reply> respond, long nowNanos) {
+    Reply.Verdict mismatch = follower.difference(minWriteQuorum, leaseNanos);
+    if (mismatch != null) {
+      Reply reply = reply(mismatch, nowNanos);
+      persistence.then(() -> respond.accept(reply));
     }
-    return difference != null;
+    return mismatch != null;
   }
 
-  void onAppend(Append append, Consumer<Reply> answer, long nowNanos) {
+  void onAppend(Append append, Consumer<Reply> respond, long nowNanos) {
     Reply reply =
         roles.current().isLeader()
             ? reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos)
             : follower.onAppend(append, nowNanos);
-    persisting.then(() -> answer.accept(reply));
+    persistence.then(() -> respond.accept(reply));
   }
 
-  void onSnapshot(SnapshotChunk chunk, Consumer<Reply> answer, long nowNanos) {
+  void onSnapshot(SnapshotChunk chunk, Consumer<Reply> respond, long nowNanos) {
     Reply reply =
         roles.current().isLeader()
             ? reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos)
             : follower.onSnapshot(chunk, nowNanos);
-    persisting.then(() -> answer.accept(reply));
+    persistence.then(() -> respond.accept(reply));
   }
 
-  void onVoteRequest(VoteRequest request, Consumer<Reply> answer, long nowNanos) {
-    if (refuses(request.minWriteQuorum(), request.leaseNanos(), answer, nowNanos)) {
+  void onVoteRequest(VoteRequest request, Consumer<Reply> respond, long nowNanos) {
+    if (refuseOnMismatch(request.minWriteQuorum(), request.leaseNanos(), respond, nowNanos)) {
       return;
     }
     Membership members = state.membership();
     if (members != null && members.config().epoch() > request.membersEpoch()) {
       Reply outdated = reply(Reply.Verdict.OTHER_MEMBERS, nowNanos);
-      persisting.then(() -> answer.accept(outdated));
+      persistence.then(() -> respond.accept(outdated));
       return;
     }
     boolean newer = request.candidate().epoch() > state.votedFor().epoch();
@@ -146,27 +147,27 @@ final class PeerRequestHandler {
       roles.onCandidate(nowNanos);
     }
     roles.onVoted();
-    persisting.then(() -> answer.accept(reply));
+    persistence.then(() -> respond.accept(reply));
   }
 
-  void onPull(Pull pull, Consumer<@Nullable SnapshotChunk> answer, long nowNanos) {
+  void onPull(Pull pull, Consumer<@Nullable SnapshotChunk> respond, long nowNanos) {
     SnapshotChunk chunk = !roles.current().isLeader() ? pulls.answer(pull) : null;
     if (chunk != null) {
       roles.onCandidate(nowNanos);
     }
-    persisting.then(() -> answer.accept(chunk));
+    persistence.then(() -> respond.accept(chunk));
   }
 
-  void onInvite(Leadership from, Consumer<Reply> answer, long nowNanos) {
+  void onInvite(Leadership from, Consumer<Reply> respond, long nowNanos) {
     boolean follows = !roles.current().isLeader() && from.equals(state.epochState().leadership());
     if (follows) {
       roles.onInvited(nowNanos);
     }
-    answer.accept(
+    respond.accept(
         reply(follows ? Reply.Verdict.ACCEPTED : Reply.Verdict.OTHER_LEADERSHIP, nowNanos));
   }
 
-  /** Says whether this node asks to lead. */
+  /** Marks the reply if this node is a candidate. */
   private Reply withCandidacy(Reply reply) {
     return roles.current().isCandidate() ? reply.ofCandidate() : reply;
   }

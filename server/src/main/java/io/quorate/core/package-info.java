@@ -1,6 +1,12 @@
 /**
- * How a node follows, asks to lead and leads. A state machine without threads, clocks, files,
- * sockets or randomness: time is an argument, and requests leave through the ports in {@code data}.
+ * The replication core: a state machine without threads, clocks, files, sockets or randomness. Time
+ * is an argument, and effects leave through the ports in {@code data}. Start at {@code Node}.
+ *
+ * <p>For readers who know Raft: an <em>epoch</em> is a term, a <em>version</em> is a log index, and
+ * a <em>revision</em> is the pair of both. A write is <em>confirmed</em> (committed) once the
+ * number of followers that it requested have acknowledged it, so writes may be confirmed, and
+ * applied, out of order. A node has <em>entered</em> an epoch once its state matches the state with
+ * which that epoch's leader began.
  */
 @NullMarked
 package io.quorate.core;

@@ -3,11 +3,11 @@ package io.quorate.core.data;
 import java.util.List;
 
 /**
- * From the leader: mutations to apply, in any order of versions.
+ * The leader's request to apply mutations, which may be in any version order.
  *
- * @param process the process it is meant for; any other refuses it
+ * @param process the intended receiver; any other process refuses the request
  * @param confirmedVersion all versions through this one are confirmed
- * @param tombstoneFloor tombstones at or below it may be removed
+ * @param tombstoneFloor tombstones at or below this version may be removed
  */
 public record Append(
     Leadership leadership,

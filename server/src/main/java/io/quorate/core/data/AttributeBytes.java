@@ -4,21 +4,22 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The attributes of a mutation as bytes. Big-endian.
+ * Encodes and decodes the attributes of a mutation. Big-endian.
  *
  * <pre>
  *  0       1          2          10       12
  *  +-------+----------+----------+--------+----------------------------------------------+
- *  | flags | required | expires  | rest   | only with a receipt:                         |
+ *  | flags | required | expires  | after  | only with a receipt:                         |
  *  | u8    | u8       | at i64   | u16    | payload 2 x i64 | writes u16 | appended i64  |
  *  |       |          |          |        | length of the id u8 | id                     |
  *  +-------+----------+----------+--------+----------------------------------------------+
  *  flags: 1 expiry, 2 with a receipt, 4 receipt only
+ *  after: how many mutations of the same write follow
  * </pre>
  */
 public final class AttributeBytes {
 
-  /** Without a receipt. */
+  /** The encoded size without a receipt. */
   static final int BYTES = 12;
 
   private static final int RECEIPT_BYTES = 27;
@@ -36,7 +37,7 @@ public final class AttributeBytes {
     return BYTES + (receipt == null ? 0 : RECEIPT_BYTES + receipt.id().length());
   }
 
-  /** Writes them from index {@code at} on; the buffer's position stays. */
+  /** Encodes the attributes at index {@code at}, without moving the buffer's position. */
   static void write(ByteBuffer out, int at, Attributes attributes) {
     Receipt receipt = attributes.receipt();
     int flags =
@@ -55,16 +56,16 @@ public final class AttributeBytes {
   }
 
   /**
-   * Reads what {@link #write} has written at this index, in exactly {@code bytes} bytes.
+   * Decodes the attributes at this index, which must occupy exactly {@code bytes} bytes.
    *
-   * @throws RuntimeException when it is something else
+   * @throws RuntimeException if the bytes are malformed
    */
   public static Attributes read(ByteBuffer in, int at, int bytes) {
     ByteBuffer from = in.duplicate().limit(at + bytes).position(at);
     int flags = from.get();
     int required = from.get();
     long expiresAtMillis = from.getLong();
-    int rest = Short.toUnsignedInt(from.getShort());
+    int mutationsAfter = Short.toUnsignedInt(from.getShort());
     Receipt receipt = (flags & RECEIPT) == 0 ? null : receipt(from);
     if (from.hasRemaining() || ((flags & RECEIPT_ONLY) != 0 && receipt == null)) {
       throw new IllegalArgumentException("attributes of " + bytes + " bytes, flags " + flags);
@@ -73,7 +74,7 @@ public final class AttributeBytes {
         required,
         expiresAtMillis,
         (flags & EXPIRY) != 0,
-        rest,
+        mutationsAfter,
         receipt,
         (flags & RECEIPT_ONLY) != 0);
   }

@@ -3,16 +3,15 @@ package io.quorate.core.data;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a mutation carries beside its key and value. Most mutations carry none of it.
+ * The optional metadata of a mutation. Most mutations have none.
  *
- * @param required follower acknowledgements that its write asked for
- * @param expiresAtMillis when the value expires, by the {@code ClusterClock}; 0 if it does not
- * @param expiry whether it is the delete of an expired value
- * @param mutationsAfter how many mutations of the same write follow it, with the next versions
- * @param receipt identifies a repeated request; null if there is none. In a write of several
- *     mutations, the last one has it
- * @param receiptOnly whether only the receipt of the write is left, so that it says nothing about
- *     its key
+ * @param required the write's quorum, in follower acknowledgements
+ * @param expiresAtMillis when the value expires, by the {@code ClusterClock}; 0 for never
+ * @param expiry whether the mutation deletes an expired value
+ * @param mutationsAfter how many mutations of the same write follow, with consecutive versions
+ * @param receipt detects duplicates of the request; null if there is none. In a batch, only the
+ *     last mutation has the receipt
+ * @param receiptOnly whether the mutation only transports a receipt, and leaves its key unchanged
  */
 public record Attributes(
     int required,
@@ -29,13 +28,13 @@ public record Attributes(
     return new Attributes(required, expiresAtMillis, false, 0, null, false);
   }
 
-  /** The same, but expiring this much later. */
+  /** A copy that expires this much later. */
   Attributes later(long millis) {
     return new Attributes(
         required, expiresAtMillis + millis, expiry, mutationsAfter, receipt, receiptOnly);
   }
 
-  /** What is left of them when only the receipt is kept. */
+  /** A copy for a receipt-only mutation. */
   Attributes onlyReceipt() {
     return new Attributes(required, expiresAtMillis, false, 0, receipt, true);
   }

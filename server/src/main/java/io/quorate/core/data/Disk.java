@@ -4,26 +4,26 @@ import java.util.List;
 
 /**
  * A journal that outlives the process. A record is persisted once {@code Node.onPersisted} has
- * reported its position. No method here waits for that.
+ * reported its position. No method blocks.
  */
 public interface Disk extends Journal {
 
-  /** The position of the latest record. It grows with every record. */
+  /** The position of the latest record. Positions grow with every record. */
   long position();
 
   /**
-   * All records through this position are persisted. At a start, that is normally everything that
-   * was recovered.
+   * All records through this position are persisted. At startup, that normally includes everything
+   * that was recovered.
    */
   long persisted();
 
-  /** How many more bytes of mutations have room for certain. */
+  /** How many more bytes of mutations are guaranteed to fit. */
   long freeBytes();
 
   /** For a node that keeps everything in memory: each record counts as persisted at once. */
   Disk NONE = new None();
 
-  /** Keeps nothing. */
+  /** Discards every record. */
   class None implements Disk {
 
     @Override

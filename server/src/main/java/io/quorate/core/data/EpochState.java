@@ -3,15 +3,16 @@ package io.quorate.core.data;
 import java.util.List;
 
 /**
- * The leadership that a node has entered, and where its state comes from.
+ * The leadership whose epoch a node has entered, and the lineage of the node's state.
  *
- * @param leadership {@link Leadership#NONE} when it has entered none; {@link Leadership#isAbandoned
- *     abandoned} when it has lost that one's state
- * @param base the version at which the node entered: its state through it was exactly the leader's
- * @param own whether the node is the leader itself, or was until it lost its state
- * @param unclean whether confirmed writes may have been lost, in this epoch or an ancestor, because
- *     a leadership was taken by force or without disks
- * @param ancestors the leaderships before, newest first, at most {@link #MOST_ANCESTORS}
+ * @param leadership {@link Leadership#NONE} if the node has entered no epoch;
+ *     {@link Leadership#isAbandoned abandoned} if it has lost that epoch's state
+ * @param base the version at which the node entered: through it, the node's state equalled the
+ *     leader's
+ * @param own whether the node is the epoch's leader, or was until it lost its state
+ * @param unclean whether confirmed writes may have been lost, in this epoch or an ancestor, through
+ *     a forced promotion or an election without disks
+ * @param ancestors the earlier leaderships, newest first, at most {@link #MOST_ANCESTORS}
  */
 public record EpochState(
     Leadership leadership, long base, boolean own, boolean unclean, List<Ancestor> ancestors) {
@@ -19,16 +20,14 @@ public record EpochState(
   /** How many earlier leaderships are remembered. A node from an older one gets a full snapshot. */
   public static final int MOST_ANCESTORS = 32;
 
-  /** Of a node that has entered none. */
+  /** The state of a node that has entered no epoch. */
   public static final EpochState NONE = new EpochState(Leadership.NONE, 0, false, false, List.of());
 
   public EpochState {
     ancestors = List.copyOf(ancestors);
   }
 
-  /**
-   * The state of a node that entered this epoch and then lost its data. It equals no leadership's.
-   */
+  /** The state of a node that entered this epoch and then lost its data. Matches no leadership. */
   public EpochState abandoned() {
     return new EpochState(new Leadership(leadership.epoch(), 0), 0, own, unclean, List.of());
   }
@@ -44,10 +43,10 @@ public record EpochState(
   }
 
   /**
-   * An earlier leadership whose writes this state holds.
+   * An earlier leadership whose writes this state contains.
    *
-   * @param through all of that leadership's writes through this version are in the state; later
-   *     ones may have been lost
+   * @param through the state has all of that leadership's writes through this version; later ones
+   *     may have been lost
    */
   public record Ancestor(Leadership leadership, long through) {}
 }

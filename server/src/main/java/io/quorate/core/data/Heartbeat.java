@@ -1,22 +1,22 @@
 package io.quorate.core.data;
 
 /**
- * From the leader: who leads, and its progress. Asks a follower for its identity and progress.
+ * Announces the leader and its progress, and requests the follower's identity and progress. Without
+ * a leadership, the message is a pre-vote request.
  *
- * @param leadership {@link Leadership#NONE} from a node that does not lead yet and only asks
+ * @param leadership {@link Leadership#NONE} in a pre-vote request
  * @param base the version at which the leadership began
- * @param process the receiver's process, as the sender knows it; {@link ProcessIdentity#NONE} if it
- *     does not yet
- * @param elected whether the nodes have granted it: only then does a node with data of another
+ * @param process the receiver's process; {@link ProcessIdentity#NONE} if the sender does not know
+ *     it yet
+ * @param elected whether the sender won an election. Only then does a node with data of another
  *     leadership follow it
- * @param unclean whether confirmed writes may have been lost before it
- * @param lastVersion newest version assigned
+ * @param unclean whether confirmed writes of earlier epochs may have been lost
+ * @param lastVersion the newest version assigned
  * @param confirmedVersion all versions through this one are confirmed
- * @param tombstoneFloor tombstones at or below it may be removed
- * @param receiptFloor receipts of writes at or below it are gone
- * @param minWriteQuorum the cluster's least write quorum; 0 where there is none
- * @param leaseNanos the cluster's lease: how long after its reply the receiver grants no other node
- *     an epoch; 0 without disks
+ * @param tombstoneFloor tombstones at or below this version may be removed
+ * @param receiptFloor receipts at or below this version have expired
+ * @param minWriteQuorum the cluster's minimum write quorum; 0 if there is none
+ * @param leaseNanos how long after its reply the receiver votes for no other node; 0 without disks
  */
 public record Heartbeat(
     Leadership leadership,
@@ -31,7 +31,7 @@ public record Heartbeat(
     int minWriteQuorum,
     long leaseNanos) {
 
-  /** From a node that does not lead. */
+  /** A pre-vote request, which changes nothing at the receiver. */
   public static Heartbeat preVote(int minWriteQuorum, long leaseNanos) {
     return new Heartbeat(
         Leadership.NONE,

@@ -3,44 +3,48 @@ package io.quorate.core.data;
 import java.util.List;
 
 /**
- * Which nodes of a cluster count in elections and for writes. A node is a bit or an index, by its
- * place among the cluster's URLs.
+ * The voters and the learner of a cluster. A node is identified by its index among the cluster's
+ * URLs, and a set of nodes is a bit mask.
  *
  * <pre>
- *  member    counts now, and did before
- *  learns    counts neither now nor before; it will once it has caught up
- *  comes     counts now, and did not before
- *  leaves    does not count now, and did before
- *  gone      neither of all that: it is only told so
+ *  node      in incoming   in outgoing
+ *  voter         yes           yes
+ *  joining       yes           no
+ *  leaving       no            yes
+ *  learner       no            no         becomes a voter once it has caught up
+ *  removed       no            no         listed only to be notified of its removal
  * </pre>
  *
- * As long as {@code before} differs from {@code now}, the change could still be undone by nodes
- * that have not heard of it. Until then, elections need enough nodes of both.
+ * While the two sets differ, nodes that missed the change could still undo it. An election then
+ * needs a quorum in each set, as in joint consensus (Ongaro's dissertation, section 4.3). Unlike
+ * there, writes need only the incoming set, because the leader serves none before the change is
+ * settled.
  *
- * @param epoch of the leadership that last confirmed this; 0 for the nodes with which a cluster
- *     began
- * @param incoming bit i is set if node i counts
- * @param outgoing the same before the latest change; equal to {@code now} once that is settled
- * @param learner the node that learns; {@link #NOBODY} if none does
- * @param replaced the node that leaves when the learner comes; {@link #NOBODY} if none does
+ * @param epoch of the leadership that last confirmed this configuration; 0 for a cluster's initial
+ *     one
+ * @param incoming the voters: bit i is set for node i
+ * @param outgoing the voters before the latest change; equal to {@code incoming} once the change is
+ *     settled
+ * @param learner index of the learner; {@link #NOBODY} if there is none
+ * @param replaced the node to remove when the learner is promoted; {@link #NOBODY} if there is none
  */
 public record JointConfig(long epoch, long incoming, long outgoing, int learner, int replaced) {
 
-  /** Stands for a node where there is none. */
+  /** The index that means "no node". */
   public static final int NOBODY = -1;
 
-  /** The nodes with which a cluster begins: all count. */
+  /** A cluster's initial configuration, in which every node is a voter. */
   public static JointConfig ofFirst(int nodes) {
     long all = nodes == Long.SIZE ? -1 : (1L << nodes) - 1;
     return new JointConfig(0, all, all, NOBODY, NOBODY);
   }
 
-  /** Whether the node is in this set of nodes. */
+  /** Whether the bit mask contains the node. */
   public static boolean has(long nodes, int node) {
     return node != NOBODY && (nodes >> node & 1) != 0;
   }
 
-  /** How many nodes count. */
+  /** The number of voters. */
   public int size() {
     return Long.bitCount(incoming);
   }
@@ -50,22 +54,22 @@ public record JointConfig(long epoch, long incoming, long outgoing, int learner,
     return incoming == outgoing;
   }
 
-  /** Whether a node comes, leaves or is to do so. */
+  /** Whether a change is unsettled, or a learner awaits its promotion. */
   public boolean isChanging() {
     return !isSettled() || learner != NOBODY;
   }
 
-  /** Whether the node counts now, or learns to. */
+  /** Whether the node is an incoming voter or the learner. */
   public boolean stays(int node) {
     return has(incoming, node) || (node != NOBODY && node == learner);
   }
 
-  /** Whether the node has left, and only has to be told. */
+  /** Whether the node has been removed, and only remains to be notified. */
   boolean isGone(int node) {
     return !stays(node) && !has(outgoing, node);
   }
 
-  /** The same, confirmed by the leadership of this epoch. */
+  /** A copy that is confirmed by the leadership of this epoch. */
   JointConfig at(long newEpoch) {
     return new JointConfig(newEpoch, incoming, outgoing, learner, replaced);
   }
@@ -74,14 +78,14 @@ public record JointConfig(long epoch, long incoming, long outgoing, int learner,
     return new JointConfig(epoch, incoming, incoming, learner, replaced);
   }
 
-  /** The same for nodes in another order. Those that are missing there are no longer known. */
+  /** A copy with the nodes renumbered in this order. Nodes that are not listed are dropped. */
   JointConfig ordered(List<Integer> nodes) {
-    long newNow = 0;
-    long newBefore = 0;
-    for (int place = 0; place < nodes.size(); place++) {
-      newNow |= has(incoming, nodes.get(place)) ? 1L << place : 0;
-      newBefore |= has(outgoing, nodes.get(place)) ? 1L << place : 0;
+    long newIncoming = 0;
+    long newOutgoing = 0;
+    for (int index = 0; index < nodes.size(); index++) {
+      newIncoming |= has(incoming, nodes.get(index)) ? 1L << index : 0;
+      newOutgoing |= has(outgoing, nodes.get(index)) ? 1L << index : 0;
     }
-    return new JointConfig(epoch, newNow, newBefore, nodes.indexOf(learner), nodes.indexOf(replaced));
+    return new JointConfig(epoch, newIncoming, newOutgoing, nodes.indexOf(learner), nodes.indexOf(replaced));
   }
 }

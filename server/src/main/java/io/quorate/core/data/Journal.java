@@ -3,50 +3,50 @@ package io.quorate.core.data;
 import java.util.List;
 
 /**
- * Records all changes of a node's state that must not be lost, each once and in order. Replaying
- * them in the same order restores the state.
+ * Records every change of a node's durable state, once and in order. Replaying the records in the
+ * same order restores the state.
  */
 public interface Journal {
 
   /**
-   * The mutation was applied: put into the store if it was newer than its key's entry, and its
-   * receipt kept if it has one.
+   * The mutation was applied: stored if it was newer than its key's entry, and its receipt kept if
+   * it has one.
    */
   void stored(Mutation mutation);
 
-  /** The mutations of one write were applied together. */
+  /** The mutations of one write were applied atomically. */
   void storedTogether(List<Mutation> write);
 
   /** The version counts as applied, but nothing was stored, because its key has a newer entry. */
   void skipped(long version);
 
-  /** From now on this node refuses every epoch below this leadership's. */
+  /** This node voted for the leadership, and refuses every lower epoch from now on. */
   void voted(Leadership leadership);
 
-  /** Tombstones at or below it are gone. */
+  /** Tombstones at or below this version were removed. */
   void collected(long tombstoneFloor);
 
-  /** A snapshot began to arrive; an earlier one that was still arriving is dropped. */
+  /** A snapshot began to arrive, and replaces any unfinished one. */
   void installBegun(SnapshotHead head);
 
-  /** The arriving snapshot contains this mutation. */
+  /** The incoming snapshot contains this mutation. */
   void shown(Mutation mutation);
 
   /**
-   * From now on, the arriving snapshot goes directly into the store, with all that it has contained
-   * so far.
+   * The incoming snapshot, including its staged mutations, goes directly into the store from now
+   * on.
    */
   void wentInPlace();
 
   /** The chunk with this number is complete. */
   void chunkTaken(int number);
 
-  /** The arriving snapshot is complete, and what it did not contain is gone. */
+  /** The incoming snapshot is complete, and the keys that it did not contain were dropped. */
   void installed();
 
   /** This node has entered an epoch: its state through the base is exactly its leader's. */
   void entered(EpochState entered);
 
-  /** Who the nodes of the cluster are. */
+  /** The membership changed. */
   void membership(Membership membership);
 }

@@ -11,10 +11,10 @@ public final class Key implements Comparable<Key> {
 
   public static final int MAX_BYTES = 512;
 
-  /** The hash is not kept: that would cost eight bytes for every entry of a store. */
+  /** The hash is not cached: that would cost eight bytes for every entry of a store. */
   private final byte[] bytes;
 
-  /** Takes the bytes over: the caller must not write to them any more. */
+  /** Takes ownership of the bytes: the caller must not modify them afterwards. */
   public Key(byte[] bytes) {
     this.bytes = bytes;
   }
@@ -23,7 +23,7 @@ public final class Key implements Comparable<Key> {
     return new Key(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** The key's own bytes, not to be written to. */
+  /** The backing array, which must not be modified. */
   public byte[] bytes() {
     return bytes;
   }

@@ -1,7 +1,8 @@
 package io.quorate.core.data;
 
 /**
- * One leadership: its epoch, and a random id that tells it from others with the same epoch.
+ * One leader's tenure: its epoch (Raft's term), and a random id that distinguishes it from others
+ * with the same epoch.
  *
  * @param epoch 1 and up; 0 with id 0 is {@link #NONE}
  */
@@ -11,7 +12,7 @@ public record Leadership(long epoch, long id) {
   public static final Leadership NONE = new Leadership(0, 0);
 
   /**
-   * Whether it marks a node that has lost the state of that epoch: its id is 0, which no leader
+   * Whether this marks a node that has lost the epoch's state. The id is then 0, which no leader
    * has.
    */
   public boolean isAbandoned() {

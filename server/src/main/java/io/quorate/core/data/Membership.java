@@ -9,14 +9,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes of a cluster as its leader knows them, and the settings that a next leader takes over.
+ * The nodes of a cluster as its leader knows them, and the settings that the next leader inherits.
  *
- * @param urls where nodes reach each other; those that have left are last
+ * @param urls the peer URLs; leaving and removed nodes come last
  * @param self index of this node; {@link JointConfig#NOBODY} if it was removed from the cluster
- * @param writeQuorum default for writes that do not ask for one
+ * @param writeQuorum the default for writes that specify none
  * @param minDelayNanos lower bound of the injected delay
  * @param maxDelayNanos upper bound of the injected delay
- * @param config which of the nodes count
+ * @param config the voters and the learner
  */
 public record Membership(
     List<String> urls,
@@ -30,15 +30,15 @@ public record Membership(
     urls = List.copyOf(urls);
   }
 
-  /** The nodes with which a cluster begins. */
+  /** A cluster's initial membership. */
   public Membership(
       List<String> urls, int self, int writeQuorum, long minDelayNanos, long maxDelayNanos) {
     this(urls, self, writeQuorum, minDelayNanos, maxDelayNanos, JointConfig.ofFirst(urls.size()));
   }
 
   /**
-   * The same nodes with the settings of the other. A write quorum that is a majority of the
-   * followers there is one here, too.
+   * A copy with the other's settings. A write quorum that is a majority of the followers there
+   * becomes a majority here.
    */
   public Membership withSettingsOf(Membership other) {
     return with(
@@ -49,7 +49,7 @@ public record Membership(
         other.maxDelayNanos);
   }
 
-  /** The same nodes with other settings. A quorum of more followers than there are is lowered. */
+  /** A copy with other settings. The quorum is capped at the number of followers. */
   public Membership with(int newQuorum, long newMinDelayNanos, long newMaxDelayNanos) {
     return new Membership(
         urls,
@@ -60,12 +60,12 @@ public record Membership(
         config);
   }
 
-  /** The same nodes, of which these count. */
-  public Membership with(JointConfig newVotes) {
-    return new Membership(urls, self, writeQuorum, minDelayNanos, maxDelayNanos, newVotes);
+  /** A copy with another configuration. */
+  public Membership with(JointConfig newConfig) {
+    return new Membership(urls, self, writeQuorum, minDelayNanos, maxDelayNanos, newConfig);
   }
 
-  /** Where the other nodes are, which are called followers, in the order of their links. */
+  /** The URLs of the other nodes, in the order of their links and follower indexes. */
   public List<String> others() {
     List<String> others = new ArrayList<>(urls);
     if (self != NOBODY) {
@@ -74,34 +74,34 @@ public record Membership(
     return others;
   }
 
-  /** What a node is called: the host of its URL, and the port if the URL has one. */
+  /** A node's display name: the host of its URL, and the port if the URL has one. */
   public static String name(String url) {
     return url.substring(url.indexOf("://") + 3);
   }
 
   /**
-   * Host and port, by which nodes are found. Nodes that begin to encrypt keep theirs. The case of
-   * the host's letters and a dot at its end make no difference.
+   * The normalized host and port, which identify a node. The scheme is ignored, so a node keeps its
+   * identity when TLS is enabled. So are the case of the host and a trailing dot.
    */
-  private static String place(String url) {
+  private static String hostAndPort(String url) {
     String name = name(url).toLowerCase(Locale.ROOT).replaceFirst("\\.(?=(:[0-9]+)?$)", "");
     return name.matches(".*:[0-9]+") ? name : name + (url.startsWith("https") ? ":443" : ":80");
   }
 
-  /** The node's index among the URLs. */
+  /** Converts a follower index to an index among the URLs. */
   public int nodeOf(int follower) {
     return self == NOBODY || follower < self ? follower : follower + 1;
   }
 
-  /** The node's index among the followers. */
+  /** Converts an index among the URLs to a follower index. */
   public int followerOf(int node) {
     return self == NOBODY || node < self ? node : node - 1;
   }
 
-  /** The node at this URL, if it counts or learns; else {@link JointConfig#NOBODY}. */
+  /** The index of the voter or learner at this URL; {@link JointConfig#NOBODY} if there is none. */
   public int find(String url) {
     for (int node = 0; node < urls.size(); node++) {
-      if (config.stays(node) && place(urls.get(node)).equals(place(url))) {
+      if (config.stays(node) && hostAndPort(urls.get(node)).equals(hostAndPort(url))) {
         return node;
       }
     }
@@ -115,9 +115,10 @@ public record Membership(
   }
 
   /**
-   * Why the disk that holds this membership must not be used at the URL, worded to follow the
-   * node's name; null if it may. A copy of another node's disk would vote without the writes that
-   * this node acknowledged.
+   * Checks that the disk with this membership belongs at the URL. A copy of another node's disk
+   * would vote without the writes that this node acknowledged.
+   *
+   * @return the conflict, worded to follow the node's name; null if there is none
    */
   public @Nullable String misplacedAt(String url) {
     int node = find(url);
@@ -130,7 +131,7 @@ public record Membership(
             + ": give it its own DATA_DIR back; if all nodes have moved, restore a backup";
   }
 
-  /** Whether the same nodes count and learn. */
+  /** Whether the other has the same URLs, voters and learner. */
   public boolean hasNodesOf(Membership other) {
     return urls.equals(other.urls)
         && config.incoming() == other.config.incoming()
@@ -142,48 +143,48 @@ public record Membership(
     return self == NOBODY;
   }
 
-  /** Whether this node learns, or counts by a change that can still be undone. */
+  /** Whether this node is the learner, or became a voter through a change that is not settled. */
   public boolean isJoining() {
     return config.stays(self) && !JointConfig.has(config.outgoing(), self);
   }
 
-  /** Whether this node is being removed by a change that, as far as it knows, can be undone. */
+  /** Whether this node is being removed by a change that, as far as it knows, is not settled. */
   public boolean isLeaving() {
     return !isRemoved() && !config.stays(self);
   }
 
-  /** Whether this node counts. */
+  /** Whether this node is an incoming voter. */
   public boolean isVoter() {
     return JointConfig.has(config.incoming(), self);
   }
 
-  /** What the node at this URL has to know. */
+  /** The membership to send to the node at this URL. */
   public Membership seenBy(String url) {
-    return seenBy(urls.stream().map(Membership::place).toList().indexOf(place(url)));
+    return seenBy(urls.stream().map(Membership::hostAndPort).toList().indexOf(hostAndPort(url)));
   }
 
-  /** What this node has to know: that it was removed, if nobody needs it any more. */
+  /** The membership to send to this node. A removed node gets one in which it has no index. */
   public Membership seenBy(int node) {
     int seen = node == NOBODY || config.isGone(node) ? NOBODY : node;
     return new Membership(urls, seen, writeQuorum, minDelayNanos, maxDelayNanos, config);
   }
 
-  /** The same, confirmed by the leadership of this epoch. */
+  /** A copy that is confirmed by the leadership of this epoch. */
   public Membership at(long epoch) {
     return with(config.at(epoch));
   }
 
-  /** The latest change can no longer be undone. */
+  /** A copy in which the latest change can no longer be undone. */
   public Membership settled() {
     return with(config.settled());
   }
 
-  /** Without the nodes that have left. */
+  /** A copy without the removed nodes. */
   public Membership withoutGone() {
-    return ordered(IntStream.range(0, urls.size()).filter(node -> !config.isGone(node)));
+    return reordered(IntStream.range(0, urls.size()).filter(node -> !config.isGone(node)));
   }
 
-  private Membership ordered(IntStream nodes) {
+  private Membership reordered(IntStream nodes) {
     List<Integer> order = nodes.boxed().toList();
     return new Membership(
         order.stream().map(urls::get).toList(),
@@ -195,57 +196,60 @@ public record Membership(
   }
 
   /**
-   * The next step when a node is to come: it learns, and counts for nothing.
+   * The first step in adding a node: it joins as a non-voting learner, so that it does not reduce
+   * availability while it catches up (Ongaro's dissertation, section 4.2.1).
    *
-   * @param replaced the node that is to leave then; {@link JointConfig#NOBODY} if none is
+   * @param replaced the node to remove when the learner is promoted; {@link JointConfig#NOBODY} if
+   *     there is none
    */
   public Membership withLearner(String url, int replaced) {
-    String leaves = replaced == NOBODY ? "" : urls.get(replaced);
-    Membership present = withoutGone();
-    List<String> all = new ArrayList<>(present.urls);
+    String leaving = replaced == NOBODY ? "" : urls.get(replaced);
+    Membership current = withoutGone();
+    List<String> all = new ArrayList<>(current.urls);
     all.add(url);
-    JointConfig had = present.config;
+    JointConfig old = current.config;
     JointConfig next =
         new JointConfig(
-            had.epoch(), had.incoming(), had.outgoing(), all.size() - 1, present.urls.indexOf(leaves));
-    return new Membership(all, present.self, writeQuorum, minDelayNanos, maxDelayNanos, next);
+            old.epoch(), old.incoming(), old.outgoing(), all.size() - 1, current.urls.indexOf(leaving));
+    return new Membership(all, current.self, writeQuorum, minDelayNanos, maxDelayNanos, next);
   }
 
   /**
-   * The next step when the learner has caught up: it counts, and the node that it replaces leaves.
+   * The second step in adding a node: the learner becomes a voter, and the node that it replaces is
+   * removed.
    */
   public Membership withLearnerCounting() {
-    JointConfig had = config;
-    long without = had.replaced() == NOBODY ? had.incoming() : had.incoming() & ~(1L << had.replaced());
-    return changed(without | 1L << had.learner(), had.replaced());
+    JointConfig old = config;
+    long without = old.replaced() == NOBODY ? old.incoming() : old.incoming() & ~(1L << old.replaced());
+    return withVoters(without | 1L << old.learner(), old.replaced());
   }
 
-  /** The next step when a node is to leave. */
+  /** The only step in removing a node. */
   public Membership without(int node) {
-    return changed(config.incoming() & ~(1L << node), node);
+    return withVoters(config.incoming() & ~(1L << node), node);
   }
 
   /**
-   * These nodes count from now on; the one that leaves comes last. A write quorum that is a
-   * majority of the followers stays one. Any other stays as it is, as long as there are enough
-   * followers.
+   * A joint configuration with these incoming voters and the leaving node last. A write quorum that
+   * is a majority of the followers remains a majority. Any other is kept, but capped at the number
+   * of followers.
    */
-  private Membership changed(long now, int leaves) {
-    int followers = Long.bitCount(now) - 1;
+  private Membership withVoters(long incoming, int leaving) {
+    int followers = Long.bitCount(incoming) - 1;
     int quorum =
         isMajority(writeQuorum, config.size() - 1)
             ? majority(followers)
             : Math.min(writeQuorum, followers);
-    JointConfig next = new JointConfig(config.epoch(), now, config.incoming(), NOBODY, NOBODY);
+    JointConfig next = new JointConfig(config.epoch(), incoming, config.incoming(), NOBODY, NOBODY);
     IntStream others =
-        IntStream.range(0, urls.size()).filter(node -> node != leaves && !next.isGone(node));
+        IntStream.range(0, urls.size()).filter(node -> node != leaving && !next.isGone(node));
     return new Membership(urls, self, quorum, minDelayNanos, maxDelayNanos, next)
-        .ordered(leaves == NOBODY ? others : IntStream.concat(others, IntStream.of(leaves)));
+        .reordered(leaving == NOBODY ? others : IntStream.concat(others, IntStream.of(leaving)));
   }
 
   /**
-   * Whether a write quorum is taken to mean a majority of the followers. One of one is not: as two
-   * of two, it would let no node fail.
+   * Whether a write quorum is interpreted as a majority of the followers. One of one is not: it
+   * would grow to two of two, which tolerates no failure.
    */
   public static boolean isMajority(int writeQuorum, int followers) {
     return followers > 1 && writeQuorum == majority(followers);

@@ -2,7 +2,7 @@ package io.quorate.core.data;
 
 import org.jspecify.annotations.Nullable;
 
-/** One put or delete with its version: what travels from the leader to its followers. Immutable. */
+/** One put or delete with its revision: the unit of replication. Immutable. */
 public final class Mutation {
 
   /** Roughly what a mutation costs, in memory and on a link, beyond its key and value. */
@@ -14,12 +14,12 @@ public final class Mutation {
   private final long version;
   private final Attributes attributes;
 
-  /** A put of {@code value}, or a delete if it is null. Takes the value's bytes over. */
+  /** A put of {@code value}, or a delete if it is null. Takes ownership of the value's bytes. */
   public Mutation(Key key, byte @Nullable [] value, long epoch, long version) {
     this(key, value, epoch, version, Attributes.NONE);
   }
 
-  /** The same, with attributes. */
+  /** A put or delete with attributes. */
   public Mutation(
       Key key, byte @Nullable [] value, long epoch, long version, Attributes attributes) {
     this.key = key;
@@ -33,7 +33,7 @@ public final class Mutation {
     return key;
   }
 
-  /** The value's own bytes, not to be written to; null where there is none. */
+  /** The backing array of the value, which must not be modified; null if there is no value. */
   public byte @Nullable [] value() {
     return value;
   }
@@ -46,14 +46,14 @@ public final class Mutation {
     return attributes;
   }
 
-  /** The same, but its value, if it expires, expires this much later. */
+  /** A copy that expires this much later; this mutation itself if it never expires. */
   public Mutation later(long millis) {
     return millis == 0 || attributes.expiresAtMillis() == 0
         ? this
         : new Mutation(key, value, epoch, version, attributes.later(millis));
   }
 
-  /** What is left of it when only its receipt is kept; it must have one. */
+  /** A receipt-only copy. This mutation must have a receipt. */
   public Mutation onlyReceipt() {
     return new Mutation(key, null, epoch, version, attributes.onlyReceipt());
   }
@@ -70,7 +70,7 @@ public final class Mutation {
     return new Revision(epoch, version);
   }
 
-  /** How many bytes this mutation counts for in all limits on bytes. */
+  /** The size that all byte limits charge for this mutation. */
   public int sizeBytes() {
     return OVERHEAD_BYTES + MutationBytes.sizeBytes(this) - MutationBytes.HEADER_BYTES;
   }

@@ -3,7 +3,7 @@ package io.quorate.core.data;
 import java.nio.ByteBuffer;
 
 /**
- * A mutation as bytes, in memory and on the way to the followers. Big-endian.
+ * Encodes and decodes a mutation, for the backlog and for replication. Big-endian.
  *
  * <pre>
  *  0        8          16       18            22
@@ -17,35 +17,33 @@ import java.nio.ByteBuffer;
  */
 public final class MutationBytes {
 
-  /** The length of what precedes key and value. */
+  /** The size of the fixed fields before the key. */
   public static final int HEADER_BYTES = 22;
 
-  /** What a mutation takes beside its key and its value, at most. */
+  /** The maximum encoded size of a mutation, excluding its key and value. */
   public static final int MOST_OVERHEAD_BYTES =
       HEADER_BYTES + Short.BYTES + AttributeBytes.MOST_BYTES;
 
-  /**
-   * What one of several mutations of a write takes beside its key and its value, without a receipt.
-   */
+  /** The encoded size of a mutation in a batch, excluding its key, value and receipt. */
   public static final int TOGETHER_OVERHEAD_BYTES =
       HEADER_BYTES + Short.BYTES + AttributeBytes.BYTES;
 
   private static final int KEY_LENGTH = 16;
   private static final int VALUE_LENGTH = 18;
 
-  /** Flag in the length of a key: attributes follow the value. */
+  /** Flag in the key length: attributes follow the value. */
   public static final int WITH_ATTRIBUTES = 0x8000;
 
-  /** Takes contiguous bytes, which are valid only during the call. */
+  /** Receives contiguous bytes, which are valid only during the call. */
   public interface Sink {
 
-    /** Takes {@code bytes} bytes of the array, from {@code offset} on. */
+    /** Receives {@code bytes} bytes of the array, starting at {@code offset}. */
     void take(byte[] array, int offset, int bytes);
   }
 
   private MutationBytes() {}
 
-  /** How many bytes the mutation takes. */
+  /** The encoded size of the mutation. */
   public static int sizeBytes(Mutation mutation) {
     byte[] value = mutation.value();
     int bytes = HEADER_BYTES + mutation.key().bytes().length + (value == null ? 0 : value.length);
@@ -53,7 +51,7 @@ public final class MutationBytes {
     return attributes.isNone() ? bytes : bytes + Short.BYTES + AttributeBytes.sizeBytes(attributes);
   }
 
-  /** Writes the mutation from index {@code at} on; the buffer's position stays. */
+  /** Encodes the mutation at index {@code at}, without moving the buffer's position. */
   public static void write(ByteBuffer out, int at, Mutation mutation) {
     byte[] key = mutation.key().bytes();
     byte[] value = mutation.value();
@@ -67,19 +65,19 @@ public final class MutationBytes {
     }
     if (!attributes.isNone()) {
       out.putShort(at + KEY_LENGTH, (short) (key.length | WITH_ATTRIBUTES));
-      int behind = plainBytes(out, at);
-      out.putShort(at + behind, (short) AttributeBytes.sizeBytes(attributes));
-      AttributeBytes.write(out, at + behind + Short.BYTES, attributes);
+      int attributesAt = plainBytes(out, at);
+      out.putShort(at + attributesAt, (short) AttributeBytes.sizeBytes(attributes));
+      AttributeBytes.write(out, at + attributesAt + Short.BYTES, attributes);
     }
   }
 
-  /** How many bytes the mutation at this index takes. */
+  /** The encoded size of the mutation at this index. */
   public static int sizeBytes(ByteBuffer in, int at) {
     int bytes = plainBytes(in, at);
     return hasAttributes(in, at) ? bytes + Short.BYTES + in.getShort(at + bytes) : bytes;
   }
 
-  /** How many bytes it takes without attributes. */
+  /** The encoded size without attributes. */
   private static int plainBytes(ByteBuffer in, int at) {
     return HEADER_BYTES + keyLength(in, at) + Math.max(0, in.getInt(at + VALUE_LENGTH));
   }
@@ -113,9 +111,9 @@ public final class MutationBytes {
   }
 
   /**
-   * Reads what {@link #write} has written at this index.
+   * Decodes the mutation at this index.
    *
-   * @throws RuntimeException when it is something else
+   * @throws RuntimeException if the bytes are malformed
    */
   public static Mutation read(ByteBuffer in, int at) {
     Key key = readKey(in, at);
@@ -126,8 +124,8 @@ public final class MutationBytes {
     }
     Attributes attributes = Attributes.NONE;
     if (hasAttributes(in, at)) {
-      int behind = at + plainBytes(in, at);
-      attributes = AttributeBytes.read(in, behind + Short.BYTES, in.getShort(behind));
+      int attributesAt = at + plainBytes(in, at);
+      attributes = AttributeBytes.read(in, attributesAt + Short.BYTES, in.getShort(attributesAt));
     }
     return new Mutation(key, value, in.getLong(at), in.getLong(at + Long.BYTES), attributes);
   }

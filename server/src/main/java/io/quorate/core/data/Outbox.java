@@ -3,9 +3,9 @@ package io.quorate.core.data;
 import java.util.List;
 
 /**
- * The only port through which the core sends requests to other nodes. No method waits for an
- * answer: answers come back through {@code Node.onHeartbeatReply}, {@code Node.onAppendReply} and
- * the like, failures through {@code Node.onLost}.
+ * The only port through which the core sends requests to other nodes. No method blocks: replies
+ * arrive through {@code Node.onHeartbeatReply}, {@code Node.onAppendReply} and the like, failures
+ * through {@code Node.onRequestFailed}.
  *
  * <p>The other nodes, here called followers, are numbered from 0 in the order of the list given to
  * {@link #open}. A session begins with {@link #openSession}: unsent requests of earlier sessions
@@ -16,39 +16,35 @@ public interface Outbox {
   /** Opens links to these nodes, in session 1, and closes all earlier ones. */
   void open(List<String> urls);
 
-  /** Closes all links: there is nothing more to ask other nodes. */
+  /** Closes all links. */
   void close();
 
   /**
-   * Starts over with this follower: drops everything that was handed over for it. Later calls
-   * belong to {@code session}.
+   * Resets the link to this follower and drops everything queued on it. Later calls belong to
+   * {@code session}.
    */
   void openSession(int follower, long session);
 
-  /**
-   * Asks a follower for its identity and progress. At most one heartbeat is under way per follower.
-   */
+  /** Sends a heartbeat or a pre-vote request. At most one is in flight per follower. */
   void heartbeat(int follower, long heartbeatNumber, Heartbeat heartbeat);
 
   /**
-   * Hands a write's mutations to the follower's link, which delays them together, batches them with
-   * others and sends them to {@code process}. They are never split.
+   * Queues a write's mutations on the follower's link, which delays them as a unit, batches them
+   * with others and sends them to {@code process}. A write is never split.
    *
-   * @param write in the order of their versions, at least one
+   * @param write at least one mutation, in version order
    */
   void append(int follower, ProcessIdentity process, List<Mutation> write);
 
-  /** Sends a chunk of a snapshot. At most one is under way per follower. */
+  /** Sends a snapshot chunk. At most one is in flight per follower. */
   void snapshot(int follower, SnapshotChunk chunk);
 
-  /**
-   * Asks a node for its grant. At most one grant request, heartbeat or pull is under way per node.
-   */
+  /** Sends a vote request. At most one vote request, heartbeat or pull is in flight per node. */
   void requestVote(int follower, long number, VoteRequest request);
 
-  /** Asks a node for a part of its state. */
+  /** Requests a chunk of a node's state. */
   void pull(int follower, long number, Pull pull);
 
-  /** Asks a follower to take over the leadership. */
+  /** Invites a follower to start an election at once: the equivalent of Raft's TimeoutNow. */
   void invite(int follower, Leadership leadership);
 }

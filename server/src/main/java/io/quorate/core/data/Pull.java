@@ -1,14 +1,14 @@
 package io.quorate.core.data;
 
 /**
- * From a candidate that has its grants: asks a node for a part of its state.
+ * A candidate's request for a chunk of a voter's state, sent once the candidate has its votes.
  *
- * @param leadership the candidate's; a node that has not granted it sends nothing
- * @param process the process it is meant for; any other sends nothing
- * @param attempt grows by one with each snapshot that the candidate asks this node for
- * @param number which chunk of it: the first, the next, or the latest once more
- * @param since asks only for what is newer than this version, through which the candidate has the
- *     same state; 0 for everything
+ * @param leadership the candidate's; a node that has not voted for it refuses
+ * @param process the intended receiver; any other process refuses
+ * @param attempt increases with each snapshot that the candidate requests from this node
+ * @param number the chunk: the first, the next, or the latest one again
+ * @param since the version through which the candidate already has the same state, so that only
+ *     newer entries are needed; 0 for everything
  */
 public record Pull(
     Leadership leadership, ProcessIdentity process, long attempt, int number, long since) {}

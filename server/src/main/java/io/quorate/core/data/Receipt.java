@@ -1,19 +1,19 @@
 package io.quorate.core.data;
 
 /**
- * Marks a write so that the same request, sent again, is not carried out again.
+ * The stored record of an idempotent write, which keeps a retry from being executed again.
  *
- * @param id the client's {@code Idempotency-Key}, the same for every try
- * @param payload what the request asks for: a repeat that asks for something else is refused
- * @param writes how many mutations the write has
- * @param appendedMillis when the write was appended, by the clock of its leader; not comparable
- *     with another leader's clock
+ * @param id the client's {@code Idempotency-Key}, the same for every retry
+ * @param payload a digest of the request; a retry with a different one is refused
+ * @param writes the number of mutations in the write
+ * @param appendedMillis when the write was appended, by its leader's clock; not comparable with
+ *     another leader's clock
  */
 public record Receipt(String id, Payload payload, int writes, long appendedMillis) {
 
-  /** Longest {@link #id}, in characters, each of one byte. */
+  /** The maximum length of {@link #id}, in single-byte characters. */
   public static final int MAX_ID_LENGTH = 255;
 
-  /** 128 bits of a digest of what a request asks for. */
+  /** 128 bits of a digest of a request's content. */
   public record Payload(long high, long low) {}
 }

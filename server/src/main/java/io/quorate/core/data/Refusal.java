@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
  * Why a write was refused before it got a version.
  *
  * @param reason one sentence for the client
- * @param location the new leader's URL, without a slash at the end, if that is the reason and it is
- *     known; else null
- * @param revision the key's version, if the condition does not hold and the key exists; the first
- *     write's, if a repeat asks for something else; else null
- * @param place which change has the condition that does not hold, counted from 1; else 0
+ * @param location for {@link Kind#MOVED}, the leader's URL without a trailing slash, if known; else
+ *     null
+ * @param revision the key's revision if a condition failed and the key exists; the original write's
+ *     if an idempotency key was reused; else null
+ * @param place the number of the change whose condition failed, counted from 1; else 0
  */
 public record Refusal(
     Kind kind, String reason, @Nullable String location, @Nullable Revision revision, int place) {
@@ -20,21 +20,21 @@ public record Refusal(
     this(kind, reason, null, null, 0);
   }
 
-  /** The leader is elsewhere. */
+  /** A redirect to the leader. */
   public static Refusal moved(String url) {
     return new Refusal(Kind.MOVED, "the leader is at " + url, url, null, 0);
   }
 
-  public static Refusal otherPayload(String id, Revision first) {
+  public static Refusal otherPayload(String id, Revision original) {
     return new Refusal(
         Kind.OTHER_PAYLOAD,
         "the idempotency key \""
             + id
-            + "\" was given to write "
-            + first
-            + ", which asked for something else",
+            + "\" was used for write "
+            + original
+            + ", which had different content",
         null,
-        first,
+        original,
         0);
   }
 
@@ -42,32 +42,32 @@ public record Refusal(
     return new Refusal(Kind.CONDITION_UNMET, reason, null, current, 0);
   }
 
-  /** The same, for the condition of the change at this place. */
-  public Refusal at(int changesPlace) {
-    return new Refusal(kind, reason, location, revision, changesPlace);
+  /** A copy that names the change whose condition failed, counted from 1. */
+  public Refusal at(int number) {
+    return new Refusal(kind, reason, location, revision, number);
   }
 
   /** The reasons for which a write is refused. */
   public enum Kind {
     /** This node does not lead, or not yet. */
     NOT_LEADING,
-    /** The quorum asked for can never be reached here. */
+    /** The requested quorum is above the number of followers, or below the minimum. */
     IMPOSSIBLE_QUORUM,
-    /** Fewer followers are connected than the quorum asks for. */
+    /** Fewer followers are connected than the quorum needs. */
     TOO_FEW_CONNECTED,
-    /** A limit on writes that wait is reached. */
+    /** A limit on pending writes is reached. */
     TOO_MANY_WAITING,
-    /** The store is full: it only accepts what takes no more room than before. */
+    /** The store is full, and accepts only writes that do not make it grow. */
     STORE_FULL,
-    /** The disk has no room for a record of it. */
+    /** The disk is full. */
     DISK_FULL,
-    /** Its condition does not hold. */
+    /** The write's condition does not hold. */
     CONDITION_UNMET,
     /**
-     * Its condition does not hold because of a write that was not confirmed before the deadline.
+     * The condition fails because of another write, which was not confirmed before the deadline.
      */
     CONDITION_UNCERTAIN,
-    /** It has the idempotency key of an earlier write, but asks for something else. */
+    /** The idempotency key belongs to an earlier write with different content. */
     OTHER_PAYLOAD,
     /** Too many idempotency keys are kept. */
     TOO_MANY_RECEIPTS,

@@ -5,21 +5,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node's reply to a leader or a candidate.
  *
- * @param process who answers
- * @param leadership the leadership whose epoch it has entered; {@link Leadership#NONE} when none
- *     yet
- * @param votedFor the latest leadership that it has granted: it refuses every epoch below
+ * @param process the responding process
+ * @param leadership the leadership whose epoch the node has entered; {@link Leadership#NONE} if
+ *     there is none yet
+ * @param votedFor the node's latest vote: it refuses every lower epoch
  * @param appliedVersion all versions through this one are applied
- * @param lastVersion newest version seen; 0 means that it holds nothing
- * @param complete whether it holds all that it ever acknowledged
- * @param leading whether it leads itself
- * @param candidate whether it asks to lead
- * @param removed whether it was removed from its cluster; told only to candidates
- * @param leaseLeftNanos how long it still grants nothing, because a leader holds a lease from it
- * @param install progress of the snapshot that is arriving
- * @param acknowledged the versions of an append that it has applied, or skipped because it has
+ * @param lastVersion the newest version seen; 0 if the node is empty
+ * @param complete whether the node still has everything that it ever acknowledged
+ * @param leading whether the node is a leader
+ * @param candidate whether the node is a candidate
+ * @param removed whether the node was removed from its cluster; set only in pre-vote replies
+ * @param leaseLeftNanos how long a leader's lease still keeps the node from voting
+ * @param install progress of the incoming snapshot
+ * @param acknowledged the versions of an append that the node applied, or skipped because it has
  *     something newer
- * @param members the nodes of the cluster, if the one that asks knows only earlier ones; else null
+ * @param members the node's membership, if the requester's is out of date; else null
  */
 public record Reply(
     Verdict verdict,
@@ -37,44 +37,44 @@ public record Reply(
     VersionRanges acknowledged,
     @Nullable Membership members) {
 
-  /** Describes a node that has no room for what it is sent. */
-  public static final String NO_ROOM = "has no room for more, on its disk or in its memory";
+  /** Describes a node that replied {@link Verdict#FULL}, worded to follow its name. */
+  public static final String NO_ROOM = "has a full disk or store";
 
   /** Whether the node accepted the request, or why not. */
   public enum Verdict {
     ACCEPTED,
-    /** It was meant for another incarnation or boot. */
+    /** The request was meant for another incarnation or boot. */
     OTHER_PROCESS,
     /**
-     * The node has granted a newer epoch, or this one to another candidate. Or it has not entered
-     * this epoch, or has data of another leadership.
+     * The node has voted in a later epoch, or for another candidate in this one. Or it has not
+     * entered this epoch, or has data of another leadership.
      */
     OTHER_LEADERSHIP,
-    /** A chunk of a snapshot that the node is not waiting for. */
+    /** The node does not expect this snapshot chunk. */
     OTHER_SNAPSHOT,
-    /** A leader may still hold a lease from this node: it grants nothing yet. */
+    /** The node cannot vote yet, because a leader may still hold a lease from it. */
     LEASED,
-    /** The node has another least write quorum. */
+    /** The node has a different minimum write quorum. */
     OTHER_MIN_WRITE_QUORUM,
-    /** The node has another lease, or none because it has no disk. */
+    /** The node has a different lease duration, or none because it has no disk. */
     OTHER_LEASE,
-    /** Its disk or its memory has no room. */
+    /** The node's disk or store is full. */
     FULL,
-    /** The candidate does not know of the latest change of the cluster's nodes. */
+    /** The candidate has missed the latest membership change. */
     OTHER_MEMBERS
   }
 
   /**
-   * A snapshot that is arriving.
+   * The progress of an incoming snapshot.
    *
-   * @param attempt number of the snapshot; 0 when none is arriving
-   * @param nextNumber number of the chunk that it waits for
+   * @param attempt number of the snapshot; 0 if there is none
+   * @param nextNumber number of the chunk that the node expects
    */
   public record Install(long attempt, int nextNumber) {
     public static final Install NONE = new Install(0, 0);
   }
 
-  /** The reply of a node that has entered and granted the same leadership. */
+  /** The reply of a node whose latest vote is for the leadership that it has entered. */
   public Reply(
       Verdict verdict,
       ProcessIdentity process,
@@ -96,12 +96,12 @@ public record Reply(
         acknowledged);
   }
 
-  /** The reply of a node that neither leads nor asks to lead. */
+  /** The reply of a node that is neither a candidate nor removed. */
   public Reply(
       Verdict verdict,
       ProcessIdentity process,
       Leadership leadership,
-      Leadership granted,
+      Leadership vote,
       long appliedVersion,
       long lastVersion,
       boolean complete,
@@ -113,7 +113,7 @@ public record Reply(
         verdict,
         process,
         leadership,
-        granted,
+        vote,
         appliedVersion,
         lastVersion,
         complete,
@@ -126,28 +126,28 @@ public record Reply(
         null);
   }
 
-  /** The same, of a node that leads. */
+  /** A copy that marks the node as a leader. */
   public Reply ofLeader() {
     return with(true, false, removed, members);
   }
 
-  /** The same, of a node that asks to lead. */
+  /** A copy that marks the node as a candidate. */
   public Reply ofCandidate() {
     return with(false, true, removed, members);
   }
 
-  /** The same, of a node that was removed from its cluster. */
+  /** A copy that marks the node as removed from its cluster. */
   public Reply ofRemoved() {
     return with(leading, candidate, true, members);
   }
 
-  /** The same, which tells the one that asks of a change of the cluster's nodes. */
+  /** A copy that includes a membership that the requester has missed. */
   public Reply with(Membership newer) {
     return with(leading, candidate, removed, newer);
   }
 
   private Reply with(
-      boolean nowLeading, boolean nowStanding, boolean nowRemoved, @Nullable Membership newer) {
+      boolean isLeader, boolean isCandidate, boolean isRemoved, @Nullable Membership newer) {
     return new Reply(
         verdict,
         process,
@@ -156,9 +156,9 @@ public record Reply(
         appliedVersion,
         lastVersion,
         complete,
-        nowLeading,
-        nowStanding,
-        nowRemoved,
+        isLeader,
+        isCandidate,
+        isRemoved,
         leaseLeftNanos,
         install,
         acknowledged,
@@ -176,8 +176,8 @@ public record Reply(
   }
 
   /**
-   * Whether the node counts in an election: it has the same settings as the candidate, and still
-   * has all that it acknowledged.
+   * Whether the node's vote or lease may count towards a quorum: it has the same settings as the
+   * requester, has entered an epoch, and still has everything that it acknowledged.
    */
   public boolean counts() {
     if (verdict == Verdict.OTHER_MIN_WRITE_QUORUM || verdict == Verdict.OTHER_LEASE) {
@@ -186,7 +186,7 @@ public record Reply(
     return complete && !isUninitialised();
   }
 
-  /** What the node holds, in words. */
+  /** Describes the node's data, worded to follow its name. */
   public String holds() {
     return isEmpty()
         ? "holds nothing"

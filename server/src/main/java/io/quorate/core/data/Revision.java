@@ -3,18 +3,15 @@ package io.quorate.core.data;
 import java.util.Optional;
 
 /**
- * A write's place across leaderships, which clients know as {@code epoch.version}. The token with
- * the larger epoch is newer; within an epoch, the one with the larger version.
+ * A write's position in the order of all writes, which clients see as {@code epoch.version}.
+ * Revisions are ordered by epoch, then by version.
  */
 public record Revision(long epoch, long version) implements Comparable<Revision> {
 
-  /** Below the token of every write. */
+  /** Lower than the revision of every write. */
   public static final Revision NONE = new Revision(0, 0);
 
-  /**
-   * Reads {@code epoch.version}, both decimal and without sign; empty when the text is anything
-   * else.
-   */
+  /** Parses {@code epoch.version}, both unsigned decimals; empty if the text is malformed. */
   public static Optional<Revision> parse(String text) {
     int dot = text.indexOf('.');
     if (dot < 1 || dot == text.length() - 1 || !allDigits(text, dot)) {

@@ -3,12 +3,12 @@ package io.quorate.core.data;
 import java.util.List;
 
 /**
- * A part of a node's complete store at one version, or of what is newer there than a given version.
+ * A chunk of a full or incremental snapshot of a node's store.
  *
- * @param process the process it is meant for; any other refuses it
+ * @param process the intended receiver; any other process refuses the chunk
  * @param number 0, 1, 2 … within the snapshot
- * @param last whether it completes the snapshot
- * @param mutations what the store holds of the chunk's keys, tombstones included
+ * @param last whether this chunk completes the snapshot
+ * @param mutations the entries of the chunk's keys, tombstones included
  */
 public record SnapshotChunk(
     SnapshotHead head,

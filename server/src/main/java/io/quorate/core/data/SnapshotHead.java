@@ -3,17 +3,17 @@ package io.quorate.core.data;
 /**
  * Describes a snapshot.
  *
- * @param leadership whose state it is
- * @param attempt grows by one with each snapshot that this leadership begins for this node
- * @param version the snapshot's version: for each key it contains the newest entry through this
- *     version, or a newer one
- * @param since 0 for a full snapshot: what it does not contain does not exist. Otherwise it
- *     contains only what is newer than this version, through which the receiver has the same state
- *     already
- * @param tombstoneFloor tombstones at or below it are gone at the sender
- * @param epochState what the receiver enters with it, except for {@link EpochState#own}
- * @param everyWrite whether it contains every write after {@code since}, in version order, instead
- *     of the newest entry of each key
+ * @param leadership the leadership that the state belongs to
+ * @param attempt increases with each snapshot that this leadership starts for this receiver
+ * @param version for each key, the snapshot contains the newest entry through this version, or a
+ *     newer one
+ * @param since 0 for a full snapshot, which also removes the keys that it lacks. An incremental
+ *     snapshot contains only entries newer than this version, through which the receiver already
+ *     has the same state
+ * @param tombstoneFloor the sender has removed tombstones at or below this version
+ * @param epochState the epoch that the receiver enters, except for {@link EpochState#own}
+ * @param everyWrite whether the snapshot contains every write after {@code since}, in version
+ *     order, instead of the newest entry of each key
  */
 public record SnapshotHead(
     Leadership leadership,
@@ -35,7 +35,7 @@ public record SnapshotHead(
     this(leadership, attempt, version, since, tombstoneFloor, epochState, false);
   }
 
-  /** Whether it contains everything. */
+  /** Whether the snapshot is full rather than incremental. */
   public boolean isFull() {
     return since == 0;
   }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * A set of versions that is nearly a prefix: all versions through {@link #through}, and ranges
- * above it. It says what a follower has applied, and what it has acknowledged.
+ * above it. Tracks what a follower has applied or acknowledged.
  */
 public final class VersionSet {
 
@@ -70,7 +70,7 @@ public final class VersionSet {
     return range >= 0 && version <= lasts[range];
   }
 
-  /** Adds one version; false when it was there already. */
+  /** Adds one version, and returns false if it was already present. */
   public boolean add(long version) {
     if (contains(version)) {
       return false;
@@ -84,7 +84,7 @@ public final class VersionSet {
     return true;
   }
 
-  /** Adds all versions through this one; no effect when they are there already. */
+  /** Adds all versions through this one. */
   public void addThrough(long version) {
     if (version > through) {
       through = version;
@@ -99,7 +99,7 @@ public final class VersionSet {
     ranges = 0;
   }
 
-  /** The last range that begins at or below the version; -1 when none does. */
+  /** The last range that begins at or below the version; -1 if there is none. */
   private int floor(long version) {
     int range = ranges - 1;
     if (range < 0 || firsts[range] <= version) {
@@ -129,7 +129,7 @@ public final class VersionSet {
     above++;
   }
 
-  /** Merges into the prefix each range that it has reached. */
+  /** Merges the ranges that touch the prefix into it. */
   private void absorb() {
     int reached = 0;
     while (reached < ranges && firsts[reached] <= through + 1) {
@@ -142,7 +142,7 @@ public final class VersionSet {
     }
   }
 
-  /** Moves the ranges from index {@code from} on to index {@code to} on. */
+  /** Shifts the ranges that start at index {@code from} so that they start at index {@code to}. */
   private void move(int from, int to) {
     int moved = ranges - from;
     if (to + moved > firsts.length) {

@@ -1,15 +1,16 @@
 package io.quorate.core.data;
 
 /**
- * From a candidate: asks a node to refuse every older epoch from now on.
+ * A candidate's request for a vote. As with a prepare in Paxos, the voter promises to refuse every
+ * lower epoch, and does not compare its data with the candidate's.
  *
- * @param candidate the leadership to grant
- * @param released a leadership whose own leader has already granted the candidate's, so that its
- *     leases no longer matter; else {@link Leadership#NONE}
+ * @param candidate the leadership to vote for
+ * @param released a leadership whose own leader has already voted for the candidate, which voids
+ *     its leases; else {@link Leadership#NONE}
  * @param force whether to ignore leases, at the risk of losing confirmed writes
- * @param minWriteQuorum the cluster's least write quorum
- * @param leaseNanos the cluster's lease
- * @param membersEpoch {@link JointConfig#epoch} of the nodes that the candidate knows
+ * @param minWriteQuorum the cluster's minimum write quorum
+ * @param leaseNanos the cluster's lease duration
+ * @param membersEpoch the {@link JointConfig#epoch} of the candidate's membership
  */
 public record VoteRequest(
     Leadership candidate,

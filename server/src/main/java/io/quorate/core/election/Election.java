@@ -19,13 +19,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An election. The candidate asks all nodes what they have, collects enough grants for a new epoch,
- * takes over the most advanced state and enters its epoch. Owned by {@code RoleManager}.
+ * One election, from the candidate's side. The candidate runs a pre-vote, collects a quorum of
+ * votes for a new epoch, pulls the most advanced state from its voters, and enters the epoch.
+ * Unlike in Raft, a candidate that is behind can win, because it catches up before it leads. Owned
+ * by {@code RoleManager}.
  *
  * <pre>
- *  ASKING ------------> GRANTING ----------> PULLING ------> PERSISTING ------> WON
- *     |  enough can grant   |  enough granted     |  state is here      epoch is persisted
- *     +------- LOST --------+---------------------+
+ *  PRE_VOTE -----------> VOTING -------------> PULLING --------> PERSISTING --------> WON
+ *     | quorum would vote  |   quorum voted       |  state pulled           epoch persisted
+ *     +------- LOST -------+----------------------+
  * </pre>
  */
  public final class Election {
@@ -45,7 +47,7 @@ import org.jspecify.annotations.Nullable;
   private final ElectionSettings settings;
   private final NodeState state;
   private final Follower self;
-  private final PersistenceWaits persisting;
+  private final PersistenceWaits persistence;
   private final Outbox outbox;
   private final LeaderLimits limits;
   private final Membership members;
@@ -55,25 +57,25 @@ import org.jspecify.annotations.Nullable;
   private Stage stage = Stage.PRE_VOTE;
   private long stageSinceNanos;
 
-  /** When it last made progress. */
+  /** When the election last made progress. */
   private long progressNanos;
 
-  /** Whether this node's disk has not persisted its own grant yet. */
-  private boolean awaitsOwnGrant;
+  /** Whether this node's own vote is still waiting for the disk. */
+  private boolean awaitsOwnVote;
 
   private Leadership leadership = Leadership.NONE;
-  private boolean brandNew;
-  private boolean tooFew;
+  private boolean newCluster;
+  private boolean withoutQuorum;
   private Tally votes;
-  private @Nullable VoteCollector granting;
-  private @Nullable StatePull pulling;
+  private @Nullable VoteCollector voteCollector;
+  private @Nullable StatePull statePull;
   private String reason;
 
    public Election(
       ElectionSettings settings,
       NodeState state,
       Follower self,
-      PersistenceWaits persisting,
+      PersistenceWaits persistence,
       Membership members,
       LeaderLimits limits,
       Outbox outbox,
@@ -82,7 +84,7 @@ import org.jspecify.annotations.Nullable;
     this.settings = settings;
     this.state = state;
     this.self = self;
-    this.persisting = persisting;
+    this.persistence = persistence;
     this.outbox = outbox;
     this.limits = limits;
     this.stageSinceNanos = nowNanos;
@@ -107,31 +109,31 @@ import org.jspecify.annotations.Nullable;
     return settings.cause();
   }
 
-  /** How many nodes have granted, or would. */
+  /** The votes received or, during the pre-vote, expected. */
    public Tally votes() {
     return votes;
   }
 
-  /** Why it does not lead, or not yet. */
+  /** Why the election is lost, or not won yet. */
    public String reason() {
     return awaitsDisk() && state.disk().freeBytes() <= 0
-        ? "there is no room on this node's disk"
+        ? "this node's disk is full"
         : reason;
   }
 
-  /** Whether it waits for this node's log to persist a record. */
+  /** Whether the election is waiting for this node's log to persist a record. */
   private boolean awaitsDisk() {
-    VoteCollector present = granting;
+    VoteCollector collector = voteCollector;
     return stage == Stage.PERSISTING
         || (stage == Stage.VOTING
-            && present != null
+            && collector != null
             && is(state.votedFor())
-            && !present.isSelfPersisted());
+            && !collector.isSelfPersisted());
   }
 
   /**
-   * Whether this node may serve reads already: it has granted its own epoch, and there are no other
-   * nodes that could have led.
+   * Whether this node may already serve reads: it has voted for itself, and there is no other node
+   * that could have led.
    */
    public boolean isReadable() {
     return electorate.isAlone()
@@ -140,27 +142,27 @@ import org.jspecify.annotations.Nullable;
         && is(state.votedFor());
   }
 
-  /** A random number from 0 to {@code most}, always the same for this candidacy. */
-  long draw(long most) {
-    return Math.floorMod(settings.leadershipId(), most + 1);
+  /** A random number from 0 to {@code max}, which is constant within this election. */
+  long draw(long max) {
+    return Math.floorMod(settings.leadershipId(), max + 1);
   }
 
    public boolean is(Leadership other) {
     return leadership.equals(other);
   }
 
-  /** Whether the leadership's epoch is at or above the one that this candidate asks for. */
+  /** Whether the other leadership's epoch is at or above the one that this candidate runs for. */
    public boolean isBehind(Leadership other) {
     return other.epoch() >= leadership.epoch() && leadership.epoch() > 0;
   }
 
-  /** Whether the stored list of first nodes is no longer the one that this election began with. */
+  /** Whether the stored initial membership has changed since this election began. */
    public boolean hasStaleList() {
     Membership stored = state.membership();
     return stored != null && stored.config().epoch() == 0 && !stored.urls().equals(members.urls());
   }
 
-  /** Whether a leader has answered. */
+  /** Whether a current leader has responded. */
    public boolean hasFoundLeader() {
     return electorate.leader() != null;
   }
@@ -174,28 +176,28 @@ import org.jspecify.annotations.Nullable;
     switch (stage) {
       case PRE_VOTE -> {
         preVote.ask(nowNanos);
-        decideAsked(nowNanos);
+        decidePreVote(nowNanos);
         if (!settings.automatic()) {
           giveUpWhenStuck(nowNanos);
         }
       }
       case VOTING -> {
-        requestGrants(nowNanos);
-        boolean awaited = awaitsOwnGrant;
-        awaitsOwnGrant = awaitsDisk();
-        progressNanos = awaited && !awaitsOwnGrant ? nowNanos : progressNanos;
-        decideGranted(nowNanos);
+        requestVotes(nowNanos);
+        boolean awaited = awaitsOwnVote;
+        awaitsOwnVote = awaitsDisk();
+        progressNanos = awaited && !awaitsOwnVote ? nowNanos : progressNanos;
+        decideVote(nowNanos);
         giveUpWhenStuck(nowNanos);
       }
       case PULLING -> {
-        take(nowNanos);
-        requestGrants(nowNanos); // those that granted would stand themselves after a silence
+        advancePull(nowNanos);
+        requestVotes(nowNanos); // keeps the voters' election timers from expiring
         giveUpWhenStuck(nowNanos);
       }
       case PERSISTING -> {
-        VoteCollector granted = granting;
-        if (granted != null) {
-          granted.request(nowNanos); // for the same reason
+        VoteCollector collector = voteCollector;
+        if (collector != null) {
+          collector.request(nowNanos); // keeps the voters' election timers from expiring
         }
       }
       case WON, LOST -> {}
@@ -203,20 +205,21 @@ import org.jspecify.annotations.Nullable;
   }
 
   /**
-   * Gives up, so that the old leader, or this node, can start again. A node that stands by itself
-   * soon asks again whether the others hear a leader. A node without others just waits.
+   * Abandons an election that makes no progress, so that this node or the old leader can start
+   * another. After an election timeout, the candidate returns to the pre-vote sooner, in case a
+   * leader has appeared. A single node waits indefinitely.
    */
   private void giveUpWhenStuck(long nowNanos) {
-    boolean asksAgain =
+    boolean retriesSoon =
         settings.cause() == ElectionSettings.Cause.TIMEOUT
             && stage == Stage.VOTING
-            && !awaitsOwnGrant;
-    long patienceNanos =
-        asksAgain
+            && !awaitsOwnVote;
+    long timeoutNanos =
+        retriesSoon
             ? limits.linkTimeoutNanos()
             : STUCK_TIMEOUTS * limits.linkTimeoutNanos() + Lease.withMargin(settings.leaseNanos());
-    boolean open = stage == Stage.PRE_VOTE || stage == Stage.VOTING || stage == Stage.PULLING;
-    if (open && !electorate.isAlone() && nowNanos - progressNanos > patienceNanos) {
+    boolean active = stage == Stage.PRE_VOTE || stage == Stage.VOTING || stage == Stage.PULLING;
+    if (active && !electorate.isAlone() && nowNanos - progressNanos > timeoutNanos) {
       lose(reason());
     }
   }
@@ -232,183 +235,183 @@ import org.jspecify.annotations.Nullable;
     stage = Stage.LOST;
   }
 
-  /** Ends the candidacy for an outside reason, such as a leader of a later epoch. */
+  /** Aborts the election for an external reason, such as a leader of a later epoch. */
    public void giveUp(String why) {
     if (stage != Stage.WON) {
       lose(why);
     }
   }
 
-  /** A node has answered a heartbeat. */
+  /** Handles the reply to a pre-vote request. */
    public void onHeartbeatReply(int peer, long number, Reply reply, long nowNanos) {
     Peer from = electorate.peer(peer);
-    boolean heard = from.hears(number);
-    // A node without a say may come from another cluster.
+    boolean expected = from.hears(number);
+    // A non-voter may belong to another cluster, so its membership is ignored.
     Membership theirs = electorate.votes(from) ? reply.members() : null;
     boolean isNewer = theirs != null && theirs.config().epoch() > electorate.membersEpoch();
-    if (heard && stage == Stage.PRE_VOTE && theirs != null && isNewer) {
+    if (expected && stage == Stage.PRE_VOTE && theirs != null && isNewer) {
       state.storeMembership(theirs);
-      lose("the nodes of the cluster have changed");
-    } else if (heard && stage == Stage.PRE_VOTE) {
+      lose("the membership has changed");
+    } else if (expected && stage == Stage.PRE_VOTE) {
       preVote.onReply(from, reply, nowNanos);
-      decideAsked(nowNanos);
+      decidePreVote(nowNanos);
     } else if (stage == Stage.VOTING) {
-      requestGrants(nowNanos);
+      requestVotes(nowNanos);
     }
   }
 
-  private void decideAsked(long nowNanos) {
+  private void decidePreVote(long nowNanos) {
     PreVote.Verdict verdict = preVote.decide(nowNanos);
     reason = preVote.reason();
     votes = preVote.grants();
     switch (verdict) {
       case OPEN -> {}
-      case WON -> beginGranting(nowNanos);
+      case WON -> beginVoting(nowNanos);
       case LOST -> lose(reason);
     }
   }
 
-  private void beginGranting(long nowNanos) {
-    brandNew = electorate.isBrandNew();
+  private void beginVoting(long nowNanos) {
+    newCluster = electorate.isBrandNew();
     electorate.peers().forEach(Peer::restart);
-    leadership = new Leadership(electorate.latestEpoch() + 1 + leap(), settings.leadershipId());
-    granting =
+    leadership = new Leadership(electorate.latestEpoch() + 1 + skippedEpochs(), settings.leadershipId());
+    voteCollector =
         new VoteCollector(
-            settings, leadership, electorate, self, persisting, outbox, limits.heartbeatNanos());
+            settings, leadership, electorate, self, persistence, outbox, limits.heartbeatNanos());
     enter(Stage.VOTING, nowNanos);
-    requestGrants(nowNanos);
+    requestVotes(nowNanos);
   }
 
   /**
-   * Without enough grants, another candidate may win the next epoch, too. Skipping a random number
-   * of epochs makes that unlikely.
+   * A forced election lacks a quorum, so another candidate could win the next epoch, too. Skipping
+   * a random number of epochs makes that unlikely.
    */
-  private long leap() {
+  private long skippedEpochs() {
     return settings.force() ? 1 + (settings.leadershipId() & 1023) : 0;
   }
 
-  private void requestGrants(long nowNanos) {
-    VoteCollector present = granting;
-    if (present != null) {
-      present.request(nowNanos);
-      if (present.isLeased()) {
+  private void requestVotes(long nowNanos) {
+    VoteCollector collector = voteCollector;
+    if (collector != null) {
+      collector.request(nowNanos);
+      if (collector.isLeased()) {
         reason = "a leader still holds a lease from this node";
       }
-      loseWithGrants(present);
+      loseIfVoteFailed(collector);
     }
   }
 
-  private void loseWithGrants(VoteCollector present) {
-    String failure = present.failure();
+  private void loseIfVoteFailed(VoteCollector collector) {
+    String failure = collector.failure();
     if (failure != null) {
       lose(failure);
     }
   }
 
-  /** A node has answered a request for its grant. */
+  /** Handles the reply to a vote request. */
    public void onVoteReply(int peer, long number, Reply reply, long nowNanos) {
     Peer from = electorate.peer(peer);
-    boolean heard = from.hears(number);
-    VoteCollector present = granting;
-    boolean open = stage == Stage.VOTING || stage == Stage.PULLING;
-    if (!open || present == null || !heard) {
+    boolean expected = from.hears(number);
+    VoteCollector collector = voteCollector;
+    boolean active = stage == Stage.VOTING || stage == Stage.PULLING;
+    if (!active || collector == null || !expected) {
       return;
     }
-    boolean granted = from.hasGranted(leadership);
-    present.onReply(from, reply, nowNanos);
-    progressNanos = !granted && from.hasGranted(leadership) ? nowNanos : progressNanos;
-    loseWithGrants(present);
-    decideGranted(nowNanos);
+    boolean alreadyVoted = from.hasGranted(leadership);
+    collector.onReply(from, reply, nowNanos);
+    progressNanos = !alreadyVoted && from.hasGranted(leadership) ? nowNanos : progressNanos;
+    loseIfVoteFailed(collector);
+    decideVote(nowNanos);
   }
 
-  private void decideGranted(long nowNanos) {
-    VoteCollector present = granting;
-    if (stage != Stage.VOTING || present == null || !present.isSelfPersisted()) {
+  private void decideVote(long nowNanos) {
+    VoteCollector collector = voteCollector;
+    if (stage != Stage.VOTING || collector == null || !collector.isSelfPersisted()) {
       return;
     }
-    List<Peer> counted = present.counted(nowNanos);
-    votes = electorate.tally(electorate.selfCounts(), counted);
-    reason = electorate.tooFew(votes, "have granted", peer -> peer.grant);
+    List<Peer> voters = collector.counted(nowNanos);
+    votes = electorate.tally(electorate.selfCounts(), voters);
+    reason = electorate.tooFew(votes, "has votes from", peer -> peer.grant);
     boolean waited = settings.hasWaited(stageSinceNanos, limits, nowNanos);
-    boolean enough = brandNew ? present.allGranted(nowNanos) : votes.isEnough();
-    if (enough ? (present.allReachedGranted(nowNanos) || waited) : (settings.force() && waited)) {
-      tooFew = !enough;
-      pulling = new StatePull(state, self, leadership, counted, outbox);
+    boolean enough = newCluster ? collector.allGranted(nowNanos) : votes.isEnough();
+    if (enough ? (collector.allReachedGranted(nowNanos) || waited) : (settings.force() && waited)) {
+      withoutQuorum = !enough;
+      statePull = new StatePull(state, self, leadership, voters, outbox);
       enter(Stage.PULLING, nowNanos);
-      take(nowNanos);
+      advancePull(nowNanos);
     }
   }
 
-  private void take(long nowNanos) {
-    StatePull present = pulling;
-    if (present == null) {
+  private void advancePull(long nowNanos) {
+    StatePull pull = statePull;
+    if (pull == null) {
       return;
     }
-    if (!present.isDone()) {
-      present.tick(nowNanos, limits.heartbeatNanos());
-      reason = present.reason();
+    if (!pull.isDone()) {
+      pull.tick(nowNanos, limits.heartbeatNanos());
+      reason = pull.reason();
       return;
     }
     state.cluster().propose(leadership.epoch(), leadership.id());
-    state.enter(new EpochState(leadership, base(present), true, isUnclean(), present.ancestors()));
+    state.enter(new EpochState(leadership, base(pull), true, isUnclean(), pull.ancestors()));
     if (settings.cause() == ElectionSettings.Cause.MOVED) {
       state.storeMembership(members);
     }
     if (settings.cause() == ElectionSettings.Cause.MEMBERSHIP_CHANGE || electorate.membersEpoch() > 0) {
-      // Where it is forced, those that would have to know of a change may be gone.
-      state.storeMembership((tooFew ? members.settled() : members).at(leadership.epoch()));
+      // A forced election settles the change, because the outgoing voters may be gone for good.
+      state.storeMembership((withoutQuorum ? members.settled() : members).at(leadership.epoch()));
     }
     enter(Stage.PERSISTING, nowNanos);
-    persisting.then(() -> stage = stage == Stage.PERSISTING ? Stage.WON : stage);
+    persistence.then(() -> stage = stage == Stage.PERSISTING ? Stage.WON : stage);
   }
 
-  /** Only the very first leadership begins at 0, and only its followers may begin empty. */
-  private long base(StatePull taken) {
-    return brandNew ? 0 : Math.max(1, Math.max(electorate.newestVersion(), taken.highest()));
+  /** Only a cluster's first leadership begins at 0, and only its followers may enter it empty. */
+  private long base(StatePull pull) {
+    return newCluster ? 0 : Math.max(1, Math.max(electorate.newestVersion(), pull.highest()));
   }
 
   private boolean isUnclean() {
-    boolean ignoredLease = granting != null && granting.ignoredLease();
-    return tooFew
+    boolean ignoredLease = voteCollector != null && voteCollector.ignoredLease();
+    return withoutQuorum
         || ignoredLease
         || !settings.durable()
-        || (state.epochState().unclean() && !brandNew);
+        || (state.epochState().unclean() && !newCluster);
   }
 
-  /** A node has sent a part of its state; null when it refuses. */
+  /** Handles the reply to a pull. The chunk is null if the peer refused. */
    public void onPulled(int peer, long number, @Nullable SnapshotChunk chunk, long nowNanos) {
     Peer from = electorate.peer(peer);
-    StatePull present = pulling;
-    boolean heard = from.hears(number);
-    if (stage != Stage.PULLING || present == null || !heard) {
+    StatePull pull = statePull;
+    boolean expected = from.hears(number);
+    if (stage != Stage.PULLING || pull == null || !expected) {
       return;
     }
-    if (chunk == null || !present.awaits(chunk)) {
-      lose(from.name + " does not send what it holds");
+    if (chunk == null || !pull.awaits(chunk)) {
+      lose(from.name + " did not send the requested state");
       return;
     }
     if (!state.capacity().isFor(chunk)) {
-      lose("this node's disk has no room for what " + from.name + " holds");
+      lose("this node's disk is too full for the state of " + from.name);
       return;
     }
-    present.take(chunk);
+    pull.take(chunk);
     from.nextNanos = nowNanos;
     progressNanos = nowNanos;
-    take(nowNanos);
+    advancePull(nowNanos);
   }
 
-  /** A request failed, or was not answered in time. */
+  /** A request to the peer failed or timed out. */
    public void onLost(int peer) {
-    Peer silent = electorate.peer(peer);
-    silent.lost();
+    Peer failed = electorate.peer(peer);
+    failed.lost();
     if (stage == Stage.PRE_VOTE) {
-      silent.lastReply = null;
+      failed.lastReply = null;
     }
   }
 
-  /** The settings of the leadership that it has won. */
+  /** The settings of the leadership that this election has won. */
    public LeaderSettings won() {
-    StatePull taken = pulling;
+    StatePull pull = statePull;
     return new LeaderSettings(
         self.process(),
         state.epochState().base(),
@@ -416,6 +419,6 @@ import org.jspecify.annotations.Nullable;
         state.epochState().unclean(),
         settings.minWriteQuorum(),
         settings.leaseNanos(),
-        brandNew ? electorate.granted() : taken == null ? Set.of() : taken.merged());
+        newCluster ? electorate.granted() : pull == null ? Set.of() : pull.merged());
   }
 }

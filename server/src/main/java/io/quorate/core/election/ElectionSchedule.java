@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
     lastDefeatNanos = nowNanos - limits.linkTimeoutNanos();
   }
 
-  /** The node led before it restarted. It runs at once if it is still a voter. */
+  /** The node led before it restarted, and starts an election at once if it is still a voter. */
    public void resume(boolean voter, long nowNanos) {
     ledLast = voter;
     notBeforeNanos = nowNanos;
@@ -105,7 +105,7 @@ import org.jspecify.annotations.Nullable;
     notBeforeNanos = ledLast ? nowNanos + RETURN_TIMEOUTS * limits.linkTimeoutNanos() : nowNanos;
   }
 
-  /** The node gave up this epoch for a membership change, and runs again if that fails. */
+  /** The node gave up this epoch for a membership change, and runs again if the change fails. */
    public void onReleased(Leadership ended, long nowNanos) {
     released = ended;
     ledLast = true;

@@ -4,17 +4,17 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.state.LeaderLimits;
 
 /**
- * How a node asks to lead.
+ * The parameters of one election.
  *
- * @param cause why it asks
- * @param force whether too few grants are enough, and leases are ignored
- * @param released a leadership of this process that it has ended, so that its leases no longer
- *     matter; else {@link Leadership#NONE}
+ * @param cause why the election was started
+ * @param force whether to win without an election quorum, and to ignore leases
+ * @param released a leadership that this process gave up, which voids its leases; else
+ *     {@link Leadership#NONE}
  * @param leadershipId random
  * @param durable whether the nodes have disks; without them, confirmed writes may always be lost
- * @param minWriteQuorum the least write quorum that writes may ask for
- * @param leaseNanos how long a grant counts from the moment it was requested. A node that loses its
- *     data after granting is admitted to an older epoch only after that time
+ * @param minWriteQuorum the cluster's minimum write quorum
+ * @param leaseNanos how long a vote stays valid after it was requested. A node that loses its data
+ *     after voting is admitted to an older epoch only after that time
  */
  public record ElectionSettings(
     Cause cause,
@@ -25,19 +25,19 @@ import io.quorate.core.state.LeaderLimits;
     int minWriteQuorum,
     long leaseNanos) {
 
-  /** Why a node asks to lead. */
+  /** Why a node starts an election. */
    public enum Cause {
-    /** An operator or the present leader wants it to. */
+    /** An operator promoted the node, or the leader is transferring its leadership. */
     PROMOTION,
-    /** It led until now, and begins anew with other nodes. */
+    /** The leader gave up its epoch to begin the next one with another membership. */
     MEMBERSHIP_CHANGE,
-    /** It led last. It keeps asking, and gives way to a node that leads now or has led since. */
+    /** The node led last. It retries, but yields to a node that leads now or has led since. */
     LED_LAST,
-    /** No leader makes contact. It keeps asking, and gives way to a node that leads now. */
+    /** The election timeout elapsed. The node retries, but yields to a node that leads now. */
     TIMEOUT,
     /**
-     * The variables name other addresses than the disk. All nodes must vote there, with their data,
-     * which proves that they have moved and were not replaced.
+     * The configured addresses differ from the stored ones. Every node must vote from its new
+     * address with its data intact, which proves that the nodes moved and were not replaced.
      */
     MOVED
   }
@@ -47,14 +47,14 @@ import io.quorate.core.state.LeaderLimits;
     return cause == Cause.MOVED ? 0 : minWriteQuorum;
   }
 
-  /** Whether it asks by itself. */
+  /** Whether the node retries this election without an operator. */
   boolean automatic() {
     return cause == Cause.LED_LAST || cause == Cause.TIMEOUT;
   }
 
-  /** Whether it has waited long enough for nodes that do not answer. */
+  /** Whether the candidate has waited long enough for peers that do not respond. */
   boolean hasWaited(long sinceNanos, LeaderLimits limits, long nowNanos) {
-    boolean hurries = cause == Cause.TIMEOUT || cause == Cause.MEMBERSHIP_CHANGE;
-    return nowNanos - sinceNanos >= (hurries ? limits.heartbeatNanos() : limits.linkTimeoutNanos());
+    boolean urgent = cause == Cause.TIMEOUT || cause == Cause.MEMBERSHIP_CHANGE;
+    return nowNanos - sinceNanos >= (urgent ? limits.heartbeatNanos() : limits.linkTimeoutNanos());
   }
 }

@@ -3,36 +3,36 @@ package io.quorate.core.election;
 import io.quorate.core.state.Lease;
 
 /**
- * For how long neither a leader nor a candidate has made contact with this node. Owned by {@code
- * RoleManager}.
+ * The election timeout: measures how long neither a leader nor a candidate has contacted this node.
+ * Owned by {@code RoleManager}.
  */
  public final class ElectionTimer {
 
   /** After all nodes have restarted, the last leader may be the slowest to start. */
   private static final int LEASES_AT_START = 5;
 
-  private final long mostNanos;
-  private long heardNanos;
+  private final long timeoutNanos;
+  private long lastContactNanos;
 
   /**
-   * @param leaseNanos after a shorter silence, a leader may still rely on this node's lease
+   * @param leaseNanos the minimum timeout, since a leader may rely on this node's lease until then
    */
    public ElectionTimer(long leaseNanos) {
-    this.mostNanos = Lease.withMargin(leaseNanos);
+    this.timeoutNanos = Lease.withMargin(leaseNanos);
   }
 
-  /** This node has just started. */
+  /** Starts the timer with the longer timeout that applies after startup. */
    public void start(long nowNanos) {
-    heardNanos = nowNanos + (LEASES_AT_START - 1) * mostNanos;
+    lastContactNanos = nowNanos + (LEASES_AT_START - 1) * timeoutNanos;
   }
 
   /** A leader or a candidate has made contact. */
    public void reset(long nowNanos) {
-    heardNanos = nowNanos;
+    lastContactNanos = nowNanos;
   }
 
-  /** Whether the leader must be taken for lost. */
+  /** Whether the leader is presumed to have failed. */
    public boolean hasExpired(long nowNanos) {
-    return nowNanos - heardNanos > mostNanos;
+    return nowNanos - lastContactNanos > timeoutNanos;
   }
 }

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** All nodes of a cluster, as a candidate knows them. Owned by {@link Election}. */
+/** A candidate's view of all nodes of the cluster. Owned by {@link Election}. */
 final class Electorate {
 
   private final NodeState self;
@@ -29,9 +29,9 @@ final class Electorate {
   private final List<Peer> peers = new ArrayList<>();
 
   /**
-   * @param self what this node holds
-   * @param process this node's; another node with the same one is this node under a second name
-   * @param members those that are to elect this node, which is one of them
+   * @param self this node's state
+   * @param process this node's process; a peer with the same one is this node under a second name
+   * @param members the membership that holds the election, which includes this node
    */
   Electorate(
       NodeState self,
@@ -48,12 +48,12 @@ final class Electorate {
     }
   }
 
-  /** The others, in the order of the configuration. */
+  /** The other nodes, in membership order. */
   List<Peer> peers() {
     return peers;
   }
 
-  /** Whether there are no others. */
+  /** Whether this is a single-node cluster. */
   boolean isAlone() {
     return peers.isEmpty();
   }
@@ -62,7 +62,7 @@ final class Electorate {
     return peers.get(peer);
   }
 
-  /** Of the nodes that this candidate knows. */
+  /** The epoch of the candidate's membership. */
   long membersEpoch() {
     return members.config().epoch();
   }
@@ -72,19 +72,20 @@ final class Electorate {
     return members.isLeaving();
   }
 
-  /** The node that learns, and has no say; null if none does. */
+  /** The learner; null if there is none. */
   @Nullable Peer learner() {
     int learner = members.config().learner();
     return learner == JointConfig.NOBODY ? null : peers.get(members.followerOf(learner));
   }
 
   /**
-   * Counts this node and others. While a change of the nodes can still be undone, it takes enough
-   * of those before it, and enough of those after it.
+   * Counts the votes of this node and the given peers. While a membership change is unsettled, the
+   * candidate needs a quorum of both the incoming and the outgoing voters (Ongaro's dissertation,
+   * section 4.3).
    */
   Tally tally(boolean withSelf, List<Peer> others) {
-    JointConfig votes = members.config();
-    return tally(votes.incoming(), withSelf, others).scarcer(tally(votes.outgoing(), withSelf, others));
+    JointConfig config = members.config();
+    return tally(config.incoming(), withSelf, others).scarcer(tally(config.outgoing(), withSelf, others));
   }
 
   private Tally tally(long voters, boolean withSelf, List<Peer> others) {
@@ -95,13 +96,13 @@ final class Electorate {
     return new Tally(nodes, ElectionQuorum.needed(Long.bitCount(voters) - 1, minWriteQuorum));
   }
 
-  /** Whether the node has a say, now or before a change that can still be undone. */
+  /** Whether the peer is an incoming or an outgoing voter. */
   boolean votes(Peer peer) {
     int node = members.nodeOf(peer.follower);
     return JointConfig.has(members.config().incoming() | members.config().outgoing(), node);
   }
 
-  /** Whether this is the process of this node, or has answered for another that has a say. */
+  /** Whether the process has the data directory of this node, or of a voter that has responded. */
   boolean hasSay(ProcessIdentity other) {
     return other.sharesDataWith(process)
         || peers.stream()
@@ -118,63 +119,64 @@ final class Electorate {
     return peers.stream().allMatch(peer -> peer.lastReply != null || peer.failed);
   }
 
-  /** Whether all nodes are known to never have held anything. */
+  /** Whether every node is known to have never held any data. */
   boolean isBrandNew() {
     return self.isUninitialised() && peers.stream().allMatch(Peer::isUninitialised);
   }
 
-  /** Whether this node holds all that it has acknowledged. */
+  /** Whether this node's own vote counts: it still has everything that it acknowledged. */
   boolean selfCounts() {
     return self.isComplete() && !self.isUninitialised();
   }
 
-  /** How many can be reached and hold all that they have acknowledged, this node included. */
+  /** Counts the eligible voters that have responded, this node included. */
   Tally reachable() {
     return tally(selfCounts(), counting(peer -> peer.lastReply, reply -> true));
   }
 
   /**
-   * How many of those could grant now: no leader holds a lease from them, or the one that does
-   * answers and can be asked first.
+   * Counts the reachable voters that could vote now: no leader holds a lease from them, or the
+   * leader that does is reachable and can be made to vote first.
    *
-   * @param released a leadership of this node that has ended, so that its leases no longer matter
+   * @param released a leadership that this node gave up, which voids its leases
    * @param selfLeftNanos how long a leader still holds a lease from this node
    */
   Tally free(Leadership released, long selfLeftNanos) {
     Peer leader = leader();
-    Leadership present =
+    Leadership current =
         leader == null || leader.lastReply == null ? released : leader.lastReply.leadership();
-    boolean selfFree = selfLeftNanos == 0 || present.equals(self.votedFor());
+    boolean selfFree = selfLeftNanos == 0 || current.equals(self.votedFor());
     return tally(
         selfCounts() && selfFree,
         counting(
             peer -> peer.lastReply,
-            reply -> reply.leaseLeftNanos() == 0 || reply.votedFor().equals(present)));
+            reply -> reply.leaseLeftNanos() == 0 || reply.votedFor().equals(current)));
   }
 
   /**
-   * The others that have a say and hold all that they have acknowledged, each disk once.
+   * The other voters that still have everything that they acknowledged. Peers that share a data
+   * directory count once.
    *
-   * @param said what a node has answered
+   * @param replyOf selects the peer's reply to examine
    */
-  List<Peer> counting(Function<Peer, @Nullable Reply> said, Predicate<Reply> which) {
-    List<Peer> counting = new ArrayList<>();
+  List<Peer> counting(Function<Peer, @Nullable Reply> replyOf, Predicate<Reply> filter) {
+    List<Peer> eligible = new ArrayList<>();
     Set<Long> disks = new HashSet<>();
     disks.add(process.incarnation());
     for (Peer peer : peers) {
-      Reply reply = said.apply(peer);
+      Reply reply = replyOf.apply(peer);
       if (reply != null
           && votes(peer)
           && reply.counts()
-          && which.test(reply)
+          && filter.test(reply)
           && disks.add(reply.process().incarnation())) {
-        counting.add(peer);
+        eligible.add(peer);
       }
     }
-    return counting;
+    return eligible;
   }
 
-  /** The other nodes from which a leader still holds a lease, in words. */
+  /** The names of the peers from which a leader still holds a lease. */
   String leased() {
     return peers.stream()
         .filter(peer -> peer.lastReply != null && peer.lastReply.leaseLeftNanos() > 0)
@@ -182,7 +184,7 @@ final class Electorate {
         .collect(Collectors.joining(", "));
   }
 
-  /** The present leader, if it answers; null when none is known. */
+  /** The current leader, if it responds; else null. */
   @Nullable Peer leader() {
     Peer latest = null;
     long epoch = 0;
@@ -212,15 +214,12 @@ final class Electorate {
     return null;
   }
 
-  /** How long the slowest of the latest replies took. */
+  /** The longest round trip among the peers' latest pre-vote replies. */
   long replyNanos() {
     return peers.stream().mapToLong(peer -> peer.replyNanos).max().orElse(0);
   }
 
-  /**
-   * How many others hold more than this node, and all that they acknowledged. Of two that hold the
-   * same, one counts as ahead.
-   */
+  /** How many eligible voters are more up to date than this node. The incarnation breaks ties. */
   int ahead() {
     int ahead = 0;
     for (Peer peer : peers) {
@@ -240,7 +239,7 @@ final class Electorate {
     return compared == 0 ? reply.process().incarnation() > process.incarnation() : compared > 0;
   }
 
-  /** Latest epoch that any of them has granted. */
+  /** The highest epoch in which this node or any responding peer has voted. */
   long latestEpoch() {
     long latest = self.votedFor().epoch();
     for (Peer peer : peers) {
@@ -251,7 +250,7 @@ final class Electorate {
     return latest;
   }
 
-  /** Newest version that any of them had seen when it was asked what it has. */
+  /** The newest version at this node or in any pre-vote reply. */
   long newestVersion() {
     long newest = self.lastVersion();
     for (Peer peer : peers) {
@@ -262,7 +261,7 @@ final class Electorate {
     return newest;
   }
 
-  /** Incarnations of those that have granted. */
+  /** The incarnations of the peers that have replied to a vote request. */
   Set<Long> granted() {
     Set<Long> incarnations = new HashSet<>();
     for (Peer peer : peers) {
@@ -273,11 +272,13 @@ final class Electorate {
     return incarnations;
   }
 
-  /** Says which nodes are missing when only so many count, and what could be lost without them. */
-  String tooFew(Tally tally, String which, Function<Peer, @Nullable Reply> said) {
+  /**
+   * Describes a missed quorum: the tally, the voters that are missing, and the risk without them.
+   */
+  String tooFew(Tally tally, String verb, Function<Peer, @Nullable Reply> replyOf) {
     List<String> missing = new ArrayList<>();
     for (Peer peer : peers) {
-      Reply reply = said.apply(peer);
+      Reply reply = replyOf.apply(peer);
       if (!votes(peer)) {
         continue;
       }
@@ -292,15 +293,13 @@ final class Electorate {
     if (!selfCounts()) {
       missing.add("this node has lost its data, or never had any");
     }
-    return tally.nodes()
-        + " nodes "
-        + which
-        + " and hold what they acknowledged, and "
+    return "the election needs "
         + tally.needed()
-        + " are needed"
+        + (tally.needed() == 1 ? " voter" : " voters")
+        + " with intact data"
         + (self.isUninitialised()
-            ? " (all " + (peers.size() + 1) + " where none holds anything)"
-            : "")
+            ? " (all " + (peers.size() + 1) + " in a new cluster)" : "")
+        + (", and " + verb + " " + tally.nodes())
         + (missing.isEmpty() ? "" : ": " + String.join(", ", missing))
         + "; without them, confirmed writes that only they hold could be lost";
   }

@@ -5,81 +5,81 @@ import io.quorate.core.data.Reply;
 import io.quorate.core.state.RequestNumbers;
 import org.jspecify.annotations.Nullable;
 
-/** Another node, as a candidate knows it. Owned by {@link Election}. */
+/** A candidate's view of one other node. Owned by {@link Election}. */
 final class Peer {
 
   final int follower;
   final String name;
 
-  /** Its latest reply to a heartbeat; null before it has answered. */
+  /** The latest reply to a pre-vote request; null if there is none. */
   @Nullable Reply lastReply;
 
-  /** Its latest reply to a request for its grant; null before it has answered. */
+  /** The latest reply to a vote request; null if there is none. */
   @Nullable Reply grant;
 
-  /** Whether the last request was not answered. */
+  /** Whether the latest request failed or timed out. */
   boolean failed;
 
-  /** Number of the latest request; an answer to an earlier one is ignored. */
+  /** Number of the latest request. Replies to earlier ones are ignored. */
   long number;
 
   long nextNanos;
 
-  /** When it was last asked. */
+  /** When the latest request was sent. */
   long sentNanos;
 
-  /** How long its latest reply to a heartbeat took. */
+  /** The round-trip time of the latest pre-vote request. */
   long replyNanos;
 
-  /** When it was asked for the grant that it gave. */
+  /** When the request was sent that {@link #grant} replies to. */
   long grantSentNanos;
 
-  private boolean underWay;
+  private boolean inFlight;
   private boolean tried;
 
   private final RequestNumbers numbers;
 
-  Peer(int follower, String name, RequestNumbers numbers) {
-    this.follower = follower;
+  Peer(int index, String name, RequestNumbers numbers) {
+    this.follower = index;
     this.name = name;
     this.numbers = numbers;
   }
 
   boolean isIdle(long nowNanos) {
-    return !underWay && (!tried || nowNanos >= nextNanos);
+    return !inFlight && (!tried || nowNanos >= nextNanos);
   }
 
-  void asks(long nowNanos, long againNanos) {
-    underWay = true;
+  void asks(long nowNanos, long retryNanos) {
+    inFlight = true;
     tried = true;
     number = numbers.next();
     sentNanos = nowNanos;
-    nextNanos = nowNanos + againNanos;
+    nextNanos = nowNanos + retryNanos;
   }
 
-  /** If a leader still holds a lease from it, asks again when that ends at the latest. */
+  /** If a lease binds the peer, schedules the next request for no later than its expiry. */
   void retryWhenLeaseEnds(Reply reply, long nowNanos) {
     if (reply.leaseLeftNanos() > 0) {
       nextNanos = Math.min(nextNanos, nowNanos + reply.leaseLeftNanos());
     }
   }
 
-  /** Whether the answer is to the latest request, and the first to it. */
-  boolean hears(long answered) {
-    if (!underWay || answered != number) {
+  /** Completes the request in flight. Returns false for a stale or duplicate reply. */
+  boolean hears(long replyNumber) {
+    if (!inFlight || replyNumber != number) {
       return false;
     }
-    underWay = false;
+    inFlight = false;
     failed = false;
     return true;
   }
 
   void lost() {
-    underWay = false;
+    inFlight = false;
     failed = true;
   }
 
-  /** Makes it ready for other requests, once the one under way has ended. */
+  /** Allows the next request as soon as the one in flight has completed. */
   void restart() {
     failed = false;
     tried = false;
@@ -98,22 +98,22 @@ final class Peer {
         && lastReply.isEmpty();
   }
 
-  /** Why it has not answered, in words. */
+  /** Why there is no reply, worded to follow the peer's name. */
   String silence() {
-    return failed ? "does not answer" : "has not answered yet";
+    return failed ? "does not respond" : "has not responded yet";
   }
 
-  /** Why its answer does not count, in words. */
+  /** Why the reply does not count, worded to follow the peer's name. */
   static String refusal(Reply reply) {
     return switch (reply.verdict()) {
-      case ACCEPTED -> "holds nothing that counts";
-      case LEASED -> "still owes a lease to a leader";
-      case OTHER_MIN_WRITE_QUORUM -> "has another MIN_WRITE_QUORUM";
-      case OTHER_LEASE -> "has another LEASE_MS than this node, or no DATA_DIR";
-      case OTHER_LEADERSHIP -> "has granted epoch " + reply.votedFor().epoch() + " to another";
+      case ACCEPTED -> "has no usable data";
+      case LEASED -> "is still bound by a leader's lease";
+      case OTHER_MIN_WRITE_QUORUM -> "has a different MIN_WRITE_QUORUM";
+      case OTHER_LEASE -> "has a different LEASE_MS from this node, or no DATA_DIR";
+      case OTHER_LEADERSHIP -> "has voted for another candidate in epoch " + reply.votedFor().epoch();
       case OTHER_PROCESS, OTHER_SNAPSHOT -> "has restarted";
       case FULL -> Reply.NO_ROOM;
-      case OTHER_MEMBERS -> "knows of a later change of the cluster's nodes";
+      case OTHER_MEMBERS -> "has a newer membership";
     };
   }
 }

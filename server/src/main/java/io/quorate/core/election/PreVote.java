@@ -10,8 +10,9 @@ import io.quorate.core.state.Tally;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks all nodes what they have and whether they hear a leader, and changes nothing. Owned by
- * {@link Election}.
+ * The pre-vote (Ongaro's dissertation, section 9.6). Before it raises the epoch, a candidate checks
+ * that a quorum is reachable and would vote. The requests change no state, so a partitioned node
+ * cannot depose a working leader. Owned by {@link Election}.
  */
 final class PreVote {
 
@@ -22,10 +23,10 @@ final class PreVote {
   }
 
   /**
-   * To ask for grants, to take over data and to tell all nodes of the new leader takes a candidate
-   * about as long as this many replies.
+   * A candidate needs about this many round trips to collect votes, pull the state and announce its
+   * leadership.
    */
-  private static final int REPLIES_UNTIL_KNOWN = 4;
+  private static final int ROUND_TRIPS_TO_WIN = 4;
 
   private final ElectionSettings settings;
   private final Electorate electorate;
@@ -35,8 +36,8 @@ final class PreVote {
   private final Outbox outbox;
   private final long sinceNanos;
 
-  private Tally grants;
-  private String reason = "the other nodes are asked what they have";
+  private Tally votes;
+  private String reason = "starting the pre-vote";
 
   PreVote(
       ElectionSettings settings,
@@ -53,15 +54,15 @@ final class PreVote {
     this.limits = limits;
     this.outbox = outbox;
     this.sinceNanos = nowNanos;
-    this.grants = new Tally(0, electorate.reachable().needed());
+    this.votes = new Tally(0, electorate.reachable().needed());
   }
 
-  /** How many would grant now, as far as it is known. */
+  /** The votes that the candidate can expect. */
   Tally grants() {
-    return grants;
+    return votes;
   }
 
-  /** Why it is not won. */
+  /** Why the pre-vote is not won. */
   String reason() {
     return reason;
   }
@@ -85,18 +86,18 @@ final class PreVote {
   }
 
   Verdict decide(long nowNanos) {
-    Peer replacing =
+    Peer successor =
         switch (settings.cause()) {
           case PROMOTION -> null;
           case LED_LAST, MEMBERSHIP_CHANGE -> electorate.replacing();
           case TIMEOUT, MOVED -> electorate.leader();
         };
-    if (replacing != null && replacing.lastReply != null) {
+    if (successor != null && successor.lastReply != null) {
       reason =
           "another leadership has begun: "
-              + replacing.name
+              + successor.name
               + " is at epoch "
-              + replacing.lastReply.votedFor().epoch();
+              + successor.lastReply.votedFor().epoch();
       return Verdict.LOST;
     }
     if (electorate.isLeaving()) {
@@ -104,41 +105,41 @@ final class PreVote {
       return Verdict.OPEN;
     }
     Tally reachable = electorate.reachable();
-    reason = electorate.tooFew(reachable, "can be reached", peer -> peer.lastReply);
+    reason = electorate.tooFew(reachable, "can reach", peer -> peer.lastReply);
     boolean waited = settings.hasWaited(sinceNanos, limits, nowNanos);
-    if ((!electorate.allTried() && !waited) || !isItsTurn(nowNanos)) {
+    if ((!electorate.allTried() && !waited) || !isOwnTurn(nowNanos)) {
       return Verdict.OPEN;
     }
-    boolean certain = electorate.allAnswered() || waited;
+    boolean waitIsOver = electorate.allAnswered() || waited;
     boolean enough = reachable.isEnough();
     Tally free = electorate.free(settings.released(), self.leaseLeftNanos(nowNanos));
     if (awaitsLearner(nowNanos)) {
       return Verdict.OPEN;
     }
-    String unfit = unfitLearner();
-    if (unfit != null) {
-      reason = unfit;
+    String rejection = learnerRejection();
+    if (rejection != null) {
+      reason = rejection;
       return Verdict.LOST;
     }
-    if (electorate.isBrandNew() || (enough && free.isEnough()) || (settings.force() && certain)) {
+    if (electorate.isBrandNew() || (enough && free.isEnough()) || (settings.force() && waitIsOver)) {
       return Verdict.WON;
     }
     if (enough) {
-      // Granting itself an epoch deposes the present leader: wait until enough others can grant.
-      grants = free;
-      reason = leased();
+      // Voting for itself would depose the current leader, so wait until a quorum is free to vote.
+      votes = free;
+      reason = describeLeases();
       return Verdict.OPEN;
     }
-    // A change hurries past nodes that it can do without, and gives those that it needs their time.
-    boolean mayAnswer = !electorate.allTried() && nowNanos - sinceNanos < limits.linkTimeoutNanos();
-    if (settings.automatic() || !certain || mayAnswer) {
+    // A membership change waits only briefly for optional voters, but longer for those it needs.
+    boolean mayRespond = !electorate.allTried() && nowNanos - sinceNanos < limits.linkTimeoutNanos();
+    if (settings.automatic() || !waitIsOver || mayRespond) {
       return Verdict.OPEN;
     }
-    grants = reachable;
+    votes = reachable;
     return Verdict.LOST;
   }
 
-  /** Whether the node that is to come may yet answer, like any other that is slow. */
+  /** Whether the new learner may still respond. It gets as much time as any slow peer. */
   private boolean awaitsLearner(long nowNanos) {
     Peer learner = electorate.learner();
     return learner != null
@@ -148,8 +149,8 @@ final class PreVote {
         && nowNanos - sinceNanos < limits.linkTimeoutNanos();
   }
 
-  /** Why the node that is to come cannot, in words; null if it can, or if no node is to come. */
-  private @Nullable String unfitLearner() {
+  /** Why the new learner cannot join; null if it can, or if there is none. */
+  private @Nullable String learnerRejection() {
     Peer learner = electorate.learner();
     if (learner == null || settings.cause() != ElectionSettings.Cause.MEMBERSHIP_CHANGE) {
       return null;
@@ -162,36 +163,36 @@ final class PreVote {
     } else if (electorate.hasSay(reply.process())) {
       return learner.name + " is in this cluster already, under another name";
     } else if (reply.leading()) {
-      return learner.name + " leads a cluster itself";
+      return learner.name + " is the leader of another cluster";
     }
-    // Nobody needs what a removed node holds, and it may have left more epochs ago than are known.
+    // A removed node's data is expendable, and may be older than any remembered ancestor.
     return reply.isUninitialised() || reply.removed() || state.descendsFrom(reply.leadership())
         ? null
         : learner.name + " holds data of another cluster: empty its DATA_DIR first";
   }
 
   /**
-   * Whether it may go on by itself: nodes that hold more go first, each with the time to win before
-   * the next one stands. Nodes that see different peers may still stand at once, so there is some
-   * chance in it.
+   * Staggers candidates after an election timeout. More up-to-date nodes go first, each with time
+   * to win before the next one starts. Jitter separates nodes that reach different peers and so
+   * compute the same rank.
    */
-  private boolean isItsTurn(long nowNanos) {
+  private boolean isOwnTurn(long nowNanos) {
     if (settings.cause() != ElectionSettings.Cause.TIMEOUT) {
       return true;
     }
     long turnNanos =
         Math.min(
             limits.linkTimeoutNanos(),
-            Math.max(limits.heartbeatNanos(), REPLIES_UNTIL_KNOWN * electorate.replyNanos()));
-    long chanceNanos = Math.floorMod(settings.leadershipId(), turnNanos / 2 + 1);
-    return nowNanos - sinceNanos >= electorate.ahead() * turnNanos + chanceNanos;
+            Math.max(limits.heartbeatNanos(), ROUND_TRIPS_TO_WIN * electorate.replyNanos()));
+    long jitterNanos = Math.floorMod(settings.leadershipId(), turnNanos / 2 + 1);
+    return nowNanos - sinceNanos >= electorate.ahead() * turnNanos + jitterNanos;
   }
 
-  private String leased() {
+  private String describeLeases() {
     String others = electorate.leased();
     String leased = others.isEmpty() ? "this node" : others;
     return settings.automatic()
-        ? "the leases that " + leased + " gave are not over"
-        : "a leader that does not answer still holds a lease from " + leased;
+        ? "the leases from " + leased + " have not expired"
+        : "a leader that does not respond still holds a lease from " + leased;
   }
 }

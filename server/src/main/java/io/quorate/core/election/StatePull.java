@@ -17,47 +17,45 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Gives a candidate, once it has its grants, the state of the nodes that granted. It copies the
- * state of the node with the latest epoch and, within it, the highest applied version. Then it adds
- * what others of that epoch have above it.
+ * Brings a candidate that has its votes up to date from its voters. The candidate copies the state
+ * of the voter with the latest epoch and, within that epoch, the highest applied version. Then it
+ * merges what other voters of that epoch have above that version.
  */
 final class StatePull {
 
-  /**
-   * What one node sends: everything newer than {@code since}, or its complete state if that is 0.
-   */
+  /** What to pull from one voter: everything newer than {@code since}, or the full state for 0. */
   private record Part(Peer from, ProcessIdentity process, long since) {}
 
   private final NodeState state;
   private final Follower self;
   private final Leadership candidate;
   private final Outbox outbox;
-  private final List<Peer> counted;
+  private final List<Peer> voters;
   private final ArrayDeque<Part> parts = new ArrayDeque<>();
   private final Set<Long> merged = new HashSet<>();
 
-  /** Newest version that any of them has seen. */
-  private long highest;
+  /** The newest version that the candidate or any voter has seen. */
+  private long highestVersion;
 
   private boolean mergesPlanned;
   private long attempt = 1;
   private int nextNumber;
 
   StatePull(
-      NodeState state, Follower self, Leadership candidate, List<Peer> counted, Outbox outbox) {
+      NodeState state, Follower self, Leadership candidate, List<Peer> voters, Outbox outbox) {
     this.state = state;
     this.self = self;
     this.candidate = candidate;
     this.outbox = outbox;
-    this.counted = counted;
-    this.highest = state.lastVersion();
+    this.voters = voters;
+    this.highestVersion = state.lastVersion();
     Peer furthest = null;
     Reply best = null;
-    for (Peer peer : counted) {
-      Reply grant = granted(peer);
-      highest = Math.max(highest, grant.lastVersion());
-      if (best == null || isFurther(grant, best.leadership(), best.appliedVersion())) {
-        best = grant;
+    for (Peer peer : voters) {
+      Reply vote = voteOf(peer);
+      highestVersion = Math.max(highestVersion, vote.lastVersion());
+      if (best == null || isFurther(vote, best.leadership(), best.appliedVersion())) {
+        best = vote;
         furthest = peer;
       }
     }
@@ -73,28 +71,31 @@ final class StatePull {
     }
   }
 
-  private static Reply granted(Peer peer) {
-    Reply grant = peer.grant;
-    if (grant == null) {
-      throw new IllegalStateException(peer.name + " has granted nothing");
+  private static Reply voteOf(Peer peer) {
+    Reply vote = peer.grant;
+    if (vote == null) {
+      throw new IllegalStateException(peer.name + " has not voted");
     }
-    return grant;
+    return vote;
   }
 
-  private static boolean isFurther(Reply reply, Leadership than, long applied) {
-    return Revision.newer(reply.leadership().epoch(), reply.appliedVersion(), than.epoch(), applied);
+  private static boolean isFurther(Reply reply, Leadership other, long applied) {
+    return Revision.newer(reply.leadership().epoch(), reply.appliedVersion(), other.epoch(), applied);
   }
 
-  /** The most advanced state is here. Next comes what others of the same epoch have above it. */
+  /**
+   * Once the candidate has the most advanced state, plans to pull what other voters of the same
+   * epoch have beyond it.
+   */
   private void planMerges() {
     mergesPlanned = true;
     long through = state.applied().through();
-    for (Peer peer : counted) {
-      Reply grant = granted(peer);
-      if (grant.leadership().equals(state.epochState().leadership())) {
-        merged.add(grant.process().incarnation());
-        if (grant.lastVersion() > through) {
-          parts.add(new Part(peer, grant.process(), through));
+    for (Peer peer : voters) {
+      Reply vote = voteOf(peer);
+      if (vote.leadership().equals(state.epochState().leadership())) {
+        merged.add(vote.process().incarnation());
+        if (vote.lastVersion() > through) {
+          parts.add(new Part(peer, vote.process(), through));
         }
       }
     }
@@ -106,13 +107,13 @@ final class StatePull {
 
   String reason() {
     Part part = parts.peek();
-    return part == null ? "" : "pulling over what " + part.from().name + " holds";
+    return part == null ? "" : "pulling the state of " + part.from().name;
   }
 
-  void tick(long nowNanos, long againNanos) {
+  void tick(long nowNanos, long retryNanos) {
     Part part = parts.peek();
     if (part != null && part.from().isIdle(nowNanos)) {
-      part.from().asks(nowNanos, againNanos);
+      part.from().asks(nowNanos, retryNanos);
       outbox.pull(
           part.from().follower,
           part.from().number,
@@ -120,7 +121,7 @@ final class StatePull {
     }
   }
 
-  /** Whether it is the chunk that was asked for. */
+  /** Whether this is the requested chunk. */
   boolean awaits(SnapshotChunk chunk) {
     Part part = parts.peek();
     return part != null
@@ -129,7 +130,7 @@ final class StatePull {
         && (!mergesPlanned || chunk.head().since() == part.since());
   }
 
-  /** Takes the chunk that was asked for. */
+  /** Applies the requested chunk. */
   void take(SnapshotChunk chunk) {
     boolean merge = mergesPlanned;
     if (chunk.number() == 0) {
@@ -148,10 +149,10 @@ final class StatePull {
   }
 
   long highest() {
-    return Math.max(highest, state.lastVersion());
+    return Math.max(highestVersion, state.lastVersion());
   }
 
-  /** Incarnations whose data is completely in the state. */
+  /** The incarnations whose data is fully contained in the candidate's state. */
   Set<Long> merged() {
     return merged;
   }

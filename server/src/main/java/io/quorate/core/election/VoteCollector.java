@@ -10,9 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects grants for a candidate's epoch: first from the present leader, so that its leases no
- * longer matter; then from the candidate itself; then, once that grant is persisted, from the
- * others. Owned by {@link Election}.
+ * Collects the votes for a candidate's epoch in three steps: from the current leader, which voids
+ * its leases; from the candidate itself; and, once that vote is persisted, from the other nodes.
+ * Owned by {@link Election}.
  */
 final class VoteCollector {
 
@@ -20,40 +20,40 @@ final class VoteCollector {
   private final Leadership candidate;
   private final Electorate electorate;
   private final Follower self;
-  private final PersistenceWaits persisting;
+  private final PersistenceWaits persistence;
   private final Outbox outbox;
-  private final long againNanos;
+  private final long retryNanos;
 
-  /** A leadership whose leader has granted this epoch, which ends its leases. */
+  /** A leadership whose leader has voted for this candidate, which voids its leases. */
   private Leadership released;
 
-  private boolean selfGranted;
+  private boolean selfVoted;
   private boolean selfPersisted;
   private boolean leased;
   private boolean ignoredLease;
 
-  /** Why it failed; null as long as it has not. */
+  /** Why the vote has failed; null unless it has. */
   private @Nullable String failure;
 
   /**
-   * @param againNanos how long until a node that refused is asked again
+   * @param retryNanos the delay before a request is repeated
    */
   VoteCollector(
       ElectionSettings settings,
       Leadership candidate,
       Electorate electorate,
       Follower self,
-      PersistenceWaits persisting,
+      PersistenceWaits persistence,
       Outbox outbox,
-      long againNanos) {
+      long retryNanos) {
     this.settings = settings;
     this.candidate = candidate;
     this.released = settings.released();
     this.electorate = electorate;
     this.self = self;
-    this.persisting = persisting;
+    this.persistence = persistence;
     this.outbox = outbox;
-    this.againNanos = againNanos;
+    this.retryNanos = retryNanos;
   }
 
   /** Sends the requests that are due. */
@@ -63,8 +63,8 @@ final class VoteCollector {
       request(leader, nowNanos);
       return;
     }
-    if (!selfGranted) {
-      grantSelf(nowNanos);
+    if (!selfVoted) {
+      voteForSelf(nowNanos);
     }
     if (selfPersisted) {
       electorate.peers().forEach(peer -> request(peer, nowNanos));
@@ -72,12 +72,11 @@ final class VoteCollector {
   }
 
   /**
-   * Whether its grant may still come: it has not answered, or waits for a lease that it gave to
-   * end.
+   * Whether the peer may still vote: it has not responded yet, or is waiting for a lease to expire.
    */
   private static boolean isAwaited(Peer peer) {
-    boolean open = peer.grant == null || peer.grant.verdict() == Reply.Verdict.LEASED;
-    return open && !peer.failed;
+    boolean undecided = peer.grant == null || peer.grant.verdict() == Reply.Verdict.LEASED;
+    return undecided && !peer.failed;
   }
 
   private VoteRequest request() {
@@ -92,47 +91,49 @@ final class VoteCollector {
 
   private void request(Peer peer, long nowNanos) {
     if (peer.lastReply != null && !isFresh(peer, nowNanos, 2) && peer.isIdle(nowNanos)) {
-      peer.asks(nowNanos, againNanos);
+      peer.asks(nowNanos, retryNanos);
       outbox.requestVote(peer.follower, peer.number, request());
     }
   }
 
-  /** Whether it has granted, and was asked no longer ago than a lease divided by {@code part}. */
-  private boolean isFresh(Peer peer, long nowNanos, int part) {
+  /**
+   * Whether the peer has voted, for a request no older than the lease divided by {@code divisor}.
+   */
+  private boolean isFresh(Peer peer, long nowNanos, int divisor) {
     return peer.hasGranted(candidate)
         && (settings.leaseNanos() == 0
-            || nowNanos - peer.grantSentNanos <= settings.leaseNanos() / part);
+            || nowNanos - peer.grantSentNanos <= settings.leaseNanos() / divisor);
   }
 
-  private void grantSelf(long nowNanos) {
+  private void voteForSelf(long nowNanos) {
     Reply reply = self.onVoteRequest(request(), nowNanos);
     leased = reply.verdict() == Reply.Verdict.LEASED;
     if (reply.verdict() == Reply.Verdict.OTHER_LEADERSHIP) {
-      failure = "this node has granted epoch " + reply.votedFor().epoch() + " to another";
+      failure = "this node has voted for another candidate in epoch " + reply.votedFor().epoch();
     } else if (reply.verdict() == Reply.Verdict.ACCEPTED) {
-      selfGranted = true;
-      ignoredLease |= isIgnoring(reply);
-      persisting.then(() -> selfPersisted = true);
+      selfVoted = true;
+      ignoredLease |= overridesLease(reply);
+      persistence.then(() -> selfPersisted = true);
     }
   }
 
-  private boolean isIgnoring(Reply reply) {
+  private boolean overridesLease(Reply reply) {
     return settings.force() && released.equals(Leadership.NONE) && reply.leaseLeftNanos() > 0;
   }
 
-  /** A node has answered a request for its grant. */
+  /** Handles the reply to a vote request. */
   void onReply(Peer from, Reply reply, long nowNanos) {
     from.grant = reply;
     from.grantSentNanos = from.sentNanos;
     from.retryWhenLeaseEnds(reply, nowNanos);
     if (reply.verdict() == Reply.Verdict.ACCEPTED) {
-      ignoredLease |= isIgnoring(reply);
+      ignoredLease |= overridesLease(reply);
       if (from.lastReply != null && from.lastReply.leading()) {
         released = from.lastReply.leadership();
       }
     } else if (reply.verdict() == Reply.Verdict.OTHER_LEADERSHIP
         && reply.votedFor().epoch() >= candidate.epoch()) {
-      failure = from.name + " has granted epoch " + reply.votedFor().epoch() + " to another";
+      failure = from.name + " has voted for another candidate in epoch " + reply.votedFor().epoch();
     } else if (reply.verdict() == Reply.Verdict.OTHER_MEMBERS && electorate.votes(from)) {
       failure = from.name + " " + Peer.refusal(reply);
     }
@@ -141,34 +142,36 @@ final class VoteCollector {
     }
   }
 
-  /** The other nodes whose grants count, each process once. */
+  /** The peers whose votes count. Peers that share a data directory count once. */
   List<Peer> counted(long nowNanos) {
     return electorate.counting(
-        peer -> isFresh(peer, nowNanos, 1) ? peer.grant : null, grant -> true);
+        peer -> isFresh(peer, nowNanos, 1) ? peer.grant : null, vote -> true);
   }
 
-  /** Whether all others have granted. */
+  /** Whether every peer has voted. */
   boolean allGranted(long nowNanos) {
     return electorate.peers().stream().allMatch(peer -> isFresh(peer, nowNanos, 1));
   }
 
-  /** Whether all nodes that could be reached have granted. */
+  /** Whether every peer that responded to the pre-vote has voted. */
   boolean allReachedGranted(long nowNanos) {
     return electorate.peers().stream()
         .allMatch(peer -> isFresh(peer, nowNanos, 1) || peer.lastReply == null);
   }
 
-  /** Whether this node's own grant is persisted. */
+  /** Whether this node's own vote is persisted. */
   boolean isSelfPersisted() {
     return selfPersisted;
   }
 
-  /** Whether this node has not granted because a leader still holds a lease from it. */
+  /** Whether a leader's lease still keeps this node from voting for itself. */
   boolean isLeased() {
     return leased;
   }
 
-  /** Whether a node was made to grant while a leader may still hold a lease from it. */
+  /**
+   * Whether a forced election made some node vote while a leader may still hold a lease from it.
+   */
   boolean ignoredLease() {
     return ignoredLease;
   }

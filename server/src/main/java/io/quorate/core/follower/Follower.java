@@ -20,11 +20,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The follower's side of replication: applies each mutation that is newer than what it holds, and
- * replies with what it has. Owned by one thread; others only read its {@link Store}.
+ * The follower's side of replication and elections: applies each mutation that is newer than the
+ * stored entry, votes, and reports its progress. One thread owns the follower; others only read its
+ * {@link Store}.
  *
- * <p>A reply is true only once everything appended to the log before it is persisted. {@code Node}
- * holds it back until then.
+ * <p>A reply may be sent only once everything appended to the log before it is persisted.
+ * {@code PeerRequestHandler} holds it until then.
  */
 public final class Follower {
 
@@ -37,27 +38,28 @@ public final class Follower {
   private final Lease lease;
   private long confirmedVersion;
 
-  /** The last candidate that asked this process for a grant, and got it. */
-  private Leadership elected = Leadership.NONE;
+  /** The last candidate that this process voted for. */
+  private Leadership lastVote = Leadership.NONE;
 
-  /** The leadership that it follows in this process. */
+  /** The leadership that this process follows. */
   private Leadership following = Leadership.NONE;
 
-  /** The URL at which that leadership's leader serves clients. */
+  /** The address of that leadership's leader. */
   private @Nullable LeaderAddress leaderAddress;
 
   /**
-   * The leader's newest version when it first knew of this process. This node has caught up once it
-   * has applied everything through it.
+   * The leader's newest version when it first addressed this process. This node has caught up once
+   * it has applied everything through that version.
    */
   private long caughtUpVersion = UNKNOWN;
 
   private boolean caughtUp;
 
   /**
-   * @param minWriteQuorum the least write quorum that writes may ask for, the same on all nodes
-   * @param leaseNanos how long a reply gives the leader a lease, the same on all nodes
-   * @param owedNanos how long a lease that an earlier process gave may still run
+   * @param minWriteQuorum the minimum write quorum, the same on all nodes
+   * @param leaseNanos the duration of the lease that each reply gives the leader, the same on all
+   *     nodes
+   * @param priorLeaseNanos how long a lease that an earlier process gave may still run
    * @param startNanos when this process began
    */
   public Follower(
@@ -65,7 +67,7 @@ public final class Follower {
       NodeState state,
       int minWriteQuorum,
       long leaseNanos,
-      long owedNanos,
+      long priorLeaseNanos,
       long startNanos) {
     this.process = process;
     this.state = state;
@@ -73,10 +75,10 @@ public final class Follower {
     this.leaseNanos = leaseNanos;
     boolean ledLast =
         state.epochState().own() && state.epochState().leadership().equals(state.votedFor());
-    this.lease = new Lease(owedNanos, startNanos, !state.isUninitialised() && !ledLast);
+    this.lease = new Lease(priorLeaseNanos, startNanos, !state.isUninitialised() && !ledLast);
   }
 
-  /** Replies with its identity and progress; follows the leadership if it may. */
+  /** Follows the heartbeat's leadership if allowed, and replies with this node's progress. */
   public Reply onHeartbeat(Heartbeat heartbeat, long nowNanos) {
     if (heartbeat.leadership().equals(Leadership.NONE)) {
       return reply(Reply.Verdict.ACCEPTED, nowNanos);
@@ -88,13 +90,13 @@ public final class Follower {
     if (hasEntered()) {
       state.store().receipts().forgetThrough(heartbeat.receiptFloor());
     }
-    learn(heartbeat.confirmedVersion(), heartbeat.tombstoneFloor());
-    noteCaughtUp();
+    adoptWatermarks(heartbeat.confirmedVersion(), heartbeat.tombstoneFloor());
+    updateCaughtUp();
     boolean full = hasEntered() && state.disk().freeBytes() <= 0;
     return reply(full ? Reply.Verdict.FULL : Reply.Verdict.ACCEPTED, nowNanos);
   }
 
-  /** Which setting that all nodes must share differs at the other node; null for none. */
+  /** Compares the settings that all nodes must share; null if they match. */
    public Reply.@Nullable Verdict difference(int otherQuorum, long otherLeaseNanos) {
     if (otherQuorum != minWriteQuorum) {
       return Reply.Verdict.OTHER_MIN_WRITE_QUORUM;
@@ -103,9 +105,9 @@ public final class Follower {
   }
 
   /**
-   * Follows a newer leadership if the nodes have granted it, or if this node is empty. So data of
-   * another leadership is never merged or wiped silently. If this node granted the same epoch to
-   * another candidate, that one has lost, because the majority granted this one.
+   * Follows a newer leadership if it was elected or this node is empty, so that data of another
+   * leadership is never merged or wiped silently. If this node voted for another candidate in the
+   * same epoch, that candidate has lost, because a majority elected this leader.
    */
   private boolean follow(Heartbeat heartbeat) {
     Leadership leadership = heartbeat.leadership();
@@ -136,19 +138,19 @@ public final class Follower {
   }
 
   /**
-   * An empty node has the state of a leader that began empty, so it can enter its epoch at once.
-   * With disks, being empty does not prove that no data was lost here, unless this process granted
-   * this very first leadership and no write has a version yet.
+   * An empty node has the state of a leader that began empty, so it can enter the epoch at once.
+   * With disks, an empty node may instead have lost its data, unless this process voted for this
+   * first leadership and no write has a version yet.
    */
   private boolean entersAtOnce(Heartbeat heartbeat) {
     return !state.epochState().leadership().equals(heartbeat.leadership())
         && state.isEmpty()
         && heartbeat.base() == 0
         && (state.disk() == Disk.NONE
-            || (elected.equals(heartbeat.leadership()) && heartbeat.lastVersion() == 0));
+            || (lastVote.equals(heartbeat.leadership()) && heartbeat.lastVersion() == 0));
   }
 
-  /** Applies what is newer, skips the rest, and acknowledges both. */
+  /** Applies the mutations that are newer, skips the rest, and acknowledges both. */
    public Reply onAppend(Append append, long nowNanos) {
     Reply refusal = refusal(append.process(), nowNanos);
     if (refusal != null) {
@@ -175,15 +177,15 @@ public final class Follower {
     for (Mutation mutation : mutations) {
       acknowledged.add(mutation.version());
     }
-    learn(append.confirmedVersion(), append.tombstoneFloor());
-    noteCaughtUp();
+    adoptWatermarks(append.confirmedVersion(), append.tombstoneFloor());
+    updateCaughtUp();
     return reply(Reply.Verdict.ACCEPTED, acknowledged, nowNanos);
   }
 
   /**
-   * Takes a chunk of a snapshot. With the last one, this node has exactly the snapshot's state
-   * through its version, and has entered its epoch. A snapshot that ends at or below the applied
-   * version is late: its puts could bring back deleted keys.
+   * Receives a snapshot chunk. After the last one, this node has exactly the snapshot's state
+   * through its version, and has entered its epoch. A snapshot whose version is at or below the
+   * applied version is stale and refused: its puts could resurrect deleted keys.
    */
    public Reply onSnapshot(SnapshotChunk chunk, long nowNanos) {
     Reply refusal = refusal(chunk.process(), nowNanos);
@@ -198,47 +200,48 @@ public final class Follower {
       return reply(Reply.Verdict.FULL, nowNanos);
     }
     SnapshotInstall install = state.incoming().install();
-    if (chunk.number() == 0 && isNews(head, install)) {
+    if (chunk.number() == 0 && isNewSnapshot(head, install)) {
       begin(head);
       install = state.incoming().install();
     }
     if (install == null || !install.awaits(chunk)) {
-      boolean again = install != null && install.hasTaken(chunk);
-      return reply(again ? Reply.Verdict.ACCEPTED : Reply.Verdict.OTHER_SNAPSHOT, nowNanos);
+      boolean duplicate = install != null && install.hasTaken(chunk);
+      return reply(duplicate ? Reply.Verdict.ACCEPTED : Reply.Verdict.OTHER_SNAPSHOT, nowNanos);
     }
-    take(chunk);
+    receive(chunk);
     return reply(Reply.Verdict.ACCEPTED, nowNanos);
   }
 
   /**
-   * Begins a snapshot. While it replaces the state, local reads are refused, because parts of it
-   * may be older than before.
+   * Starts to receive a snapshot. While one replaces the state, local reads are refused, because
+   * they could return older data than before.
    */
    public void begin(SnapshotHead head) {
     state.incoming().begin(head);
     caughtUp &= state.isComplete();
   }
 
-  private boolean isNews(SnapshotHead head, @Nullable SnapshotInstall install) {
+  private boolean isNewSnapshot(SnapshotHead head, @Nullable SnapshotInstall install) {
     boolean entered = head.leadership().equals(state.epochState().leadership());
-    boolean late = entered && head.version() <= state.applied().through();
+    boolean stale = entered && head.version() <= state.applied().through();
     boolean begun =
         install != null
             && install.head().leadership().equals(head.leadership())
             && install.head().attempt() >= head.attempt();
-    return !late && !begun;
+    return !stale && !begun;
   }
 
-  private void take(SnapshotChunk chunk) {
+  private void receive(SnapshotChunk chunk) {
     state.incoming().take(chunk);
     if (chunk.last()) {
-      noteCaughtUp();
+      updateCaughtUp();
     }
   }
 
   /**
-   * Grants an epoch, only once and only above all granted before. From then on, refuses everything
-   * older.
+   * Votes at most once per epoch, and only above every earlier vote. An unexpired lease blocks the
+   * vote, unless the lease was released or this is a forced promotion. After voting, the node
+   * refuses every lower epoch.
    */
   public Reply onVoteRequest(VoteRequest request, long nowNanos) {
     if (!request.candidate().equals(state.votedFor())) {
@@ -251,20 +254,20 @@ public final class Follower {
         return reply(Reply.Verdict.LEASED, nowNanos);
       }
       state.voteFor(request.candidate());
-      elected = request.candidate();
+      lastVote = request.candidate();
     }
     return reply(Reply.Verdict.ACCEPTED, nowNanos);
   }
 
-  private @Nullable Reply refusal(ProcessIdentity meant, long nowNanos) {
-    return meant.equals(process) ? null : reply(Reply.Verdict.OTHER_PROCESS, nowNanos);
+  private @Nullable Reply refusal(ProcessIdentity intended, long nowNanos) {
+    return intended.equals(process) ? null : reply(Reply.Verdict.OTHER_PROCESS, nowNanos);
   }
 
   /**
-   * Removes tombstones only within this node's own applied prefix. Late writes there are ignored,
-   * so none can bring a deleted key back.
+   * Adopts the leader's confirmed version and tombstone floor. Tombstones are removed only within
+   * this node's applied prefix, where late writes are ignored and so cannot resurrect a key.
    */
-  private void learn(long newConfirmedVersion, long tombstoneFloor) {
+  private void adoptWatermarks(long newConfirmedVersion, long tombstoneFloor) {
     confirmedVersion = Math.max(confirmedVersion, newConfirmedVersion);
     if (hasEntered()) {
       state.mayCollect(Math.min(tombstoneFloor, state.applied().through()));
@@ -275,16 +278,16 @@ public final class Follower {
     return following.equals(leadership) && !following.equals(Leadership.NONE);
   }
 
-  /** Whether it has entered the epoch of the leader that it follows. */
+  /** Whether this node has entered the epoch of the leader that it follows. */
    public boolean hasEntered() {
     return state.epochState().leadership().equals(following) && !following.equals(Leadership.NONE);
   }
 
-  private void noteCaughtUp() {
+  private void updateCaughtUp() {
     caughtUp |= hasEntered() && state.applied().through() >= caughtUpVersion;
   }
 
-  /** This node's identity and progress. */
+  /** A reply with this node's identity and progress. */
    public Reply reply(Reply.Verdict verdict, long nowNanos) {
     return reply(verdict, new VersionRanges(), nowNanos);
   }
@@ -320,25 +323,26 @@ public final class Follower {
     leaderAddress = address;
   }
 
-  /** The URL at which the leader that it follows serves clients; null while it follows none. */
+  /** The address of the leader that this node follows; null while it follows none. */
    public @Nullable LeaderAddress leaderAddress() {
     return following.equals(Leadership.NONE) ? null : leaderAddress;
   }
 
-  /** Follows nobody any more, because it leads. */
+  /** Called when this node becomes the leader. */
    public void leave() {
     following = Leadership.NONE;
   }
 
-  /** All versions through this one are confirmed, as far as the leader has said. */
+  /** The leader has reported all versions through this one as confirmed. */
    public long confirmedVersion() {
     return confirmedVersion;
   }
 
   /**
-   * Whether it may serve local reads: it has had everything that its leader had when it first knew
-   * of this process. Before that, reads could show older data than an earlier process showed. They
-   * are also refused while a snapshot is installed in place, because it applies batches key by key.
+   * Whether this node may serve local reads: it has applied everything that its leader had when it
+   * first addressed this process. Before that, a read could return older data than an earlier
+   * process did. Reads are also refused during an in-place snapshot install, which applies batches
+   * key by key.
    */
    public boolean isCaughtUp() {
     return caughtUp && state.isComplete() && !state.store().isPartial();

@@ -3,22 +3,22 @@ package io.quorate.core.follower;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a leader is.
+ * A leader's URLs.
  *
- * @param forClients the URL that it advertises to clients, without a slash at the end
- * @param forNodes where other nodes reach it; null if a leader of an earlier release does not say
+ * @param forClients the URL advertised to clients, without a trailing slash
+ * @param forNodes the peer URL; null if the leader's release does not send one
  */
 public record LeaderAddress(String forClients, @Nullable String forNodes) {
 
   /**
-   * Whether nodes reach it at another place than this URL. A node that begins to encrypt its
-   * connections stays at the same.
+   * Whether the peer URL is known and differs from this one. The scheme is ignored, so enabling TLS
+   * is no difference.
    */
    public boolean isElsewhere(String url) {
-    return forNodes != null && !place(forNodes).equals(place(url));
+    return forNodes != null && !withoutScheme(forNodes).equals(withoutScheme(url));
   }
 
-  private static String place(String url) {
+  private static String withoutScheme(String url) {
     return url.substring(url.indexOf("://") + 1);
   }
 }

@@ -9,7 +9,7 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.state.SnapshotReader;
 import org.jspecify.annotations.Nullable;
 
-/** Sends this node's state to the candidate that has its grant, chunk by chunk. */
+/** Sends this node's state, chunk by chunk, to the candidate that it voted for. */
  public final class PullServer {
 
   private final NodeState state;
@@ -29,26 +29,26 @@ import org.jspecify.annotations.Nullable;
     if (!pull.process().equals(process) || !pull.leadership().equals(state.votedFor())) {
       return null;
     }
-    SnapshotReader present = reader;
-    boolean another =
-        present == null
+    SnapshotReader current = reader;
+    boolean isNewAttempt =
+        current == null
             || !candidate.equals(pull.leadership())
-            || present.head().attempt() != pull.attempt();
-    if (another) {
+            || current.head().attempt() != pull.attempt();
+    if (isNewAttempt) {
       if (pull.number() != 0) {
         return null;
       }
-      present = new SnapshotReader(state, head(pull), chunkBytes);
+      current = new SnapshotReader(state, head(pull), chunkBytes);
       candidate = pull.leadership();
-      reader = present;
+      reader = current;
     }
-    if (present == null) {
+    if (current == null) {
       return null;
     }
-    if (pull.number() == present.number()) {
-      return present.again(process);
+    if (pull.number() == current.number()) {
+      return current.again(process);
     }
-    return pull.number() == present.number() + 1 ? present.nextChunk(process) : null;
+    return pull.number() == current.number() + 1 ? current.nextChunk(process) : null;
   }
 
   private SnapshotHead head(Pull pull) {

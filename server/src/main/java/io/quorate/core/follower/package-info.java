@@ -1,4 +1,4 @@
-/** What a node does with the messages of a leader or a candidate. */
+/** How a node handles the requests of a leader or a candidate. */
 @NullMarked
 package io.quorate.core.follower;
 

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a node says about its cluster in the header {@code Quorate-Cluster} of its messages. Fields
- * that are 0, false or empty are left out, and unknown ones are ignored.
+ * The {@code Quorate-Cluster} header, in which a message names its sender's cluster. Fields that
+ * are 0, false or empty are omitted, and unknown ones are ignored.
  *
  * <pre>
  *  ID [;proposed=EPOCH] [;backup=LEADERSHIP_ID;revision=EPOCH.VERSION] [;first=EPOCH]
@@ -25,12 +25,12 @@ public record ClusterHeader(
 
   public static final String NAME = "quorate-cluster";
 
-  /** A header that says nothing but the identity. */
+  /** A header with only the identity. */
   public static ClusterHeader of(ClusterIdentity identity) {
     return new ClusterHeader(identity, 0, false, "");
   }
 
-  /** Reads a header's value; empty if it is malformed. */
+  /** Parses a header value; empty if it is malformed. */
   public static Optional<ClusterHeader> parse(String text) {
     String[] parts = text.split(";", -1);
     Map<String, String> fields = new HashMap<>();
@@ -91,7 +91,7 @@ public record ClusterHeader(
     }
   }
 
-  /** Whether the node has neither data nor a cluster, and so fits into any. */
+  /** Whether the node has neither data nor a cluster, and so may join any. */
   public boolean isBlank() {
     return enteredEpoch == 0 && !identity.isBinding() && identity.backup() == null;
   }

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 public record ClusterIdentity(
     long id, long proposedEpoch, @Nullable Backup backup, long firstEpoch) {
 
-  /** Of a new node, and of data that an earlier release stored. */
+  /** The identity of a new node, and of data that release b189245 or c5182e6 stored. */
   public static final ClusterIdentity NONE = new ClusterIdentity(0, 0, null, 0);
 
   /** Identifies a backup by its contents: the state of one leadership through one revision. */
   public record Backup(long leadershipId, Revision revision) {}
 
-  /** Of a restored directory that has not joined a cluster yet. */
+  /** The identity of a restored directory that has not joined a cluster yet. */
   public static ClusterIdentity restoredFrom(Backup backup) {
     return new ClusterIdentity(0, 0, backup, 0);
   }
@@ -52,7 +52,7 @@ public record ClusterIdentity(
     return new ClusterIdentity(id, 0, backup, firstEpoch);
   }
 
-  /** The one of the two identities that a new leader has to continue with. */
+  /** Which of the two identities a new leader must adopt. */
   public ClusterIdentity orPreferred(ClusterIdentity other) {
     return other.rank() > rank() ? other : this;
   }

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** A node's cluster identity, which changes only once the change is on the disk. */
+/** A node's cluster identity. A change takes effect only once it is persisted. */
 public final class StoredIdentity {
 
   /** Any thread may read it. */
@@ -16,7 +16,7 @@ public final class StoredIdentity {
   private Predicate<ClusterIdentity> store = any -> true;
 
   /**
-   * Continues from what the disk holds.
+   * Attaches the disk, and loads the identity stored there.
    *
    * @param newStore writes and fsyncs an identity, and returns whether that succeeded
    */
@@ -50,7 +50,7 @@ public final class StoredIdentity {
     observed.put(peer, ofPeer);
   }
 
-  /** The identity that this node continues with if it wins its election. */
+  /** The identity that this node adopts if it wins its election. */
   public ClusterIdentity preferred() {
     return observed.values().stream().reduce(identity, ClusterIdentity::orPreferred);
   }

@@ -1,4 +1,4 @@
-/** Which cluster a node belongs to, and what it tells other nodes about that. */
+/** Which cluster a node belongs to, and how nodes compare that. */
 @NullMarked
 package io.quorate.core.identity;
 

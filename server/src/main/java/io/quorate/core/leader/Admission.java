@@ -33,54 +33,54 @@ final class Admission {
     this.followers = followers;
   }
 
-  /** Why it refuses the write; null when it accepts it. */
-  @Nullable Refusal refusal(WriteRequest asked, long nowNanos) {
-    Refusal refusal = pressure(asked.required(), nowNanos);
+  /** Why the write is refused; null if it is admitted. */
+  @Nullable Refusal refusal(WriteRequest request, long nowNanos) {
+    Refusal refusal = checkQuorumAndLoad(request.required(), nowNanos);
     if (refusal == null) {
-      refusal = fullness(asked);
+      refusal = checkCapacity(request);
     }
-    return refusal == null ? remembrance(asked) : refusal;
+    return refusal == null ? checkReceiptLimit(request) : refusal;
   }
 
-  /** Why it refuses the delete of an expired value; null when it accepts it. */
+  /** Why the delete of an expired value is refused; null if it is admitted. */
   @Nullable Refusal refusal(int required, long nowNanos) {
-    Refusal refusal = pressure(required, nowNanos);
+    Refusal refusal = checkQuorumAndLoad(required, nowNanos);
     return refusal == null && disk.freeBytes() <= LARGEST_DELETE_BYTES ? fullDisk() : refusal;
   }
 
-  private @Nullable Refusal pressure(int required, long nowNanos) {
-    Refusal refusal = reach(required, nowNanos);
-    return refusal == null ? crowding(required) : refusal;
+  private @Nullable Refusal checkQuorumAndLoad(int required, long nowNanos) {
+    Refusal refusal = checkQuorum(required, nowNanos);
+    return refusal == null ? checkPendingLimits(required) : refusal;
   }
 
-  private @Nullable Refusal reach(int required, long nowNanos) {
+  private @Nullable Refusal checkQuorum(int required, long nowNanos) {
     if (required < 0 || required > followers.size()) {
       return new Refusal(
           Refusal.Kind.IMPOSSIBLE_QUORUM,
-          "w=" + required + " asked for, and there are " + followers.size() + " followers");
+          "w=" + required + " was requested, but there are only " + followers.size() + " followers");
     }
     if (required > 0 && required < minWriteQuorum) {
       return new Refusal(
           Refusal.Kind.IMPOSSIBLE_QUORUM,
-          "w=" + required + " asked for, and the least write quorum is " + minWriteQuorum);
+          "w=" + required + " was requested, but the minimum write quorum is " + minWriteQuorum);
     }
     int connected = followers.connected(nowNanos);
     if (connected < required) {
       return new Refusal(
           Refusal.Kind.TOO_FEW_CONNECTED,
-          "w=" + required + " asked for, and " + connected + " followers are connected");
+          "w=" + required + " was requested, but only " + connected + " followers are connected");
     }
     return null;
   }
 
-  private @Nullable Refusal fullness(WriteRequest asked) {
-    long overheadBytes = (long) MutationBytes.MOST_OVERHEAD_BYTES * asked.changes().size();
-    if (disk.freeBytes() <= asked.sizeBytes() + overheadBytes) {
+  private @Nullable Refusal checkCapacity(WriteRequest request) {
+    long overheadBytes = (long) MutationBytes.MOST_OVERHEAD_BYTES * request.changes().size();
+    if (disk.freeBytes() <= request.sizeBytes() + overheadBytes) {
       return fullDisk();
     }
     Store store = writes.store();
     long growthBytes = 0;
-    for (Change change : asked.changes()) {
+    for (Change change : request.changes()) {
       byte[] value = change.value();
       growthBytes +=
           value == null
@@ -99,17 +99,17 @@ final class Admission {
         : full
             + ", also for "
             + store.tombstones()
-            + " deletes that not all followers have: they go once the missing followers are back,"
-            + " or are no longer followers";
+            + " deletes that not all followers have: that space is freed once the missing"
+            + " followers return or are removed";
   }
 
   private static Refusal fullDisk() {
-    return new Refusal(Refusal.Kind.DISK_FULL, "there is no room on this node's disk");
+    return new Refusal(Refusal.Kind.DISK_FULL, "this node's disk is full");
   }
 
-  private @Nullable Refusal remembrance(WriteRequest asked) {
+  private @Nullable Refusal checkReceiptLimit(WriteRequest request) {
     int kept = writes.store().receipts().size();
-    return asked.once() != null && kept >= limits.receipts()
+    return request.once() != null && kept >= limits.receipts()
         ? new Refusal(
             Refusal.Kind.TOO_MANY_RECEIPTS, kept + " idempotency keys are kept, which is the limit")
         : null;
@@ -121,7 +121,7 @@ final class Admission {
         waiting + " writes wait for their quorum, which is the limit");
   }
 
-  private @Nullable Refusal crowding(int required) {
+  private @Nullable Refusal checkPendingLimits(int required) {
     PendingWrites pending = writes.pending();
     if (writes.waiting() >= limits.waitingWrites()) {
       return tooManyWait(writes.waiting());

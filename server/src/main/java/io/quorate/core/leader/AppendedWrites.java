@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All writes to which a leader has assigned versions: in its store, in the backlog and, until they
- * have their quorum, pending. Counts acknowledgements and confirms writes.
+ * The writes to which a leader has assigned versions. They are in the store and the backlog, and
+ * pending until they reach their quorum. Counts acknowledgements and confirms writes.
  */
 final class AppendedWrites {
 
@@ -29,26 +29,26 @@ final class AppendedWrites {
 
   private final PendingWrites pending = new PendingWrites();
   private final UnmetConditions unmet;
-  private final RepeatedWrites repeated = new RepeatedWrites();
-  private Consumer<Mutation> confirmed = mutation -> {};
+  private final RepeatedWrites duplicates = new RepeatedWrites();
+  private Consumer<Mutation> confirmListener = mutation -> {};
   private final Completions completions;
   private final LeaderLimits limits;
 
-  /** Bit f is set if follower f counts. */
-  private final long counting;
+  /** Bit f is set if follower f is a voter. */
+  private final long voterMask;
 
-  /** Appended, but not known to be persisted on this node; oldest first. */
+  /** Writes that are appended but not yet persisted on this node, oldest first. */
   private final ArrayDeque<Write> unpersisted = new ArrayDeque<>();
 
   private long persistedPosition;
 
-  /** All versions that this leader assigns are above it. */
+  /** All versions that this leader assigns are above this one. */
   private final long base;
 
-  /** Whether what was taken over counts as confirmed. */
-  private boolean serves;
+  /** Whether the writes inherited from earlier epochs are confirmed. */
+  private boolean serving;
 
-  /** Begins to assign versions above all that the state has. */
+  /** Assigns versions above the newest one in the state. */
   AppendedWrites(NodeState state, LeaderLimits limits, List<FollowerProgress> followers) {
     this.state = state;
     this.store = state.store();
@@ -56,7 +56,7 @@ final class AppendedWrites {
     this.base = state.lastVersion();
     this.unmet = new UnmetConditions(store);
     this.completions = new Completions(followers.size());
-    this.counting =
+    this.voterMask =
         followers.stream()
             .filter(follower -> follower.counts)
             .mapToLong(follower -> 1L << follower.follower)
@@ -65,20 +65,20 @@ final class AppendedWrites {
   }
 
   /**
-   * Whether each condition holds for the newest entry of its key. If one does not, the write is
-   * refused once this entry, or a newer one, is confirmed.
+   * Whether each condition holds for the newest entry of its key. If one fails, the write is
+   * refused as soon as that entry, or a newer one, is confirmed.
    */
-  boolean meets(WriteRequest asked) {
-    for (int place = 1; place <= asked.changes().size(); place++) {
-      if (!meets(asked, place)) {
+  boolean meets(WriteRequest request) {
+    for (int changeNumber = 1; changeNumber <= request.changes().size(); changeNumber++) {
+      if (!meets(request, changeNumber)) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean meets(WriteRequest asked, int place) {
-    Change change = asked.changes().get(place - 1);
+  private boolean meets(WriteRequest request, int changeNumber) {
+    Change change = request.changes().get(changeNumber - 1);
     if (change.condition().isNone()) {
       return true;
     }
@@ -87,9 +87,9 @@ final class AppendedWrites {
       return true;
     }
     if (newest == null || !isPending(newest)) {
-      asked.waiter().refused(UnmetConditions.refusal(store, change.key()).at(place));
+      request.waiter().refused(UnmetConditions.refusal(store, change.key()).at(changeNumber));
     } else {
-      unmet.add(asked, place, newest.version());
+      unmet.add(request, changeNumber, newest.version());
     }
     return false;
   }
@@ -99,48 +99,50 @@ final class AppendedWrites {
   }
 
   /**
-   * Whether the request repeats an earlier write. Then it is answered, or waits for that write, and
-   * must not be carried out.
+   * Handles the request if it duplicates an earlier write: completes it, or lets it wait for that
+   * write.
+   *
+   * @return true for a duplicate, which must not be executed
    */
-  boolean repeats(WriteRequest asked, Followers followers) {
-    WriteRequest.Once once = asked.once();
-    Mutation first = once == null ? null : store.receipts().find(once.id());
-    Receipt receipt = first == null ? null : first.attributes().receipt();
-    if (once == null || first == null || receipt == null) {
+  boolean repeats(WriteRequest request, Followers followers) {
+    WriteRequest.Once idempotency = request.once();
+    Mutation original = idempotency == null ? null : store.receipts().find(idempotency.id());
+    Receipt receipt = original == null ? null : original.attributes().receipt();
+    if (idempotency == null || original == null || receipt == null) {
       return false;
     }
-    boolean takenOver = first.epoch() != epoch();
-    Write write = takenOver ? null : pending.get(first.version());
-    if (!receipt.payload().equals(once.payload())) {
-      asked.waiter().refused(Refusal.otherPayload(once.id(), first.revision()));
+    boolean inherited = original.epoch() != epoch();
+    Write write = inherited ? null : pending.get(original.version());
+    if (!receipt.payload().equals(idempotency.payload())) {
+      request.waiter().refused(Refusal.otherPayload(idempotency.id(), original.revision()));
       return true;
     }
     boolean waits =
-        write != null || (takenOver && repeated.lacksQuorum(first, followers, state.epochState()));
+        write != null || (inherited && duplicates.lacksQuorum(original, followers, state.epochState()));
     if (waits && waiting() >= limits.waitingWrites()) {
-      asked.waiter().refused(Admission.tooManyWait(waiting()));
+      request.waiter().refused(Admission.tooManyWait(waiting()));
       return true;
     }
-    asked.waiter().repeats();
+    request.waiter().repeats();
     if (write != null) {
-      repeated.await(write, asked);
+      duplicates.await(write, request);
     } else if (waits) {
-      repeated.awaitHolders(first, asked);
+      duplicates.awaitHolders(original, request);
     } else {
-      RepeatedWrites.answerConfirmed(first, followers.holding(first.version()), asked);
+      RepeatedWrites.answerConfirmed(original, followers.holding(original.version()), request);
     }
     return true;
   }
 
-  /** These followers hold all that was taken over: bit f is set for follower f. */
+  /** Records which followers hold all inherited writes: bit f is set for follower f. */
   void takenOverBy(long followers) {
-    repeated.takenOverBy(followers);
+    duplicates.takenOverBy(followers);
   }
 
   /** Assigns the next versions to a write and appends it. */
-  Write append(WriteRequest asked, long timeMillis) {
-    List<Mutation> mutations = Mutations.of(asked, epoch(), backlog.last() + 1, timeMillis);
-    Write write = new Write(mutations, asked.required(), asked.deadlineNanos(), asked.waiter());
+  Write append(WriteRequest request, long timeMillis) {
+    List<Mutation> mutations = Mutations.of(request, epoch(), backlog.last() + 1, timeMillis);
+    Write write = new Write(mutations, request.required(), request.deadlineNanos(), request.waiter());
     append(write);
     return write;
   }
@@ -171,7 +173,7 @@ final class AppendedWrites {
     return state.epochState().leadership().epoch();
   }
 
-  /** Confirms the write if it waits for nothing any more. */
+  /** Confirms the write if it has its quorum and is persisted on this node. */
   void confirmWhenReady(Write write) {
     if (write.hasQuorum() && write.isPersisted(persistedPosition)) {
       confirm(write);
@@ -201,41 +203,41 @@ final class AppendedWrites {
       completions.count(write.required(), write.completedBy());
     }
     write.confirm();
-    repeated.onEnd(write, Waiter.Outcome.CONFIRMED);
+    duplicates.onEnd(write, Waiter.Outcome.CONFIRMED);
     for (Mutation mutation : mutations) {
       unmet.onConfirmed(mutation);
-      confirmed.accept(mutation);
+      confirmListener.accept(mutation);
     }
   }
 
-  /** Calls the listener, from now on, with each mutation that is confirmed. */
+  /** Sets the listener that is called with each confirmed mutation. */
   void onConfirmed(Consumer<Mutation> listener) {
-    confirmed = listener;
+    confirmListener = listener;
   }
 
-  /** Answers those whose deadline has passed. */
+  /** Times out the requests whose deadline has passed. */
   void expire(long nowNanos) {
     pending.expire(nowNanos);
     unmet.expire(nowNanos);
-    repeated.expire(nowNanos);
+    duplicates.expire(nowNanos);
   }
 
-  /** Answers everyone who waits: this node will not learn how their writes end. */
+  /** Completes every waiting request, because this node will never know the outcome. */
   void abandon() {
     pending.abandon();
-    repeated.abandon();
+    duplicates.abandon();
     unmet.abandon("this node stopped leading before it was known whether the condition holds");
   }
 
-  /** Counts the acknowledgement of a pending write, and confirms it if that was the last needed. */
+  /** Counts a voter's acknowledgement, and confirms the write if that completes its quorum. */
   private void acknowledge(int follower, Write write) {
-    if ((counting >> follower & 1) != 0) {
+    if ((voterMask >> follower & 1) != 0) {
       write.acknowledge(follower);
       confirmWhenReady(write);
     }
   }
 
-  /** Counts that the follower has acknowledged this version; no effect when it is not pending. */
+  /** Counts the follower's acknowledgement of this version, if the version is pending. */
   void acknowledge(int follower, long version) {
     Write write = pending.get(version);
     if (write != null) {
@@ -243,16 +245,14 @@ final class AppendedWrites {
     }
   }
 
-  /** Counts that the follower has acknowledged all versions in (after, through]. */
+  /** Counts the follower's acknowledgement of all versions in (after, through]. */
   void acknowledgeBetween(int follower, long after, long through) {
     for (Write write : pending.between(after, through)) {
       acknowledge(follower, write);
     }
   }
 
-  /**
-   * Takes back a follower's acknowledgements of pending writes, because its process has changed.
-   */
+  /** Withdraws a follower's acknowledgements of pending writes, because its process has changed. */
   void withdraw(int follower) {
     for (Write write : pending.between(0, Long.MAX_VALUE)) {
       write.withdraw(follower);
@@ -271,9 +271,9 @@ final class AppendedWrites {
     return backlog;
   }
 
-  /** How many writes are still within their deadline and not answered. */
+  /** How many requests are still waiting within their deadline. */
   int waiting() {
-    return pending.waiting() + unmet.size() + repeated.size();
+    return pending.waiting() + unmet.size() + duplicates.size();
   }
 
   PendingWrites pending() {
@@ -288,15 +288,15 @@ final class AppendedWrites {
     return backlog.last();
   }
 
-  /** Enough followers hold what was taken over: it counts as confirmed from now on. */
+  /** Enough followers hold the inherited writes, which are confirmed from now on. */
   void serve(long epoch) {
-    serves = true;
+    serving = true;
     store.serve(epoch);
   }
 
-  /** The confirmed version that other nodes may learn: 0 before this leader serves. */
+  /** The confirmed version to send to other nodes: 0 until this leader serves. */
   long announcedConfirmedVersion() {
-    return serves ? confirmedVersion() : 0;
+    return serving ? confirmedVersion() : 0;
   }
 
   /** All versions through this one are confirmed. */
@@ -310,8 +310,8 @@ final class AppendedWrites {
   }
 
   /**
-   * The mutation of this version and the later ones of its write, while they are in the backlog;
-   * else null.
+   * The mutation with this version and the rest of its write; null once the version has left the
+   * backlog.
    */
   @Nullable List<Mutation> kept(long version) {
     if (!backlog.holds(version)) {
@@ -321,8 +321,8 @@ final class AppendedWrites {
     if (write != null) {
       return write.from(version);
     }
-    Mutation first = backlog.get(version);
-    return first == null ? null : backlog.write(first);
+    Mutation original = backlog.get(version);
+    return original == null ? null : backlog.write(original);
   }
 
   /**

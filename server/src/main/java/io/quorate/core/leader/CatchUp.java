@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a follower what it lacks, from the backlog or by a snapshot, and counts what it
- * acknowledges.
+ * Sends a follower the writes that it lacks, from the backlog or in a snapshot, and counts its
+ * acknowledgements.
  */
 final class CatchUp {
 
@@ -42,19 +42,19 @@ final class CatchUp {
     this.numbers = numbers;
   }
 
-  /** Hands to the link what the follower lacks, as far as its window allows. */
+  /** Queues the writes that the follower lacks on its link, as far as its window allows. */
   void pump(FollowerProgress follower) {
     pump(follower, null);
   }
 
   /**
-   * The same, right after a write was appended.
+   * As {@link #pump(FollowerProgress)}, right after an append.
    *
-   * @param newest that write; null for none
+   * @param newest the appended write, which saves decoding it from the backlog; may be null
    */
   void pump(FollowerProgress follower, @Nullable Write newest) {
     Backlog backlog = writes.backlog();
-    while (follower.next <= backlog.last() && hasRoom(follower)) {
+    while (follower.next <= backlog.last() && isWindowOpen(follower)) {
       List<Mutation> write =
           newest != null && follower.next == newest.firstVersion()
               ? newest.mutations()
@@ -77,10 +77,10 @@ final class CatchUp {
   }
 
   /**
-   * Whether the window has room for one more write. The bytes in flight are known only while the
-   * backlog still has all of them; otherwise the window waits.
+   * Whether the flow-control window admits another write. The bytes in flight are known only while
+   * the backlog has all of them; otherwise the window stays closed.
    */
-  private boolean hasRoom(FollowerProgress follower) {
+  private boolean isWindowOpen(FollowerProgress follower) {
     Backlog backlog = writes.backlog();
     long inFlight = follower.inFlight();
     return inFlight == 0
@@ -89,7 +89,7 @@ final class CatchUp {
             && backlog.bytesBetween(follower.base(), follower.next - 1) < limits.windowBytes());
   }
 
-  /** Drops everything that is on its way to the follower, including a heartbeat. */
+  /** Resets the follower's link, which drops everything in flight, including a heartbeat. */
   void openSession(FollowerProgress follower) {
     follower.heartbeatUnderWay = false;
     follower.heartbeatNumber = numbers.next();
@@ -98,9 +98,9 @@ final class CatchUp {
   }
 
   /**
-   * Starts to send what the follower lacks to enter this leadership's epoch: everything after the
-   * version through which both have the same, write by write if the history still has it all; or
-   * the complete state.
+   * Starts the snapshot with which the follower enters this epoch. The snapshot contains everything
+   * after the last common version, write by write if the history still has it all, or else the full
+   * state.
    */
   void beginEntering(FollowerProgress follower, Reply reply, boolean merged) {
     NodeState state = writes.state();
@@ -109,24 +109,24 @@ final class CatchUp {
   }
 
   /**
-   * Starts to send what has left the backlog, or the complete store if deletes that the follower
-   * may lack have been forgotten.
+   * Starts a snapshot of what has left the backlog, or a full one if tombstones that the follower
+   * may lack have been collected.
    */
   private void beginSnapshot(FollowerProgress follower) {
-    beginSnapshot(follower, withDeletes(follower.acknowledged.through()), false);
+    beginSnapshot(follower, incrementalBase(follower.acknowledged.through()), false);
   }
 
   /**
-   * Returns {@code since} if a snapshot of what is newer still has every delete; else 0, for a full
-   * snapshot.
+   * Returns {@code since} if an incremental snapshot would still contain every delete; else 0, for
+   * a full snapshot.
    */
-  private long withDeletes(long since) {
+  private long incrementalBase(long since) {
     return writes.state().collected() <= since ? since : 0;
   }
 
   /**
-   * Starts a snapshot. Later writes go to the follower beside it, or after it if the follower has
-   * yet to enter the epoch. Writes handed over before are in the snapshot.
+   * Starts a snapshot, which covers all writes queued before. Later writes are sent in parallel, or
+   * afterwards if the follower has yet to enter the epoch.
    */
   private void beginSnapshot(FollowerProgress follower, long since, boolean everyWrite) {
     openSession(follower);
@@ -150,10 +150,10 @@ final class CatchUp {
   }
 
   /**
-   * Continues the snapshot that the end of the last session interrupted, if the follower still
-   * waits for the rest, and no delete that the rest must contain has been forgotten.
+   * Resumes the snapshot that the last link reset interrupted, if the follower still expects the
+   * rest and no tombstone that the rest needs has been collected.
    *
-   * @return whether it continues
+   * @return whether the snapshot was resumed
    */
   boolean resume(FollowerProgress follower, Reply reply) {
     SnapshotReader snapshot = follower.interrupted;
@@ -163,11 +163,11 @@ final class CatchUp {
         || retention.tombstoneFloor() > snapshot.tombstonesNeededAbove()) {
       return false;
     }
-    int awaited = reply.install().nextNumber();
-    if (awaited == snapshot.number()) {
+    int expected = reply.install().nextNumber();
+    if (expected == snapshot.number()) {
       follower.snapshot = snapshot;
       outbox.snapshot(follower.follower, snapshot.again(processOf(follower)));
-    } else if (awaited == snapshot.number() + 1) {
+    } else if (expected == snapshot.number() + 1) {
       follower.snapshot = snapshot;
       sendNextChunk(follower, snapshot);
     } else {
@@ -178,18 +178,18 @@ final class CatchUp {
   }
 
   /**
-   * Sends the next chunk. If the history no longer has it, starts over with the newest entry of
-   * each key.
+   * Sends the next chunk. If its writes have left the history, restarts the snapshot with the
+   * newest entry of each key.
    */
   void sendNextChunk(FollowerProgress follower, SnapshotReader snapshot) {
     if (snapshot.isLost()) {
-      beginSnapshot(follower, withDeletes(snapshot.head().since()), false);
+      beginSnapshot(follower, incrementalBase(snapshot.head().since()), false);
       return;
     }
     outbox.snapshot(follower.follower, snapshot.nextChunk(processOf(follower)));
   }
 
-  /** Counts all versions from {@code first} to {@code last} that exist and are not counted yet. */
+  /** Counts the follower's new acknowledgements from version {@code first} to {@code last}. */
   void acknowledge(FollowerProgress follower, long first, long last) {
     VersionSet acknowledged = follower.acknowledged;
     long end = Math.min(last, writes.lastVersion());
@@ -202,8 +202,8 @@ final class CatchUp {
   }
 
   /**
-   * Counts all versions through this one. A lower one than before comes from a late reply and
-   * changes nothing.
+   * Counts the follower's acknowledgement of all versions through this one. A lower version than
+   * before comes from a stale reply, and is ignored.
    */
   void acknowledgeThrough(FollowerProgress follower, long version) {
     long before = follower.acknowledged.through();

@@ -4,13 +4,13 @@ import io.quorate.core.data.Key;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client wants done to one key.
+ * A requested put or delete of one key.
  *
- * @param value the value's own bytes; null for a delete
+ * @param value the value, which is not copied; null for a delete
  * @param condition what must hold for the newest entry of the key
- * @param ttlMillis how long until the value expires; 0 if it does not
+ * @param ttlMillis the value's time to live; 0 if it never expires
  */
-@SuppressWarnings("ArrayRecordComponent") // handed over, never compared
+@SuppressWarnings("ArrayRecordComponent") // passed on, never compared
 public record Change(Key key, byte @Nullable [] value, Condition condition, long ttlMillis) {
 
   /** Bytes of the key and the value. */

@@ -1,15 +1,14 @@
 package io.quorate.core.leader;
 
 /**
- * For each write quorum, how often each follower's acknowledgement was the one that completed it.
+ * For each write quorum, how often each follower's acknowledgement completed it.
  *
- * <p>A write counts once, when it is confirmed, for the follower whose reply completed its quorum,
- * within the write's deadline or after it. The leader reads replies one by one, as they arrive. One
- * reply may complete many writes, and each of them counts. It does not matter how the follower got
- * the write: applied, skipped for something newer of its key, from a snapshot, or from an earlier
- * append whose reply was lost. An acknowledgement that was taken back before the quorum was
- * complete does not count. Writes with a quorum of 0 are not counted, because no acknowledgement
- * confirms them.
+ * <p>A write is counted once, when it is confirmed, even after its deadline. It is attributed to
+ * the follower whose reply completed its quorum; the leader handles replies in order of arrival,
+ * and one reply may complete many writes. How the follower got the write does not matter: applied,
+ * skipped for a newer entry, in a snapshot, or in an earlier append whose reply was lost. An
+ * acknowledgement that was withdrawn before the quorum was complete is ignored. Writes with a
+ * quorum of 0 are not counted, because no acknowledgement confirms them.
  */
 final class Completions {
 

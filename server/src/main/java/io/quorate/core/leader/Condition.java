@@ -5,11 +5,10 @@ import io.quorate.core.store.Entry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What must hold for a key so that a request is carried out (RFC 9110, section 13.1). A deleted key
- * has no version.
+ * The precondition of a request on one key (RFC 9110, section 13.1). A deleted key has no revision.
  *
- * @param match the key must have one of these versions; null for no such condition
- * @param noneMatch the key must have none of these versions; null for no such condition
+ * @param match the key must have one of these revisions; null for no such condition
+ * @param noneMatch the key must have none of these revisions; null for no such condition
  */
 public record Condition(@Nullable EntityTags match, @Nullable EntityTags noneMatch) {
 
@@ -27,19 +26,19 @@ public record Condition(@Nullable EntityTags match, @Nullable EntityTags noneMat
 
   /** Whether {@link #match} holds for the key's entry, which is null if it has none. */
   public boolean matches(@Nullable Entry entry) {
-    return match == null || isNamedBy(match, entry);
+    return match == null || matchesAny(match, entry);
   }
 
   /** Whether {@link #noneMatch} holds for the key's entry, which is null if it has none. */
   public boolean matchesNone(@Nullable Entry entry) {
-    return noneMatch == null || !isNamedBy(noneMatch, entry);
+    return noneMatch == null || !matchesAny(noneMatch, entry);
   }
 
   boolean holds(@Nullable Entry entry) {
     return matches(entry) && matchesNone(entry);
   }
 
-  private static boolean isNamedBy(EntityTags tags, @Nullable Entry entry) {
+  private static boolean matchesAny(EntityTags tags, @Nullable Entry entry) {
     return entry != null && !entry.isTombstone() && tags.name(entry.revision());
   }
 }

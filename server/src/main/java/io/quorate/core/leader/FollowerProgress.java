@@ -10,31 +10,33 @@ import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One follower as its leader knows it. Owned by {@link Leader}. */
+/** The leader's replication state for one follower. Owned by {@link Leader}. */
 public final class FollowerProgress {
 
-  /** How many earlier processes are remembered, so that none of them is believed again. */
-  private static final int LEFT_PROCESSES = 64;
+  /**
+   * How many of the follower's earlier processes are remembered, so that their replies are ignored.
+   */
+  private static final int MAX_RETIRED_PROCESSES = 64;
 
-  /** How many keys an interrupted snapshot may have to send again, at most. */
-  private static final int MOST_AGAIN = 100_000;
+  /** An interrupted snapshot is discarded once it would have to reread more keys than this. */
+  private static final int MAX_KEYS_TO_REREAD = 100_000;
 
   final int follower;
   final String name;
 
-  /** Whether its acknowledgements and its leases count. Not while it learns, nor when it leaves. */
+  /** Whether the follower is an incoming voter. Only voters' acknowledgements and leases count. */
   boolean counts = true;
 
-  /** Whether they did before the change of the nodes with which this leadership began. */
+  /** Whether the follower was a voter before the membership change that began this epoch. */
   boolean countedBefore = true;
 
   /**
-   * Whether it has answered that it knows which nodes count in this leadership. Then it grants no
-   * epoch to a node that does not know that.
+   * Whether the follower has stored this epoch's membership, and so will not vote for a candidate
+   * with an older one.
    */
   boolean knowsMembers;
 
-  /** Whether it leaves the cluster: it is told so, and gets nothing else. */
+  /** Whether the follower is being removed. It then gets only heartbeats, which notify it. */
   boolean leaves;
 
   FollowerState state = FollowerState.PROBING;
@@ -43,79 +45,80 @@ public final class FollowerProgress {
   @Nullable ProcessIdentity process;
 
   /**
-   * The newest write that it had when it first replied; null if it had lost data, or has not
-   * replied.
+   * The follower's newest revision in its first reply; null if it had lost data or has not replied.
    */
   @Nullable Revision cameWith;
 
-  /** When that process first replied. */
+  /** When the current process first replied. */
   long processSinceNanos;
 
-  /** Whether that process has entered this leadership's epoch: only then is it sent appends. */
+  /** Whether the current process has entered this epoch. Only then is it sent appends. */
   boolean entered;
 
-  /** What that process acknowledged. */
+  /** The versions that the current process has acknowledged. */
   final VersionSet acknowledged = new VersionSet();
 
   /**
-   * Next version to hand to the link. Invariant: acknowledged.through() < next <= backlog.last() +
+   * Next version to queue on the link. Invariant: acknowledged.through() < next <= backlog.last() +
    * 1.
    */
   long next = 1;
 
-  /** The snapshot under way, or null. */
+  /** The snapshot being sent, or null. */
   @Nullable SnapshotReader snapshot;
 
-  /** A snapshot that the end of its session interrupted: it may continue. */
+  /** A snapshot that a link reset interrupted, and that may be resumed. */
   public @Nullable SnapshotReader interrupted;
 
-  /** How many snapshots were begun. */
+  /** How many snapshots were started. */
   long snapshotAttempts;
 
-  /** Grows whenever the link starts over. Sessions below 2 belong to the candidacy. */
+  /** Increases with each link reset. Sessions below 2 belong to the election. */
   long session = 1;
 
-  /** Number of the latest heartbeat; a reply to an earlier one is ignored. */
+  /** Number of the latest heartbeat. Replies to earlier ones are ignored. */
   long heartbeatNumber;
 
   boolean heartbeatUnderWay;
   long heartbeatSentNanos;
 
   /**
-   * When the latest heartbeat was sent that the follower answered while it still had all that it
-   * ever acknowledged; null before the first.
+   * The start of the follower's lease: the send time of the latest heartbeat to which it replied
+   * with its data intact. Null before the first.
    */
   @Nullable Long leaseFromNanos;
 
   long nextHeartbeatNanos;
 
-  /** How long to wait after the next loss. */
+  /** The backoff after the next failure. */
   long retryNanos;
 
   boolean heard;
   long lastContactNanos;
 
-  /** Its latest reply, until this leader has won its epoch; else null. */
+  /** The latest reply while this leader is still claiming its epoch; else null. */
   @Nullable Reply lastReply;
 
-  /** Why it is not counted though it answers; null when it is, or does not answer. */
+  /**
+   * Why the follower is unusable although it responds; null if it is usable or does not respond.
+   */
   @Nullable String problem;
 
-  private final ArrayDeque<ProcessIdentity> leftProcesses = new ArrayDeque<>();
+  private final ArrayDeque<ProcessIdentity> retiredProcesses = new ArrayDeque<>();
 
-  public FollowerProgress(int follower, String name, long retryNanos) {
-    this.follower = follower;
+  public FollowerProgress(int index, String name, long retryNanos) {
+    this.follower = index;
     this.name = name;
     this.retryNanos = retryNanos;
   }
 
-  /** Whether this process is counted here, or will be when the leadership begins. */
+  /** Whether the other process has the same data directory as this follower. */
   boolean is(ProcessIdentity other) {
     return (process != null && other.sharesDataWith(process))
         || (lastReply != null && other.sharesDataWith(lastReply.process()));
   }
 
-  /** Whether it is known not to have acknowledged this write of an earlier epoch. */
+  /** Whether the follower is known not to have acknowledged this write of an earlier epoch. */
   boolean cameWithout(Revision write) {
     return cameWith != null && cameWith.compareTo(write) < 0;
   }
@@ -130,15 +133,15 @@ public final class FollowerProgress {
   }
 
   boolean hasLeft(ProcessIdentity other) {
-    return leftProcesses.contains(other);
+    return retiredProcesses.contains(other);
   }
 
-  /** Starts to count for another process, from nothing. The earlier one is never believed again. */
+  /** Resets the progress for a new process, and retires the previous one for good. */
   void enterProcess(ProcessIdentity newProcess) {
     if (process != null) {
-      leftProcesses.add(process);
-      if (leftProcesses.size() > LEFT_PROCESSES) {
-        leftProcesses.remove();
+      retiredProcesses.add(process);
+      if (retiredProcesses.size() > MAX_RETIRED_PROCESSES) {
+        retiredProcesses.remove();
       }
     }
     if (process == null || process.incarnation() != newProcess.incarnation()) {
@@ -153,26 +156,26 @@ public final class FollowerProgress {
     snapshot = null;
   }
 
-  /** A write was appended: a snapshot must contain all of it or nothing. */
+  /** Reports an appended write to the snapshots, which must contain all of it or nothing. */
   public void onAppended(List<Mutation> write) {
     if (snapshot != null) {
       snapshot.onAppended(write);
     }
     if (interrupted != null) {
-      boolean kept = interrupted.onAppended(write) <= MOST_AGAIN;
+      boolean kept = interrupted.onAppended(write) <= MAX_KEYS_TO_REREAD;
       interrupted = kept ? interrupted : null;
     }
   }
 
   /**
    * Nothing through this version is in flight: the follower has acknowledged it, or gets it in the
-   * snapshot under way.
+   * current snapshot.
    */
   long base() {
     return acknowledged.endOfRun(snapshot == null ? 0 : snapshot.version());
   }
 
-  /** Mutations handed to the link and not acknowledged. */
+  /** How many mutations are queued or sent, and not acknowledged. */
   long inFlight() {
     long base = base();
     return next - 1 - base - acknowledged.countBetween(base, next - 1);

@@ -3,16 +3,17 @@ package io.quorate.core.leader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader knows of a follower at one moment.
+ * An immutable view of a follower's progress.
  *
- * @param connected catching up or streaming, and heard from within the link timeout
- * @param acknowledgedVersion it has acknowledged all versions through this one
+ * @param connected whether the follower is catching up or streaming, and has replied within the
+ *     link timeout
+ * @param acknowledgedVersion the follower has acknowledged all versions through this one
  * @param lag how many of the leader's versions are above that
- * @param inFlight mutations handed to its link and not acknowledged
- * @param lastContactNanos when it last replied, by the clock of the leader's caller; null before
- *     the first time
- * @param problem why it is not counted though it answers; null when it is, or does not answer
- * @param learns whether it counts for nothing yet, because it is new
+ * @param inFlight mutations queued or sent, and not acknowledged
+ * @param lastContactNanos the monotonic time of the latest reply; null before the first
+ * @param problem why the follower is unusable although it responds; null if it is usable or does
+ *     not respond
+ * @param learns whether the follower is a learner
  */
 public record FollowerView(
     FollowerState state,

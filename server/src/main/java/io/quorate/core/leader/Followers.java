@@ -11,19 +11,19 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** All followers of a leader, and what it asks about them together. */
+/** The progress of all of a leader's followers, and the quorum queries over it. */
 public final class Followers {
 
   private final List<FollowerProgress> all;
 
-  /** Those that count in elections and for writes. */
-  private final List<FollowerProgress> counting;
+  /** The followers that count in election and write quorums. */
+  private final List<FollowerProgress> voters;
 
   /**
-   * How many of those that counted before a change of the nodes must know of it, so that nobody who
-   * does not can win an epoch; 0 if nothing has changed.
+   * How many outgoing voters must store a membership change so that no candidate with the old
+   * membership can win; 0 if nothing has changed.
    */
-  private final int knowingNeeded;
+  private final int membershipQuorum;
 
   private final AppendedWrites writes;
   private final long linkTimeoutNanos;
@@ -31,14 +31,14 @@ public final class Followers {
 
   Followers(
       List<FollowerProgress> all,
-      int knowingNeeded,
+      int membershipQuorum,
       AppendedWrites writes,
       long linkTimeoutNanos,
       int minWriteQuorum) {
     this.minWriteQuorum = minWriteQuorum;
     this.all = List.copyOf(all);
-    this.knowingNeeded = knowingNeeded;
-    this.counting = all.stream().filter(follower -> follower.counts).toList();
+    this.membershipQuorum = membershipQuorum;
+    this.voters = all.stream().filter(follower -> follower.counts).toList();
     this.writes = writes;
     this.linkTimeoutNanos = linkTimeoutNanos;
   }
@@ -51,13 +51,14 @@ public final class Followers {
     return all.get(follower);
   }
 
-  /** How many count. */
+  /** The number of followers that are voters. */
   public int size() {
-    return counting.size();
+    return voters.size();
   }
 
   /**
-   * Another follower for which this process counts already: one node under two names counts once.
+   * Another follower with this process's data directory, or null. One node under two names must
+   * count once.
    */
   @Nullable FollowerProgress twinOf(FollowerProgress follower, ProcessIdentity process) {
     for (FollowerProgress other : all) {
@@ -70,15 +71,15 @@ public final class Followers {
 
   /** All followers have acknowledged all versions through this one. */
   long leastAcknowledged() {
-    long least = writes.lastVersion();
+    long min = writes.lastVersion();
     for (FollowerProgress follower : all) {
-      least = follower.leaves ? least : Math.min(least, follower.acknowledged.through());
+      min = follower.leaves ? min : Math.min(min, follower.acknowledged.through());
     }
-    return least;
+    return min;
   }
 
   /**
-   * Whether a snapshot under way must contain the delete of this version. Without it, the follower
+   * Whether a snapshot in progress needs the tombstone with this version. Without it, the follower
    * would keep the key, or drop it before it has the delete.
    */
   boolean isNeededBySnapshot(long version) {
@@ -93,53 +94,54 @@ public final class Followers {
     return false;
   }
 
-  /** Bit f is set if follower f has entered the epoch and acknowledged this version of it. */
+  /** The voters that have entered the epoch and acknowledged this version: bit f is follower f. */
   long holding(long version) {
-    long holding = 0;
-    for (FollowerProgress follower : counting) {
+    long holders = 0;
+    for (FollowerProgress follower : voters) {
       boolean holds = follower.entered && follower.acknowledged.contains(version);
-      holding |= holds ? 1L << follower.follower : 0;
+      holders |= holds ? 1L << follower.follower : 0;
     }
-    return holding;
+    return holders;
   }
 
   /**
-   * Whether a write of an earlier epoch cannot have been confirmed, because too many followers came
-   * without it. A quorum above the number of followers was for nodes that have left since.
+   * Whether a write of an earlier epoch cannot have been confirmed, because too many followers
+   * joined this epoch without it. A quorum above the number of followers included nodes that have
+   * since been removed.
    */
   boolean missedQuorum(Mutation write) {
     long lacking =
-        counting.stream().filter(follower -> follower.cameWithout(write.revision())).count();
+        voters.stream().filter(follower -> follower.cameWithout(write.revision())).count();
     int required = write.attributes().required();
     return required <= size() && size() - lacking < required;
   }
 
-  /** How many of those that count have entered the leader's epoch. */
+  /** How many voters have entered the leader's epoch. */
   int entered() {
     int entered = 0;
-    for (FollowerProgress follower : counting) {
+    for (FollowerProgress follower : voters) {
       entered += follower.entered ? 1 : 0;
     }
     return entered;
   }
 
-  /** Whether nobody who does not know which nodes count now can win an epoch. */
+  /** Whether no candidate with an older membership can win an election. */
   boolean isChangeKnown() {
-    return knowing() >= knowingNeeded;
+    return membershipHolders() >= membershipQuorum;
   }
 
-  private int knowing() {
+  private int membershipHolders() {
     return (int)
         all.stream().filter(follower -> follower.countedBefore && follower.knowsMembers).count();
   }
 
   /**
-   * The latest moment for which at least {@code count} followers have answered a heartbeat sent
-   * then or later; null when fewer have answered any.
+   * The latest time such that at least {@code count} voters have replied to a heartbeat sent then
+   * or later; null if fewer have replied at all.
    */
   @Nullable Long heartbeatAnsweredBy(int count) {
     List<Long> sent = new ArrayList<>();
-    for (FollowerProgress follower : counting) {
+    for (FollowerProgress follower : voters) {
       if (follower.leaseFromNanos != null) {
         sent.add(follower.leaseFromNanos);
       }
@@ -149,21 +151,21 @@ public final class Followers {
   }
 
   /**
-   * How many followers other than {@code except} have answered a heartbeat that was sent then or
+   * How many voters other than {@code except} have replied to a heartbeat sent at this time or
    * later.
    */
   int heardSince(long sinceNanos, FollowerProgress except) {
-    int heard = 0;
-    for (FollowerProgress follower : counting) {
+    int responded = 0;
+    for (FollowerProgress follower : voters) {
       Long sentNanos = follower.leaseFromNanos;
-      heard += follower != except && sentNanos != null && sentNanos >= sinceNanos ? 1 : 0;
+      responded += follower != except && sentNanos != null && sentNanos >= sinceNanos ? 1 : 0;
     }
-    return heard;
+    return responded;
   }
 
   int streaming() {
     int streaming = 0;
-    for (FollowerProgress follower : counting) {
+    for (FollowerProgress follower : voters) {
       streaming += follower.state == FollowerState.STREAMING ? 1 : 0;
     }
     return streaming;
@@ -171,7 +173,7 @@ public final class Followers {
 
   public int connected(long nowNanos) {
     int connected = 0;
-    for (FollowerProgress follower : counting) {
+    for (FollowerProgress follower : voters) {
       connected += isConnected(follower, nowNanos) ? 1 : 0;
     }
     return connected;
@@ -183,15 +185,15 @@ public final class Followers {
   }
 
   ServingState awaitingMembership() {
-    return new ServingState.AwaitingMembership((int) knowing(), knowingNeeded);
+    return new ServingState.AwaitingMembership((int) membershipHolders(), membershipQuorum);
   }
 
-  /** Those that count or learn to. */
+  /** Views of the voters and the learner. */
   public List<FollowerView> views(long nowNanos) {
     List<FollowerView> views = new ArrayList<>();
     for (FollowerProgress follower : all) {
       if (follower.leaves) {
-        break; // such are last
+        break; // leaving followers come last
       }
       long through = follower.acknowledged.through();
       views.add(
@@ -220,7 +222,7 @@ public final class Followers {
         && isConnected(follower, nowNanos);
   }
 
-  /** The follower that has most, of those that could lead; {@link JointConfig#NOBODY} if none could. */
+  /** The most up-to-date streaming voter; {@link JointConfig#NOBODY} if there is none. */
   public int transferTarget(long nowNanos) {
     return all.stream()
         .filter(follower -> follower.counts && isStreaming(follower.follower, nowNanos))
@@ -229,7 +231,7 @@ public final class Followers {
         .orElse(JointConfig.NOBODY);
   }
 
-  /** Whether the follower can be reached and has acknowledged every write. */
+  /** Whether the follower is connected and has acknowledged every write. */
   public boolean isCaughtUp(int follower, long nowNanos) {
     FollowerProgress progress = get(follower);
     return progress.entered
@@ -237,34 +239,37 @@ public final class Followers {
         && isConnected(follower, nowNanos);
   }
 
-  /** Whether this follower's present process has acknowledged the version. */
+  /** Whether this follower's current process has acknowledged the version. */
   public boolean hasAcknowledged(int follower, long version) {
     return get(follower).acknowledged.contains(version);
   }
 
-  /** How many followers there are, those that learn included. */
+  /** The number of followers, including the learner. */
   public int known() {
     return (int) all.stream().filter(follower -> !follower.leaves).count();
   }
 
   /**
-   * How many nodes could be lost now, this one included, so that the others could still elect a
-   * leader; negative if they could not even now.
+   * How many more nodes, this one included, may fail before the rest can no longer elect a leader;
+   * negative if they already cannot.
    */
   public int spareNodes(long nowNanos) {
     return spareNodes(nowNanos, JointConfig.NOBODY);
   }
 
-  /** The same for a cluster without this follower; {@link JointConfig#NOBODY} for all. */
+  /**
+   * As {@link #spareNodes(long)}, after removing a follower; {@link JointConfig#NOBODY} removes
+   * none.
+   */
   public int spareNodes(long nowNanos, int without) {
-    int present = 1;
-    int voters = 0;
+    int available = 1;
+    int voterCount = 0;
     for (FollowerProgress follower : all) {
       if (follower.counts && follower.follower != without) {
-        voters++;
-        present += follower.entered && isConnected(follower, nowNanos) ? 1 : 0;
+        voterCount++;
+        available += follower.entered && isConnected(follower, nowNanos) ? 1 : 0;
       }
     }
-    return present - ElectionQuorum.needed(voters, minWriteQuorum);
+    return available - ElectionQuorum.needed(voterCount, minWriteQuorum);
   }
 }

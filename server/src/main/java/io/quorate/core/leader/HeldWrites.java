@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Writes that arrived while the leadership was changing hands. They have no version yet, and wait
- * in the order in which they arrived.
+ * Writes that arrived during a change of leadership. They have no version yet, and wait in order of
+ * arrival.
  */
 public final class HeldWrites {
 
@@ -60,20 +60,22 @@ public final class HeldWrites {
     return sizeBytes;
   }
 
-  /** Hands on those that need not wait any more, oldest first; the others keep their order. */
-  public void release(Predicate<WriteRequest> mustWait, Consumer<WriteRequest> taker) {
+  /**
+   * Passes on the writes that need not wait any longer, oldest first. The rest keep their order.
+   */
+  public void release(Predicate<WriteRequest> mustWait, Consumer<WriteRequest> dispatch) {
     for (int left = oldestFirst.size(); left > 0; left--) {
       WriteRequest write = oldestFirst.remove();
       sizeBytes -= write.sizeBytes();
       if (mustWait.test(write)) {
         add(write);
       } else {
-        taker.accept(write);
+        dispatch.accept(write);
       }
     }
   }
 
-  /** Refuses those whose deadline has passed. */
+  /** Refuses the writes whose deadline has passed. */
   public void expire(long nowNanos, String reason) {
     release(
         write -> write.deadlineNanos() > nowNanos,

@@ -28,18 +28,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's side of replication: assigns each write its version, sends it to the followers, and
- * confirms it when its quorum has acknowledged it. Owned by one thread; others only read its {@link
- * Store}.
+ * confirms it once its quorum has acknowledged it. One thread owns the leader; others only read its
+ * {@link Store}.
  *
  * <p>All times are nanoseconds of the caller's monotonic clock.
  */
 public final class Leader {
 
-  /** The most followers that a leader can have. */
+  /** The maximum number of followers. */
   public static final int MAX_FOLLOWERS = 63;
 
-  /** How many expired values one turn looks at. */
-  private static final int MOST_ENDED_LOOKED_AT = 1_000;
+  /** The maximum number of expired values that one call examines. */
+  private static final int MAX_EXPIRIES_PER_CALL = 1_000;
 
   private final LeaderSettings settings;
   private final LeaderLimits limits;
@@ -55,14 +55,13 @@ public final class Leader {
   private boolean serving;
 
   /**
-   * A leader without disks. It begins with nothing, and has yet to ask its followers before it
-   * leads.
+   * A leader without disks. It starts empty, and must poll its followers before it claims an epoch.
    *
-   * @param process of this node
+   * @param process this node's process
    * @param names one for each follower, at most {@link #MAX_FOLLOWERS}
    * @param leadershipId random
-   * @param startQuorum followers that must have answered before it leads, if there are any
-   * @param minWriteQuorum the least write quorum that writes may ask for
+   * @param startQuorum how many followers must have responded before the claim, if there are any
+   * @param minWriteQuorum the minimum write quorum
    */
   public static Leader inMemory(
       NodeState state,
@@ -90,9 +89,9 @@ public final class Leader {
   }
 
   /**
-   * A leader whose leadership was granted, and whose state has entered its epoch.
+   * A leader that has won an election, and whose state has entered the new epoch.
    *
-   * @param members the nodes that it leads
+   * @param members the membership of that epoch
    */
   public static Leader elected(
       NodeState state,
@@ -151,12 +150,12 @@ public final class Leader {
   private static List<FollowerProgress> progress(Membership members, LeaderLimits limits) {
     List<String> names = members.others().stream().map(Membership::name).toList();
     List<FollowerProgress> progress = progress(names, limits);
-    JointConfig votes = members.config();
+    JointConfig config = members.config();
     for (FollowerProgress follower : progress) {
       int node = members.nodeOf(follower.follower);
-      follower.counts = JointConfig.has(votes.incoming(), node);
-      follower.countedBefore = JointConfig.has(votes.outgoing(), node);
-      follower.leaves = !votes.stays(node);
+      follower.counts = JointConfig.has(config.incoming(), node);
+      follower.countedBefore = JointConfig.has(config.outgoing(), node);
+      follower.leaves = !config.stays(node);
     }
     return progress;
   }
@@ -169,20 +168,20 @@ public final class Leader {
     return progress;
   }
 
-  /** Puts or deletes keys. The waiter learns the outcome, possibly before this returns. */
-  public void put(WriteRequest asked, long nowNanos) {
+  /** Puts or deletes keys. The waiter gets the outcome, possibly before this method returns. */
+  public void put(WriteRequest request, long nowNanos) {
     if (!isServing()) {
-      asked.waiter().refused(new Refusal(Refusal.Kind.NOT_LEADING, servingState().describe()));
+      request.waiter().refused(new Refusal(Refusal.Kind.NOT_LEADING, servingState().describe()));
       return;
     }
-    if (writes.repeats(asked, followers)) {
+    if (writes.repeats(request, followers)) {
       return;
     }
-    Refusal refusal = admission.refusal(asked, nowNanos);
+    Refusal refusal = admission.refusal(request, nowNanos);
     if (refusal != null) {
-      asked.waiter().refused(refusal);
-    } else if (writes.meets(asked)) {
-      replicate(writes.append(asked, clock.millis(nowNanos)));
+      request.waiter().refused(refusal);
+    } else if (writes.meets(request)) {
+      replicate(writes.append(request, clock.millis(nowNanos)));
     }
   }
 
@@ -192,33 +191,33 @@ public final class Leader {
   }
 
   /**
-   * Deletes expired values, as many as the limits allow; the rest is for later. Each delete needs
-   * the quorum of the value's own write, or all followers if there are fewer. Call it every few
-   * milliseconds to tens of milliseconds while writes are accepted.
+   * Deletes as many expired values as the limits allow, and leaves the rest for later calls. Each
+   * delete needs the quorum of the value's own write, or all followers if there are fewer. Call it
+   * every few milliseconds to tens of milliseconds while writes are accepted.
    */
   public void deleteExpired(long nowNanos) {
     if (!isServing()) {
       return;
     }
-    for (Key ended : state.store().expiries().due(clock.millis(nowNanos), MOST_ENDED_LOOKED_AT)) {
-      int required = requiredToEnd(ended);
+    for (Key expired : state.store().expiries().due(clock.millis(nowNanos), MAX_EXPIRIES_PER_CALL)) {
+      int required = expiryQuorum(expired);
       if (admission.refusal(required, nowNanos) == null) {
-        replicate(writes.appendExpiry(ended, required, nowNanos + limits.linkTimeoutNanos()));
+        replicate(writes.appendExpiry(expired, required, nowNanos + limits.linkTimeoutNanos()));
       }
     }
   }
 
-  private int requiredToEnd(Key ended) {
+  private int expiryQuorum(Key expired) {
     int required =
-        state.store().newest(ended) instanceof Entry.Expiring ending ? ending.required() : 0;
+        state.store().newest(expired) instanceof Entry.Expiring expiring ? expiring.required() : 0;
     return required == 0
         ? 0
         : Math.min(Math.max(required, settings.minWriteQuorum()), followers.size());
   }
 
   /**
-   * Does what is due: expires deadlines, sends heartbeats, counts silent followers as lost,
-   * collects tombstones. Call it every few milliseconds to tens of milliseconds.
+   * Runs the timers: expires deadlines, sends heartbeats, times out silent followers and collects
+   * tombstones. Call it every few milliseconds to tens of milliseconds.
    */
   public void tick(long nowNanos) {
     if (stopped) {
@@ -231,7 +230,7 @@ public final class Leader {
     retention.collectTombstones(followers.leastAcknowledged(), followers::isNeededBySnapshot);
   }
 
-  /** Begins to lead if nothing stands in the way any more. */
+  /** Claims the epoch and starts to serve, each as soon as its preconditions hold. */
   public void lead(long nowNanos) {
     if (!claim.isWon() && claim.tryWin()) {
       // Until here the clock follows the followers' time, since a restarted leader may be refused.
@@ -251,7 +250,9 @@ public final class Leader {
     writes.takenOverBy(followers.holding(settings.base()));
   }
 
-  /** No node that has not heard of the latest change of the nodes can be elected any more. */
+  /**
+   * Leaves the joint configuration, since no node that missed the change can be elected any more.
+   */
   private void settleMembers() {
     Membership members = state.membership();
     if (members != null) {
@@ -259,7 +260,7 @@ public final class Leader {
     }
   }
 
-  /** A follower answered a heartbeat. */
+  /** Handles the reply to a heartbeat. */
   public void onHeartbeatReply(int follower, long heartbeatNumber, Reply reply, long nowNanos) {
     replicator.onHeartbeatReply(follower, heartbeatNumber, reply, nowNanos);
     lead(nowNanos);
@@ -270,19 +271,20 @@ public final class Leader {
     writes.onPersisted(position);
   }
 
-  /** Calls the listener, from now on, with each mutation that is confirmed. */
+  /** Sets the listener that is called with each confirmed mutation. */
   public void onConfirmed(Consumer<Mutation> listener) {
     writes.onConfirmed(listener);
   }
 
-  /** A leadership of a later epoch that a follower has granted; null when none is known. */
+  /** A leadership of a later epoch that a follower has voted for; null if none is known. */
   public @Nullable Leadership newer() {
     return replicator.newer();
   }
 
   /**
-   * Until when confirmed reads may be served: leases keep every other node from winning an epoch
-   * before that. {@link Long#MAX_VALUE} when no lease is needed.
+   * When the read lease expires (Ongaro's dissertation, section 6.4.1). Until then no other node
+   * can win an election, so confirmed reads need no round trip. {@link Long#MAX_VALUE} if no lease
+   * is needed.
    */
   public long readableUntilNanos() {
     int needed = settings.leaseFollowers(followers.size());
@@ -293,36 +295,36 @@ public final class Leader {
     return sentNanos == null ? Long.MIN_VALUE : sentNanos + settings.leaseNanos();
   }
 
-  /** A follower answered an append. */
+  /** Handles the reply to an append. */
   public void onAppendReply(int follower, Reply reply, long nowNanos) {
     replicator.onAppendReply(follower, reply, nowNanos);
   }
 
-  /** A follower answered a chunk of a snapshot. */
+  /** Handles the reply to a snapshot chunk. */
   public void onSnapshotReply(int follower, SnapshotChunk chunk, Reply reply, long nowNanos) {
     replicator.onSnapshotReply(follower, chunk, reply, nowNanos);
     lead(nowNanos);
   }
 
-  /** A request of this session failed, or was not answered in time. */
+  /** A request of this session failed or timed out. */
   public void onLost(int follower, long session, long nowNanos) {
     replicator.onLost(follower, session, nowNanos);
   }
 
-  /** Stops leading: waiting writes end with an unknown outcome; later ones are refused. */
+  /** Stops leading. Waiting writes complete with an unknown outcome, and later ones are refused. */
   public void stop() {
     stopped = true;
     writes.store().serve(0);
     writes.abandon();
   }
 
-  /** Whether no write waits for its quorum any more. */
+  /** Whether no write is waiting for its quorum. */
   public boolean isQuiet() {
     return writes.pending().waiting() == 0;
   }
 
   /**
-   * An append of these mutations to {@code process}, with the present confirmed version and
+   * An append of these mutations to {@code process}, with the current confirmed version and
    * tombstone floor.
    */
   public Append append(ProcessIdentity process, List<Mutation> mutations) {
@@ -347,17 +349,17 @@ public final class Leader {
     return writes.pending().waiting();
   }
 
-  /** The most followers that an unconfirmed write has to be acknowledged by; 0 without any. */
+  /** The largest quorum of any unconfirmed write; 0 if there is none. */
   public int largestQuorum() {
     return writes.pending().largestQuorum();
   }
 
-  /** Any thread may read it. */
+  /** The store, which any thread may read. */
   public Store store() {
     return writes.store();
   }
 
-  /** {@link Leadership#NONE} until it leads. */
+  /** This leadership; {@link Leadership#NONE} until the epoch is claimed. */
   public Leadership leadership() {
     return claim.leadership();
   }
@@ -403,12 +405,12 @@ public final class Leader {
             writes.backlog().sizeBytes()));
   }
 
-  /** Whether the leadership was granted, but some follower has not entered its epoch yet. */
+  /** Whether this leader was elected, but some follower has not entered its epoch yet. */
   public boolean lacksFollowers() {
     return settings.elected() && followers.entered() < followers.size();
   }
 
-  /** Whether it has a leadership, serving or not. */
+  /** Whether this leader has its epoch, even if it does not serve yet. */
   public boolean isWon() {
     return claim.isWon();
   }
@@ -427,18 +429,16 @@ public final class Leader {
     return writes.confirmedVersion();
   }
 
-  /** Whether this version is confirmed. Everything taken over from earlier epochs is. */
-  public boolean hasConfirmed(Revision token) {
+  /** Whether this revision is confirmed. All writes inherited from earlier epochs are. */
+  public boolean hasConfirmed(Revision revision) {
     long epoch = leadership().epoch();
-    return token.epoch() < epoch
-        || (token.epoch() == epoch && writes.hasConfirmed(token.version()));
+    return revision.epoch() < epoch
+        || (revision.epoch() == epoch && writes.hasConfirmed(revision.version()));
   }
 
-  /**
-   * The write of this version, as long as it is remembered: while it is pending, or in the backlog.
-   */
-  public @Nullable WriteView write(Revision token) {
-    return token.epoch() == leadership().epoch() ? writes.find(token.version()) : null;
+  /** The write with this revision, while it is pending or in the backlog; else null. */
+  public @Nullable WriteView write(Revision revision) {
+    return revision.epoch() == leadership().epoch() ? writes.find(revision.version()) : null;
   }
 
   /**

@@ -1,11 +1,11 @@
 package io.quorate.core.leader;
 
 /**
- * A leader's load at one moment.
+ * An immutable view of a leader's load.
  *
- * @param waiting writes without their quorum and within their deadline
- * @param overdue writes without their quorum and past it
- * @param pendingBytes of both
- * @param backlogBytes of the newest writes, kept for followers that are behind
+ * @param waiting unconfirmed writes within their deadline
+ * @param overdue unconfirmed writes past their deadline
+ * @param pendingBytes the size of both
+ * @param backlogBytes the size of the newest writes, kept for lagging followers
  */
 public record LeaderLoad(int waiting, int overdue, long pendingBytes, long backlogBytes) {}

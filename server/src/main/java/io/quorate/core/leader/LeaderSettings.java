@@ -8,17 +8,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leadership begins with.
+ * The fixed parameters of one leadership.
  *
- * @param process of the node that leads
- * @param base the version at which it began
- * @param elected whether the nodes have granted it, or were only found to be empty
- * @param unclean whether confirmed writes may have been lost before it
- * @param minWriteQuorum the least write quorum that a write may ask for; 0 where there are no
- *     followers
- * @param leaseNanos how long a reply to a heartbeat allows confirmed reads; 0 when they need none
- * @param merged incarnations of the nodes whose data is completely in the state that it began with,
- *     or that had none
+ * @param process the leader's process
+ * @param base the version at which the leadership began
+ * @param elected whether the leader won an election, rather than finding its followers empty
+ * @param unclean whether confirmed writes of earlier epochs may have been lost
+ * @param minWriteQuorum the minimum write quorum; 0 without followers
+ * @param leaseNanos how long a reply to a heartbeat allows confirmed reads; 0 if they need no lease
+ * @param merged the incarnations whose data, if they had any, is fully contained in the leader's
+ *     initial state
  */
 public record LeaderSettings(
     ProcessIdentity process,
@@ -38,27 +37,27 @@ public record LeaderSettings(
     return merged.contains(process.incarnation());
   }
 
-  /** How many followers must have entered before it serves. */
+  /** How many followers must have entered the epoch before the leader serves. */
   int servingFollowers(int followers) {
     return elected ? Math.min(minWriteQuorum, followers) : 0;
   }
 
   /**
-   * How many of the nodes that counted before a change must know of it before it serves, so that
-   * nobody who does not know of it can win an epoch.
+   * How many outgoing voters must store a membership change before the leader serves, so that no
+   * candidate with the old membership can win.
    */
   int knowingFollowers(@Nullable Membership members) {
     if (members == null || members.config().isSettled()) {
       return 0;
     }
-    long before = members.config().outgoing();
-    boolean isLeaderNew = !JointConfig.has(before, members.self());
-    return ElectionQuorum.blocking(Long.bitCount(before) - 1, minWriteQuorum) + (isLeaderNew ? 1 : 0);
+    long outgoing = members.config().outgoing();
+    boolean isLeaderNew = !JointConfig.has(outgoing, members.self());
+    return ElectionQuorum.blocking(Long.bitCount(outgoing) - 1, minWriteQuorum) + (isLeaderNew ? 1 : 0);
   }
 
   /**
-   * How many followers must have answered recently so that no other node can win an epoch. The
-   * leader itself grants none while it leads.
+   * How many followers' leases it takes to block every election. The leader itself does not vote
+   * while it leads.
    */
   int leaseFollowers(int followers) {
     return leaseNanos == 0 ? 0 : ElectionQuorum.blocking(followers, minWriteQuorum);

@@ -4,7 +4,7 @@ import io.quorate.core.data.Mutation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader's writes at one moment, for status and metrics.
+ * An immutable view of a leader's writes, for status and metrics.
  *
  * @param leastAcknowledged all followers, even unreachable ones, have acknowledged all versions
  *     through this one

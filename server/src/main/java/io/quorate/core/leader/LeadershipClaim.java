@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a leader gets its epoch. Either the nodes have granted it ({@code Election}). Or, without
- * disks, the leader takes an epoch above all that its followers report, once enough of them have
- * answered and all of those are empty. Until then it does not lead, and says why.
+ * How a leader obtains its epoch. An elected leader already has one. A leader without disks claims
+ * an epoch above all that its followers report, once enough of them have responded and all of those
+ * are empty.
  */
 final class LeadershipClaim {
 
@@ -17,13 +17,13 @@ final class LeadershipClaim {
   private final int needed;
   private Leadership leadership = Leadership.NONE;
 
-  /** A claim that is won: the nodes have granted this leadership. */
-  LeadershipClaim(Leadership granted) {
-    this(List.of(), granted.id(), 0);
-    leadership = granted;
+  /** The claim of an elected leader, which is already won. */
+  LeadershipClaim(Leadership elected) {
+    this(List.of(), elected.id(), 0);
+    leadership = elected;
   }
 
-  /** A claim that has yet to ask the followers. */
+  /** A claim that has yet to poll the followers. */
   LeadershipClaim(List<FollowerProgress> followers, long leadershipId, int startQuorum) {
     this.followers = followers;
     this.leadershipId = leadershipId;
@@ -38,9 +38,9 @@ final class LeadershipClaim {
     return leadership.epoch() > 0;
   }
 
-  /** Takes the leadership if nothing stands in its way; returns whether it did. */
+  /** Claims the epoch if the preconditions hold, and returns whether they did. */
   boolean tryWin() {
-    if (answered() < needed || !holders().isEmpty()) {
+    if (responded() < needed || !holders().isEmpty()) {
       return false;
     }
     long highest = 0;
@@ -58,16 +58,16 @@ final class LeadershipClaim {
   ServingState servingState() {
     String holders = holders();
     return holders.isEmpty()
-        ? new ServingState.AwaitingFollowers(answered(), needed)
+        ? new ServingState.AwaitingFollowers(responded(), needed)
         : new ServingState.FollowersHoldData(holders);
   }
 
-  private int answered() {
-    int answered = 0;
+  private int responded() {
+    int responded = 0;
     for (FollowerProgress follower : followers) {
-      answered += follower.lastReply == null ? 0 : 1;
+      responded += follower.lastReply == null ? 0 : 1;
     }
-    return answered;
+    return responded;
   }
 
   private String holders() {

@@ -7,25 +7,25 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the mutations of a request that is assigned its versions. */
+/** Converts a write request into mutations with versions. */
 final class Mutations {
 
   private Mutations() {}
 
   /**
-   * One for each change, with consecutive versions.
+   * One mutation for each change, with consecutive versions.
    *
-   * @param timeMillis the present time
+   * @param timeMillis the current cluster time
    */
-  static List<Mutation> of(WriteRequest asked, long epoch, long firstVersion, long timeMillis) {
-    List<Change> changes = asked.changes();
+  static List<Mutation> of(WriteRequest request, long epoch, long firstVersion, long timeMillis) {
+    List<Change> changes = request.changes();
     int last = changes.size() - 1;
-    WriteRequest.Once once = asked.once();
+    WriteRequest.Once idempotency = request.once();
     Receipt receipt =
-        once == null ? null : new Receipt(once.id(), once.payload(), changes.size(), timeMillis);
+        idempotency == null ? null : new Receipt(idempotency.id(), idempotency.payload(), changes.size(), timeMillis);
     if (last == 0) {
       return List.of(
-          of(changes.get(0), epoch, firstVersion, asked.required(), 0, receipt, timeMillis));
+          of(changes.get(0), epoch, firstVersion, request.required(), 0, receipt, timeMillis));
     }
     List<Mutation> mutations = new ArrayList<>(changes.size());
     for (int i = 0; i <= last; i++) {
@@ -34,7 +34,7 @@ final class Mutations {
               changes.get(i),
               epoch,
               firstVersion + i,
-              asked.required(),
+              request.required(),
               last - i,
               i == last ? receipt : null,
               timeMillis));
@@ -47,15 +47,15 @@ final class Mutations {
       long epoch,
       long version,
       int required,
-      int rest,
+      int mutationsAfter,
       @Nullable Receipt receipt,
       long timeMillis) {
     long ttlMillis = change.ttlMillis();
-    if (ttlMillis == 0 && rest == 0 && receipt == null) {
+    if (ttlMillis == 0 && mutationsAfter == 0 && receipt == null) {
       return new Mutation(change.key(), change.value(), epoch, version);
     }
     long expiresAtMillis = ttlMillis == 0 ? 0 : timeMillis + ttlMillis;
-    var attributes = new Attributes(required, expiresAtMillis, false, rest, receipt, false);
+    var attributes = new Attributes(required, expiresAtMillis, false, mutationsAfter, receipt, false);
     return new Mutation(change.key(), change.value(), epoch, version, attributes);
   }
 }

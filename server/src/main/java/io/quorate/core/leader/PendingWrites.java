@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes that are appended and not confirmed, in version order: those within their deadline,
- * and those past it.
+ * The writes that are appended but not confirmed, in version order, whether within their deadline
+ * or past it.
  *
- * <p>A list, oldest to newest, and a hash table by version, both linked through the writes
- * themselves. Consecutive versions get consecutive slots; a write that stays long shares its slot
+ * <p>An intrusive linked list, oldest to newest, and an intrusive hash table by version.
+ * Consecutive versions get consecutive slots, so only a write that stays pending for long collides
  * with later ones.
  */
 final class PendingWrites {
@@ -29,31 +29,31 @@ final class PendingWrites {
   private @Nullable Write[] slots = new Write[64];
 
   /** The writes of several mutations, by their first version. */
-  private final TreeMap<Long, Write> several = new TreeMap<>();
+  private final TreeMap<Long, Write> batches = new TreeMap<>();
 
   /**
-   * Oldest pending version of each key. Made on demand, and dropped when a write is added or
-   * removed.
+   * The oldest pending version of each key. Built on demand, and invalidated when a write is added
+   * or removed.
    */
-  private @Nullable Map<Key, Long> oldestOfKeys;
+  private @Nullable Map<Key, Long> oldestVersionByKey;
 
   private int size;
 
-  /** How many of them have to be acknowledged by this many followers. */
-  private final int[] ofQuorum = new int[Leader.MAX_FOLLOWERS + 1];
+  /** The number of pending writes for each quorum size. */
+  private final int[] countByQuorum = new int[Leader.MAX_FOLLOWERS + 1];
 
-  /** Bytes of all of them. */
+  /** The size of all pending writes. */
   private long sizeBytes;
 
-  /** How many are past their deadline. */
+  /** How many writes are past their deadline. */
   private int overdue;
 
-  /** No running deadline is earlier. */
+  /** A lower bound of the deadlines that have not passed yet. */
   private long earliestDeadlineNanos = Long.MAX_VALUE;
 
   /** Adds a write that is newer than all others. */
   void add(Write write) {
-    oldestOfKeys = null;
+    oldestVersionByKey = null;
     if (size == slots.length) {
       grow();
     }
@@ -65,17 +65,17 @@ final class PendingWrites {
       before.newer = write;
     }
     newest = write;
-    enter(write);
+    addToSlot(write);
     if (write.firstVersion() < write.version()) {
-      several.put(write.firstVersion(), write);
+      batches.put(write.firstVersion(), write);
     }
     size++;
-    ofQuorum[write.required()]++;
+    countByQuorum[write.required()]++;
     sizeBytes += write.sizeBytes();
     earliestDeadlineNanos = Math.min(earliestDeadlineNanos, write.deadlineNanos());
   }
 
-  private void enter(Write write) {
+  private void addToSlot(Write write) {
     int slot = slot(write.version());
     write.nextInSlot = slots[slot];
     slots[slot] = write;
@@ -85,16 +85,16 @@ final class PendingWrites {
   private void grow() {
     slots = new Write[2 * slots.length];
     for (Write write = oldest; write != null; write = write.newer) {
-      enter(write);
+      addToSlot(write);
     }
   }
 
   /** Removes the write, if it is there. */
   void remove(Write write) {
-    if (!leaveSlot(write)) {
+    if (!removeFromSlot(write)) {
       return;
     }
-    oldestOfKeys = null;
+    oldestVersionByKey = null;
     Write before = write.older;
     Write after = write.newer;
     if (before == null) {
@@ -109,16 +109,16 @@ final class PendingWrites {
     }
     write.older = null;
     write.newer = null;
-    if (!several.isEmpty()) {
-      several.remove(write.firstVersion());
+    if (!batches.isEmpty()) {
+      batches.remove(write.firstVersion());
     }
     size--;
-    ofQuorum[write.required()]--;
+    countByQuorum[write.required()]--;
     sizeBytes -= write.sizeBytes();
     overdue -= write.isOverdue() ? 1 : 0;
   }
 
-  private boolean leaveSlot(Write write) {
+  private boolean removeFromSlot(Write write) {
     int slot = slot(write.version());
     Write before = null;
     Write at = slots[slot];
@@ -147,13 +147,13 @@ final class PendingWrites {
     return write;
   }
 
-  /** The write that has this version among its own, or null when there is none. */
+  /** The write that contains this version, or null if there is none. */
   @Nullable Write covering(long version) {
     Write found = get(version);
-    if (found != null || several.isEmpty()) {
+    if (found != null || batches.isEmpty()) {
       return found;
     }
-    Map.Entry<Long, Write> before = several.floorEntry(version);
+    Map.Entry<Long, Write> before = batches.floorEntry(version);
     return before == null || before.getValue().version() < version ? null : before.getValue();
   }
 
@@ -161,12 +161,12 @@ final class PendingWrites {
     return (int) version & (slots.length - 1);
   }
 
-  /** How many are still within their deadline. */
+  /** How many writes are still within their deadline. */
   int waiting() {
     return size - overdue;
   }
 
-  /** How many are past their deadline. */
+  /** How many writes are past their deadline. */
   int overdue() {
     return overdue;
   }
@@ -175,16 +175,16 @@ final class PendingWrites {
     return sizeBytes;
   }
 
-  /** The most followers that any of them has to be acknowledged by; 0 when there are none. */
+  /** The largest quorum of any pending write; 0 if there is none. */
   int largestQuorum() {
-    int quorum = ofQuorum.length - 1;
-    while (quorum > 0 && ofQuorum[quorum] == 0) {
+    int quorum = countByQuorum.length - 1;
+    while (quorum > 0 && countByQuorum[quorum] == 0) {
       quorum--;
     }
     return quorum;
   }
 
-  /** The one with the lowest version, or null when there is none. */
+  /** The write with the lowest version, or null if there is none. */
   @Nullable Write oldest() {
     return oldest;
   }
@@ -205,7 +205,7 @@ final class PendingWrites {
     if (oldest == null || oldest.firstVersion() >= version) {
       return false;
     }
-    Map<Key, Long> versions = oldestOfKeys;
+    Map<Key, Long> versions = oldestVersionByKey;
     if (versions == null) {
       versions = new HashMap<>();
       for (Write write = oldest; write != null; write = write.newer) {
@@ -213,13 +213,13 @@ final class PendingWrites {
           versions.putIfAbsent(mutation.key(), mutation.version());
         }
       }
-      oldestOfKeys = versions;
+      oldestVersionByKey = versions;
     }
     Long first = versions.get(key);
     return first != null && first < version;
   }
 
-  /** Marks those whose deadline has passed, and answers whoever waits for them. */
+  /** Marks the writes whose deadline has passed as overdue, and notifies their waiters. */
   void expire(long nowNanos) {
     if (nowNanos < earliestDeadlineNanos) {
       return;
@@ -238,7 +238,7 @@ final class PendingWrites {
     }
   }
 
-  /** Tells everyone who waits that the outcome is unknown. */
+  /** Notifies every waiter that the outcome is unknown. */
   void abandon() {
     for (Write write : between(0, Long.MAX_VALUE)) {
       write.answer(Waiter.Outcome.UNKNOWN);

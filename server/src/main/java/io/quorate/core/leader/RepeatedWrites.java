@@ -10,107 +10,104 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Requests that repeat an earlier write, by their idempotency key: none is carried out again. Each
- * waits for that write and ends as it does, or when its own deadline passes.
+ * Requests whose idempotency key matches an earlier write. A duplicate is never executed: it waits
+ * for the original write and shares its outcome, unless its own deadline passes first.
  *
- * <p>If the write was taken over from an earlier epoch, this leader does not know whether it was
- * confirmed. It counts as confirmed unless too many followers were found to lack it. In that case
- * it has its quorum once as many followers as it asked for are in the present epoch at the same
+ * <p>If the original was inherited from an earlier epoch, this leader does not know whether it was
+ * confirmed. The write is presumed confirmed unless too many followers were found to lack it. In
+ * that case it reaches its quorum once that many followers are in the current epoch at the same
  * time, since they all have it.
  */
 final class RepeatedWrites {
 
-  /** One such request. */
+  /** One waiting duplicate. */
   final class Repeat {
     private final Write write;
     private final Waiter waiter;
-    private final Deadlines.Place place;
+    private final Deadlines.Place deadline;
 
-    Repeat(Write write, WriteRequest asked) {
+    Repeat(Write write, WriteRequest request) {
       this.write = write;
-      this.waiter = asked.waiter();
-      this.place = deadlines.add(asked.deadlineNanos(), this);
+      this.waiter = request.waiter();
+      this.deadline = deadlines.add(request.deadlineNanos(), this);
     }
   }
 
   private final Deadlines<Repeat> deadlines = new Deadlines<>();
 
-  /**
-   * Writes that were taken over and are held by fewer followers than they asked for; one repeat
-   * waits for each.
-   */
-  private final Set<Write> takenOver = new LinkedHashSet<>();
+  /** Inherited writes that have not reached their quorum. One duplicate waits for each. */
+  private final Set<Write> inherited = new LinkedHashSet<>();
 
-  /** The writes that were taken over, and whose repeats were confirmed. */
+  /** Inherited writes that were reported as confirmed to a duplicate. */
   private final Set<Revision> confirmed = new HashSet<>();
 
-  /** Who holds now what was taken over: bit f is set for follower f. */
+  /** The followers that currently hold all inherited writes: bit f is set for follower f. */
   private long holders;
 
-  /** The most followers that held it at one time. */
-  private int mostHolders;
+  /** The largest number of followers that have held them at one time. */
+  private int maxHolders;
 
   int size() {
     return deadlines.size();
   }
 
   /** Waits for a pending write. */
-  void await(Write write, WriteRequest asked) {
-    write.join(new Repeat(write, asked));
+  void await(Write write, WriteRequest request) {
+    write.join(new Repeat(write, request));
   }
 
-  /** Answers a repeat of a confirmed write. */
-  static void answerConfirmed(Mutation first, long holders, WriteRequest asked) {
-    Write confirmed = write(first, asked);
+  /** Completes a duplicate of a confirmed write. */
+  static void answerConfirmed(Mutation original, long holders, WriteRequest request) {
+    Write confirmed = write(original, request);
     confirmed.heldBy(holders, true);
-    asked.waiter().completed(confirmed, Waiter.Outcome.CONFIRMED);
+    request.waiter().completed(confirmed, Waiter.Outcome.CONFIRMED);
   }
 
   /**
-   * Whether a write that was taken over is known to lack its quorum. Once it has counted as
-   * confirmed it stays so, and a leader in between may have counted it.
+   * Whether an inherited write is known to lack its quorum. A write that was once reported as
+   * confirmed stays confirmed, and the leader of an intermediate epoch may have reported it.
    */
-  boolean lacksQuorum(Mutation first, Followers followers, EpochState epochState) {
+  boolean lacksQuorum(Mutation original, Followers followers, EpochState epochState) {
     boolean lacks =
-        !isHeld(first)
-            && !confirmed.contains(first.revision())
-            && followers.missedQuorum(first)
+        !isHeld(original)
+            && !confirmed.contains(original.revision())
+            && followers.missedQuorum(original)
             && epochState.ancestors().stream()
-                .noneMatch(earlier -> earlier.leadership().epoch() > first.epoch());
+                .noneMatch(earlier -> earlier.leadership().epoch() > original.epoch());
     if (!lacks) {
-      confirmed.add(first.revision());
+      confirmed.add(original.revision());
     }
     return lacks;
   }
 
-  /** Whether as many followers as the write asked for have held it, after it was taken over. */
-  private boolean isHeld(Mutation first) {
-    return first.attributes().required() <= mostHolders;
+  /** Whether the inherited write has reached its quorum in this epoch. */
+  private boolean isHeld(Mutation original) {
+    return original.attributes().required() <= maxHolders;
   }
 
-  /** Waits until as many followers as the write asked for hold it, after it was taken over. */
-  void awaitHolders(Mutation first, WriteRequest asked) {
-    Write write = write(first, asked);
-    await(write, asked);
-    takenOver.add(write);
-    noteHolders(write);
+  /** Waits until the inherited write reaches its quorum in this epoch. */
+  void awaitHolders(Mutation original, WriteRequest request) {
+    Write write = write(original, request);
+    await(write, request);
+    inherited.add(write);
+    updateHolders(write);
   }
 
-  private static Write write(Mutation first, WriteRequest asked) {
-    int required = first.attributes().required();
-    return new Write(List.of(first), required, asked.deadlineNanos(), Waiter.NOBODY);
+  private static Write write(Mutation original, WriteRequest request) {
+    int required = original.attributes().required();
+    return new Write(List.of(original), required, request.deadlineNanos(), Waiter.NOBODY);
   }
 
-  /** These followers hold what was taken over: bit f is set for follower f. */
+  /** Records which followers hold all inherited writes: bit f is set for follower f. */
   void takenOverBy(long followers) {
     if (followers != holders) {
       holders = followers;
-      mostHolders = Math.max(mostHolders, Long.bitCount(followers));
-      List.copyOf(takenOver).forEach(this::noteHolders);
+      maxHolders = Math.max(maxHolders, Long.bitCount(followers));
+      List.copyOf(inherited).forEach(this::updateHolders);
     }
   }
 
-  private void noteHolders(Write write) {
+  private void updateHolders(Write write) {
     boolean held = isHeld(write.last());
     write.heldBy(holders, held);
     if (held) {
@@ -118,34 +115,34 @@ final class RepeatedWrites {
     }
   }
 
-  /** The write has ended: answers all that repeat it. */
-  void onEnd(Write write, Waiter.Outcome answer) {
+  /** Completes all duplicates of the write with its outcome. */
+  void onEnd(Write write, Waiter.Outcome outcome) {
     List<Repeat> all = write.repeats();
-    all.forEach(repeat -> answer(repeat, answer));
+    all.forEach(duplicate -> complete(duplicate, outcome));
   }
 
-  /** Answers those whose own deadline has passed. */
+  /** Times out the duplicates whose own deadline has passed. */
   void expire(long nowNanos) {
     Repeat due = deadlines.due(nowNanos);
     while (due != null) {
-      answer(due, Waiter.Outcome.UNCONFIRMED);
+      complete(due, Waiter.Outcome.UNCONFIRMED);
       due = deadlines.due(nowNanos);
     }
   }
 
-  /** Tells everyone who waits that the outcome is unknown. */
+  /** Notifies every waiter that the outcome is unknown. */
   void abandon() {
     Repeat due = deadlines.due(Long.MAX_VALUE);
     while (due != null) {
-      answer(due, Waiter.Outcome.UNKNOWN);
+      complete(due, Waiter.Outcome.UNKNOWN);
       due = deadlines.due(Long.MAX_VALUE);
     }
   }
 
-  private void answer(Repeat repeat, Waiter.Outcome answer) {
-    deadlines.remove(repeat.place);
-    repeat.write.leave(repeat);
-    takenOver.remove(repeat.write);
-    repeat.waiter.completed(repeat.write, answer);
+  private void complete(Repeat duplicate, Waiter.Outcome outcome) {
+    deadlines.remove(duplicate.deadline);
+    duplicate.write.leave(duplicate);
+    inherited.remove(duplicate.write);
+    duplicate.waiter.completed(duplicate.write, outcome);
   }
 }

@@ -15,14 +15,14 @@ import io.quorate.core.state.SnapshotReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings every follower up to date and keeps it so: learns which process it is, sends it what it
- * lacks from the backlog or by a snapshot, and counts what that process acknowledges.
+ * Drives replication to every follower: identifies its process, sends it the writes that it lacks
+ * from the backlog or in a snapshot, and counts that process's acknowledgements.
  *
  * <pre>
- *          heartbeat accepted              everything handed over
+ *          heartbeat accepted                all writes queued
  *  PROBING ------------------> CATCHING_UP ----------------------> STREAMING
  *     ^                            |   ^                               |
- *     |   lost, other process or   |   |  fell behind by a window,     |
+ *     |  failure, other process or |   |  fell behind by a window,     |
  *     +----- other leadership -----+   +---- or off the backlog -------+
  * </pre>
  */
@@ -59,7 +59,7 @@ final class Replicator {
     this.numbers = numbers;
   }
 
-  /** A write was appended: hands it to all followers that can take it. */
+  /** Queues a newly appended write for every follower whose window admits it. */
   void replicate(Write write) {
     for (FollowerProgress follower : followers.all()) {
       follower.onAppended(write.mutations());
@@ -73,7 +73,7 @@ final class Replicator {
     for (FollowerProgress follower : followers.all()) {
       if (follower.state != FollowerState.PROBING
           && follower.isSilent(nowNanos, limits.linkTimeoutNanos())) {
-        lose(follower, nowNanos);
+        backOff(follower, nowNanos);
       }
       if (!follower.heartbeatUnderWay && nowNanos >= follower.nextHeartbeatNanos) {
         follower.heartbeatUnderWay = true;
@@ -87,11 +87,11 @@ final class Replicator {
 
   private Heartbeat heartbeat(@Nullable ProcessIdentity process) {
     return claim.isWon()
-        ? leading(process == null ? ProcessIdentity.NONE : process)
+        ? leaderHeartbeat(process == null ? ProcessIdentity.NONE : process)
         : Heartbeat.preVote(settings.minWriteQuorum(), settings.leaseNanos());
   }
 
-  private Heartbeat leading(ProcessIdentity process) {
+  private Heartbeat leaderHeartbeat(ProcessIdentity process) {
     return new Heartbeat(
         claim.leadership(),
         process,
@@ -107,13 +107,13 @@ final class Replicator {
   }
 
   /**
-   * Sends heartbeats to all at the next tick, even if one is under way, because the leadership has
-   * begun.
+   * Announces a new leadership: every follower gets a heartbeat at the next tick, even if one is in
+   * flight.
    */
   void heartbeatAll(long nowNanos) {
     for (FollowerProgress follower : followers.all()) {
       follower.nextHeartbeatNanos = nowNanos;
-      startOver(follower);
+      resetLink(follower);
     }
   }
 
@@ -124,22 +124,22 @@ final class Replicator {
     }
     follower.heartbeatUnderWay = false;
     if (follower.hasLeft(reply.process())) {
-      lose(follower, nowNanos);
+      backOff(follower, nowNanos);
       return;
     }
-    String counted = countedAs(follower, reply.process());
-    if (counted != null) {
-      lose(follower, nowNanos);
-      follower.problem = counted;
+    String duplicate = duplicateReason(follower, reply.process());
+    if (duplicate != null) {
+      backOff(follower, nowNanos);
+      follower.problem = duplicate;
       return;
     }
     follower.heardAt(nowNanos);
     follower.problem = null;
-    String difference = difference(reply.verdict());
-    if (difference != null) {
-      lose(follower, nowNanos);
-      noteNewer(follower, reply);
-      follower.problem = difference;
+    String mismatch = describeMismatch(reply.verdict());
+    if (mismatch != null) {
+      backOff(follower, nowNanos);
+      recordNewerVote(follower, reply);
+      follower.problem = mismatch;
       return;
     }
     if (!claim.isWon()) {
@@ -152,15 +152,15 @@ final class Replicator {
       if (follower.process == null && reply.counts()) {
         follower.cameWith = new Revision(reply.leadership().epoch(), reply.lastVersion());
       }
-      enterProcess(follower, reply.process(), nowNanos);
+      switchProcess(follower, reply.process(), nowNanos);
       // The next heartbeat names this process: only then can it know when it has caught up.
       follower.nextHeartbeatNanos = nowNanos;
     }
     switch (reply.verdict()) {
       case ACCEPTED -> onAccepted(follower, reply);
       case OTHER_LEADERSHIP -> {
-        lose(follower, nowNanos);
-        noteNewer(follower, reply);
+        backOff(follower, nowNanos);
+        recordNewerVote(follower, reply);
         follower.problem =
             "follows another leadership, of epoch "
                 + reply.votedFor().epoch()
@@ -168,8 +168,8 @@ final class Replicator {
                 + reply.holds();
       }
       case FULL -> {
-        noteLease(follower, reply);
-        lose(follower, nowNanos);
+        recordLease(follower, reply);
+        backOff(follower, nowNanos);
         follower.problem = Reply.NO_ROOM;
       }
       case OTHER_PROCESS,
@@ -178,40 +178,42 @@ final class Replicator {
           OTHER_MIN_WRITE_QUORUM,
           OTHER_LEASE,
           OTHER_MEMBERS ->
-          lose(follower, nowNanos);
+          backOff(follower, nowNanos);
     }
   }
 
-  /** Why this process cannot count for the follower, in words; null when it can. */
-  private @Nullable String countedAs(FollowerProgress follower, ProcessIdentity process) {
+  /** Why this process duplicates the leader or another follower; null if it does not. */
+  private @Nullable String duplicateReason(FollowerProgress follower, ProcessIdentity process) {
     if (process.equals(settings.process())) {
-      return "is this leader itself, which is none of its followers";
+      return "is this leader itself, which cannot be its own follower";
     }
     if (process.sharesDataWith(settings.process())) {
       return copyOf("this leader");
     }
-    FollowerProgress twin = followers.twinOf(follower, process);
-    if (twin == null) {
+    FollowerProgress alias = followers.twinOf(follower, process);
+    if (alias == null) {
       return null;
     }
-    return twin.process == null || process.equals(twin.process)
-        ? "is the same node as " + twin.name
-        : copyOf(twin.name);
+    return alias.process == null || process.equals(alias.process)
+        ? "is the same node as " + alias.name
+        : copyOf(alias.name);
   }
 
   private static String copyOf(String original) {
     return "has a copy of the DATA_DIR of " + original + ": start it with an empty one";
   }
 
-  /** Which of the follower's settings differs from this leader's, in words; null when none. */
-  private @Nullable String difference(Reply.Verdict verdict) {
+  /**
+   * Describes the setting in which the follower differs from this leader; null if there is none.
+   */
+  private @Nullable String describeMismatch(Reply.Verdict verdict) {
     return switch (verdict) {
       case OTHER_MIN_WRITE_QUORUM ->
-          "has another MIN_WRITE_QUORUM than this leader's " + settings.minWriteQuorum();
+          "has a different MIN_WRITE_QUORUM from this leader's " + settings.minWriteQuorum();
       case OTHER_LEASE ->
           settings.leaseNanos() == 0
               ? "has a DATA_DIR, and this leader has none"
-              : "has another LEASE_MS than this leader's "
+              : "has a different LEASE_MS from this leader's "
                   + settings.leaseNanos() / 1_000_000
                   + ", or no DATA_DIR";
       default -> null;
@@ -220,7 +222,7 @@ final class Replicator {
 
   private void onAccepted(FollowerProgress follower, Reply reply) {
     follower.retryNanos = limits.heartbeatNanos();
-    noteLease(follower, reply);
+    recordLease(follower, reply);
     follower.knowsMembers |= reply.counts() && reply.votedFor().equals(claim.leadership());
     if (follower.leaves) {
       return;
@@ -228,7 +230,7 @@ final class Replicator {
     follower.entered = reply.leadership().equals(claim.leadership());
     if (!follower.entered) {
       if (reply.isUninitialised() && !mayEnter(follower, reply.process())) {
-        follower.problem = "has lost its data: it joins once others confirm that nobody else leads";
+        follower.problem = "has lost its data: it rejoins once other followers confirm that there is no newer leader";
         return;
       }
       follower.state = FollowerState.CATCHING_UP;
@@ -246,17 +248,17 @@ final class Replicator {
     catchUp.pump(follower);
   }
 
-  /** With its reply, the follower has promised to grant no other node an epoch for a lease. */
-  private static void noteLease(FollowerProgress follower, Reply reply) {
+  /** With its reply, the follower has promised not to vote for another node during the lease. */
+  private static void recordLease(FollowerProgress follower, Reply reply) {
     if (reply.counts()) {
       follower.leaseFromNanos = follower.heartbeatSentNanos;
     }
   }
 
   /**
-   * Whether a node that lost its data may enter. Before the loss, it may have granted a later epoch
-   * to a candidate that still waits for grants, but for no longer than a lease. If enough other
-   * followers still follow this leader after that time, that candidate has failed.
+   * Whether a node that lost its data may enter the epoch. Before the loss, it may have voted in a
+   * later epoch for a candidate that is still collecting votes, but that vote expires after a
+   * lease. If enough other followers still follow this leader by then, the candidate has failed.
    */
   private boolean mayEnter(FollowerProgress follower, ProcessIdentity process) {
     long sinceNanos = follower.processSinceNanos + Lease.withMargin(settings.leaseNanos());
@@ -268,29 +270,29 @@ final class Replicator {
                 >= settings.leaseFollowers(followers.size()));
   }
 
-  /** Notes that the node has granted a later epoch: this leadership is over, or will not last. */
-  private void noteNewer(FollowerProgress follower, Reply reply) {
+  /** Records a follower's vote in a later epoch, which means that this leader must step down. */
+  private void recordNewerVote(FollowerProgress follower, Reply reply) {
     if (!follower.leaves && claim.isWon() && reply.votedFor().epoch() > claim.leadership().epoch()) {
       newer = reply.votedFor();
     }
   }
 
-  /** A leadership of a later epoch that some follower has granted; null when none is known. */
+  /** A leadership of a later epoch that some follower has voted for; null if none is known. */
   @Nullable Leadership newer() {
     return newer;
   }
 
-  /** The follower has a new process: what the old one acknowledged no longer counts. */
-  private void enterProcess(FollowerProgress follower, ProcessIdentity process, long nowNanos) {
+  /** The follower has a new process, so the old one's acknowledgements no longer count. */
+  private void switchProcess(FollowerProgress follower, ProcessIdentity process, long nowNanos) {
     writes.withdraw(follower.follower);
     follower.enterProcess(process);
     follower.processSinceNanos = nowNanos;
-    startOver(follower);
+    resetLink(follower);
   }
 
   void onAppendReply(int index, Reply reply, long nowNanos) {
     FollowerProgress follower = followers.get(index);
-    if (!isBelieved(follower, reply, nowNanos)) {
+    if (!validateReply(follower, reply, nowNanos)) {
       return;
     }
     follower.heardAt(nowNanos);
@@ -307,7 +309,7 @@ final class Replicator {
   void onSnapshotReply(int index, SnapshotChunk chunk, Reply reply, long nowNanos) {
     FollowerProgress follower = followers.get(index);
     SnapshotReader snapshot = follower.snapshot;
-    if (snapshot == null || !snapshot.isLatest(chunk) || !isBelieved(follower, reply, nowNanos)) {
+    if (snapshot == null || !snapshot.isLatest(chunk) || !validateReply(follower, reply, nowNanos)) {
       return;
     }
     follower.heardAt(nowNanos);
@@ -322,10 +324,10 @@ final class Replicator {
   }
 
   /**
-   * Whether a reply counts. If it shows another process or leadership, the leader sends heartbeats
-   * until it knows the follower again.
+   * Whether the reply comes from the expected process and leadership. If not, the leader probes the
+   * follower again.
    */
-  private boolean isBelieved(FollowerProgress follower, Reply reply, long nowNanos) {
+  private boolean validateReply(FollowerProgress follower, Reply reply, long nowNanos) {
     if (follower.hasLeft(reply.process())) {
       return false;
     }
@@ -333,10 +335,10 @@ final class Replicator {
     if (sameProcess && reply.verdict() == Reply.Verdict.ACCEPTED) {
       return reply.votedFor().equals(claim.leadership());
     }
-    noteNewer(follower, reply);
-    boolean late = sameProcess && reply.verdict() == Reply.Verdict.OTHER_PROCESS;
-    if (!late && follower.state != FollowerState.PROBING) {
-      lose(follower, nowNanos);
+    recordNewerVote(follower, reply);
+    boolean stale = sameProcess && reply.verdict() == Reply.Verdict.OTHER_PROCESS;
+    if (!stale && follower.state != FollowerState.PROBING) {
+      backOff(follower, nowNanos);
       follower.problem = reply.verdict() == Reply.Verdict.FULL ? Reply.NO_ROOM : null;
     }
     return false;
@@ -345,19 +347,19 @@ final class Replicator {
   void onLost(int index, long session, long nowNanos) {
     FollowerProgress follower = followers.get(index);
     if (session == follower.session) {
-      lose(follower, nowNanos);
+      backOff(follower, nowNanos);
     }
   }
 
-  private void lose(FollowerProgress follower, long nowNanos) {
+  private void backOff(FollowerProgress follower, long nowNanos) {
     follower.nextHeartbeatNanos = nowNanos + follower.retryNanos;
     follower.retryNanos = Math.min(2 * follower.retryNanos, limits.heartbeatMaxNanos());
     follower.lastReply = null;
     follower.problem = null;
-    startOver(follower);
+    resetLink(follower);
   }
 
-  private void startOver(FollowerProgress follower) {
+  private void resetLink(FollowerProgress follower) {
     follower.state = FollowerState.PROBING;
     if (follower.snapshot != null) {
       follower.interrupted = follower.snapshot;

@@ -8,11 +8,11 @@ import io.quorate.core.store.ReceiptTimes;
 import io.quorate.core.store.Store;
 import java.util.function.LongPredicate;
 
-/** How long a leader keeps what clients do not see: tombstones, and receipts of writes. */
+/** Decides how long a leader keeps tombstones and receipts. */
 final class Retention {
 
-  /** How many tombstones may be dropped early at a time. */
-  private static final int MOST_DROPPED = 2_000;
+  /** The maximum number of tombstones that one call drops early. */
+  private static final int MAX_DROPPED_PER_CALL = 2_000;
 
   private final NodeState state;
   private final Store store;
@@ -20,11 +20,14 @@ final class Retention {
   private final LeaderLimits limits;
   private final ReceiptTimes receiptTimes;
 
-  /** Tombstones at or below it are gone here and may be removed elsewhere. Never decreases. */
+  /**
+   * Tombstones at or below this version are gone here, and followers may remove them. Never
+   * decreases.
+   */
   private long tombstoneFloor;
 
   /**
-   * @param timeMillis the present time
+   * @param timeMillis the current cluster time
    */
   Retention(AppendedWrites writes, LeaderLimits limits, long timeMillis) {
     this.state = writes.state();
@@ -37,44 +40,44 @@ final class Retention {
 
   /**
    * Collects tombstones that every follower has acknowledged, unless an older write still waits for
-   * this node's disk. Beyond the limits, also collects the oldest others: a follower that lacks
-   * them gets the delete itself from the backlog, or a snapshot.
+   * this node's disk. Above the limits, also collects the oldest others: a follower that lacks them
+   * gets the delete from the backlog, or a snapshot.
    *
    * @param acknowledgedByAll all followers have acknowledged all versions through this one
-   * @param neededBySnapshot whether a snapshot under way must contain the delete of this version
+   * @param neededBySnapshot whether a snapshot in progress needs the tombstone with a given version
    */
   void collectTombstones(long acknowledgedByAll, LongPredicate neededBySnapshot) {
     tombstoneFloor =
         Math.max(tombstoneFloor, Math.min(acknowledgedByAll, writes.confirmedVersion()));
     Entry.Deleted oldest = store.deleted().oldest();
-    long tooMany = Math.min(limits.tombstonesTooMany(store), MOST_DROPPED);
+    long excess = Math.min(limits.tombstonesTooMany(store), MAX_DROPPED_PER_CALL);
     while (oldest != null
-        && tooMany > 0
+        && excess > 0
         && mayDrop(oldest)
         && !neededBySnapshot.test(oldest.version())) {
       tombstoneFloor = Math.max(tombstoneFloor, oldest.version());
       oldest = oldest.newer;
-      tooMany--;
+      excess--;
     }
     state.mayCollect(tombstoneFloor);
     state.collect();
   }
 
   /**
-   * Not while the delete, or an older write of its key, is pending. That write, once confirmed,
-   * would find no newer confirmed entry and bring the key back.
+   * A tombstone must stay while its delete, or an older write of its key, is pending. That write,
+   * once confirmed, would find no newer confirmed entry and resurrect the key.
    */
   private boolean mayDrop(Entry.Deleted delete) {
     return writes.pending().covering(delete.version()) == null
         && !writes.pending().hasOlder(delete.key, delete.version());
   }
 
-  /** Forgets the receipts whose time is over. */
+  /** Removes expired receipts. */
   void forgetReceipts(long timeMillis) {
     receiptTimes.forget(timeMillis);
   }
 
-  /** Receipts of writes at or below it are gone. Never decreases. */
+  /** Receipts at or below this version have expired. Never decreases. */
   long receiptFloor() {
     Mutation oldest = store.receipts().oldest();
     return oldest == null ? writes.lastVersion() : oldest.version() - 1;

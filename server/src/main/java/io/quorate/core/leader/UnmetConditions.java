@@ -16,38 +16,35 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes whose condition does not hold because of a pending write. That write may still be lost, so
- * they are refused only once it, or a newer one of its key, is confirmed. They will never be
- * written, so their values are not kept. Owned by {@link Leader}.
+ * Writes whose condition fails because of a pending write. The pending write may still be lost, so
+ * they are refused only once it, or a newer write of its key, is confirmed. They will never be
+ * applied, so their values are not kept. Owned by {@link Leader}.
  */
 final class UnmetConditions {
 
-  /** One such write. */
+  /** One write that awaits its refusal. */
   private final class Unmet {
     private final Key key;
 
-    /** Place of the change that has the condition. */
-    private final int place;
+    /** The number of the change whose condition failed, counted from 1. */
+    private final int changeNumber;
 
     private final long seenVersion;
     private final Waiter waiter;
     private final Deadlines.Place deadline;
 
-    Unmet(WriteRequest asked, int place, long seenVersion) {
-      this.key = asked.changes().get(place - 1).key();
-      this.place = place;
+    Unmet(WriteRequest request, int changeNumber, long seenVersion) {
+      this.key = request.changes().get(changeNumber - 1).key();
+      this.changeNumber = changeNumber;
       this.seenVersion = seenVersion;
-      this.waiter = asked.waiter();
-      this.deadline = deadlines.add(asked.deadlineNanos(), this);
+      this.waiter = request.waiter();
+      this.deadline = deadlines.add(request.deadlineNanos(), this);
     }
   }
 
   private final Store store;
 
-  /**
-   * For each key in the order in which they arrived, so that the versions they have seen never
-   * decrease.
-   */
+  /** Each key's writes in order of arrival, so that their seen versions never decrease. */
   private final Map<Key, Set<Unmet>> byKey = new HashMap<>();
 
   private final Deadlines<Unmet> deadlines = new Deadlines<>();
@@ -61,17 +58,19 @@ final class UnmetConditions {
   }
 
   /**
-   * Refuses the write as soon as it may.
+   * Defers the write's refusal until the pending write is confirmed.
    *
-   * @param place of the change that has the condition, from 1 on
+   * @param changeNumber of the change whose condition failed, counted from 1
    * @param seenVersion of the pending write that the condition saw
    */
-  void add(WriteRequest asked, int place, long seenVersion) {
-    Unmet unmet = new Unmet(asked, place, seenVersion);
+  void add(WriteRequest request, int changeNumber, long seenVersion) {
+    Unmet unmet = new Unmet(request, changeNumber, seenVersion);
     byKey.computeIfAbsent(unmet.key, first -> new LinkedHashSet<>()).add(unmet);
   }
 
-  /** The mutation is confirmed: refuses all whose condition saw it, or an older one of its key. */
+  /**
+   * Refuses every write whose condition saw this confirmed mutation, or an older one of its key.
+   */
   void onConfirmed(Mutation mutation) {
     Set<Unmet> ofKey = byKey.isEmpty() ? null : byKey.get(mutation.key());
     if (ofKey == null) {
@@ -94,11 +93,11 @@ final class UnmetConditions {
     if (current == null || current.isTombstone()) {
       return Refusal.unmet("the condition does not hold: there is no such key", null);
     }
-    Revision token = current.revision();
-    return Refusal.unmet("the condition does not hold: the key is at " + token, token);
+    Revision revision = current.revision();
+    return Refusal.unmet("the condition does not hold: the key is at " + revision, revision);
   }
 
-  /** Refuses those whose deadline has passed. */
+  /** Refuses the writes whose deadline has passed. */
   void expire(long nowNanos) {
     refuseDue(
         nowNanos,
@@ -106,7 +105,7 @@ final class UnmetConditions {
         "whether the condition holds depends on a write of the key that was not confirmed in time");
   }
 
-  /** Refuses all, because this node will not learn the outcome. */
+  /** Refuses every write, because this node will never know the outcome. */
   void abandon(String why) {
     refuseDue(Long.MAX_VALUE, Refusal.Kind.NOT_LEADING, why);
   }
@@ -125,6 +124,6 @@ final class UnmetConditions {
     if (ofKey != null && ofKey.remove(unmet) && ofKey.isEmpty()) {
       byKey.remove(unmet.key);
     }
-    unmet.waiter.refused(refusal.at(unmet.place));
+    unmet.waiter.refused(refusal.at(unmet.changeNumber));
   }
 }

@@ -3,39 +3,39 @@ package io.quorate.core.leader;
 import io.quorate.core.data.Refusal;
 
 /**
- * Whoever asked for a write. Exactly one of {@link #completed} and {@link #refused} is called, once.
- * All methods are called on the leader's event loop, and must not call the leader.
+ * Receives the outcome of a write. Exactly one of {@link #completed} and {@link #refused} is
+ * called, once. All methods run on the leader's event loop, and must not call the leader.
  */
 public interface Waiter {
 
-  /** Nobody waits. */
+  /** Ignores the outcome. */
   Waiter NOBODY =
       new Waiter() {
         @Override
-        public void completed(Write write, Outcome answer) {}
+        public void completed(Write write, Outcome outcome) {}
 
         @Override
         public void refused(Refusal refusal) {}
       };
 
-  /** How a write that got a version ended for the one who asked for it. */
+  /** The outcome of a write that got a version. */
   enum Outcome {
-    /** Its quorum has it. */
+    /** The write reached its quorum. */
     CONFIRMED,
-    /** Its deadline passed first: it is still being replicated and may yet be confirmed. */
+    /** The deadline passed first. The write is still being replicated, and may yet be confirmed. */
     UNCONFIRMED,
-    /** The leader stopped leading: this node will not learn the outcome. */
+    /** The leader stepped down, and will never know the outcome. */
     UNKNOWN
   }
 
   /**
-   * The request repeats an earlier write, and will get that one's answer. Called before the answer,
-   * at most once.
+   * The request duplicates an earlier write, and will get that write's outcome. Called at most
+   * once, before the outcome.
    */
   default void repeats() {}
 
-  /** The write got a version, and this is how waiting for its quorum ended. */
-  void completed(Write write, Outcome answer);
+  /** The write got a version, and the wait for its quorum is over. */
+  void completed(Write write, Outcome outcome);
 
   /** The write got no version and left no trace. */
   void refused(Refusal refusal);

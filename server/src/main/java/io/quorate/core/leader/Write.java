@@ -7,8 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one request has put and deleted, on its way to its quorum: usually one mutation, or several
- * with consecutive versions, which are always handled as one. Owned by the leader's event loop.
+ * The mutations of one request while they await their quorum: usually one, or a batch with
+ * consecutive versions, which is always handled atomically. Owned by the leader's event loop.
  */
 public final class Write {
 
@@ -20,33 +20,37 @@ public final class Write {
   private final int required;
   private final long deadlineNanos;
 
-  /** Bit f is set when follower f has acknowledged it. Kept while the write is not confirmed. */
+  /**
+   * Bit f is set once follower f has acknowledged the write. Updated until the write is confirmed.
+   */
   private long acknowledgedBy;
 
-  /** Its neighbours in {@link PendingWrites}, and the next of its slot there. */
+  /** The links of the list and of the hash chain in {@link PendingWrites}. */
   @Nullable Write older;
 
   @Nullable Write newer;
   @Nullable Write nextInSlot;
 
-  /** How many had acknowledged it at some time, whoever has it now. */
+  /** How many followers had the write at some time, even if they no longer do. */
   private int onceAcknowledged;
 
-  /** Whose acknowledgement completed its quorum, once it has it. */
+  /** The follower whose acknowledgement completed the quorum. */
   private int completedBy;
 
   private boolean overdue;
 
-  /** The leader itself has persisted it once its log is persisted through this position. */
+  /**
+   * The write is persisted on the leader once the leader's log is persisted through this position.
+   */
   private long diskPosition;
 
   private @Nullable Waiter waiter;
 
-  /** Who else waits for it: requests that repeat the one that asked for it. */
-  private Set<RepeatedWrites.Repeat> repeats = Set.of();
+  /** The duplicate requests that also wait for this write. */
+  private Set<RepeatedWrites.Repeat> duplicates = Set.of();
 
   /**
-   * @param mutations at least one, of the same epoch, in the order of their versions
+   * @param mutations at least one, of the same epoch, in version order
    */
   public Write(List<Mutation> mutations, int required, long deadlineNanos, Waiter waiter) {
     this.mutations = mutations;
@@ -56,7 +60,7 @@ public final class Write {
     this.waiter = waiter;
   }
 
-  /** In the order of their versions; at least one. */
+  /** At least one mutation, in version order. */
   public List<Mutation> mutations() {
     return mutations;
   }
@@ -75,7 +79,7 @@ public final class Write {
     return version + 1 - mutations.size();
   }
 
-  /** The mutations from this version on, which must be one of them. */
+  /** The mutations from this version on, which must belong to this write. */
   List<Mutation> from(long version) {
     int before = (int) (version - firstVersion());
     return before == 0 ? mutations : mutations.subList(before, mutations.size());
@@ -89,19 +93,17 @@ public final class Write {
     return bytes;
   }
 
-  /** Follower acknowledgements that confirm it. */
+  /** The write's quorum, in follower acknowledgements. */
   public int required() {
     return required;
   }
 
-  /**
-   * How many followers had acknowledged it when it was confirmed, or have so far when it is not.
-   */
+  /** How many followers have acknowledged the write, up to the time that it was confirmed. */
   public int acknowledgements() {
     return Math.max(Long.bitCount(acknowledgedBy), onceAcknowledged);
   }
 
-  /** Whether its deadline passed before its quorum confirmed it. It may yet be confirmed. */
+  /** Whether the deadline passed before the quorum was reached. The write may yet be confirmed. */
   public boolean isOverdue() {
     return overdue;
   }
@@ -110,7 +112,7 @@ public final class Write {
     return deadlineNanos;
   }
 
-  /** Counts a follower's acknowledgement, once however often it comes. */
+  /** Counts a follower's acknowledgement. Idempotent. */
   void acknowledge(int follower) {
     boolean hadQuorum = hasQuorum();
     acknowledgedBy |= 1L << follower;
@@ -119,16 +121,16 @@ public final class Write {
     }
   }
 
-  /** Takes a follower's acknowledgement back, because its process has changed. */
+  /** Withdraws a follower's acknowledgement, because its process has changed. */
   void withdraw(int follower) {
     acknowledgedBy &= ~(1L << follower);
   }
 
   /**
-   * Sets who is known to have a write that is not pending here.
+   * Sets the known holders of a write that is not pending here.
    *
-   * @param followers bit f is set where follower f has it now
-   * @param hadQuorum whether its quorum has had it at some time
+   * @param followers bit f is set if follower f has the write now
+   * @param hadQuorum whether the write reached its quorum at some time
    */
   void heldBy(long followers, boolean hadQuorum) {
     acknowledgedBy = followers;
@@ -147,7 +149,7 @@ public final class Write {
     diskPosition = position;
   }
 
-  /** With w=0 nobody needs to have it. */
+  /** A write with w=0 does not wait for the disk. */
   boolean isPersisted(long position) {
     return diskPosition <= position || required == 0;
   }
@@ -161,28 +163,28 @@ public final class Write {
     answer(Waiter.Outcome.UNCONFIRMED);
   }
 
-  /** Answers whoever still waits for it, once. */
-  void answer(Waiter.Outcome answer) {
+  /** Notifies the waiter, at most once. */
+  void answer(Waiter.Outcome outcome) {
     Waiter waiting = waiter;
     waiter = null;
     if (waiting != null) {
-      waiting.completed(this, answer);
+      waiting.completed(this, outcome);
     }
   }
 
-  /** The repeats that wait for it, in the order in which they arrived; a new list. */
+  /** A copy of the waiting duplicates, in order of arrival. */
   List<RepeatedWrites.Repeat> repeats() {
-    return List.copyOf(repeats);
+    return List.copyOf(duplicates);
   }
 
-  void join(RepeatedWrites.Repeat repeat) {
-    if (repeats.isEmpty()) {
-      repeats = new LinkedHashSet<>();
+  void join(RepeatedWrites.Repeat duplicate) {
+    if (duplicates.isEmpty()) {
+      duplicates = new LinkedHashSet<>();
     }
-    repeats.add(repeat);
+    duplicates.add(duplicate);
   }
 
-  void leave(RepeatedWrites.Repeat repeat) {
-    repeats.remove(repeat);
+  void leave(RepeatedWrites.Repeat duplicate) {
+    duplicates.remove(duplicate);
   }
 }

@@ -6,24 +6,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A write as a client asked for it.
+ * A client's request to write.
  *
- * @param changes at least one, each of another key; all are made or none
- * @param once identifies the request, so that it is carried out once however often it is sent; null
- *     when it may be carried out again
- * @param required follower acknowledgements that confirm it; with 0 it is confirmed at once and
- *     promises nothing
+ * @param changes at least one, each for a different key; applied atomically
+ * @param once identifies the request, so that it is executed once however often it is sent; null if
+ *     a retry may be executed again
+ * @param required the quorum, in follower acknowledgements; with 0 the write is confirmed at once
+ *     and promises nothing
  * @param deadlineNanos when to stop waiting
- * @param waiter learns how it ends
+ * @param waiter receives the outcome
  */
 public record WriteRequest(
     List<Change> changes, @Nullable Once once, int required, long deadlineNanos, Waiter waiter) {
 
   /**
-   * Identifies a request that its client may repeat.
+   * Identifies a request that its client may retry.
    *
-   * @param id the same for every try
-   * @param payload the same for every request that asks for the same
+   * @param id the idempotency key, the same for every retry
+   * @param payload a digest of the request's content
    */
   public record Once(String id, Receipt.Payload payload) {}
 

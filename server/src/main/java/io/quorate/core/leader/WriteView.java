@@ -3,9 +3,9 @@ package io.quorate.core.leader;
 import io.quorate.core.data.Mutation;
 
 /**
- * A write as the leader remembers it.
+ * An immutable view of a write on the leader.
  *
- * @param required follower acknowledgements that confirm it
- * @param confirmed whether its quorum has it
+ * @param required the write's quorum, in follower acknowledgements
+ * @param confirmed whether the write reached its quorum
  */
 public record WriteView(Mutation mutation, int required, boolean confirmed) {}

@@ -13,33 +13,32 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds, removes and replaces nodes, one at a time. Each step is a leadership of its own: the leader
- * asks for the next epoch together with other nodes, and goes on as their leader. A node that
- * leaves does so in one step. One that comes learns first, as a follower that does not count, and
- * counts from a second step on, which whoever leads takes once the node has caught up. Owned by
- * {@code Node}.
+ * Adds, removes and replaces nodes, one at a time. Each step is an epoch of its own: the leader
+ * steps down and is re-elected under the joint configuration. A removal takes one step. An addition
+ * takes two: the node joins as a learner, and whichever node leads promotes it to a voter once it
+ * has caught up (Ongaro's dissertation, section 4.2.1). Owned by {@code Node}.
  *
  * <pre>
- *  IDLE ---- an order, or a learner has caught up ----> CLOSING ---- no write waits ----> BEGINNING
- *   ^                                                     |                                  |
- *   +---- writes wait for too long: again later ----------+                                  |
- *   +---- this node leads again, with those nodes or as before; or another node leads -------+
+ *  IDLE --- a request, or the learner has caught up ---> DRAINING --- no write waits ---> ELECTING
+ *   ^                                                      |                                 |
+ *   +---- draining timed out: retry later -----------------+                                 |
+ *   +---- this node leads again, with the new or the old members; or another node leads -----+
  * </pre>
  */
  public final class MembershipChange {
 
   private enum Stage {
     IDLE,
-    /** New writes wait until the earlier ones are answered. */
-    CLOSING,
-    /** The next leadership begins, and writes still wait. */
-    BEGINNING
+    /** New writes are held until the pending ones have completed. */
+    DRAINING,
+    /** The next epoch is being elected, and writes are still held. */
+    ELECTING
   }
 
-  /** The next leadership's nodes, and which follower has to be level with the leader before. */
-  private record Step(Membership members, int levelFollower) {}
+  /** The next epoch's membership, and the follower, if any, that must catch up first. */
+  private record Step(Membership members, int mustCatchUp) {}
 
-  private record Asked(MembershipChangeRequest order, long deadlineNanos, Consumer<TransitionOutcome> answer) {}
+  private record PendingRequest(MembershipChangeRequest request, long deadlineNanos, Consumer<TransitionOutcome> callback) {}
 
   private final RoleManager roles;
   private final NodeState state;
@@ -53,17 +52,17 @@ import org.jspecify.annotations.Nullable;
   /** Invariant: null if and only if the stage is {@link Stage#IDLE}. */
   private @Nullable Step step;
 
-  /** What an operator waits for; null if none does. */
-  private @Nullable Asked asked;
+  /** The operator's pending request; null if there is none. */
+  private @Nullable PendingRequest pending;
 
-  /** Since when writes wait. */
-  private long closedNanos;
+  /** Since when writes are held. */
+  private long pausedSinceNanos;
 
-  /** For how long writes have waited since the operator asked. */
+  /** How long writes have been held in total for the pending request. */
   private long pausedNanos;
 
-  /** No step begins before. */
-  private long againNanos;
+  /** No step begins before this time. */
+  private long notBeforeNanos;
 
    public MembershipChange(
       NodeState state,
@@ -80,13 +79,13 @@ import org.jspecify.annotations.Nullable;
     this.limits = limits;
   }
 
-  /** Whether writes wait for a next leadership. */
-  private boolean isUnderWay() {
+  /** Whether writes are held for the next epoch. */
+  private boolean isInProgress() {
     return stage != Stage.IDLE;
   }
 
-  /** Why the order cannot be carried out now, in words; null if it can. */
-   public @Nullable String rejection(MembershipChangeRequest order, long nowNanos) {
+  /** Why the request would be refused now; null if it would be accepted. */
+   public @Nullable String rejection(MembershipChangeRequest request, long nowNanos) {
     Membership members = state.membership();
     if (!(roles.current() instanceof LeaderRole leading)
         || !leading.isServing()
@@ -96,162 +95,164 @@ import org.jspecify.annotations.Nullable;
     if (slot.isOccupied()) {
       return slot.rejection();
     }
-    return asked != null
+    return pending != null
         ? MembershipRules.UNDER_WAY
-        : rules.rejection(order, members, leading.leader(), nowNanos);
+        : rules.rejection(request, members, leading.leader(), nowNanos);
   }
 
    public void begin(
-      MembershipChangeRequest order, long deadlineNanos, Consumer<TransitionOutcome> answer, long nowNanos) {
-    String obstacle = rejection(order, nowNanos);
+      MembershipChangeRequest request, long deadlineNanos, Consumer<TransitionOutcome> callback, long nowNanos) {
+    String rejection = rejection(request, nowNanos);
     Membership members = state.membership();
-    if (members == null || obstacle != null) {
-      answer.accept(TransitionOutcome.refused(String.valueOf(obstacle)));
+    if (members == null || rejection != null) {
+      callback.accept(TransitionOutcome.refused(String.valueOf(rejection)));
       return;
     }
-    asked = new Asked(order, deadlineNanos, answer);
+    pending = new PendingRequest(request, deadlineNanos, callback);
     pausedNanos = 0;
-    close(new Step(order.firstStep(members), JointConfig.NOBODY), nowNanos);
+    beginStep(new Step(request.firstStep(members), JointConfig.NOBODY), nowNanos);
   }
 
-  private void close(Step next, long nowNanos) {
-    stage = Stage.CLOSING;
+  private void beginStep(Step next, long nowNanos) {
+    stage = Stage.DRAINING;
     step = next;
-    closedNanos = nowNanos;
+    pausedSinceNanos = nowNanos;
     slot.occupy(Transition.MEMBERSHIP_CHANGE);
     advance(nowNanos);
   }
 
-  private void open(long nowNanos) {
+  private void endStep(long nowNanos) {
     stage = Stage.IDLE;
     step = null;
-    pausedNanos += nowNanos - closedNanos;
-    againNanos = nowNanos + limits.linkTimeoutNanos();
+    pausedNanos += nowNanos - pausedSinceNanos;
+    notBeforeNanos = nowNanos + limits.linkTimeoutNanos();
     slot.release(Transition.MEMBERSHIP_CHANGE);
   }
 
-  /** Goes on as far as it can. Call this after each step of the node. */
+  /** Advances the state machine. Runs after each step of the node. */
    public void advance(long nowNanos) {
-    Step present = step;
-    if (present == null) {
+    Step current = step;
+    if (current == null) {
       return;
     }
     boolean serving = roles.current().isServing();
-    if (stage == Stage.BEGINNING && serving) {
-      open(nowNanos);
-      judge(present, nowNanos);
-    } else if (!serving && (stage == Stage.CLOSING || roles.isRemoved())) {
-      open(nowNanos);
-      end(TransitionOutcome.unknown("this node no longer leads"));
-    } else if (stage == Stage.CLOSING
+    if (stage == Stage.ELECTING && serving) {
+      endStep(nowNanos);
+      evaluateStep(current, nowNanos);
+    } else if (!serving && (stage == Stage.DRAINING || roles.isRemoved())) {
+      endStep(nowNanos);
+      complete(TransitionOutcome.unknown("this node no longer leads"));
+    } else if (stage == Stage.DRAINING
         && roles.current() instanceof LeaderRole leading
-        && isReady(present, leading.leader(), nowNanos)) {
-      stage = Stage.BEGINNING;
-      roles.reconfigure(present.members(), nowNanos);
+        && isReady(current, leading.leader(), nowNanos)) {
+      stage = Stage.ELECTING;
+      roles.reconfigure(current.members(), nowNanos);
     }
   }
 
   private static boolean isReady(Step next, Leader serving, long nowNanos) {
     return serving.isQuiet()
-        && (next.levelFollower() == JointConfig.NOBODY
-            || serving.followers().isCaughtUp(next.levelFollower(), nowNanos));
+        && (next.mustCatchUp() == JointConfig.NOBODY
+            || serving.followers().isCaughtUp(next.mustCatchUp(), nowNanos));
   }
 
-  /** This node leads again: either the step was taken, or all is as before. */
-  private void judge(Step taken, long nowNanos) {
-    Asked waiting = asked;
+  /**
+   * Completes the request, if possible, now that this node leads with the new or the old members.
+   */
+  private void evaluateStep(Step finished, long nowNanos) {
+    PendingRequest waiting = pending;
     Membership members = state.membership();
     if (waiting == null || members == null) {
       return;
     }
-    if (waiting.order().isDone(members)) {
-      end(TransitionOutcome.done(state.epochState().leadership().epoch(), pausedNanos));
-    } else if (taken.levelFollower() == JointConfig.NOBODY && !members.hasNodesOf(taken.members())) {
-      end(TransitionOutcome.refused(roles.reconfigurationFailure()));
+    if (waiting.request().isDone(members)) {
+      complete(TransitionOutcome.done(state.epochState().leadership().epoch(), pausedNanos));
+    } else if (finished.mustCatchUp() == JointConfig.NOBODY && !members.hasNodesOf(finished.members())) {
+      complete(TransitionOutcome.refused(roles.reconfigurationFailure()));
     }
-    againNanos = nowNanos;
+    notBeforeNanos = nowNanos;
   }
 
-  /** Does what is due. Call it every few milliseconds to tens of milliseconds. */
+  /** Runs the timers. Call it every few milliseconds to tens of milliseconds. */
    public void tick(long nowNanos) {
     advance(nowNanos);
-    if (stage == Stage.CLOSING && nowNanos - closedNanos > limits.linkTimeoutNanos()) {
-      open(nowNanos);
+    if (stage == Stage.DRAINING && nowNanos - pausedSinceNanos > limits.linkTimeoutNanos()) {
+      endStep(nowNanos);
     }
     Membership members = state.membership();
     if (!slot.isOccupied()
         && roles.current() instanceof LeaderRole leading
         && leading.isServing()
         && members != null
-        && nowNanos >= againNanos) {
-      goOn(members, leading.leader(), nowNanos);
+        && nowNanos >= notBeforeNanos) {
+      beginNextStep(members, leading.leader(), nowNanos);
     }
-    Asked waiting = asked;
+    PendingRequest waiting = pending;
     if (waiting != null && nowNanos >= waiting.deadlineNanos()) {
-      end(late(waiting.order(), members));
+      complete(timedOut(waiting.request(), members));
     }
   }
 
-  /** Begins what an order or a learner still needs, if anything. */
-  private void goOn(Membership members, Leader serving, long nowNanos) {
-    // This node could not lead on if too few nodes were there to elect it.
-    Step due =
-        serving.followers().spareNodes(nowNanos) < 0 ? null : due(members, serving, nowNanos);
-    if (due != null && !due.members().isVoter()) {
-      // The node that is to leave was elected meanwhile: another has to lead for it to go.
-      int heir = serving.followers().transferTarget(nowNanos);
-      againNanos = nowNanos + limits.linkTimeoutNanos();
-      if (heir != JointConfig.NOBODY) {
-        switchover.begin(heir, againNanos, outcome -> {}, nowNanos);
+  /** Begins the next step for the pending request or the learner, if there is one. */
+  private void beginNextStep(Membership members, Leader serving, long nowNanos) {
+    // Without an election quorum, this node could not be re-elected.
+    Step next =
+        serving.followers().spareNodes(nowNanos) < 0 ? null : nextStep(members, serving, nowNanos);
+    if (next != null && !next.members().isVoter()) {
+      // The node to be removed has become the leader meanwhile, and must transfer leadership first.
+      int transferTarget = serving.followers().transferTarget(nowNanos);
+      notBeforeNanos = nowNanos + limits.linkTimeoutNanos();
+      if (transferTarget != JointConfig.NOBODY) {
+        switchover.begin(transferTarget, notBeforeNanos, outcome -> {}, nowNanos);
       }
-    } else if (due != null) {
-      close(due, nowNanos);
+    } else if (next != null) {
+      beginStep(next, nowNanos);
     }
   }
 
-  /** The step that an order or a learner still needs; null if there is none. */
-  private @Nullable Step due(Membership members, Leader serving, long nowNanos) {
+  /** The next step for the pending request or the learner; null if there is none. */
+  private @Nullable Step nextStep(Membership members, Leader serving, long nowNanos) {
     int learner = members.config().learner();
-    Asked waiting = asked;
-    // With a learner, the only order without a new node is to give the learner up.
-    if (learner != JointConfig.NOBODY && (waiting == null || waiting.order().add() != null)) {
+    PendingRequest waiting = pending;
+    // While there is a learner, the only accepted removal is that of the learner.
+    if (learner != JointConfig.NOBODY && (waiting == null || waiting.request().add() != null)) {
       int follower = members.followerOf(learner);
       return serving.followers().isStreaming(follower, nowNanos)
           ? new Step(members.withLearnerCounting(), follower)
           : null;
     }
-    return waiting == null || waiting.order().isDone(members)
+    return waiting == null || waiting.request().isDone(members)
         ? null
-        : new Step(waiting.order().firstStep(members), JointConfig.NOBODY);
+        : new Step(waiting.request().firstStep(members), JointConfig.NOBODY);
   }
 
-  private static TransitionOutcome late(MembershipChangeRequest order, @Nullable Membership members) {
-    boolean learns =
-        order.add() != null && members != null && members.config().learner() != JointConfig.NOBODY;
+  private static TransitionOutcome timedOut(MembershipChangeRequest request, @Nullable Membership members) {
+    boolean hasLearner =
+        request.add() != null && members != null && members.config().learner() != JointConfig.NOBODY;
     return TransitionOutcome.unknown(
-        learns
-            ? order.add() + " has not caught up yet, and will count once it has"
-            : "the next leadership has not begun in time, and may yet");
+        hasLearner
+            ? request.add() + " has not caught up yet, and becomes a voter once it has"
+            : "the next epoch has not begun in time, but the change may still complete");
   }
 
-  /** This node follows another leader, who goes on with what has begun. */
+  /** This node follows another leader, which continues any unfinished change. */
    public void onFollowing(long nowNanos) {
-    if (isUnderWay()) {
-      open(nowNanos);
+    if (isInProgress()) {
+      endStep(nowNanos);
     }
-    end(TransitionOutcome.unknown("another node leads now"));
+    complete(TransitionOutcome.unknown("another node leads now"));
   }
 
   /** This node stops. */
    public void stop() {
-    end(TransitionOutcome.unknown("this node is stopping"));
+    complete(TransitionOutcome.unknown("this node is stopping"));
   }
 
-  private void end(TransitionOutcome outcome) {
-    Asked ended = asked;
-    asked = null;
-    if (ended != null) {
-      ended.answer().accept(outcome);
+  private void complete(TransitionOutcome outcome) {
+    PendingRequest completed = pending;
+    pending = null;
+    if (completed != null) {
+      completed.callback().accept(outcome);
     }
   }
 }

@@ -17,46 +17,46 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands the leadership to a follower. New writes wait until the follower has acknowledged all
- * earlier ones, is invited to take over, and leads. Then they are redirected to it. Owned by {@code
- * Node}.
+ * Transfers the leadership to a follower (Ongaro's dissertation, section 3.10). The leader holds
+ * new writes, waits until the target has acknowledged all earlier ones, and invites it to start an
+ * election. Once the target leads, the held writes are redirected to it. Owned by {@code Node}.
  */
  public final class Switchover {
 
   /**
-   * A handover that is under way.
+   * A transfer in progress.
    *
-   * @param to index of the follower that is to lead
-   * @param toUrl where other nodes reach it; null if no cluster is known
+   * @param to follower index of the target
+   * @param toUrl the target's peer URL; null if no membership is known
    * @param from the leadership that ends
-   * @param startedNanos since when writes wait
+   * @param startedNanos since when writes are held
    */
-  private record Handover(
+  private record Transfer(
       int to,
       @Nullable String toUrl,
       Leadership from,
       long startedNanos,
       long deadlineNanos,
-      Consumer<TransitionOutcome> answer) {}
+      Consumer<TransitionOutcome> callback) {}
 
   private final RoleManager roles;
   private final NodeState state;
   private final TransitionSlot slot;
   private final Outbox outbox;
   private final LeaderLimits limits;
-  private @Nullable Handover handover;
+  private @Nullable Transfer transfer;
 
-  /** Whether the follower had caught up and was invited. */
+  /** Whether the target has caught up and was invited. */
   private boolean invited;
 
-  /** Whether the follower has said that it asks to lead. */
-  private boolean stands;
+  /** Whether the target has replied that it is a candidate. */
+  private boolean targetIsCandidate;
 
-  /** How many of its replies since then say that it no longer does. */
-  private int retreats;
+  /** How many of the target's replies since then report that it is no longer a candidate. */
+  private int nonCandidateReplies;
 
-  /** Since when it is out of reach; null while it is not. */
-  private @Nullable Long awaySinceNanos;
+  /** Since when the target is unreachable; null while it is connected. */
+  private @Nullable Long unreachableSinceNanos;
 
    public Switchover(
       RoleManager roles, NodeState state, TransitionSlot slot, Outbox outbox, LeaderLimits limits) {
@@ -67,18 +67,18 @@ import org.jspecify.annotations.Nullable;
     this.limits = limits;
   }
 
-   public void begin(int to, long deadlineNanos, Consumer<TransitionOutcome> answer, long nowNanos) {
+   public void begin(int to, long deadlineNanos, Consumer<TransitionOutcome> callback, long nowNanos) {
     String rejection = rejection(to, nowNanos);
     if (rejection != null) {
-      answer.accept(TransitionOutcome.refused(rejection));
+      callback.accept(TransitionOutcome.refused(rejection));
     } else {
-      handover =
-          new Handover(
-              to, urlOf(to), state.epochState().leadership(), nowNanos, deadlineNanos, answer);
+      transfer =
+          new Transfer(
+              to, urlOf(to), state.epochState().leadership(), nowNanos, deadlineNanos, callback);
       invited = false;
-      stands = false;
-      retreats = 0;
-      awaySinceNanos = null;
+      targetIsCandidate = false;
+      nonCandidateReplies = 0;
+      unreachableSinceNanos = null;
       slot.occupy(Transition.SWITCHOVER);
       tick(nowNanos);
     }
@@ -110,47 +110,47 @@ import org.jspecify.annotations.Nullable;
   }
 
    public void tick(long nowNanos) {
-    Handover present = handover;
-    if (present == null) {
+    Transfer current = transfer;
+    if (current == null) {
       return;
     }
     if (!(roles.current() instanceof LeaderRole role)) {
-      // Writes wait until this node leads again, or another node does.
-      roles.reclaimLeadership(nowNanos >= present.deadlineNanos(), nowNanos);
-    } else if (role.leader().leadership().epoch() > present.from().epoch()) {
-      end(present, TransitionOutcome.refused("the follower was not elected"));
+      // Writes are held until this node or another one leads.
+      roles.reclaimLeadership(nowNanos >= current.deadlineNanos(), nowNanos);
+    } else if (role.leader().leadership().epoch() > current.from().epoch()) {
+      complete(current, TransitionOutcome.refused("the follower was not elected"));
       return;
-    } else if (isAway(role.leader(), present.to(), nowNanos)) {
-      end(
-          present,
+    } else if (isUnreachable(role.leader(), current.to(), nowNanos)) {
+      complete(
+          current,
           invited
               ? TransitionOutcome.unknown("the follower is out of reach, and may yet take over")
               : TransitionOutcome.refused("the follower is out of reach"));
       return;
     } else if (!invited
         && role.leader().isQuiet()
-        && role.leader().followers().isCaughtUp(present.to(), nowNanos)) {
+        && role.leader().followers().isCaughtUp(current.to(), nowNanos)) {
       invited = true;
-      outbox.invite(present.to(), present.from());
+      outbox.invite(current.to(), current.from());
     }
-    if (nowNanos >= present.deadlineNanos()) {
+    if (nowNanos >= current.deadlineNanos()) {
       TransitionOutcome outcome =
           invited
               ? TransitionOutcome.unknown("the follower has not taken over in time, and may yet")
               : TransitionOutcome.refused("the follower could not catch up in time");
-      end(present, outcome);
+      complete(current, outcome);
     }
   }
 
-  /** Whether it has been out of reach for some time: a single request may fail. */
-  private boolean isAway(Leader leading, int follower, long nowNanos) {
-    Long since = awaySinceNanos;
+  /** Whether the target has been unreachable for longer than a single failed request explains. */
+  private boolean isUnreachable(Leader leading, int follower, long nowNanos) {
+    Long since = unreachableSinceNanos;
     if (leading.followers().isConnected(follower, nowNanos)) {
-      awaySinceNanos = null;
+      unreachableSinceNanos = null;
       return false;
     }
     if (since == null) {
-      awaySinceNanos = nowNanos;
+      unreachableSinceNanos = nowNanos;
       return false;
     }
     return nowNanos - since > 2 * limits.heartbeatNanos();
@@ -158,60 +158,60 @@ import org.jspecify.annotations.Nullable;
 
   /** This node stops. */
    public void stop() {
-    Handover present = handover;
-    if (present != null) {
-      end(present, TransitionOutcome.unknown("this node is stopping"));
+    Transfer current = transfer;
+    if (current != null) {
+      complete(current, TransitionOutcome.unknown("this node is stopping"));
     }
   }
 
-  /** The follower answered the invitation. If it refused, this node goes on. */
+  /** Handles the target's reply to the invitation. A refusal aborts the transfer. */
    public void onInviteReply(Reply reply) {
-    stands = reply.candidate();
+    targetIsCandidate = reply.candidate();
     if (reply.verdict() != Reply.Verdict.ACCEPTED) {
-      goOn("the follower did not take over");
+      abort("the follower did not take over");
     }
   }
 
   /**
-   * A follower answered a heartbeat. If the one that was to lead no longer asks for it, this node
-   * goes on. The first such reply may be older than its answer to the invitation.
+   * Aborts the transfer if the target's heartbeat replies show that it lost its election. The first
+   * such reply is ignored, because it may predate the invitation.
    */
    public void onHeartbeatReply(int follower, Reply reply) {
-    Handover present = handover;
-    if (present == null || follower != present.to() || !stands || reply.candidate()) {
+    Transfer current = transfer;
+    if (current == null || follower != current.to() || !targetIsCandidate || reply.candidate()) {
       return;
     }
-    retreats++;
-    if (retreats > 1) {
-      goOn("the follower asked to lead, and was not elected");
+    nonCandidateReplies++;
+    if (nonCandidateReplies > 1) {
+      abort("the follower started an election, but was not elected");
     }
   }
 
-  private void goOn(String why) {
-    Handover present = handover;
-    if (present != null && roles.current().isLeader()) {
-      end(present, TransitionOutcome.refused(why));
+  private void abort(String why) {
+    Transfer current = transfer;
+    if (current != null && roles.current().isLeader()) {
+      complete(current, TransitionOutcome.refused(why));
     }
   }
 
-  /** This node follows the leadership, and knows where its leader is. */
+  /** Completes the transfer once this node follows a leader of a later epoch. */
    public void onFollowing(Leadership leadership, LeaderAddress leader, long nowNanos) {
-    Handover present = handover;
-    if (present == null || leadership.epoch() <= present.from().epoch()) {
+    Transfer current = transfer;
+    if (current == null || leadership.epoch() <= current.from().epoch()) {
       return;
     }
-    String url = present.toUrl();
+    String url = current.toUrl();
     boolean isOther = url != null && leader.isElsewhere(url);
-    end(
-        present,
+    complete(
+        current,
         isOther
             ? TransitionOutcome.refused("another node was elected: " + leader.forClients())
-            : TransitionOutcome.done(leadership.epoch(), nowNanos - present.startedNanos()));
+            : TransitionOutcome.done(leadership.epoch(), nowNanos - current.startedNanos()));
   }
 
-  private void end(Handover ended, TransitionOutcome outcome) {
-    handover = null;
+  private void complete(Transfer completed, TransitionOutcome outcome) {
+    transfer = null;
     slot.release(Transition.SWITCHOVER);
-    ended.answer().accept(outcome);
+    completed.callback().accept(outcome);
   }
 }

@@ -1,21 +1,21 @@
 package io.quorate.core.membership;
 
 /**
- * How a handover of the leadership, or a change of the cluster's nodes, ended.
+ * The outcome of a switchover or a membership change.
  *
- * @param reason why it was not done; empty when it was
- * @param epoch of the leadership that began with it; 0 when it was not done
- * @param pausedNanos how long writes waited
+ * @param reason why the transition is not done; empty if it is
+ * @param epoch the epoch that the transition began; 0 if it is not done
+ * @param pausedNanos how long writes were held
  */
 public record TransitionOutcome(Kind kind, String reason, long epoch, long pausedNanos) {
 
-  /** The ways in which it can end. */
+  /** The possible outcomes. */
   public enum Kind {
-    /** The follower leads, or the nodes are as asked for. */
+    /** The target leads, or the membership is as requested. */
     DONE,
-    /** All is as before, or another node was elected. */
+    /** Nothing has changed, or another node was elected. */
     REFUSED,
-    /** It had begun when the time was over, or this node stopped leading: it may still be done. */
+    /** The deadline passed or this node stepped down. The transition may still complete. */
     UNKNOWN
   }
 

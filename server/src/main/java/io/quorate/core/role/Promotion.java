@@ -4,8 +4,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator's request that this node lead. It is pending until the node serves, loses, or times
- * out.
+ * An operator's request that this node lead. Pending until the node serves, loses its election, or
+ * times out.
  */
 final class Promotion {
 

@@ -3,21 +3,21 @@ package io.quorate.core.role;
 import io.quorate.core.data.EpochState;
 
 /**
- * How a promotion ended.
+ * The outcome of a promotion.
  *
- * @param reason why it does not lead and serve; empty when it does
- * @param grants if refused: how many nodes granted, or could have
- * @param needed if refused: how many grants it needed
- * @param epochState the epoch that it leads; {@link EpochState#NONE} when it does not
+ * @param reason why the node does not serve; empty if it does
+ * @param grants if refused: the votes that the node got or could expect
+ * @param needed if refused: the election quorum
+ * @param epochState the epoch that the node leads; {@link EpochState#NONE} if it does not
  */
 public record PromotionOutcome(
     Kind kind, String reason, int grants, int needed, EpochState epochState) {
 
-  /** The ways in which it can end. */
+  /** The possible outcomes. */
   public enum Kind {
-    /** It leads, and serves. */
+    /** The node leads and serves. */
     DONE,
-    /** Something stands in the way. */
+    /** The election was lost, or could not be started. */
     REFUSED,
     /** The deadline passed first. */
     TIMED_OUT
@@ -27,8 +27,8 @@ public record PromotionOutcome(
     return new PromotionOutcome(Kind.DONE, "", 0, 0, epochState);
   }
 
-  static PromotionOutcome refused(String reason, int grants, int needed) {
-    return new PromotionOutcome(Kind.REFUSED, reason, grants, needed, EpochState.NONE);
+  static PromotionOutcome refused(String reason, int votes, int needed) {
+    return new PromotionOutcome(Kind.REFUSED, reason, votes, needed, EpochState.NONE);
   }
 
   static PromotionOutcome timedOut(String reason) {

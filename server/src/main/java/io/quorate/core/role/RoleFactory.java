@@ -14,13 +14,13 @@ import io.quorate.core.state.PersistenceWaits;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.VersionWaits;
 
-/** Makes a node's leader or candidate, and opens its links. */
+/** Creates a node's leader or election, and opens the links for it. */
  public final class RoleFactory {
 
   private final NodeSettings settings;
   private final NodeState state;
   private final Follower follower;
-  private final PersistenceWaits persisting;
+  private final PersistenceWaits persistence;
   private final Outbox outbox;
   private final ClusterClock clock;
   private final VersionWaits waits;
@@ -30,20 +30,20 @@ import io.quorate.core.state.VersionWaits;
       NodeSettings settings,
       NodeState state,
       Follower follower,
-      PersistenceWaits persisting,
+      PersistenceWaits persistence,
       Outbox outbox,
       ClusterClock clock,
       VersionWaits waits) {
     this.settings = settings;
     this.state = state;
     this.follower = follower;
-    this.persisting = persisting;
+    this.persistence = persistence;
     this.outbox = outbox;
     this.clock = clock;
     this.waits = waits;
   }
 
-  /** A leader of nodes without disks, which has yet to win its epoch. */
+  /** A leader without disks, which has yet to claim its epoch. */
   Leader inMemory(Membership members, long nowNanos) {
     state.storeMembership(members);
     state.cluster().beginElection();
@@ -62,15 +62,15 @@ import io.quorate.core.state.VersionWaits;
             numbers,
             nowNanos);
     leader.onConfirmed(waits::confirmed);
-    leader.lead(nowNanos); // at once if there are no followers to ask
+    leader.lead(nowNanos); // at once if there are no followers to poll
     return leader;
   }
 
   /**
-   * A candidate.
+   * A new election.
    *
-   * @param released a leadership of this process that it has ended; else {@link Leadership#NONE}
-   * @param members the nodes that are to elect it, and that it then leads
+   * @param released a leadership that this process gave up; else {@link Leadership#NONE}
+   * @param members the membership that holds the election, and that the winner leads
    */
   Election election(
       ElectionSettings.Cause cause,
@@ -91,7 +91,7 @@ import io.quorate.core.state.VersionWaits;
             settings.leaseNanos()),
         state,
         follower,
-        persisting,
+        persistence,
         members,
         settings.limits(),
         outbox,
@@ -99,18 +99,18 @@ import io.quorate.core.state.VersionWaits;
         nowNanos);
   }
 
-  /** The leader that the candidate has become. */
+  /** The leader for an election that this node has won. */
   Leader leader(Election won, long nowNanos) {
     Membership members = state.membership();
     if (members == null) {
-      throw new IllegalStateException("leads a cluster that it does not know");
+      throw new IllegalStateException("won an election without a stored membership");
     }
     follower.leave();
     clock.lead(nowNanos);
     Leader leader =
         Leader.elected(
             state, members, won.won(), settings.limits(), clock, outbox, numbers, nowNanos);
-    leader.onPersisted(persisting.persisted());
+    leader.onPersisted(persistence.persisted());
     leader.onConfirmed(waits::confirmed);
     return leader;
   }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
   private final NodeSettings settings;
   private final NodeState state;
   private final RoleFactory factory;
-  private final PersistenceWaits persisting;
+  private final PersistenceWaits persistence;
   private final Outbox outbox;
   private final Runnable listener;
   private final ElectionTimer electionTimer;
@@ -56,13 +56,13 @@ import org.jspecify.annotations.Nullable;
       NodeSettings settings,
       NodeState state,
       RoleFactory factory,
-      PersistenceWaits persisting,
+      PersistenceWaits persistence,
       Outbox outbox,
       Runnable listener) {
     this.settings = settings;
     this.state = state;
     this.factory = factory;
-    this.persisting = persisting;
+    this.persistence = persistence;
     this.outbox = outbox;
     this.listener = listener;
     this.electionTimer = new ElectionTimer(settings.leaseNanos());
@@ -155,13 +155,14 @@ import org.jspecify.annotations.Nullable;
    * and reads continue.
    */
   private boolean isDiskStalled(Leader leader, long nowNanos) {
-    return persisting.isStuck(STALL_TIMEOUTS * settings.limits().linkTimeoutNanos(), nowNanos)
+    return persistence.isStuck(STALL_TIMEOUTS * settings.limits().linkTimeoutNanos(), nowNanos)
         && state.disk().freeBytes() > 0
         && leader.followers().spareNodes(nowNanos) > 0;
   }
 
   /**
-   * Ends each step: a candidate may have won or lost, and a leader may serve or have been replaced.
+   * Runs after each step: a candidate may have won or lost, and a leader may serve or have been
+   * replaced.
    */
    public void advance(long nowNanos) {
     advanceElection(nowNanos);
@@ -219,14 +220,14 @@ import org.jspecify.annotations.Nullable;
             election.reason(), election.votes().nodes(), election.votes().needed()));
   }
 
-  /** Stops leading, if this node leads. Waiting writes end with an unknown outcome. */
+  /** Stops leading, if this node leads. Waiting writes complete with an unknown outcome. */
    public void stepDown(long nowNanos) {
     if (role instanceof LeaderRole leading) {
       electionTimer.reset(nowNanos);
       schedule.onSteppedDown(isAutomatic(), nowNanos);
       outbox.close();
-      // The transition comes before the store stops showing confirmed values, so that a reader on
-      // another thread learns in time that it no longer reads a leader's store.
+      // The transition comes before the store stops serving confirmed values, so that a reader on
+      // another thread notices in time that it no longer reads a leader's store.
       transitionTo(new FollowerRole());
       leading.leader().stop();
     }
@@ -234,7 +235,7 @@ import org.jspecify.annotations.Nullable;
 
   /**
    * Ends this epoch and runs for the next with these members. If that fails, the node runs again
-   * with the present ones.
+   * with the current ones.
    */
    public void reconfigure(Membership members, long nowNanos) {
     if (role instanceof LeaderRole leading) {
@@ -272,7 +273,7 @@ import org.jspecify.annotations.Nullable;
     }
     Membership members = state.membership();
     if (members == null) {
-      return "no leader has told this node which nodes its cluster has";
+      return "this node has not received its cluster's membership from a leader yet";
     }
     if (members.isVoter()) {
       return null;
@@ -348,7 +349,7 @@ import org.jspecify.annotations.Nullable;
     if (role instanceof CandidateRole candidate
         && candidate.election().isBehind(vote)
         && !candidate.election().is(vote)) {
-      candidate.election().giveUp("this node has voted for another in epoch " + vote.epoch());
+      candidate.election().giveUp("this node has voted for another candidate in epoch " + vote.epoch());
     }
   }
 
@@ -384,9 +385,9 @@ import org.jspecify.annotations.Nullable;
   }
 
   /**
-   * Whether this node tells candidates that it leads, which ends their pre-vote. A leader that too
-   * few followers respond to does not, like Raft's CheckQuorum. Otherwise a link that fails in one
-   * direction could keep the cluster without a working leader.
+   * Whether this node reports itself as the leader to candidates, which ends their pre-vote. A
+   * leader that too few followers respond to does not, like Raft's CheckQuorum. Otherwise a link
+   * that fails in one direction could keep the cluster without a working leader.
    */
    public boolean assertsLeadership(long nowNanos) {
     return role instanceof LeaderRole leading
@@ -405,7 +406,7 @@ import org.jspecify.annotations.Nullable;
     return leaderLost;
   }
 
-  /** Whether no leader has made contact for an election timeout. Not every node runs then. */
+  /** Whether no leader has made contact for an election timeout, even if this node may not run. */
    public boolean isLeaderSilent(long nowNanos) {
     return electionTimer.hasExpired(nowNanos);
   }
@@ -428,7 +429,10 @@ import org.jspecify.annotations.Nullable;
                 < Math.min(required, leader.followers().size()));
   }
 
-  /** Whether this node leads, runs without an operator, or will run again. */
+  /**
+   * Whether this node leads, is a candidate without an operator's request, or has such an election
+   * scheduled.
+   */
    public boolean wantsToLead() {
     return role.isLeader()
         || (role.isCandidate() && !isElectionFor(Cause.PROMOTION))

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * A membership change ends the leader's epoch: the leader steps down and at once runs for the next
- * epoch with the new members. Responses from peers go to the present role, which ignores those that
+ * epoch with the new members. Responses from peers go to the current role, which ignores those that
  * were meant for an earlier one.
  */
 public sealed interface RoleState {
@@ -96,9 +96,9 @@ public sealed interface RoleState {
   }
 
   /**
-   * Leads. The leader's {@link ServingState} says whether it serves yet.
+   * Leads. The leader's {@link ServingState} determines whether it serves yet.
    *
-   * @param sinceNanos when the node took this role
+   * @param sinceNanos when the node assumed this role
    */
   record LeaderRole(Leader leader, long sinceNanos) implements RoleState {
     @Override

@@ -5,7 +5,7 @@ import io.quorate.core.state.NodeState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a starting node makes of its configured and its stored membership.
+ * Reconciles a starting node's configured membership with its stored one.
  *
  * @param configured the configured membership, corrected by the stored one; null unless the node is
  *     configured to lead
@@ -27,8 +27,8 @@ record StartupMembership(
     if (stored.hasOthers(configured.others())) {
       return new StartupMembership(configured, stored, null);
     }
-    // Other nodes go by the stored list, so a different one could elect a second leader. A quorum
-    // that was meant for a list of another length is ignored with it.
+    // Other nodes use the stored list, so a different one could elect a second leader. A quorum
+    // that was configured for a list of another length is ignored along with that list.
     return stored.urls().size() == configured.urls().size()
         ? new StartupMembership(stored.withSettingsOf(configured), stored, configured)
         : new StartupMembership(stored, stored, null);

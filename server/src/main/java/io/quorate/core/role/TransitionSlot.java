@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
     pending = next;
   }
 
-  /** Why no other transition can begin, in words; null if the slot is free. */
+  /** Why no other transition can begin; null if the slot is free. */
    public @Nullable String rejection() {
     return switch (pending) {
       case NONE -> null;

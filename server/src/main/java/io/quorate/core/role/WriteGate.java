@@ -11,9 +11,9 @@ import io.quorate.core.state.ServingState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes a client's write to this node's leader, or redirects it to the leader that this node
- * follows. While the leadership changes hands, the write waits here, and no later write with the
- * same quorum overtakes it. Owned by {@code Node}.
+ * Passes a client's write to this node's leader role, or redirects it to the leader that this node
+ * follows. During a change of leadership the write is held here, and no later write with the same
+ * quorum overtakes it. Owned by {@code Node}.
  */
  public final class WriteGate {
 
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
   private final Follower follower;
   private final HeldWrites held;
 
-  /** Whether held writes are being handed on: those that arrive meanwhile wait behind them. */
+  /** Whether held writes are being released. Writes that arrive meanwhile queue behind them. */
   private boolean releasing;
 
    public WriteGate(RoleManager roles, TransitionSlot slot, Follower follower, LeaderLimits limits) {
@@ -32,25 +32,25 @@ import org.jspecify.annotations.Nullable;
     this.held = new HeldWrites(limits);
   }
 
-   public void put(WriteRequest asked, long nowNanos) {
+   public void put(WriteRequest request, long nowNanos) {
     release(nowNanos);
-    if (releasing || mustWait(asked.required(), nowNanos)) {
-      held.hold(asked);
+    if (releasing || mustWait(request.required(), nowNanos)) {
+      held.hold(request);
     } else {
-      handOn(asked, nowNanos);
+      dispatch(request, nowNanos);
     }
   }
 
-  /** Passes it to this node's leader, or redirects it to the one that this node follows. */
-  private void handOn(WriteRequest asked, long nowNanos) {
+  /** Passes the write to this node's leader role, or redirects it to the leader. */
+  private void dispatch(WriteRequest request, long nowNanos) {
     LeaderAddress address = leaderAddress();
     if (roles.current() instanceof LeaderRole leading) {
-      leading.leader().put(asked, nowNanos);
+      leading.leader().put(request, nowNanos);
     } else if (address != null) {
-      asked.waiter().refused(Refusal.moved(address.forClients()));
+      request.waiter().refused(Refusal.moved(address.forClients()));
     } else {
 
-      asked
+      request
           .waiter()
           .refused(new Refusal(Refusal.Kind.NOT_LEADING, roles.servingState().describe()));
     }
@@ -68,25 +68,25 @@ import org.jspecify.annotations.Nullable;
         && leaderAddress() == null;
   }
 
-  /** Where the leader is that this node follows; null while it knows none. */
+  /** The address of the leader that this node follows; null while it knows none. */
    public @Nullable LeaderAddress leaderAddress() {
     return roles.hasLostLeader() || roles.isRemoved() ? null : follower.leaderAddress();
   }
 
-  /** Hands on the held writes that need not wait any more. */
+  /** Dispatches the held writes that need not wait any longer. */
    public void release(long nowNanos) {
     if (releasing || slot.isOccupied() || held.isEmpty() || awaitsElection()) {
       return;
     }
     releasing = true;
     try {
-      held.release(write -> mustWait(write.required(), nowNanos), write -> handOn(write, nowNanos));
+      held.release(write -> mustWait(write.required(), nowNanos), write -> dispatch(write, nowNanos));
     } finally {
       releasing = false;
     }
   }
 
-  /** Deletes expired values, unless writes wait: no such delete may overtake them. */
+  /** Deletes expired values, unless writes are held, which such a delete must not overtake. */
    public void deleteExpired(long nowNanos) {
     if (roles.current() instanceof LeaderRole leading
         && !slot.isOccupied()

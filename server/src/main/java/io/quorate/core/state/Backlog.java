@@ -11,16 +11,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest mutations, kept for followers that are behind, bounded in bytes. The newest write is
- * always kept complete, however large it is, so followers that are caught up need nothing else.
- * Older writes may have lost their first mutations. No reader takes such a rest for a complete
- * write: followers, snapshots and watches read in version order, so a reader that needs the lost
- * mutations asks for a version before the backlog's first, and learns that it is gone. The rest
- * still serves readers that already have the lost mutations.
+ * The newest mutations, kept for lagging followers and bounded in bytes. The newest write is always
+ * kept complete, however large it is, so followers that are caught up need nothing else. An older
+ * batch may have lost its first mutations. No reader mistakes the remainder for a complete write:
+ * followers, snapshots and watches read in version order, so a reader that needs the lost mutations
+ * requests a version before the backlog's first, and finds it gone. The remainder still serves
+ * readers that already have the lost mutations.
  *
- * <p>The mutations are encoded one after the other in chunks, so that a million of them are few
- * objects. Rings over consecutive versions say where each one is. A full chunk is written again
- * once no ring points to it: new arrays of this size would keep the garbage collector busy.
+ * <p>The mutations are encoded back to back in chunks, so that a million of them are few objects.
+ * Ring buffers indexed by version locate each one. A full chunk is reused once no slot points to
+ * it, because allocating arrays of this size would keep the garbage collector busy.
  *
  * <pre>
  *  ring    ... | v: chunk, offset, required, end | v + 1: ... |
@@ -33,8 +33,8 @@ public final class Backlog {
   private static final int MAX_CHUNK_BYTES = 256 << 10;
 
   /**
-   * The limit is divided into so many chunks. They are small, because one kept mutation keeps its
-   * whole chunk.
+   * The byte limit is divided into this many chunks. They are small, because one retained mutation
+   * pins its whole chunk.
    */
   private static final int CHUNKS = 64;
 
@@ -47,7 +47,7 @@ public final class Backlog {
     /** A view of the array. */
     final ByteBuffer bytes;
 
-    /** How many slots point to it. */
+    /** How many slots point to this chunk. */
     int versions;
 
     Chunk(int size) {
@@ -64,7 +64,7 @@ public final class Backlog {
 
   private int chunkEnd;
 
-  /** The next chunk to write; null if a new one has to be made. */
+  /** A chunk to reuse; null if the next one has to be allocated. */
   private @Nullable Chunk spare;
 
   /**
@@ -75,7 +75,7 @@ public final class Backlog {
 
   private int[] offsets = new int[FIRST_SLOTS];
 
-  /** Follower acknowledgements that the write asked for. */
+  /** The write's quorum, in follower acknowledgements. */
   private byte[] required = new byte[FIRST_SLOTS];
 
   /** Bytes of all mutations appended through that slot's version. */
@@ -127,11 +127,11 @@ public final class Backlog {
   }
 
   /**
-   * Appends the mutation with the next version, and drops the oldest past the limit.
+   * Appends the mutation with the next version, and drops the oldest ones above the limit.
    *
-   * @param asked follower acknowledgements that confirm it, at most {@code Leader.MAX_FOLLOWERS}
+   * @param quorum the write's quorum, at most {@code Leader.MAX_FOLLOWERS}
    */
-  void append(Mutation mutation, int asked) {
+  void append(Mutation mutation, int quorum) {
     last++;
     assert mutation.version() == last;
     if (last - first >= chunks.length) {
@@ -139,7 +139,7 @@ public final class Backlog {
     }
     int slot = slot(last);
     encode(mutation, slot);
-    required[slot] = (byte) asked;
+    required[slot] = (byte) quorum;
     appendedBytes += mutation.sizeBytes();
     endBytes[slot] = appendedBytes;
     if (last > newestEnd) {
@@ -149,25 +149,23 @@ public final class Backlog {
     dropBeyond(limitBytes);
   }
 
-  /**
-   * Drops the oldest until the rest fits into this many bytes, or only the newest write is left.
-   */
-  void dropBeyond(long mostBytes) {
-    while (sizeBytes() > mostBytes && first < newestBegin) {
+  /** Drops the oldest mutations until the rest fits, or only the newest write is left. */
+  void dropBeyond(long maxBytes) {
+    while (sizeBytes() > maxBytes && first < newestBegin) {
       droppedBytes = endBytes[slot(first)];
-      leave(first);
+      release(first);
       first++;
     }
   }
 
-  /** The mutation of this version is no longer kept. */
-  private void leave(long version) {
-    Chunk left = chunks[slot(version)];
+  /** Frees this version's slot, and recycles its chunk if that is now unused. */
+  private void release(long version) {
+    Chunk released = chunks[slot(version)];
     chunks[slot(version)] = null;
-    if (left != null) {
-      left.versions--;
-      if (left.versions == 0 && left != chunk && left.array.length == chunkBytes) {
-        spare = left;
+    if (released != null) {
+      released.versions--;
+      if (released.versions == 0 && released != chunk && released.array.length == chunkBytes) {
+        spare = released;
       }
     }
   }
@@ -184,7 +182,7 @@ public final class Backlog {
     chunkEnd += bytes;
   }
 
-  /** Begins a chunk that has room for this many bytes. */
+  /** Starts a chunk with a capacity of at least this many bytes. */
   private void beginChunk(int bytes) {
     Chunk free = spare;
     if (free != null && bytes <= chunkBytes) {
@@ -207,7 +205,7 @@ public final class Backlog {
     }
   }
 
-  /** Forgets all versions above this one, which must be held or be the one before the first. */
+  /** Drops all versions above this one, which must be retained or be the one before the first. */
   void cutAfter(long version) {
     if (version < last) {
       appendedBytes = endOf(version);
@@ -215,14 +213,14 @@ public final class Backlog {
         if (chunks[slot(last)] == chunk) {
           chunkEnd = offsets[slot(last)];
         }
-        leave(last);
+        release(last);
       }
       newestBegin = Math.min(newestBegin, version);
       newestEnd = version;
     }
   }
 
-  /** Forgets everything, and continues after this version. */
+  /** Drops everything, and continues after this version. */
   void restart(long version) {
     chunk = new Chunk(0);
     chunkEnd = 0;
@@ -243,21 +241,21 @@ public final class Backlog {
 
   /** The mutation of this version, or null if it was dropped, skipped or not appended yet. */
   public @Nullable Mutation get(long version) {
-    Chunk holding = holds(version) ? chunks[slot(version)] : null;
-    return holding == null ? null : MutationBytes.read(holding.bytes, offsets[slot(version)]);
+    Chunk owner = holds(version) ? chunks[slot(version)] : null;
+    return owner == null ? null : MutationBytes.read(owner.bytes, offsets[slot(version)]);
   }
 
   /** The key of this version's mutation; null where {@link #get} returns null. */
   @Nullable Key key(long version) {
-    Chunk holding = holds(version) ? chunks[slot(version)] : null;
-    return holding == null ? null : MutationBytes.readKey(holding.bytes, offsets[slot(version)]);
+    Chunk owner = holds(version) ? chunks[slot(version)] : null;
+    return owner == null ? null : MutationBytes.readKey(owner.bytes, offsets[slot(version)]);
   }
 
   /** Whether there is a mutation of this version whose key has this prefix. */
   boolean begins(long version, Key prefix) {
-    Chunk holding = holds(version) ? chunks[slot(version)] : null;
-    return holding != null
-        && MutationBytes.keyBegins(holding.bytes, offsets[slot(version)], prefix.bytes());
+    Chunk owner = holds(version) ? chunks[slot(version)] : null;
+    return owner != null
+        && MutationBytes.keyBegins(owner.bytes, offsets[slot(version)], prefix.bytes());
   }
 
   /** This mutation and the ones after it in the same write. All of them must be held. */
@@ -274,9 +272,7 @@ public final class Backlog {
     return write;
   }
 
-  /**
-   * Follower acknowledgements that the write of this version asked for. The version must be held.
-   */
+  /** The quorum of the write with this version, which must be retained. */
   public int required(long version) {
     return required[slot(version)];
   }
@@ -291,15 +287,15 @@ public final class Backlog {
       return false;
     }
     for (long version = from; version <= to; version++) {
-      Chunk holding = chunks[slot(version)];
+      Chunk owner = chunks[slot(version)];
       int begin = offsets[slot(version)];
-      while (version < to && chunks[slot(version + 1)] == holding) {
+      while (version < to && chunks[slot(version + 1)] == owner) {
         version++;
       }
-      if (holding != null) {
+      if (owner != null) {
         int lastBegin = offsets[slot(version)];
-        int end = lastBegin + MutationBytes.sizeBytes(holding.bytes, lastBegin);
-        sink.take(holding.array, begin, end - begin);
+        int end = lastBegin + MutationBytes.sizeBytes(owner.bytes, lastBegin);
+        sink.take(owner.array, begin, end - begin);
       }
     }
     return true;

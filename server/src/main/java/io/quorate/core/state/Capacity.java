@@ -5,12 +5,12 @@ import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.store.Store;
 import java.util.List;
 
-/** Checks that a node's disk and memory have room for what its leader sends. */
+/** Checks that what the leader sends fits on this node's disk and in its store. */
 public final class Capacity {
 
   private final NodeState state;
 
-  /** Limit of the store while another node leads. */
+  /** The store's size limit while another node leads. */
   private final long storeBytes;
 
   Capacity(NodeState state, long storeBytes) {
@@ -19,31 +19,30 @@ public final class Capacity {
   }
 
   /**
-   * Whether disk and memory have room for what the leader sends. An empty list always fits, so even
-   * a full node can enter an epoch if it lacks nothing.
+   * Whether the mutations fit on the disk and in the store, if necessary after evicting entries. An
+   * empty list always fits, so even a full node can enter an epoch if it lacks nothing.
    */
   public boolean isFor(List<Mutation> mutations) {
     long bytes = sizeBytes(mutations);
     if (bytes > 0 && state.disk().freeBytes() > bytes) {
       make(mutations);
-      return fits(mutations);
+      return fitsInStore(mutations);
     }
     return bytes == 0;
   }
 
   /**
-   * The same for a chunk of a snapshot. For a full snapshot, the first chunk always fits into
-   * memory, and so does all that is staged: once it is installed in place, old entries are dropped
-   * to make room.
+   * Whether a snapshot chunk fits. For a full snapshot, the first chunk and all staged chunks
+   * always fit in memory, because an in-place install can evict old entries.
    */
   public boolean isFor(SnapshotChunk chunk) {
-    List<Mutation> shown = chunk.mutations();
+    List<Mutation> mutations = chunk.mutations();
     SnapshotInstall arriving = state.incoming().install();
-    boolean goesOn = arriving != null && arriving.awaits(chunk) && arriving.mayMakeRoom();
-    if (goesOn || !chunk.head().isFull()) {
-      return isFor(shown);
+    boolean mayEvict = arriving != null && arriving.awaits(chunk) && arriving.mayMakeRoom();
+    if (mayEvict || !chunk.head().isFull()) {
+      return isFor(mutations);
     }
-    long bytes = sizeBytes(shown);
+    long bytes = sizeBytes(mutations);
     return bytes == 0 || state.disk().freeBytes() > bytes;
   }
 
@@ -55,32 +54,29 @@ public final class Capacity {
     return bytes;
   }
 
-  /**
-   * Mutations that replace others may need no more room than those. Mutations that do not make the
-   * store grow fit however full it is.
-   */
-  private boolean fits(List<Mutation> mutations) {
+  /** Only growth is charged, so mutations that do not enlarge the store fit however full it is. */
+  private boolean fitsInStore(List<Mutation> mutations) {
     long free = Math.max(0, storeBytes - state.store().sizeBytes());
     return sizeBytes(mutations) <= free || state.store().growthBytes(mutations) <= free;
   }
 
   /**
-   * While a snapshot is installed in place, drops as many keys that it has not shown as these
-   * mutations need room.
+   * During an in-place install, evicts keys that the snapshot has not sent until these mutations
+   * fit.
    */
   void make(List<Mutation> mutations) {
     SnapshotInstall arriving = state.incoming().install();
     if (arriving != null
         && arriving.mayMakeRoom()
         && isRestartedInFull(arriving)
-        && !fits(mutations)) {
+        && !fitsInStore(mutations)) {
       arriving.makeRoom(state.store(), storeBytes - Store.sizeBytes(mutations));
     }
   }
 
   /**
-   * Whether the leader, if it has to start again, sends a full snapshot. One with only the newer
-   * writes would not restore the dropped keys.
+   * Whether the leader would send a full snapshot if it had to start again. An incremental one
+   * would not restore the evicted keys.
    */
   private boolean isRestartedInFull(SnapshotInstall arriving) {
     long through = state.applied().through();

@@ -3,41 +3,41 @@ package io.quorate.core.state;
 import io.quorate.core.store.Store;
 
 /**
- * The clock that expiry times are measured by. It starts with the wall time of the first leader's
- * machine, and runs on by monotonic clocks from there, through restarts and from one leader to the
- * next: followers adopt their leader's time. So an expiry time never changes once it is set, and
- * setting a wall clock makes nothing expire early or late. It only changes how far this time is
- * ahead of the machine's wall clock; clients are given expiry times in wall time.
+ * The cluster time, by which values expire. It starts at the first leader's wall time and advances
+ * by monotonic clocks, across restarts and leaders: followers adopt their leader's time. So an
+ * expiry time never changes once it is set, and stepping a wall clock makes nothing expire early or
+ * late. A step changes only the offset between cluster time and the machine's wall time, in which
+ * clients are given expiry times.
  *
  * <p>Owned by {@code Node}.
  */
 public final class ClusterClock {
 
-  /** This many messages in a row cannot all have been delayed. */
-  private static final int NOT_ALL_LATE = 8;
+  /** If this many messages in a row are behind this clock, delay alone does not explain it. */
+  private static final int LAGGING_MESSAGES_TO_ADJUST = 8;
 
-  /** A node that is not certain of the time takes a message less than this behind as delayed. */
-  private static final long LATE_MILLIS = 2_000;
+  /** A node that is not certain of the time attributes a lag below this to message delay. */
+  private static final long MAX_DELAY_MILLIS = 2_000;
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final WallClock wall;
   private final Store store;
 
-  /** It was {@code setMillis} at {@code setNanos} of the monotonic clock. */
-  private long setMillis;
+  /** The cluster time was {@code anchorMillis} at {@code anchorNanos} of the monotonic clock. */
+  private long anchorMillis;
 
-  private long setNanos;
+  private long anchorNanos;
   private long aheadMillis;
   private long sleptMillis;
 
-  /** Whether this node measured the cluster's time, learnt it from a node that did, or leads. */
+  /** Whether this node measured the cluster time, adopted it from a node that did, or leads. */
   private boolean certain;
 
-  /** Messages in a row whose time was behind this clock, and the smallest difference among them. */
-  private int behind;
+  /** Consecutive messages whose time was behind this clock, and the smallest lag among them. */
+  private int laggingMessages;
 
-  private long leastBehindMillis;
+  private long minLagMillis;
 
   /**
    * @param store converts expiry times to wall time for its readers
@@ -46,76 +46,76 @@ public final class ClusterClock {
     this.wall = wall;
     this.store = store;
     this.sleptMillis = wall.sleptMillis();
-    WallClock.Known known = wall.known(nowNanos);
-    this.certain = known.certain();
-    set(wall.millis(nowNanos) + known.aheadMillis(), nowNanos);
-    isAhead(known.aheadMillis());
+    WallClock.Known estimate = wall.known(nowNanos);
+    this.certain = estimate.certain();
+    set(wall.millis(nowNanos) + estimate.aheadMillis(), nowNanos);
+    setOffset(estimate.aheadMillis());
   }
 
-  private void isAhead(long millis) {
-    aheadMillis = isNoticed(millis) ? millis : 0;
+  private void setOffset(long millis) {
+    aheadMillis = isSignificant(millis) ? millis : 0;
     store.endsAreAhead(aheadMillis);
   }
 
   public long millis(long nowNanos) {
-    return setMillis + (nowNanos - setNanos) / NANOS_PER_MILLI;
+    return anchorMillis + (nowNanos - anchorNanos) / NANOS_PER_MILLI;
   }
 
   private void set(long millis, long nowNanos) {
-    setMillis = millis;
-    setNanos = nowNanos;
-    behind = 0;
+    anchorMillis = millis;
+    anchorNanos = nowNanos;
+    laggingMessages = 0;
   }
 
   /**
-   * Notices when the wall clock was set or the machine slept. Call it every few milliseconds to
-   * tens of milliseconds.
+   * Detects a step of the wall clock or a suspension of the machine. Call it every few milliseconds
+   * to tens of milliseconds.
    */
   public void look(long nowNanos) {
     long wallMillis = wall.millis(nowNanos);
-    if (isNoticed(millis(nowNanos) - wallMillis - aheadMillis)) {
+    if (isSignificant(millis(nowNanos) - wallMillis - aheadMillis)) {
       long slept = wall.sleptMillis();
-      if (isNoticed(slept - sleptMillis)) {
+      if (isSignificant(slept - sleptMillis)) {
         set(millis(nowNanos) + slept - sleptMillis, nowNanos);
         sleptMillis = slept;
       }
-      isAhead(millis(nowNanos) - wallMillis);
+      setOffset(millis(nowNanos) - wallMillis);
     }
     if (certain) {
       wall.note(millis(nowNanos), aheadMillis, store.expiries().size() > 0);
     }
   }
 
-  private static boolean isNoticed(long differenceMillis) {
+  private static boolean isSignificant(long differenceMillis) {
     return Math.abs(differenceMillis) >= WallClock.NOTICED_MILLIS;
   }
 
-  /** This node leads, so its time is the cluster's time. */
+  /** This node has become the leader, so its time is the cluster time. */
   public void lead(long nowNanos) {
     look(nowNanos);
     certain = true;
   }
 
   /**
-   * Takes the time that the leader put into a message when it sent it. The transit of the message
-   * can make this time too early, but never too late.
+   * Synchronizes with the send time in a leader's message. Transit can make that time too early,
+   * but never too late.
    */
   public void follow(long clusterMillis, long nowNanos) {
-    long behindMillis = millis(nowNanos) - clusterMillis;
-    boolean late = behindMillis > 0 && (certain || behindMillis < LATE_MILLIS);
+    long lagMillis = millis(nowNanos) - clusterMillis;
+    boolean delayed = lagMillis > 0 && (certain || lagMillis < MAX_DELAY_MILLIS);
     certain = true;
-    if (!late) {
+    if (!delayed) {
       set(clusterMillis, nowNanos);
       return;
     }
-    leastBehindMillis = behind == 0 ? behindMillis : Math.min(leastBehindMillis, behindMillis);
-    behind++;
-    if (behind == NOT_ALL_LATE) {
-      set(millis(nowNanos) - leastBehindMillis, nowNanos);
+    minLagMillis = laggingMessages == 0 ? lagMillis : Math.min(minLagMillis, lagMillis);
+    laggingMessages++;
+    if (laggingMessages == LAGGING_MESSAGES_TO_ADJUST) {
+      set(millis(nowNanos) - minLagMillis, nowNanos);
     }
   }
 
-  /** Takes the time from another node that is certain of it, unless this node is certain itself. */
+  /** Adopts the time of a node that is certain of it, unless this node is certain itself. */
   public void learn(long clusterMillis, long nowNanos) {
     if (!certain) {
       follow(clusterMillis, nowNanos);

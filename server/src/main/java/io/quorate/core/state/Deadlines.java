@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Items ordered by deadline, the earliest first. Adding and removing cost O(log n). */
 public final class Deadlines<T> {
 
-  /** A deadline's place among the others. */
+  /** The sort key of an item, which also serves to remove it. */
   public record Place(long nanos, long number) implements Comparable<Place> {
     @Override
     public int compareTo(Place other) {
@@ -17,16 +17,16 @@ public final class Deadlines<T> {
   }
 
   private final TreeMap<Place, T> earliestFirst = new TreeMap<>();
-  private long numbers;
+  private long nextNumber;
 
-  public Place add(long deadlineNanos, T what) {
-    Place place = new Place(deadlineNanos, numbers++);
-    earliestFirst.put(place, what);
-    return place;
+  public Place add(long deadlineNanos, T item) {
+    Place handle = new Place(deadlineNanos, nextNumber++);
+    earliestFirst.put(handle, item);
+    return handle;
   }
 
-  public void remove(Place place) {
-    earliestFirst.remove(place);
+  public void remove(Place handle) {
+    earliestFirst.remove(handle);
   }
 
   /** An item whose deadline has passed, or null if there is none. The item is not removed. */

@@ -1,24 +1,25 @@
 package io.quorate.core.state;
 
-/** How many nodes must grant an epoch. */
+/** The quorum sizes of an election. */
 public final class ElectionQuorum {
 
   private ElectionQuorum() {}
 
   /**
-   * Enough nodes of a cluster of {@code followers} + 1 that at least one of them holds each write
-   * that {@code minWriteQuorum} or more followers confirmed, and that two leaders cannot both get
-   * them.
+   * The votes needed in a cluster of {@code followers} + 1 nodes. An election quorum must intersect
+   * every write quorum, so that some voter has each write that the leader and
+   * {@code minWriteQuorum} followers stored (Howard et al., Flexible Paxos). It must also be a
+   * majority, so that two candidates cannot win the same epoch.
    */
   public static int needed(int followers, int minWriteQuorum) {
     int nodes = followers + 1;
-    int least = Math.min(minWriteQuorum, followers);
-    return Math.max(followers - least + 1, nodes / 2 + 1);
+    int writeQuorum = Math.min(minWriteQuorum, followers);
+    return Math.max(followers - writeQuorum + 1, nodes / 2 + 1);
   }
 
   /**
-   * So many followers that no candidate can get its grants without one of them, or the leader. If
-   * they have promised or know something, no epoch begins without it.
+   * How many followers, together with the leader, intersect every election quorum. No epoch can
+   * begin against their leases, or without the membership that they have stored.
    */
   public static int blocking(int followers, int minWriteQuorum) {
     return followers + 1 - needed(followers, minWriteQuorum);

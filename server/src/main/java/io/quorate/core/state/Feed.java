@@ -10,35 +10,35 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The confirmed writes of a node, in the order of their tokens, for watches that read them piece by
- * piece. It works in every role, and stores nothing per watch except who waits. Owned by {@code
- * Node}.
+ * A node's confirmed writes in revision order, which watches read incrementally. The feed works in
+ * every role, and keeps no state per watch except for those that wait. Owned by {@code Node}.
  *
  * <pre>
- *  history   | confirmed, as far as this node knows | applied, not known to be |
- *            first           ^ place of a watch     shown
+ *  history   | confirmed, as far as this node knows | applied, not known to be confirmed |
+ *            first        ^ a watch's position      published
  * </pre>
  */
 public final class Feed {
 
-  /** Most versions examined in one call. */
-  private static final int MOST_LOOKED_AT = 4_096;
+  /** The maximum number of versions that one call examines. */
+  private static final int MAX_SCANNED = 4_096;
 
-  /** A watch is late if its margin is less than the history's limit divided by this. */
-  private static final int LATE_PART = 4;
+  /** A watch is at risk once its headroom is less than the history's limit divided by this. */
+  private static final int MIN_HEADROOM_DIVISOR = 4;
 
   private final History history;
   private final Store store;
   private final FeedWaits waits = new FeedWaits();
 
   /**
-   * All writes through it are confirmed and applied. Never decreases until the history restarts.
+   * All writes through this version are confirmed and applied. Never decreases until the history
+   * restarts.
    */
-  private long shown;
+  private long published;
 
-  private Revision shownToken;
+  private Revision publishedRevision;
 
-  /** The value of {@link History#restarts} for which {@link #shown} is valid. */
+  /** The value of {@link History#restarts} for which {@link #published} is valid. */
   private long restarts;
 
   /**
@@ -48,69 +48,67 @@ public final class Feed {
     this.history = history;
     this.store = store;
     this.restarts = history.restarts();
-    this.shown = history.backlog().first() - 1;
-    this.shownToken = history.tokenAt(shown);
+    this.published = history.backlog().first() - 1;
+    this.publishedRevision = history.tokenAt(published);
   }
 
-  /** All writes through this version are applied here and known to be confirmed. */
+  /** Publishes all writes through this version, which must be applied and confirmed. */
   public void show(long version) {
-    follow();
-    if (version > shown) {
-      long before = shown;
-      Revision beforeToken = shownToken;
-      shown = version;
-      shownToken = history.tokenAt(version);
+    handleHistoryRestart();
+    if (version > published) {
+      long before = published;
+      Revision beforeRevision = publishedRevision;
+      published = version;
+      publishedRevision = history.tokenAt(version);
       if (!waits.isEmpty()) {
-        wake(before, beforeToken);
+        wake(before, beforeRevision);
       }
     }
   }
 
   /** After a restart of the history, every waiting watch may have missed something. */
-  private void follow() {
+  private void handleHistoryRestart() {
     if (restarts != history.restarts()) {
       restarts = history.restarts();
-      waits.tellAll(shownToken);
-      shown = history.backlog().first() - 1;
-      shownToken = history.tokenAt(shown);
+      waits.tellAll(publishedRevision);
+      published = history.backlog().first() - 1;
+      publishedRevision = history.tokenAt(published);
     }
   }
 
-  private void wake(long before, Revision beforeToken) {
-    if (shown - before > MOST_LOOKED_AT || !history.holdsAllAfter(before)) {
-      waits.tellAll(beforeToken);
+  private void wake(long before, Revision beforeRevision) {
+    if (published - before > MAX_SCANNED || !history.holdsAllAfter(before)) {
+      waits.tellAll(beforeRevision);
       return;
     }
-    Revision behind = beforeToken;
-    for (long version = before + 1; version <= shown && !waits.isEmpty(); version++) {
-      Revision token = history.tokenAt(version);
+    Revision previous = beforeRevision;
+    for (long version = before + 1; version <= published && !waits.isEmpty(); version++) {
+      Revision revision = history.tokenAt(version);
       Key key = history.backlog().key(version);
       if (key != null) {
-        waits.tell(key, token, behind);
+        waits.tell(key, revision, previous);
       }
-      behind = token;
+      previous = revision;
     }
   }
 
-  /** A watch that begins here has missed nothing: all writes shown so far are at or before it. */
+  /** The revision after which a new watch starts: all published writes are at or before it. */
   public Revision now() {
-    follow();
-    return later(shownToken, history.beginning());
+    handleHistoryRestart();
+    return later(publishedRevision, history.beginning());
   }
 
-  /**
-   * How often the history was restarted. A restart makes earlier margins of a watch meaningless.
-   */
+  /** How often the history was restarted. A restart invalidates a watch's earlier headroom. */
   public long restarts() {
     return history.restarts();
   }
 
-  /** Whether this node holds, or will hold, every write newer than this. */
+  /** Whether this node holds, or will hold, every write newer than this revision. */
   public boolean reachesBackTo(Revision after) {
     return history.reachesBackTo(after);
   }
 
-  /** The oldest write held, or the next one if none is held. */
+  /** The revision of the oldest retained write, or of the next write if none is retained. */
   public Revision oldest() {
     Backlog writes = history.backlog();
     for (long version = writes.first(); version <= writes.last(); version++) {
@@ -122,31 +120,31 @@ public final class Feed {
   }
 
   /**
-   * The next writes after this token whose keys have this prefix. Both the result and the time to
-   * find it are bounded.
+   * The next writes after this revision whose keys have this prefix. Both the result and the time
+   * to find it are bounded.
    *
-   * @param mostBytes limit for the bytes of all events but the last
+   * @param maxBytes limit for the bytes of all events but the last
    */
-  public FeedPart next(Revision after, Key prefix, int mostBytes) {
-    follow();
+  public FeedPart next(Revision after, Key prefix, int maxBytes) {
+    handleHistoryRestart();
     if (!history.reachesBackTo(after)) {
       return new FeedPart(FeedPart.Kind.LOST, List.of(), after);
     }
     long version = history.placeOf(after);
-    if (version >= shown) {
-      return new FeedPart(FeedPart.Kind.CAUGHT_UP, List.of(), later(after, shownToken));
+    if (version >= published) {
+      return new FeedPart(FeedPart.Kind.CAUGHT_UP, List.of(), later(after, publishedRevision));
     }
-    long end = Math.min(shown, version + MOST_LOOKED_AT);
+    long end = Math.min(published, version + MAX_SCANNED);
     List<Revision> events = new ArrayList<>();
     long bytes = 0;
-    while (version < end && bytes < mostBytes) {
+    while (version < end && bytes < maxBytes) {
       version++;
       if (history.backlog().begins(version, prefix)) {
         events.add(history.tokenAt(version));
         bytes += history.backlog().bytesBetween(version - 1, version);
       }
     }
-    boolean caughtUp = events.isEmpty() && version == shown;
+    boolean caughtUp = events.isEmpty() && version == published;
     return new FeedPart(
         caughtUp ? FeedPart.Kind.CAUGHT_UP : FeedPart.Kind.MORE,
         events,
@@ -154,13 +152,13 @@ public final class Feed {
   }
 
   /**
-   * The write with this token, its expiry converted to the machine's wall clock; null if it is no
-   * longer held.
+   * The write with this revision, its expiry converted to wall time; null if it is no longer
+   * retained.
    */
-  public @Nullable Mutation read(Revision token) {
+  public @Nullable Mutation read(Revision revision) {
     Mutation write =
-        history.tokenAt(token.version()).equals(token)
-            ? history.backlog().get(token.version())
+        history.tokenAt(revision.version()).equals(revision)
+            ? history.backlog().get(revision.version())
             : null;
     return write == null ? null : store.inWallTime(write);
   }
@@ -170,21 +168,23 @@ public final class Feed {
   }
 
   /**
-   * Waits until there may be a write after this token whose key has this prefix. Call it only right
-   * after {@link #next} has returned {@link FeedPart.Kind#CAUGHT_UP}.
+   * Waits until there may be a write after this revision whose key has this prefix. Call it only
+   * right after {@link #next} has returned {@link FeedPart.Kind#CAUGHT_UP}.
    *
-   * @param callback called once, with the token to continue after; it must not call this feed
+   * @param callback called once, with the revision to continue after; must not call this feed
    */
   public FeedWaits.Waiting await(Revision after, Key prefix, Consumer<Revision> callback) {
     return waits.add(after, prefix, callback);
   }
 
-  /** The token through which a waiting watch has seen all writes it wants. */
+  /** The revision through which a waiting watch has seen all matching writes. */
   public Revision reached(FeedWaits.Waiting waiting) {
-    return later(waiting.after(), shownToken);
+    return later(waiting.after(), publishedRevision);
   }
 
-  /** How many bytes of history may still be dropped before a watch at this token misses a write. */
+  /**
+   * How many bytes of history may still be dropped before a watch at this revision misses a write.
+   */
   public long margin(Revision after) {
     Backlog writes = history.backlog();
     return writes.bytesBetween(writes.first() - 1, history.placeOf(after));
@@ -193,12 +193,12 @@ public final class Feed {
   /**
    * Whether a watch will soon miss writes because it reads more slowly than the history grows.
    *
-   * @param best the largest margin that it had
+   * @param maxHeadroom the largest headroom that the watch has had
    */
-  public boolean isLate(Revision after, long best) {
-    long margin = margin(after);
-    return history.placeOf(after) < shown
-        && margin < history.limitBytes() / LATE_PART
-        && margin < best / 2;
+  public boolean isLate(Revision after, long maxHeadroom) {
+    long headroom = margin(after);
+    return history.placeOf(after) < published
+        && headroom < history.limitBytes() / MIN_HEADROOM_DIVISOR
+        && headroom < maxHeadroom / 2;
   }
 }

@@ -4,12 +4,12 @@ import io.quorate.core.data.Revision;
 import java.util.List;
 
 /**
- * One answer to a watch that reads the {@link Feed}.
+ * The result of one read of the {@link Feed}.
  *
  * @param kind whether there may be more
  * @param events confirmed writes in order, for {@link Feed#read}; empty unless {@link Kind#MORE}
- * @param reached the watch has seen all writes it wants through this token; for {@link Kind#LOST}
- *     the token it asked with
+ * @param reached the watch has seen all matching writes through this revision; for
+ *     {@link Kind#LOST}, the requested revision
  */
 public record FeedPart(Kind kind, List<Revision> events, Revision reached) {
 
@@ -19,7 +19,7 @@ public record FeedPart(Kind kind, List<Revision> events, Revision reached) {
     MORE,
     /** No events. All confirmed writes were examined. */
     CAUGHT_UP,
-    /** No events. This node no longer holds all writes after the token. */
+    /** No events. This node no longer holds all writes after the requested revision. */
     LOST
   }
 }

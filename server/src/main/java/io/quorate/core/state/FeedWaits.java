@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches that have seen everything and wait for more. A new write wakes only watches whose prefix
- * its key has, and looks at no others. Owned by {@link Feed}.
+ * Watches that are caught up and wait for more. A new write wakes the watches whose prefix matches
+ * its key, without scanning the others. Owned by {@link Feed}.
  */
 public final class FeedWaits {
 
@@ -74,38 +74,38 @@ public final class FeedWaits {
   }
 
   /**
-   * Wakes the watches that want a new write.
+   * Wakes the watches that match a new write.
    *
    * @param key the write's key
-   * @param token the write's token
-   * @param behind the token before it, which the watches continue after
+   * @param revision the write's revision
+   * @param previous the revision before it, after which the watches continue
    */
-  void tell(Key key, Revision token, Revision behind) {
+  void tell(Key key, Revision revision, Revision previous) {
     byte[] bytes = key.bytes();
     for (int length : List.copyOf(byLength.headMap(bytes.length, true).keySet())) {
       Map<Key, Set<Waiting>> ofLength = byLength.get(length);
       Key prefix = length == bytes.length ? key : new Key(Arrays.copyOf(bytes, length));
-      tell(ofLength == null ? null : ofLength.get(prefix), token, behind);
+      tell(ofLength == null ? null : ofLength.get(prefix), revision, previous);
     }
   }
 
-  private static void tell(@Nullable Set<Waiting> those, Revision token, Revision behind) {
-    for (Waiting each : those == null ? List.<Waiting>of() : List.copyOf(those)) {
-      if (token.compareTo(each.after) > 0) {
-        tell(each, behind);
+  private static void tell(@Nullable Set<Waiting> watches, Revision revision, Revision previous) {
+    for (Waiting watch : watches == null ? List.<Waiting>of() : List.copyOf(watches)) {
+      if (revision.compareTo(watch.after) > 0) {
+        tell(watch, previous);
       }
     }
   }
 
-  private static void tell(Waiting each, Revision behind) {
-    each.cancel();
-    each.callback.accept(Feed.later(each.after, behind));
+  private static void tell(Waiting watch, Revision previous) {
+    watch.cancel();
+    watch.callback.accept(Feed.later(watch.after, previous));
   }
 
-  /** Wakes all watches; they continue after this token. */
-  void tellAll(Revision behind) {
+  /** Wakes all watches, which continue after this revision. */
+  void tellAll(Revision previous) {
     List<Waiting> all = new ArrayList<>();
     byLength.values().forEach(ofLength -> ofLength.values().forEach(all::addAll));
-    all.forEach(each -> tell(each, behind));
+    all.forEach(watch -> tell(watch, previous));
   }
 }

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The newest writes that produced this node's state, in version order and without a gap. Its size
- * in bytes is bounded, including writes that were applied ahead of order; the newest write is
- * always complete. A leader adds each write it appends. Another node adds writes once its applied
- * prefix reaches them. The history survives changes of leadership; versions that no node holds when
- * an epoch begins are skipped. If this node did not see every single write, as with a snapshot of
- * only the newest value of each key, the history restarts after them. Owned by {@link NodeState}.
+ * The newest writes that produced this node's state, in version order and without a gap. The size
+ * in bytes is bounded, including writes that were applied out of order; the newest write is always
+ * complete. A leader adds each write that it appends. Other nodes add a write once their applied
+ * prefix reaches it. The history survives changes of leadership; versions that no node holds when
+ * an epoch begins are skipped. If this node missed individual writes, as with a snapshot of only
+ * the newest value of each key, the history restarts after them. Owned by {@link NodeState}.
  *
  * <pre>
  *  dropped |  epoch 1    | skipped  | epoch 2         |  ahead: applied, but
@@ -20,13 +20,13 @@ import java.util.TreeMap;
  *          first                            last = 18, the applied version
  * </pre>
  *
- * A snapshot that shows every write adds them to the history while it still arrives, above the
- * applied version.
+ * A snapshot that contains every write adds them while it is still arriving, above the applied
+ * version.
  */
 public final class History {
 
   /** A longer run of skipped versions restarts the history instead. */
-  private static final int MOST_SKIPPED = 1 << 17;
+  private static final int MAX_SKIPPED = 1 << 17;
 
   /** Versions above {@code base} are of this epoch, until the next span begins. */
   private record Span(long epoch, long base) {}
@@ -40,8 +40,8 @@ public final class History {
   private final TreeMap<Long, Mutation> ahead = new TreeMap<>();
   private long aheadBytes;
 
-  /** Not every write through this version is seen, so the history begins there or later. */
-  private long lostThrough;
+  /** Some writes through this version were missed, so the history begins there or later. */
+  private long gapThrough;
 
   /** How often the history was restarted. */
   private long restarts;
@@ -60,8 +60,8 @@ public final class History {
   }
 
   /**
-   * Bytes of all writes held, including those ahead. At most the limit, except that the newest
-   * write of the backlog and the newest write ahead are kept however large they are.
+   * The size of all retained writes, including those ahead of a gap. At most the limit, except that
+   * the newest write of the backlog and the newest write ahead are kept however large they are.
    */
   long sizeBytes() {
     return backlog.sizeBytes() + aheadBytes;
@@ -71,7 +71,7 @@ public final class History {
     return restarts;
   }
 
-  /** Adds the next write: appended by the leader, or shown by a snapshot that shows every write. */
+  /** Adds the next write, which the leader appended or a snapshot of every write contained. */
   void append(Mutation mutation, int required) {
     if (mutation.version() <= backlog.last()) {
       return;
@@ -97,11 +97,11 @@ public final class History {
    * Adds a write that was applied, in any order.
    *
    * @param epoch the epoch that the node has entered
-   * @param through all versions through it are applied now
+   * @param through all versions through this one are applied now
    */
   void applied(List<Mutation> write, long epoch, long through) {
     boolean next = write.get(0).version() == backlog.last() + 1;
-    if (next && ahead.isEmpty() && lostThrough <= backlog.last()) {
+    if (next && ahead.isEmpty() && gapThrough <= backlog.last()) {
       for (Mutation mutation : write) {
         append(mutation, 0);
       }
@@ -138,15 +138,15 @@ public final class History {
     return oldest;
   }
 
-  /** Not every write through this version will be seen. */
+  /** Records that this node will miss some writes through this version. */
   void lose(long through) {
-    lostThrough = Math.max(lostThrough, through);
+    gapThrough = Math.max(gapThrough, through);
   }
 
   /** All versions through this one are applied, in this epoch. */
   void advance(long epoch, long through) {
-    if (lostThrough > backlog.last()) {
-      restart(newest().epoch(), Math.min(lostThrough, through));
+    if (gapThrough > backlog.last()) {
+      restart(newest().epoch(), Math.min(gapThrough, through));
     }
     while (!ahead.isEmpty() && ahead.firstKey() <= through) {
       append(dropAhead(), 0);
@@ -158,14 +158,14 @@ public final class History {
   }
 
   private void skip(long epoch, long version) {
-    if (version - backlog.last() > MOST_SKIPPED) {
+    if (version - backlog.last() > MAX_SKIPPED) {
       restart(epoch, version);
     } else {
       backlog.skipTo(version);
     }
   }
 
-  /** Removes what an abandoned snapshot showed above this version. */
+  /** Removes the writes above this version, which came from an abandoned snapshot. */
   void cutAfter(long version) {
     if (version < backlog.first() - 1) {
       restart(tokenAt(version).epoch(), version);
@@ -183,7 +183,7 @@ public final class History {
     aheadBytes = 0;
   }
 
-  /** Forgets everything through this version, and continues after it. */
+  /** Drops everything through this version, and continues after it. */
   void restart(long epoch, long version) {
     restarts++;
     backlog.restart(version);
@@ -194,22 +194,22 @@ public final class History {
     }
   }
 
-  /** Whether it holds every write above this version. */
+  /** Whether every write above this version is retained. */
   public boolean holdsAllAfter(long version) {
     return version >= backlog.first() - 1 && version <= backlog.last();
   }
 
-  /** Whether it holds every write newer than this, now and after any later write. */
+  /** Whether every write newer than this revision is retained, including future ones. */
   public boolean reachesBackTo(Revision after) {
     return beginning().compareTo(after) <= 0;
   }
 
-  /** The token after which it holds every write. */
+  /** The revision after which every write is retained. */
   Revision beginning() {
     return tokenAt(backlog.first() - 1);
   }
 
-  /** The token of the write with this version, or the one it would have. */
+  /** The revision that the write with this version has, or would have. */
   Revision tokenAt(long version) {
     int span = spans.size() - 1;
     while (span > 0 && spans.get(span).base() >= version) {
@@ -219,8 +219,8 @@ public final class History {
   }
 
   /**
-   * The version just before the first write newer than this; beyond all versions if no epoch here
-   * is as late.
+   * The version just before the first write newer than this revision; beyond all versions if the
+   * revision's epoch is later than any here.
    */
   long placeOf(Revision after) {
     for (int i = 0; i < spans.size(); i++) {

@@ -11,20 +11,20 @@ public final class IncomingSnapshot {
 
   private final NodeState state;
 
-  /** Most bytes of a snapshot that are staged. A larger one is installed in place. */
+  /** The maximum bytes of a snapshot to stage. A larger snapshot is installed in place. */
   private final long stagedBytesLimit;
 
   /** The snapshot that is arriving. */
   private @Nullable SnapshotInstall install;
 
-  /** Whether the arriving snapshot shows every write after the history's last. */
-  private boolean seesEveryWrite;
+  /** Whether the incoming snapshot contains every write after the history's last. */
+  private boolean containsEveryWrite;
 
   /**
-   * Newest version that any snapshot of this epoch showed. This node already holds those writes
-   * above its applied version, but its history gets them only with the leader's appends.
+   * The newest version in any snapshot of this epoch. This node already holds those writes above
+   * its applied version, but its history gets them only with the leader's appends.
    */
-  private long shownThrough;
+  private long receivedThrough;
 
   IncomingSnapshot(NodeState state, long stagedBytesLimit) {
     this.state = state;
@@ -35,14 +35,14 @@ public final class IncomingSnapshot {
   public void begin(SnapshotHead head) {
     boolean entering = !head.leadership().equals(state.epochState().leadership());
     abandon();
-    var over =
+    var prior =
         new SnapshotInstall.Over(state.isComplete(), state.isUninitialised(), state.isEmpty());
-    var arriving = new SnapshotInstall(head, state.store(), entering, over);
-    installs(arriving);
+    var arriving = new SnapshotInstall(head, state.store(), entering, prior);
+    setInstall(arriving);
     if (arriving.isInPlace()) {
       state.setComplete(false);
     }
-    seesEveryWrite = head.everyWrite() && head.since() == state.applied().through();
+    containsEveryWrite = head.everyWrite() && head.since() == state.applied().through();
     state.disk().installBegun(head);
   }
 
@@ -51,22 +51,22 @@ public final class IncomingSnapshot {
    * unless the store holds nothing else: then it is emptied.
    */
   void abandon() {
-    SnapshotInstall left = install;
-    if (left != null && left.replacesAll() && left.over().empty()) {
+    SnapshotInstall abandoned = install;
+    if (abandoned != null && abandoned.replacesAll() && abandoned.over().empty()) {
       state.clear();
-      state.setComplete(left.over().complete());
+      state.setComplete(abandoned.over().complete());
     }
     state.history().cutAfter(state.applied().through());
-    installs(null);
+    setInstall(null);
   }
 
-  /** While a snapshot is installed in place, clients must not read the store. */
-  private void installs(@Nullable SnapshotInstall arriving) {
+  /** Sets the current install. During an in-place install, clients must not read the store. */
+  private void setInstall(@Nullable SnapshotInstall arriving) {
     install = arriving;
     state.store().becomesPartial(arriving != null && arriving.isInPlace());
   }
 
-  /** Takes a chunk of the snapshot that is arriving; the last chunk completes it. */
+  /** Receives a chunk of the incoming snapshot. The last chunk completes the install. */
   public void take(SnapshotChunk chunk) {
     chunk.mutations().forEach(this::show);
     takeChunk(chunk.number());
@@ -75,7 +75,9 @@ public final class IncomingSnapshot {
     }
   }
 
-  /** Takes one mutation of the arriving snapshot. */
+  /**
+   * Receives and journals one mutation, and switches to an in-place install if too much is staged.
+   */
   public void show(Mutation mutation) {
     takeShown(mutation);
     state.disk().shown(mutation);
@@ -85,7 +87,7 @@ public final class IncomingSnapshot {
     }
   }
 
-  /** As {@link #show}, but does not check whether there is too much to stage. */
+  /** Stages or stores one mutation, without journaling it or checking the staging limit. */
   void takeShown(Mutation mutation) {
     SnapshotInstall arriving = arriving();
     if (arriving.isInPlace()) {
@@ -94,7 +96,7 @@ public final class IncomingSnapshot {
     } else {
       arriving.stage(mutation);
     }
-    if (seesEveryWrite) {
+    if (containsEveryWrite) {
       state.history().append(mutation, 0);
     }
   }
@@ -103,7 +105,7 @@ public final class IncomingSnapshot {
   void goInPlace() {
     SnapshotInstall arriving = arriving();
     arriving.goInPlace();
-    installs(arriving);
+    setInstall(arriving);
     state.setComplete(false);
     arriving.putStaged(state.store());
     state.seenThrough(arriving.newestShown());
@@ -118,7 +120,7 @@ public final class IncomingSnapshot {
     return arriving;
   }
 
-  /** All mutations of the chunk with this number were taken. */
+  /** All mutations of the chunk with this number were received. */
   public void takeChunk(int number) {
     SnapshotInstall arriving = install;
     if (arriving != null) {
@@ -128,12 +130,13 @@ public final class IncomingSnapshot {
   }
 
   /**
-   * The snapshot is complete: keys that it did not show are dropped, and its epoch is entered.
+   * Completes the install: drops the keys that a full snapshot did not contain, and enters its
+   * epoch.
    *
-   * <p>A candidate also takes snapshots from nodes that do not lead. Such a snapshot does not
-   * restore what this node has lost, because it need not hold all confirmed writes. A leader goes
-   * on collecting tombstones while its snapshot is read, so any tombstone through its version may
-   * be missing.
+   * <p>A candidate also pulls snapshots from nodes that do not lead. Such a snapshot does not make
+   * an incomplete state complete, because it need not hold all confirmed writes. A leader keeps
+   * collecting tombstones while its snapshot is read, so any tombstone through the snapshot's
+   * version may be missing.
    */
   public void complete() {
     SnapshotInstall arriving = arriving();
@@ -144,57 +147,54 @@ public final class IncomingSnapshot {
     if (arriving.replacesAll()) {
       state.store().receipts().retain(arriving.receiptsShown());
     }
-    installs(null);
-    EpochState led = head.epochState();
+    setInstall(null);
+    EpochState sent = head.epochState();
     EpochState before = state.epochState();
-    boolean entering = !led.leadership().equals(before.leadership());
-    boolean own = before.own() && before.isOf(led.leadership());
-    boolean ofLeader = head.leadership().equals(state.votedFor());
+    boolean entering = !sent.leadership().equals(before.leadership());
+    boolean own = before.own() && before.isOf(sent.leadership());
+    boolean fromLeader = head.leadership().equals(state.votedFor());
     state.enterAt(
-        new EpochState(led.leadership(), led.base(), own, led.unclean(), led.ancestors()),
+        new EpochState(sent.leadership(), sent.base(), own, sent.unclean(), sent.ancestors()),
         head.version());
-    state.setComplete(ofLeader || arriving.isOverComplete());
-    noteInHistory(arriving, entering, ofLeader);
-    shownThrough = Math.max(entering ? 0 : shownThrough, arriving.newestShown());
+    state.setComplete(fromLeader || arriving.isOverComplete());
+    updateHistory(arriving, entering, fromLeader);
+    receivedThrough = Math.max(entering ? 0 : receivedThrough, arriving.newestShown());
     state.seenThrough(arriving.newestShown());
     if (head.isFull()) {
-      state.lacksTombstones(ofLeader ? head.version() : head.tombstoneFloor(), entering);
+      state.lacksTombstones(fromLeader ? head.version() : head.tombstoneFloor(), entering);
     }
     state.disk().installed();
   }
 
   /**
-   * The history has no gap if the snapshot showed every write, or if there was no write since what
-   * this node held. A node other than the leader need not have shown every write above its version.
+   * The history has no gap if the snapshot contained every write, or none. A snapshot from a node
+   * other than the leader may also leave gaps above its version.
    */
-  private void noteInHistory(SnapshotInstall shown, boolean entering, boolean ofLeader) {
-    SnapshotHead head = shown.head();
+  private void updateHistory(SnapshotInstall installed, boolean entering, boolean fromLeader) {
+    SnapshotHead head = installed.head();
     History history = state.history();
     long epoch = state.epochState().leadership().epoch();
     if (entering) {
       history.dropAllAhead();
     }
-    if (head.isFull() || (!seesEveryWrite && shown.newestShown() > 0)) {
+    if (head.isFull() || (!containsEveryWrite && installed.newestShown() > 0)) {
       if (entering) {
         history.restart(epoch, head.version());
       }
-      history.lose(ofLeader ? head.version() : Math.max(head.version(), shown.newestShown()));
+      history.lose(fromLeader ? head.version() : Math.max(head.version(), installed.newestShown()));
     }
-    seesEveryWrite = false;
+    containsEveryWrite = false;
     history.advance(epoch, state.applied().through());
   }
 
-  /**
-   * Called after the leader's appends were applied: ends a snapshot of the same leader that has
-   * nothing newer to show.
-   */
+  /** Runs after an append: ends a snapshot from the same leader that has nothing newer to add. */
   void endIfLate() {
-    SnapshotInstall late = install;
-    if (late != null
-        && late.head().leadership().equals(state.epochState().leadership())
-        && late.isLate(state.applied().through())) {
+    SnapshotInstall current = install;
+    if (current != null
+        && current.head().leadership().equals(state.epochState().leadership())
+        && current.isLate(state.applied().through())) {
       state.setComplete(true);
-      installs(null);
+      setInstall(null);
     }
   }
 
@@ -205,10 +205,10 @@ public final class IncomingSnapshot {
     }
   }
 
-  /** Writes that the snapshot showed above this version are held, but are not in the history. */
+  /** Marks a gap in the history if a snapshot contained writes above this version. */
   void loseShownAfter(long version) {
-    if (shownThrough > version) {
-      state.history().lose(shownThrough);
+    if (receivedThrough > version) {
+      state.history().lose(receivedThrough);
     }
   }
 
@@ -223,8 +223,8 @@ public final class IncomingSnapshot {
   }
 
   /**
-   * Whether a write with this version comes too late and must not be applied: the arriving snapshot
-   * covers it, and has already dropped keys that such writes alone would not restore.
+   * Whether a write with this version is stale and must not be applied: the incoming snapshot
+   * covers it, and has already evicted keys that such writes alone would not restore.
    */
   public boolean shows(long version) {
     SnapshotInstall arriving = install;

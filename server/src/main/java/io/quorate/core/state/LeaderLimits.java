@@ -3,24 +3,24 @@ package io.quorate.core.state;
 import io.quorate.core.store.Store;
 
 /**
- * Bounds on what a leader holds, and the intervals at which it acts.
+ * A leader's resource limits and timer intervals.
  *
  * @param storeBytes approximate limit of the store; puts that would exceed it are refused
- * @param backlogBytes newest mutations kept for followers that are behind
- * @param waitingWrites most writes that may wait for their quorum at a time
- * @param pendingBytes most bytes of unconfirmed writes
- * @param overdueWrites most writes past their deadline; beyond it, writes that the streaming
- *     followers cannot confirm are refused
- * @param windowVersions most mutations sent to a follower and not acknowledged
- * @param windowBytes most bytes of such mutations
- * @param chunkBytes approximate bytes of mutations in one chunk of a snapshot
- * @param tombstones tombstones kept for followers that are behind; fewer if the store is nearly
- *     full
- * @param receipts most receipts of repeatable writes; beyond it, such writes are refused
+ * @param backlogBytes the newest mutations kept for lagging followers
+ * @param waitingWrites the maximum number of writes that wait for their quorum
+ * @param pendingBytes the maximum bytes of unconfirmed writes
+ * @param overdueWrites the maximum number of writes past their deadline; above it, writes that the
+ *     streaming followers cannot confirm are refused
+ * @param windowVersions the maximum number of unacknowledged mutations per follower
+ * @param windowBytes the maximum bytes of such mutations
+ * @param chunkBytes approximate bytes of mutations in one snapshot chunk
+ * @param tombstones tombstones kept for lagging followers; fewer if the store is nearly full
+ * @param receipts the maximum number of receipts; above it, writes with an idempotency key are
+ *     refused
  * @param receiptMillis how long a receipt is kept
- * @param linkTimeoutNanos a follower that is silent for this long counts as lost
- * @param heartbeatNanos time between heartbeats, and the first wait after a follower is lost
- * @param heartbeatMaxNanos longest wait between attempts to reach a follower
+ * @param linkTimeoutNanos a follower that is silent for this long is considered unreachable
+ * @param heartbeatNanos the heartbeat interval, and the initial backoff after a failure
+ * @param heartbeatMaxNanos the maximum backoff between attempts to reach a follower
  */
 public record LeaderLimits(
     long storeBytes,

@@ -3,15 +3,16 @@ package io.quorate.core.state;
 import io.quorate.core.data.Leadership;
 
 /**
- * The promise that a follower gives its leader with each reply to a heartbeat: to grant no other
- * node an epoch for a while. The leader counts from when it sent the heartbeat. The follower counts
- * from its reply, and adds a margin. So the lease ends at the follower only after it has ended at
- * the leader, as long as the rates of the two clocks differ by less than the margin.
+ * The follower's side of a leader lease (Ongaro's dissertation, section 6.4.1): with each reply to
+ * a heartbeat, the follower promises not to vote for another node for a fixed time. The leader
+ * measures that time from when it sent the heartbeat. The follower measures it from its reply, and
+ * adds a margin. So the lease expires at the leader first, as long as the clock drift stays within
+ * the margin.
  */
 public final class Lease {
 
   /** The rates of two nodes' clocks may differ by at most one part in this many. */
-  private static final int RATE_PART = 20;
+  private static final int DRIFT_DIVISOR = 20;
 
   private Leadership holder = Leadership.NONE;
   private long untilNanos;
@@ -19,15 +20,15 @@ public final class Lease {
   /**
    * Assumes that an earlier process of this node renewed the lease just before this one started.
    *
-   * @param mayBeGiven whether there was an earlier process that could have answered a leader
+   * @param mayBeGiven whether there was an earlier process that could have replied to a leader
    */
   public Lease(long leaseNanos, long startNanos, boolean mayBeGiven) {
     untilNanos = mayBeGiven ? startNanos + withMargin(leaseNanos) : startNanos;
   }
 
-  /** After this time by any clock, the lease has also ended by the leader's clock. */
+  /** The duration after which, on any node's clock, the lease has expired for the leader. */
   public static long withMargin(long leaseNanos) {
-    return leaseNanos + leaseNanos / RATE_PART;
+    return leaseNanos + leaseNanos / DRIFT_DIVISOR;
   }
 
   public void renew(Leadership leader, long leaseNanos, long nowNanos) {
@@ -35,19 +36,19 @@ public final class Lease {
     untilNanos = Math.max(untilNanos, nowNanos + withMargin(leaseNanos));
   }
 
-  /** No leader relies on it any more. */
+  /** Ends the lease, because no leader relies on it any more. */
   public void end(long nowNanos) {
     holder = Leadership.NONE;
     untilNanos = nowNanos;
   }
 
-  /** Whether no leader relies on it any more. The leader {@code released} has given it up. */
+  /** Whether the lease has expired, or its holder is {@code released} and so has given it up. */
   public boolean isOver(Leadership released, long nowNanos) {
     return leftNanos(nowNanos) == 0
         || (!released.equals(Leadership.NONE) && released.equals(holder));
   }
 
-  /** Time until it is over; 0 if it is. */
+  /** The time until the lease expires; 0 if it has. */
   public long leftNanos(long nowNanos) {
     return Math.max(0, untilNanos - nowNanos);
   }

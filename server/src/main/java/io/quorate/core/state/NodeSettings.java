@@ -7,20 +7,20 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's settings at its start.
+ * A node's settings at startup.
  *
- * @param configured the nodes of the cluster, on the node that is configured to lead. It does,
- *     unless its state says that it followed last. Null on the others
- * @param startQuorum without disks: followers that must have answered before it leads
+ * @param configured the cluster's nodes, on the node that is configured to lead; null on the
+ *     others. That node leads unless it was a follower before it restarted
+ * @param startQuorum without disks: how many followers must have responded before the node leads
  * @param durable whether the nodes have disks
- * @param automatic whether, by now, nodes with disks elect a new leader by themselves
- * @param minWriteQuorum the least write quorum that writes may ask for
+ * @param automatic whether automatic failover is currently enabled; applies only with disks
+ * @param minWriteQuorum the minimum write quorum
  * @param leaseNanos how long a reply to a heartbeat allows confirmed reads, the same on all nodes;
  *     0 without disks
  * @param owedNanos how long a lease that an earlier process of this node gave may still run; at
  *     least {@code leaseNanos}
  * @param wall the machine's wall clock
- * @param ids random numbers
+ * @param ids a source of random numbers
  */
 public record NodeSettings(
     ProcessIdentity process,

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeState {
 
-  /** Most tombstones removed by one call. Each takes some microseconds. */
-  private static final int MOST_COLLECTED = 2_000;
+  /** The maximum number of tombstones that one call removes. Each takes some microseconds. */
+  private static final int MAX_COLLECTED_PER_CALL = 2_000;
 
   private final Store store = new Store();
 
@@ -41,36 +41,39 @@ public final class NodeState {
 
   private EpochState epochState = EpochState.NONE;
 
-  /** Invariant: its epoch is the entered epoch or a later one. */
+  /** The latest vote. Invariant: its epoch is the entered epoch or a later one. */
   private Leadership votedFor = Leadership.NONE;
 
   private long lastVersion;
 
-  /** In this epoch, tombstones at or below it are gone. Never decreases within the epoch. */
+  /**
+   * In this epoch, tombstones at or below this version are gone. Never decreases within the epoch.
+   */
   private long collected;
 
-  /** In this epoch, tombstones at or below it may be removed. They are removed in parts. */
+  /** In this epoch, tombstones at or below this version may be removed, a few at a time. */
   private long collectable;
 
   /**
-   * Whether it holds all that it ever acknowledged. False while a snapshot is installed in place.
+   * Whether the node still has everything that it ever acknowledged. False during an in-place
+   * snapshot install.
    */
   private boolean complete = true;
 
   private @Nullable Membership membership;
 
-  /** Begins empty, and accepts whatever its leader sends. */
+  /** An empty state without a limit on the store's size. */
   public NodeState(long historyBytes) {
     this(historyBytes, Long.MAX_VALUE);
   }
 
   /**
-   * Begins empty.
+   * An empty state.
    *
-   * @param historyBytes how much it keeps of the newest writes, for followers and watches, and how
-   *     much of an arriving snapshot it stages
-   * @param storeBytes above this size it refuses what its leader sends, so that memory does not run
-   *     out
+   * @param historyBytes the limit of the history, which serves followers and watches, and of a
+   *     staged snapshot
+   * @param storeBytes above this size the node refuses what its leader sends, so that memory does
+   *     not run out
    */
   public NodeState(long historyBytes, long storeBytes) {
     this.capacity = new Capacity(this, storeBytes);
@@ -83,12 +86,12 @@ public final class NodeState {
     return new StateReplay(this, null);
   }
 
-  /** The same, but if there are more tombstones than these limits allow, removes those it may. */
+  /** As {@link #replay()}, but removes collectable tombstones when they exceed these limits. */
   public Replay replay(LeaderLimits limits) {
     return new StateReplay(this, limits);
   }
 
-  /** Writes every change to this disk from now on. Its stored state must have been replayed. */
+  /** Journals every change to this disk from now on. The disk's state must have been replayed. */
   public void attach(Disk newDisk) {
     store.deleted().sort();
     collectThrough(collected, Integer.MAX_VALUE);
@@ -131,7 +134,7 @@ public final class NodeState {
   /**
    * Stores the mutations of the next write that this node appends as the leader.
    *
-   * @param required follower acknowledgements that confirm it
+   * @param required the write's quorum, in follower acknowledgements
    */
   public void append(List<Mutation> write, int required) {
     if (write.size() == 1) {
@@ -140,7 +143,7 @@ public final class NodeState {
       store.putUnconfirmed(write);
     }
     for (Mutation mutation : write) {
-      seen(mutation);
+      recordSeen(mutation);
       applied.add(mutation.version());
       history.append(mutation, required);
     }
@@ -165,7 +168,7 @@ public final class NodeState {
       List<Mutation> newer = store.applyTogether(write);
       newer.forEach(incoming::applied);
       for (Mutation mutation : write) {
-        seen(mutation);
+        recordSeen(mutation);
         applied.add(mutation.version());
       }
       history.applied(write, epochState.leadership().epoch(), applied.through());
@@ -183,7 +186,7 @@ public final class NodeState {
     if (newer) {
       incoming.applied(mutation);
     }
-    seen(mutation);
+    recordSeen(mutation);
     if (newer || mutation.attributes().receipt() != null) {
       disk.stored(mutation);
     } else {
@@ -194,8 +197,8 @@ public final class NodeState {
     incoming.endIfLate();
   }
 
-  /** Notes a mutation, whether or not it was stored. */
-  private void seen(Mutation mutation) {
+  /** Records a mutation's version and receipt, whether or not the mutation was stored. */
+  private void recordSeen(Mutation mutation) {
     seenThrough(mutation.version());
     store.receipts().add(mutation);
   }
@@ -204,7 +207,7 @@ public final class NodeState {
     lastVersion = Math.max(lastVersion, version);
   }
 
-  /** Repeats what {@link #apply} did when it skipped a mutation. */
+  /** Replays what {@link #apply} did when it skipped a mutation. */
   void skip(long version) {
     seenThrough(version);
     applied.add(version);
@@ -215,7 +218,8 @@ public final class NodeState {
   }
 
   /**
-   * Refuses every older epoch from now on, and abandons a snapshot that one of them was sending.
+   * Votes for the leadership: refuses every lower epoch from now on, and abandons a snapshot from
+   * an earlier leadership.
    */
   public void voteFor(Leadership leadership) {
     if (!leadership.equals(votedFor)) {
@@ -229,9 +233,9 @@ public final class NodeState {
   }
 
   /**
-   * Leaves an epoch whose state is incomplete. What was lost here is still missing, and the remains
-   * of an abandoned snapshot are not the state of any epoch. So the next snapshot replaces all of
-   * it, even one of the same epoch.
+   * Leaves an epoch whose state is incomplete. The lost data is still missing, and the remains of
+   * an abandoned snapshot are not the state of any epoch. So the next snapshot replaces everything,
+   * even if it is of the same epoch.
    */
   private void leaveEpoch() {
     epochState = epochState.abandoned();
@@ -289,9 +293,9 @@ public final class NodeState {
   }
 
   /**
-   * Tombstones at or below the floor may be missing.
+   * Records that tombstones at or below the floor may be missing.
    *
-   * @param entering whether those that were missing before are of another leadership
+   * @param entering whether the previous floor belongs to another leadership
    */
   void lacksTombstones(long floor, boolean entering) {
     collected = entering ? floor : Math.max(collected, floor);
@@ -303,15 +307,15 @@ public final class NodeState {
     collectable = Math.max(collectable, floor);
   }
 
-  /** Removes some of the tombstones that may go, few enough that no one waits long. */
+  /** Removes a bounded number of collectable tombstones, so that the event loop does not stall. */
   public void collect() {
-    if (collectThrough(collectable, MOST_COLLECTED) && collectable > collected) {
+    if (collectThrough(collectable, MAX_COLLECTED_PER_CALL) && collectable > collected) {
       noteCollected(collectable);
     }
   }
 
   /**
-   * During replay, removes all tombstones that may go, provided that writes are applied in order.
+   * During replay, removes all collectable tombstones, provided that writes are applied in order.
    */
   void dropTombstones() {
     if (complete && !incoming.isArriving()) {
@@ -322,8 +326,8 @@ public final class NodeState {
     }
   }
 
-  private boolean collectThrough(long floor, int most) {
-    return store.deleted().collectThrough(floor, epochState.leadership().epoch(), most, store) > 0;
+  private boolean collectThrough(long floor, int max) {
+    return store.deleted().collectThrough(floor, epochState.leadership().epoch(), max, store) > 0;
   }
 
   void noteCollected(long floor) {
@@ -342,7 +346,8 @@ public final class NodeState {
    * The version through which another node holds exactly what this one holds, so that it needs only
    * newer writes; 0 if it needs everything.
    *
-   * @param merged whether all that it holds was merged into this state when the leadership began
+   * @param merged whether all of the other node's data was merged into this state when the
+   *     leadership began
    */
   public long commonVersion(Reply other, boolean merged) {
     long through = other.appliedVersion();
@@ -363,7 +368,7 @@ public final class NodeState {
     return 0;
   }
 
-  /** Whether its state comes from this leadership, as far as it remembers. */
+  /** Whether this state descends from the leadership, as far as its ancestors are remembered. */
   public boolean descendsFrom(Leadership leadership) {
     return epochState.isOf(leadership)
         || epochState.ancestors().stream()
@@ -373,12 +378,12 @@ public final class NodeState {
                         && (leadership.isAbandoned() || ancestor.leadership().equals(leadership)));
   }
 
-  /** Any thread may read it. */
+  /** The store, which any thread may read. */
   public Store store() {
     return store;
   }
 
-  /** Which cluster the data belongs to. It is stored beside the log. */
+  /** The identity of the cluster that the data belongs to, which is stored beside the log. */
   public StoredIdentity cluster() {
     return cluster;
   }
@@ -387,7 +392,7 @@ public final class NodeState {
     return disk;
   }
 
-  /** Checks that there is room for what the leader sends. */
+  /** Checks that what the leader sends fits. */
   public Capacity capacity() {
     return capacity;
   }
@@ -408,7 +413,7 @@ public final class NodeState {
     return epochState;
   }
 
-  /** The node refuses every epoch below this one. */
+  /** The latest vote. The node refuses every lower epoch. */
   public Leadership votedFor() {
     return votedFor;
   }
@@ -426,14 +431,14 @@ public final class NodeState {
     return applied.through();
   }
 
-  /** Whether it has applied all versions through this one, or entered a later epoch. */
-  public boolean has(Revision token) {
+  /** Whether this node has applied all versions through the revision, or entered a later epoch. */
+  public boolean has(Revision revision) {
     long epoch = epochState.leadership().epoch();
-    return token.epoch() < epoch
-        || (token.epoch() == epoch && token.version() <= applied.through());
+    return revision.epoch() < epoch
+        || (revision.epoch() == epoch && revision.version() <= applied.through());
   }
 
-  /** Whether it still holds all that it ever acknowledged. */
+  /** Whether this node still has everything that it ever acknowledged. */
   public boolean isComplete() {
     return complete;
   }
@@ -442,7 +447,7 @@ public final class NodeState {
     return membership;
   }
 
-  /** Whether it has never held anything or entered an epoch. */
+  /** Whether this node has never entered an epoch. */
   public boolean isUninitialised() {
     return epochState.leadership().equals(Leadership.NONE);
   }

@@ -14,10 +14,10 @@ public final class PersistenceWaits {
   private final ArrayDeque<Waiting> oldestFirst = new ArrayDeque<>();
   private long persisted;
 
-  /** What was persisted when {@link #isStuck} last saw progress, and when that was. */
-  private long seen;
+  /** The persisted position when {@link #isStuck} last saw progress, and the time of that call. */
+  private long lastProgress;
 
-  private long seenNanos;
+  private long lastProgressNanos;
 
   public PersistenceWaits(Disk disk) {
     this.disk = disk;
@@ -46,15 +46,15 @@ public final class PersistenceWaits {
   }
 
   /**
-   * Whether something waits for the disk, which has persisted nothing for this time. Call it every
-   * few milliseconds to tens of milliseconds.
+   * Whether records are waiting and the disk has persisted none for this long. Call it every few
+   * milliseconds to tens of milliseconds.
    */
-  public boolean isStuck(long mostNanos, long nowNanos) {
-    if (persisted >= disk.position() || persisted != seen) {
-      seen = persisted;
-      seenNanos = nowNanos;
+  public boolean isStuck(long timeoutNanos, long nowNanos) {
+    if (persisted >= disk.position() || persisted != lastProgress) {
+      lastProgress = persisted;
+      lastProgressNanos = nowNanos;
     }
-    return nowNanos - seenNanos > mostNanos;
+    return nowNanos - lastProgressNanos > timeoutNanos;
   }
 
   public long persisted() {

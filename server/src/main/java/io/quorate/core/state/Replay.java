@@ -4,12 +4,12 @@ import io.quorate.core.data.Journal;
 import io.quorate.core.data.Mutation;
 
 /**
- * Restores a node's state from what the disk has stored: first a saved state, if there is one, that
- * is its head and then each entry; then everything that came after it, in order.
+ * Restores a node's state from the disk: first the checkpoint, if there is one, as its head and its
+ * entries; then the journal records after it, in order.
  */
 public interface Replay extends Journal {
 
-  /** The saved state without its entries. Called first and once, or not at all. */
+  /** The checkpoint without its entries. Called first and once, or not at all. */
   void head(StateHead head);
 
   /**

@@ -1,14 +1,11 @@
 package io.quorate.core.state;
 
-/**
- * RequestNumbers for a node's requests to other nodes, so that it can match each reply to its
- * request.
- */
+/** Numbers a node's requests to other nodes, so that each reply can be matched to its request. */
 public final class RequestNumbers {
 
   private long latest;
 
-  /** Larger than all numbers before. */
+  /** A number larger than all earlier ones. */
   public long next() {
     latest++;
     return latest;

@@ -7,7 +7,7 @@ public sealed interface ServingState {
     return this == Basic.SERVING;
   }
 
-  /** The state in words, for responses and logs. No decision may depend on the text. */
+  /** The state as text, for responses and logs. No decision may depend on the text. */
   String describe();
 
   /** The states without details. */
@@ -38,7 +38,7 @@ public sealed interface ServingState {
    * The node runs an election.
    *
    * @param voter false for a node that is being removed, which only runs a pre-vote
-   * @param progress how far the election is, in words
+   * @param progress a description of the election's progress
    */
   record Electing(boolean voter, String progress) implements ServingState {
     @Override
@@ -58,7 +58,7 @@ public sealed interface ServingState {
   /**
    * A leader without disks has restarted, and would erase what its followers hold.
    *
-   * @param holders each such follower and its data, in words
+   * @param holders a description of each such follower and its data
    */
   record FollowersHoldData(String holders) implements ServingState {
     @Override

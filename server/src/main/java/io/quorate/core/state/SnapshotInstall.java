@@ -17,76 +17,81 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A snapshot that a node is receiving. It takes effect only when it is complete. Until then, its
- * mutations are staged here, so that no write of several keys is ever held in part.
+ * A snapshot that a node is receiving. The snapshot takes effect only when it is complete. Until
+ * then its mutations are staged here, so that the store never holds part of a batch.
  *
- * <p>It is installed <em>in place</em>, directly into the store, only if it replaces all that is
- * held, if there is nothing to keep, or if it is too large to stage. Until it is complete, the node
- * then counts as one that has lost its data.
+ * <p>A snapshot is installed <em>in place</em>, directly into the store, only if it replaces
+ * everything, if there is nothing to keep, or if it is too large to stage. Until such an install
+ * completes, the node is treated as having lost its data.
  */
 public final class SnapshotInstall {
 
   /**
    * The node's state when the snapshot began.
    *
-   * @param complete whether it held all that it ever acknowledged
-   * @param uninitialised whether it had never entered an epoch
-   * @param empty whether it held nothing
+   * @param complete whether the node had everything that it ever acknowledged
+   * @param uninitialised whether the node had never entered an epoch
+   * @param empty whether the node held nothing
    */
   record Over(boolean complete, boolean uninitialised, boolean empty) {}
 
   private final SnapshotHead head;
   private final boolean entering;
-  private final Over over;
+  private final Over priorState;
   private boolean inPlace;
 
   /** Number of the next chunk. */
   private int nextNumber;
 
-  /** Newest version shown. */
-  private long newestShown;
+  /** The newest version received. */
+  private long newestReceived;
 
-  /** The newest mutation shown of each key, put into the store when the snapshot is complete. */
+  /**
+   * The newest mutation received for each key, put into the store when the snapshot is complete.
+   */
   private final Map<Key, Mutation> staged = new LinkedHashMap<>();
 
-  /** Mutations shown with a receipt, which is kept when the snapshot is complete. */
+  /** The received mutations with a receipt, which is kept when the snapshot is complete. */
   private final List<Mutation> stagedReceipts = new ArrayList<>();
 
   private long stagedBytes;
 
   /**
-   * For a full snapshot: keys that it decides on and has not shown yet. Those left at its end are
-   * dropped, or earlier if there is no room.
+   * For a full snapshot: the stored keys that it covers and has not sent yet. Those that remain are
+   * dropped at the end, or evicted earlier if the store is full.
    */
   private final Set<Key> unseen = new LinkedHashSet<>();
 
-  private boolean hasDropped;
+  private boolean hasEvicted;
 
-  private final Set<String> receiptsShown = new HashSet<>();
+  private final Set<String> receivedReceiptIds = new HashSet<>();
 
   /**
-   * @param entering whether the data held is of another leadership
+   * @param entering whether the stored data belongs to another leadership
    */
-  SnapshotInstall(SnapshotHead head, Store store, boolean entering, Over over) {
+  SnapshotInstall(SnapshotHead head, Store store, boolean entering, Over priorState) {
     this.head = head;
     this.entering = entering;
-    this.over = over;
-    this.inPlace = head.isFull() && (entering || !over.complete() || over.empty());
+    this.priorState = priorState;
+    this.inPlace = head.isFull() && (entering || !priorState.complete() || priorState.empty());
     if (head.isFull()) {
       for (var held : store.entries()) {
-        if (decidesOn(held.getValue())) {
+        if (covers(held.getValue())) {
           unseen.add(held.getKey());
         }
       }
     }
   }
 
-  /** Entries of another leadership, or at or below its version, stay only if it shows them. */
-  private boolean decidesOn(Entry held) {
+  /**
+   * Whether the entry survives only if the snapshot contains it: true for entries of another
+   * leadership, and for those at or below the snapshot's version.
+   */
+  private boolean covers(Entry held) {
     return entering || held.version() <= head.version();
   }
 
-  /** Whether it drops everything held that it does not show. */
+  /** Whether every stored entry that the snapshot does not contain is dropped. */
   boolean replacesAll() {
     return entering && head.isFull();
   }
@@ -96,24 +101,27 @@ public final class SnapshotInstall {
   }
 
   Over over() {
-    return over;
-  }
-
-  /** Whether the node was initialised and held all that it ever acknowledged when this began. */
-  boolean isOverComplete() {
-    return over.complete() && !over.uninitialised();
-  }
-
-  long newestShown() {
-    return newestShown;
+    return priorState;
   }
 
   /**
-   * Whether it has nothing new for a node that has applied all versions through this one in the
-   * same leadership.
+   * Whether the node was initialised and had everything that it acknowledged when the install
+   * began.
+   */
+  boolean isOverComplete() {
+    return priorState.complete() && !priorState.uninitialised();
+  }
+
+  long newestShown() {
+    return newestReceived;
+  }
+
+  /**
+   * Whether the snapshot has nothing new for a node that has applied all versions through this one
+   * in the same leadership.
    */
   boolean isLate(long appliedVersion) {
-    return appliedVersion >= (inPlace ? Math.max(newestShown, head.version()) : head.version());
+    return appliedVersion >= (inPlace ? Math.max(newestReceived, head.version()) : head.version());
   }
 
   public SnapshotHead head() {
@@ -140,14 +148,14 @@ public final class SnapshotInstall {
     nextNumber = number + 1;
   }
 
-  /** Keeps a mutation until the snapshot is complete; only the newest one of each key. */
+  /** Stages a mutation until the snapshot is complete. Only the newest one of each key is kept. */
   void stage(Mutation mutation) {
     stagedBytes += mutation.sizeBytes();
     if (mutation.attributes().receipt() != null) {
       stagedReceipts.add(mutation);
     }
     if (!mutation.attributes().receiptOnly()) {
-      noteShown(mutation);
+      markReceived(mutation);
       staged.merge(mutation.key(), mutation, SnapshotInstall::newer);
     }
   }
@@ -180,7 +188,7 @@ public final class SnapshotInstall {
   void put(Mutation mutation, Store store) {
     Receipt receipt = mutation.attributes().receipt();
     if (receipt != null) {
-      receiptsShown.add(receipt.id());
+      receivedReceiptIds.add(receipt.id());
       if (replacesAll()) {
         store.receipts().put(mutation);
       } else {
@@ -190,7 +198,7 @@ public final class SnapshotInstall {
     if (mutation.attributes().receiptOnly()) {
       return;
     }
-    noteShown(mutation);
+    markReceived(mutation);
     if (replacesAll()) {
       store.put(mutation);
     } else {
@@ -198,9 +206,9 @@ public final class SnapshotInstall {
     }
   }
 
-  private void noteShown(Mutation mutation) {
+  private void markReceived(Mutation mutation) {
     unseen.remove(mutation.key());
-    newestShown = Math.max(newestShown, mutation.version());
+    newestReceived = Math.max(newestReceived, mutation.version());
   }
 
   /**
@@ -208,52 +216,52 @@ public final class SnapshotInstall {
    * the snapshot decides whether it stays.
    */
   void applied(Mutation mutation) {
-    boolean decided = mutation.version() <= head.version() && !staged.containsKey(mutation.key());
-    if (head.isFull() && decided) {
+    boolean covered = mutation.version() <= head.version() && !staged.containsKey(mutation.key());
+    if (head.isFull() && covered) {
       unseen.add(mutation.key());
     }
   }
 
-  /** Ids of the receipts that it showed. */
+  /** The ids of the receipts in the snapshot. */
   Set<String> receiptsShown() {
-    return receiptsShown;
+    return receivedReceiptIds;
   }
 
-  /** The snapshot is complete: drops from the store what it did not show. */
+  /** Drops the keys that the completed snapshot did not contain. */
   void dropUnseen(Store store) {
     unseen.forEach(key -> drop(key, store));
   }
 
   private void drop(Key key, Store store) {
     Entry held = store.newest(key);
-    if (held != null && decidesOn(held)) {
+    if (held != null && covers(held)) {
       store.remove(key, held.epoch(), held.version());
     }
   }
 
-  /** Whether it is installed in place and has begun, so that old entries may be dropped early. */
+  /** Whether an in-place install is past its first chunk, so that old entries may be evicted. */
   boolean mayMakeRoom() {
     return inPlace && nextNumber > 0;
   }
 
   /**
-   * Drops keys not shown yet until the store takes no more than this or no such keys are left. The
-   * snapshot brings back those it still shows.
+   * Evicts keys that the snapshot has not sent yet, until the store is within this size or no such
+   * key is left. The snapshot restores those that it contains.
    */
-  void makeRoom(Store store, long mostBytes) {
+  void makeRoom(Store store, long maxBytes) {
     Iterator<Key> next = unseen.iterator();
-    while (store.sizeBytes() > mostBytes && next.hasNext()) {
+    while (store.sizeBytes() > maxBytes && next.hasNext()) {
       drop(next.next(), store);
       next.remove();
-      hasDropped = true;
+      hasEvicted = true;
     }
-    if (store.sizeBytes() > mostBytes && replacesAll()) {
-      store.receipts().retain(receiptsShown);
+    if (store.sizeBytes() > maxBytes && replacesAll()) {
+      store.receipts().retain(receivedReceiptIds);
     }
   }
 
-  /** Whether entries were dropped before its end. */
+  /** Whether entries were evicted before the install completed. */
   boolean hasDropped() {
-    return hasDropped;
+    return hasEvicted;
   }
 }

@@ -15,27 +15,26 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a state chunk by chunk while writes continue. It reads the store or, for a snapshot that
- * shows every write, the history. If a key changes meanwhile, the reader shows the value that it
- * finds when it gets there; this may be newer than the snapshot's version, but never older.
+ * Reads a snapshot chunk by chunk while writes continue. The source is the store or, for a snapshot
+ * of every write, the history. If a key changes meanwhile, the snapshot gets the value that the
+ * reader finds, which may be newer than the snapshot's version, but never older.
  *
- * <p>If a write of several keys is appended meanwhile, some of its keys may be read before it and
- * some after it. So the reader reads all keys of such writes again: in rounds, as long as many were
- * written during the round before, and finally all at one moment. The snapshot thus shows each such
- * write completely, or something newer. The same is done for keys of writes with a receipt, and all
- * receipts are read at the end, so that it never shows a write without its receipt or a receipt
- * without its write.
+ * <p>If a batch is appended meanwhile, some of its keys may be read before it and some after it. So
+ * the reader rereads all keys of such batches: in rounds while many keys remain, and finally all at
+ * once. The snapshot thus contains each batch completely, or something newer. Keys of writes with a
+ * receipt are reread, too, and all receipts are read at the end, so the snapshot never has a write
+ * without its receipt or a receipt without its write.
  */
 public final class SnapshotReader {
 
-  /** Most keys or versions examined for one chunk, however few of them are in it. */
-  private static final int MOST_LOOKED_AT = 20_000;
+  /** The maximum number of keys or versions examined for one chunk, however few are included. */
+  private static final int MAX_SCANNED = 20_000;
 
-  /** Most keys read at one moment, while rounds are left. */
-  private static final int MOST_AT_ONCE = 10_000;
+  /** The maximum number of keys to reread at once, unless the rounds are used up. */
+  private static final int MAX_FINAL_KEYS = 10_000;
 
-  /** Most rounds over the keys that have to be read again. */
-  private static final int MOST_ROUNDS = 32;
+  /** The maximum number of rounds of rereading. */
+  private static final int MAX_ROUNDS = 32;
 
   private final Store store;
 
@@ -46,17 +45,15 @@ public final class SnapshotReader {
 
   private final Backlog writes;
 
-  /** Keys of writes with several keys or with a receipt, appended since the round began. */
-  private Set<Key> keysAgain = new LinkedHashSet<>();
+  /** The keys of batches and of writes with a receipt, appended since the round began. */
+  private Set<Key> keysToReread = new LinkedHashSet<>();
 
-  /**
-   * The final mutations of all those keys, and the receipts, read at one moment; null before that.
-   */
-  private @Nullable Iterator<Mutation> ending;
+  /** The final mutations of those keys, and the receipts, all read at once; null until then. */
+  private @Nullable Iterator<Mutation> finalRound;
 
   private final SnapshotHead head;
 
-  /** Next version to show, if every write is shown. */
+  /** The next version to read, in a snapshot of every write. */
   private long nextVersion;
 
   private final int chunkBytes;
@@ -78,16 +75,16 @@ public final class SnapshotReader {
   }
 
   /**
-   * A write was appended.
+   * Records an appended write.
    *
-   * @return how many keys have to be read again
+   * @return how many keys have to be reread
    */
   public int onAppended(List<Mutation> write) {
     boolean single = write.size() == 1 && write.get(0).attributes().receipt() == null;
-    if (!single && !head.everyWrite() && ending == null) {
-      write.forEach(mutation -> keysAgain.add(mutation.key()));
+    if (!single && !head.everyWrite() && finalRound == null) {
+      write.forEach(mutation -> keysToReread.add(mutation.key()));
     }
-    return keysAgain.size();
+    return keysToReread.size();
   }
 
   /** The snapshot's version. */
@@ -97,40 +94,40 @@ public final class SnapshotReader {
 
   /** Number of the newest chunk; -1 before the first. */
   public int number() {
-    SnapshotChunk made = latest;
-    return made == null ? -1 : made.number();
+    SnapshotChunk chunk = latest;
+    return chunk == null ? -1 : chunk.number();
   }
 
   /**
-   * Tombstones above this version must be kept until the snapshot is complete. Without one, the
-   * receiver would keep or drop the key before it gets the delete.
+   * Tombstones above this version must be kept until the snapshot is complete. Otherwise the
+   * receiver would keep the key, or drop it before it gets the delete.
    */
   public long tombstonesNeededAbove() {
     return head.isFull() ? head.version() : head.since();
   }
 
   /**
-   * Whether this is the newest chunk. Compares the object: a chunk that is made again is also sent
-   * again, and only the reply to the later one counts.
+   * Whether this is the newest chunk. Compares identity: a rebuilt chunk is also resent, and only
+   * the reply to the later copy counts.
    */
   @SuppressWarnings("ReferenceEquality")
   public boolean isLatest(SnapshotChunk chunk) {
     return chunk == latest;
   }
 
-  /** Makes the newest chunk again, for a receiver that still holds the same data. */
+  /** Rebuilds the newest chunk, for a receiver that still holds the same data. */
   public SnapshotChunk again(ProcessIdentity process) {
-    SnapshotChunk made = latest;
-    if (made == null) {
+    SnapshotChunk chunk = latest;
+    if (chunk == null) {
       return nextChunk(process);
     }
-    SnapshotChunk again =
-        new SnapshotChunk(head, process, made.number(), made.last(), made.mutations());
-    latest = again;
-    return again;
+    SnapshotChunk rebuilt =
+        new SnapshotChunk(head, process, chunk.number(), chunk.last(), chunk.mutations());
+    latest = rebuilt;
+    return rebuilt;
   }
 
-  /** Whether the next version to show is no longer in the history. */
+  /** Whether the next version to read has left the history. */
   public boolean isLost() {
     return head.everyWrite() && nextVersion <= head.version() && !writes.holds(nextVersion);
   }
@@ -139,9 +136,9 @@ public final class SnapshotReader {
     List<Mutation> mutations = new ArrayList<>();
     int bytes = 0;
     int rest = 0;
-    for (int looked = 0;
-        rest > 0 || (looked < MOST_LOOKED_AT && bytes < chunkBytes && hasNext());
-        looked++) {
+    for (int scanned = 0;
+        rest > 0 || (scanned < MAX_SCANNED && bytes < chunkBytes && hasNext());
+        scanned++) {
       Mutation mutation = next();
       if (mutation != null) {
         mutations.add(mutation);
@@ -149,21 +146,21 @@ public final class SnapshotReader {
         rest = mutation.attributes().mutationsAfter();
       }
     }
-    SnapshotChunk made = new SnapshotChunk(head, process, number() + 1, !hasNext(), mutations);
-    latest = made;
-    return made;
+    SnapshotChunk chunk = new SnapshotChunk(head, process, number() + 1, !hasNext(), mutations);
+    latest = chunk;
+    return chunk;
   }
 
   private boolean hasNext() {
     if (head.everyWrite()) {
       return nextVersion <= head.version();
     }
-    if (!keys.hasNext() && keysAgain.size() > MOST_AT_ONCE && rounds < MOST_ROUNDS) {
-      keys = keysAgain.iterator();
-      keysAgain = new LinkedHashSet<>();
+    if (!keys.hasNext() && keysToReread.size() > MAX_FINAL_KEYS && rounds < MAX_ROUNDS) {
+      keys = keysToReread.iterator();
+      keysToReread = new LinkedHashSet<>();
       rounds++;
     }
-    return keys.hasNext() || ending().hasNext();
+    return keys.hasNext() || finalRound().hasNext();
   }
 
   private @Nullable Mutation next() {
@@ -171,7 +168,7 @@ public final class SnapshotReader {
       nextVersion++;
       return writes.get(nextVersion - 1);
     }
-    return keys.hasNext() ? newest(keys.next()) : ending().next();
+    return keys.hasNext() ? newest(keys.next()) : finalRound().next();
   }
 
   private @Nullable Mutation newest(Key key) {
@@ -179,11 +176,11 @@ public final class SnapshotReader {
     return newest != null && newest.version() > head.since() ? newest.toMutation(key) : null;
   }
 
-  private Iterator<Mutation> ending() {
-    Iterator<Mutation> begun = ending;
-    if (begun == null) {
-      List<Mutation> read = new ArrayList<>(keysAgain.size());
-      for (Key key : keysAgain) {
+  private Iterator<Mutation> finalRound() {
+    Iterator<Mutation> round = finalRound;
+    if (round == null) {
+      List<Mutation> read = new ArrayList<>(keysToReread.size());
+      for (Key key : keysToReread) {
         Mutation newest = newest(key);
         if (newest != null) {
           read.add(newest);
@@ -194,10 +191,10 @@ public final class SnapshotReader {
           read.add(receipt);
         }
       }
-      begun = read.iterator();
-      ending = begun;
-      keysAgain = Set.of();
+      round = read.iterator();
+      finalRound = round;
+      keysToReread = Set.of();
     }
-    return begun;
+    return round;
   }
 }

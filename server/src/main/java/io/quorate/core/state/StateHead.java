@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node's state without the entries of its store.
  *
- * @param epochState the epoch that it has entered
- * @param votedFor it refuses every epoch below this one
- * @param lastVersion newest version seen
- * @param appliedVersion all versions through it are applied
- * @param appliedAbove further versions applied
- * @param tombstoneFloor tombstones at or below it are gone
- * @param complete false if a snapshot had begun to be installed in place and did not finish
- * @param membership null if no leader has sent it
+ * @param epochState the epoch that the node has entered
+ * @param votedFor the latest vote; the node refuses every lower epoch
+ * @param lastVersion the newest version seen
+ * @param appliedVersion all versions through this one are applied
+ * @param appliedAbove further applied versions
+ * @param tombstoneFloor tombstones at or below this version are gone
+ * @param complete false if an in-place snapshot install did not finish
+ * @param membership null if no leader has sent one
  */
 public record StateHead(
     EpochState epochState,

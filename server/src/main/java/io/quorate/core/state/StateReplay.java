@@ -17,8 +17,8 @@ final class StateReplay implements Replay {
   /** Null if all tombstones are kept. */
   private final @Nullable LeaderLimits limits;
 
-  /** Below this number of tombstones, it does not check whether some may go. */
-  private long tombstonesLookedFor;
+  /** No tombstones are collected until there are more than this many. */
+  private long collectionThreshold;
 
   StateReplay(NodeState state, @Nullable LeaderLimits limits) {
     this.state = state;
@@ -29,10 +29,10 @@ final class StateReplay implements Replay {
   private void dropTombstones() {
     Store store = state.store();
     if (limits != null
-        && store.tombstones() > tombstonesLookedFor
+        && store.tombstones() > collectionThreshold
         && limits.tombstonesTooMany(store) > 0) {
       state.dropTombstones();
-      tombstonesLookedFor = 2 * store.tombstones();
+      collectionThreshold = 2 * store.tombstones();
     }
   }
 
@@ -79,7 +79,7 @@ final class StateReplay implements Replay {
     state.voteFor(leadership);
   }
 
-  /** They are removed at the end, when all tombstones are known. */
+  /** The tombstones are removed at the end of the replay, when all of them are known. */
   @Override
   public void collected(long tombstoneFloor) {
     state.noteCollected(tombstoneFloor);

@@ -1,10 +1,10 @@
 package io.quorate.core.state;
 
 /**
- * How many nodes are counted for something that takes enough nodes.
+ * A count of nodes towards a quorum.
  *
- * @param nodes counted
- * @param needed how many it takes
+ * @param nodes the count
+ * @param needed the quorum
  */
 public record Tally(int nodes, int needed) {
 
@@ -12,7 +12,7 @@ public record Tally(int nodes, int needed) {
     return nodes >= needed;
   }
 
-  /** The one of which more is missing. */
+  /** The tally that is further from its quorum. */
   public Tally scarcer(Tally other) {
     return other.nodes - other.needed < nodes - needed ? other : this;
   }

@@ -9,21 +9,21 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Readers that wait until this node has a version that they have seen elsewhere. It looks only at
- * the readers whose wait ends, however many wait. Owned by {@code Node}.
+ * Readers that wait until this node has a version that they have seen elsewhere. Completing a wait
+ * does not scan the other waiting readers. Owned by {@code Node}.
  */
 public final class VersionWaits {
 
   /** One reader. */
   public final class Waiting {
-    private final Revision token;
+    private final Revision revision;
     private final Consumer<Reached> callback;
-    private final Deadlines.Place place;
+    private final Deadlines.Place deadline;
 
-    private Waiting(Revision token, long deadlineNanos, Consumer<Reached> callback) {
-      this.token = token;
+    private Waiting(Revision revision, long deadlineNanos, Consumer<Reached> callback) {
+      this.revision = revision;
       this.callback = callback;
-      this.place = deadlines.add(deadlineNanos, this);
+      this.deadline = deadlines.add(deadlineNanos, this);
     }
 
     /** Stops waiting without a callback. No effect after the callback. */
@@ -31,51 +31,51 @@ public final class VersionWaits {
       remove(this);
     }
 
-    private void tell(Reached reached) {
+    private void complete(Reached outcome) {
       remove(this);
-      callback.accept(reached);
+      callback.accept(outcome);
     }
   }
 
-  private final int most;
-  private final TreeMap<Revision, Set<Waiting>> byToken = new TreeMap<>();
+  private final int maxWaiters;
+  private final TreeMap<Revision, Set<Waiting>> byRevision = new TreeMap<>();
   private final Deadlines<Waiting> deadlines = new Deadlines<>();
 
-  public VersionWaits(int most) {
-    this.most = most;
+  public VersionWaits(int maxWaiters) {
+    this.maxWaiters = maxWaiters;
   }
 
   public boolean isEmpty() {
-    return byToken.isEmpty();
+    return byRevision.isEmpty();
   }
 
   public boolean isFull() {
-    return deadlines.size() >= most;
+    return deadlines.size() >= maxWaiters;
   }
 
-  /** Calls back once, unless it is cancelled. */
-  public Waiting add(Revision token, long deadlineNanos, Consumer<Reached> callback) {
-    Waiting waiting = new Waiting(token, deadlineNanos, callback);
-    byToken.computeIfAbsent(token, key -> new LinkedHashSet<>()).add(waiting);
+  /** Registers a callback, which is called once unless the wait is cancelled. */
+  public Waiting add(Revision revision, long deadlineNanos, Consumer<Reached> callback) {
+    Waiting waiting = new Waiting(revision, deadlineNanos, callback);
+    byRevision.computeIfAbsent(revision, key -> new LinkedHashSet<>()).add(waiting);
     return waiting;
   }
 
   private void remove(Waiting waiting) {
-    Set<Waiting> same = byToken.get(waiting.token);
+    Set<Waiting> same = byRevision.get(waiting.revision);
     if (same != null && same.remove(waiting)) {
-      deadlines.remove(waiting.place);
+      deadlines.remove(waiting.deadline);
       if (same.isEmpty()) {
-        byToken.remove(waiting.token);
+        byRevision.remove(waiting.revision);
       }
     }
   }
 
   /** The node has all versions through this one. */
   public void reached(Revision through) {
-    Map.Entry<Revision, Set<Waiting>> first = byToken.firstEntry();
+    Map.Entry<Revision, Set<Waiting>> first = byRevision.firstEntry();
     while (first != null && first.getKey().compareTo(through) <= 0) {
       there(first.getKey());
-      first = byToken.firstEntry();
+      first = byRevision.firstEntry();
     }
   }
 
@@ -86,18 +86,18 @@ public final class VersionWaits {
     }
   }
 
-  /** The node has this version. */
-  void there(Revision token) {
-    Set<Waiting> same = byToken.get(token);
+  /** Completes the waits for exactly this revision. */
+  void there(Revision revision) {
+    Set<Waiting> same = byRevision.get(revision);
     while (same != null && !same.isEmpty()) {
-      same.iterator().next().tell(Reached.YES);
+      same.iterator().next().complete(Reached.YES);
     }
   }
 
-  /** Ends the waits whose deadline has passed; with {@link Long#MAX_VALUE} all of them. */
+  /** Times out the waits whose deadline has passed; {@link Long#MAX_VALUE} times out all. */
   public void expire(long nowNanos) {
     for (Waiting due = deadlines.due(nowNanos); due != null; due = deadlines.due(nowNanos)) {
-      due.tell(Reached.NOT_IN_TIME);
+      due.complete(Reached.NOT_IN_TIME);
     }
   }
 }

@@ -1,8 +1,7 @@
 package io.quorate.core.state;
 
 /**
- * The machine's wall clock, and what the machine knows and keeps of the cluster's time for later
- * processes of the node.
+ * The machine's wall clock, and the record of the cluster time that outlives the node's process.
  */
 @FunctionalInterface
 public interface WallClock {
@@ -14,31 +13,32 @@ public interface WallClock {
   long millis(long nowNanos);
 
   /**
-   * How long the machine has slept since it was started, as far as it knows. Meanwhile its
-   * monotonic clock stood still, but the wall clock did not.
+   * How long the machine has been suspended since it booted, as far as it knows. The monotonic
+   * clock stops during a suspension, but the wall clock does not.
    */
   default long sleptMillis() {
     return 0;
   }
 
-  /** What this machine knows of the cluster's time before another node has sent it. */
+  /** This machine's estimate of the cluster time before another node has sent it. */
   default Known known(long nowNanos) {
     return new Known(0, false);
   }
 
   /**
-   * Keeps the cluster's current time for later processes, whoever leads. Called at every tick.
+   * Saves the current cluster time for later processes, in every role. Called at every tick.
    *
-   * @param aheadMillis how far that time is ahead of this clock; 0 if the difference is negligible
-   * @param counts whether there are values that expire by it
+   * @param aheadMillis how far the cluster time is ahead of this clock; 0 if the difference is
+   *     negligible
+   * @param hasExpiringValues whether any value depends on the cluster time
    */
-  default void note(long clusterMillis, long aheadMillis, boolean counts) {}
+  default void note(long clusterMillis, long aheadMillis, boolean hasExpiringValues) {}
 
   /**
-   * What a new process knows of the cluster's time.
+   * A new process's estimate of the cluster time.
    *
-   * @param aheadMillis how far the cluster's time is ahead of this clock
-   * @param certain whether that was measured, so that no other node knows it better
+   * @param aheadMillis how far the cluster time is ahead of this clock
+   * @param certain whether the offset was measured, so that no other node knows it better
    */
   record Known(long aheadMillis, boolean certain) {}
 }

@@ -4,22 +4,22 @@ import io.quorate.core.data.Revision;
 import java.util.List;
 
 /**
- * The versions of a key that a condition names.
+ * The revisions that an {@code If-Match} or {@code If-None-Match} condition names.
  *
- * @param any whether every version matches
- * @param tokens the matching versions if not every one does
- * @param weak whether there were weak tags, which never match; the error answer mentions them
+ * @param any whether every revision matches
+ * @param tokens the matching revisions, unless every one does
+ * @param weak whether there were weak tags, which never match; the error response mentions them
  */
 public record EntityTags(boolean any, List<Revision> tokens, boolean weak) {
 
-  /** Every version. */
+  /** Matches every revision. */
   public static final EntityTags ANY = new EntityTags(true, List.of());
 
   public EntityTags(boolean any, List<Revision> tokens) {
     this(any, tokens, false);
   }
 
-  public boolean name(Revision token) {
-    return any || tokens.contains(token);
+  public boolean name(Revision revision) {
+    return any || tokens.contains(revision);
   }
 }

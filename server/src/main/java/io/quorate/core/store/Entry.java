@@ -7,9 +7,9 @@ import io.quorate.core.data.Revision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a store holds of one key: the newest value applied or its tombstone. On the leader it also
- * refers to the newest confirmed entry. Any thread may read it; only the store's owner writes
- * {@link #confirmed}.
+ * A store's entry for one key: the newest applied value, or a tombstone. On the leader, the entry
+ * also refers to the newest confirmed one. Any thread may read an entry; only the store's owner
+ * writes {@link #confirmed}.
  */
 public class Entry {
 
@@ -100,7 +100,7 @@ public class Entry {
     return Attributes.NONE;
   }
 
-  /** A tombstone, and its place among the {@link Tombstones} of its store. */
+  /** A tombstone, which is also a node in its store's list of {@link Tombstones}. */
   public static final class Deleted extends Entry {
 
     /** The same object as in the store's map; valid while the store holds this entry. */
@@ -131,7 +131,7 @@ public class Entry {
       return expiresAtMillis;
     }
 
-    /** Follower acknowledgements that its write asked for. */
+    /** The quorum of the write that stored the value. */
     public int required() {
       return required;
     }
@@ -143,20 +143,20 @@ public class Entry {
   }
 
   /**
-   * Placeholder for a new entry until all entries of the same write become visible at one moment.
-   * Until then readers see the entry that was there before. Right afterwards the store's owner
-   * replaces the placeholder by the new entry.
+   * Stands in for a new entry until all entries of its batch become visible at once. Until then,
+   * readers see the previous entry. Right afterwards, the store's owner replaces the placeholder
+   * with the new entry.
    */
   static final class Veiled extends Entry {
     private final Entry now;
     private final @Nullable Entry before;
-    private final long moment;
+    private final long generation;
 
-    Veiled(Entry now, @Nullable Entry before, long moment) {
+    Veiled(Entry now, @Nullable Entry before, long generation) {
       super(now.value, now.epoch, now.version);
       this.now = now;
       this.before = before;
-      this.moment = moment;
+      this.generation = generation;
     }
 
     @Override
@@ -169,9 +169,9 @@ public class Entry {
       return now.attributes();
     }
 
-    /** The entry that is visible at this moment of the store. */
-    @Nullable Entry at(long presentMoment) {
-      return presentMoment >= moment ? now : before;
+    /** The entry that is visible in this generation of the store. */
+    @Nullable Entry at(long currentGeneration) {
+      return currentGeneration >= generation ? now : before;
     }
   }
 }

@@ -6,53 +6,53 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** When the values of a store expire, the earliest first. Only the store's owner uses it. */
+/** A store's expiring keys, ordered by expiry time. Only the store's owner uses this index. */
 public final class Expiries {
 
-  private record End(long atMillis, Key key) implements Comparable<End> {
+  private record Expiry(long atMillis, Key key) implements Comparable<Expiry> {
     @Override
-    public int compareTo(End other) {
+    public int compareTo(Expiry other) {
       int byTime = Long.compare(atMillis, other.atMillis);
       return byTime != 0 ? byTime : key.compareTo(other.key);
     }
   }
 
-  private final TreeSet<End> earliestFirst = new TreeSet<>();
+  private final TreeSet<Expiry> earliestFirst = new TreeSet<>();
 
   /**
    * The last item that the previous call examined; null if the next call starts with the earliest.
    */
-  private @Nullable End lookedThrough;
+  private @Nullable Expiry cursor;
 
   /** The store now holds {@code now} for this key instead of {@code before}. */
   void replaced(Key key, @Nullable Entry before, @Nullable Entry now) {
-    if (before instanceof Entry.Expiring ended) {
-      earliestFirst.remove(new End(ended.expiresAtMillis(), key));
+    if (before instanceof Entry.Expiring removed) {
+      earliestFirst.remove(new Expiry(removed.expiresAtMillis(), key));
     }
-    if (now instanceof Entry.Expiring ending) {
-      earliestFirst.add(new End(ending.expiresAtMillis(), key));
+    if (now instanceof Entry.Expiring added) {
+      earliestFirst.add(new Expiry(added.expiresAtMillis(), key));
     }
   }
 
   /**
    * Some keys whose values have expired by this time, the earliest first. The next call continues
-   * after them, and starts again with the earliest when it has reached the end. So keys that cannot
-   * be removed yet do not hold up the others.
+   * after them, and wraps around at the end. So keys that cannot be deleted yet do not block the
+   * others.
    *
-   * @param most largest number of keys to return
+   * @param maxKeys the maximum number of keys to return
    */
-  public List<Key> due(long timeMillis, int most) {
+  public List<Key> due(long timeMillis, int maxKeys) {
     List<Key> due = new ArrayList<>();
-    End from = lookedThrough;
-    for (End end : from == null ? earliestFirst : earliestFirst.tailSet(from, false)) {
-      if (end.atMillis() > timeMillis || due.size() == most) {
+    Expiry from = cursor;
+    for (Expiry expiry : from == null ? earliestFirst : earliestFirst.tailSet(from, false)) {
+      if (expiry.atMillis() > timeMillis || due.size() == maxKeys) {
         break;
       }
-      lookedThrough = end;
-      due.add(end.key());
+      cursor = expiry;
+      due.add(expiry.key());
     }
-    if (due.size() < most) {
-      lookedThrough = null;
+    if (due.size() < maxKeys) {
+      cursor = null;
     }
     return due;
   }

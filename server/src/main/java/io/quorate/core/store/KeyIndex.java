@@ -6,17 +6,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of keys in byte order. One owner changes it; any thread may walk it, and sees it as it was
- * at one moment.
+ * A set of keys in byte order. One owner changes the set; any thread may walk a consistent snapshot
+ * of it.
  *
- * <p>A B-tree with immutable nodes: a change creates new nodes from the leaf up to the root, and
- * shares all others with the previous tree. Arrays are exactly as long as their content. So a key
- * takes four bytes for its reference plus its share of the nodes, at most eight bytes in all but
- * the smallest trees.
+ * <p>A copy-on-write B-tree: a change creates new nodes from the leaf up to the root, and shares
+ * all others with the previous tree. Arrays are exactly as long as their content. So a key takes
+ * four bytes for its reference plus its share of the nodes, at most eight bytes in all but the
+ * smallest trees.
  */
 final class KeyIndex {
 
-  /** Most children or keys of a node. */
+  /** The maximum number of children or keys in a node. */
   static final int MOST = 64;
 
   private static final Leaf EMPTY = new Leaf(new Key[0]);
@@ -24,13 +24,13 @@ final class KeyIndex {
   /** Written by the owner. */
   private volatile Node root = EMPTY;
 
-  /** Adds a key that is not in it. Only the owner calls it. */
+  /** Adds a key, which must be absent. Only the owner may call this method. */
   void add(Key key) {
     Node[] grown = root.with(key);
     root = grown.length == 1 ? grown[0] : Inner.of(grown);
   }
 
-  /** Removes a key that is in it. Only the owner calls it. */
+  /** Removes a key, which must be present. Only the owner may call this method. */
   void remove(Key key) {
     Node left = root.without(key);
     while (left instanceof Inner inner && inner.size() == 1) {
@@ -39,33 +39,32 @@ final class KeyIndex {
     root = left == null ? EMPTY : left;
   }
 
-  /** The index's own object for this key, which must be in it. */
+  /** The index's instance of this key, which must be present. */
   Key own(Key key) {
-    return root.own(key);
+    return root.intern(key);
   }
 
   /**
-   * Passes the keys at or after a bound to the taker, in order, until it wants no more. Shows the
-   * keys as they are when this is called.
+   * Visits the keys at or after a bound in order, as they are at the time of the call.
    *
    * @param from the bound, which need not be a key of the index or of a store
-   * @param taker returns whether it wants another key
+   * @param visitor returns whether to continue
    */
-  void walk(Key from, Predicate<Key> taker) {
-    root.walk(from, taker);
+  void walk(Key from, Predicate<Key> visitor) {
+    root.walk(from, visitor);
   }
 
   /** Invariant: at most {@link #MOST} children or keys, and at least one except in the root. */
   private sealed interface Node {
 
-    /** How many children or keys it has. */
+    /** The number of children or keys. */
     int size();
 
-    /** Its first key. */
+    /** The first key. */
     Key low();
 
-    /** Its own object for this key. */
-    Key own(Key key);
+    /** The stored instance of this key. */
+    Key intern(Key key);
 
     /** The replacement for this node with one more key: one node, or two about half as large. */
     Node[] with(Key key);
@@ -77,15 +76,15 @@ final class KeyIndex {
     Node followedBy(Node next);
 
     /**
-     * Returns whether the taker wants more.
+     * Returns whether the visitor wants to continue.
      *
      * @param from null for all keys
      */
-    boolean walk(@Nullable Key from, Predicate<Key> taker);
+    boolean walk(@Nullable Key from, Predicate<Key> visitor);
   }
 
   /** The last position whose key is at or before this one; 0 if there is none. */
-  private static int place(Key[] lows, Key key) {
+  private static int floorIndex(Key[] lows, Key key) {
     int found = Arrays.binarySearch(lows, key);
     return found >= 0 ? found : Math.max(0, -found - 2);
   }
@@ -109,8 +108,8 @@ final class KeyIndex {
     }
 
     @Override
-    public Key own(Key key) {
-      return keys[place(keys, key)];
+    public Key intern(Key key) {
+      return keys[floorIndex(keys, key)];
     }
 
     @Override
@@ -147,10 +146,10 @@ final class KeyIndex {
     }
 
     @Override
-    public boolean walk(@Nullable Key from, Predicate<Key> taker) {
+    public boolean walk(@Nullable Key from, Predicate<Key> visitor) {
       int at = from == null ? 0 : Arrays.binarySearch(keys, from);
       for (int i = at < 0 ? -at - 1 : at; i < keys.length; i++) {
-        if (!taker.test(keys[i])) {
+        if (!visitor.test(keys[i])) {
           return false;
         }
       }
@@ -190,13 +189,13 @@ final class KeyIndex {
     }
 
     @Override
-    public Key own(Key key) {
-      return children[place(lows, key)].own(key);
+    public Key intern(Key key) {
+      return children[floorIndex(lows, key)].intern(key);
     }
 
     @Override
     public Node[] with(Key key) {
-      int at = place(lows, key);
+      int at = floorIndex(lows, key);
       Inner grown = replacing(at, at + 1, children[at].with(key));
       if (grown.size() <= MOST) {
         return new Node[] {grown};
@@ -207,22 +206,24 @@ final class KeyIndex {
 
     @Override
     public @Nullable Node without(Key key) {
-      int at = place(lows, key);
+      int at = floorIndex(lows, key);
       Node left = children[at].without(key);
       if (left == null) {
         return size() == 1 ? null : replacing(at, at + 1);
       }
-      if (at > 0 && joins(children[at - 1], left)) {
+      if (at > 0 && shouldMerge(children[at - 1], left)) {
         return replacing(at - 1, at + 1, children[at - 1].followedBy(left));
       }
-      if (at + 1 < size() && joins(left, children[at + 1])) {
+      if (at + 1 < size() && shouldMerge(left, children[at + 1])) {
         return replacing(at, at + 2, left.followedBy(children[at + 1]));
       }
       return replacing(at, at + 1, left);
     }
 
-    /** Neighbours are merged up to half a node, so any two have more than that between them. */
-    private static boolean joins(Node node, Node next) {
+    /**
+     * Neighbours merge if they fill at most half a node, so any two together fill more than half.
+     */
+    private static boolean shouldMerge(Node node, Node next) {
       return node.size() + next.size() <= MOST / 2;
     }
 
@@ -251,10 +252,10 @@ final class KeyIndex {
     }
 
     @Override
-    public boolean walk(@Nullable Key from, Predicate<Key> taker) {
-      int at = from == null ? 0 : place(lows, from);
+    public boolean walk(@Nullable Key from, Predicate<Key> visitor) {
+      int at = from == null ? 0 : floorIndex(lows, from);
       for (int i = at; i < children.length; i++) {
-        if (!children[i].walk(i == at ? from : null, taker)) {
+        if (!children[i].walk(i == at ? from : null, visitor)) {
           return false;
         }
       }

@@ -9,23 +9,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One page of the keys that have a value and begin with a prefix, in byte order. The next page
- * continues after {@link #next}. While writes continue, a walk from page to page shows each key
- * that has a value all the time exactly once, in order, and no key that has no value at any time.
+ * continues after {@link #next}. Under concurrent writes, paging returns each key that has a value
+ * throughout exactly once, in order, and no key that never has one.
  *
- * @param next the last key examined if there are more keys, which need not have a value; null if
- *     this is the last page
+ * @param next the last key examined, which need not have a value; null if this is the last page
  */
 public record KeyPage(List<Item> items, @Nullable Key next) {
 
   /**
-   * Most keys examined for one page. Deleted and unconfirmed keys are examined but not shown, so
-   * this bounds the time for a page however many there are in a row. Such a page is shorter than
-   * its limit, or even empty.
+   * The maximum number of keys examined for one page. Deleted and unconfirmed keys are examined but
+   * not listed, so this bounds the time for a page however many there are in a row. Such a page is
+   * shorter than its limit, or even empty.
    */
   public static final int MOST_LOOKED_AT = 4_000;
 
-  /** Most attempts to read a page while writes of several keys interfere. */
-  private static final int MOST_TRIES = 4;
+  /** The maximum number of attempts to read a page while batches interfere. */
+  private static final int MAX_ATTEMPTS = 4;
 
   /**
    * A key and its entry.
@@ -34,39 +33,38 @@ public record KeyPage(List<Item> items, @Nullable Key next) {
    */
   public record Item(Key key, Entry entry) {}
 
-  /** Which of a key's two entries is shown. */
+  /** Which of a key's two entries is listed. */
   public enum Shown {
     NEWEST,
     CONFIRMED
   }
 
   /**
-   * The next keys of a store at one moment: for each write, the page shows all its keys as it left
-   * them, or none. Any thread may call it.
+   * Reads a page that reflects each batch entirely or not at all. Any thread may call this method.
    *
    * @param prefix what the keys begin with; may be empty
-   * @param after only keys above this one are shown; may be empty
-   * @param limit most keys shown, at least 1
-   * @return null if a write of several keys interfered with every attempt, or the store was partial
+   * @param after only keys above this one are listed; may be empty
+   * @param limit the maximum number of keys, at least 1
+   * @return null if a batch interfered with every attempt, or the store was partial
    */
   public static @Nullable KeyPage atOneMoment(
-      Store store, Key prefix, Key after, int limit, Shown shown) {
-    for (int tries = 0; tries < MOST_TRIES; tries++) {
-      long moment = store.moment();
-      KeyPage page = of(store, prefix, after, limit, shown);
-      if (!store.isPartial() && store.moment() == moment) {
+      Store store, Key prefix, Key after, int limit, Shown visibility) {
+    for (int tries = 0; tries < MAX_ATTEMPTS; tries++) {
+      long generation = store.moment();
+      KeyPage page = of(store, prefix, after, limit, visibility);
+      if (!store.isPartial() && store.moment() == generation) {
         return page;
       }
     }
     return null;
   }
 
-  /** The same without that guarantee, unless the store's owner calls it. Any thread may do so. */
-  public static KeyPage of(Store store, Key prefix, Key after, int limit, Shown shown) {
-    Reading reading = new Reading(store, prefix, limit, shown);
-    Key behind = after.bytes().length == 0 ? after : new Key(successor(after.bytes()));
-    store.walk(prefix.compareTo(behind) > 0 ? prefix : behind, reading);
-    return new KeyPage(List.copyOf(reading.items), reading.next);
+  /** Reads a page on any thread. Batches are atomic only if the store's owner calls this method. */
+  public static KeyPage of(Store store, Key prefix, Key after, int limit, Shown visibility) {
+    PageReader reader = new PageReader(store, prefix, limit, visibility);
+    Key from = after.bytes().length == 0 ? after : new Key(successor(after.bytes()));
+    store.walk(prefix.compareTo(from) > 0 ? prefix : from, reader);
+    return new KeyPage(List.copyOf(reader.items), reader.next);
   }
 
   /** The first key in byte order after this one. */
@@ -74,22 +72,22 @@ public record KeyPage(List<Item> items, @Nullable Key next) {
     return Arrays.copyOf(bytes, bytes.length + 1);
   }
 
-  private static final class Reading implements Predicate<Key> {
+  private static final class PageReader implements Predicate<Key> {
 
     private final Store store;
     private final byte[] prefix;
     private final int limit;
-    private final Shown shown;
+    private final Shown visibility;
     private final List<Item> items = new ArrayList<>();
-    private int lookedAt;
+    private int scanned;
     private @Nullable Key last;
     private @Nullable Key next;
 
-    Reading(Store store, Key prefix, int limit, Shown shown) {
+    PageReader(Store store, Key prefix, int limit, Shown visibility) {
       this.store = store;
       this.prefix = prefix.bytes();
       this.limit = limit;
-      this.shown = shown;
+      this.visibility = visibility;
     }
 
     @Override
@@ -97,13 +95,13 @@ public record KeyPage(List<Item> items, @Nullable Key next) {
       if (!beginsWithPrefix(key.bytes())) {
         return false;
       }
-      if (items.size() == limit || lookedAt == MOST_LOOKED_AT) {
+      if (items.size() == limit || scanned == MOST_LOOKED_AT) {
         next = last;
         return false;
       }
-      lookedAt++;
+      scanned++;
       last = key;
-      Entry entry = shown == Shown.CONFIRMED ? store.confirmed(key) : store.newest(key);
+      Entry entry = visibility == Shown.CONFIRMED ? store.confirmed(key) : store.newest(key);
       if (entry != null && !entry.isTombstone()) {
         items.add(new Item(key, entry));
       }

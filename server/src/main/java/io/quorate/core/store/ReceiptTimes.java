@@ -7,12 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How long a leader keeps receipts. Each receipt says when its write was appended by the clock of
- * the leader that appended it. Clocks of two leaders are never compared. Instead, the newest
- * receipt taken over counts as appended when this leadership began, and the newest of each epoch as
- * appended when the oldest of the next epoch was. So no receipt is forgotten early, whatever the
- * clocks show, and none that was taken over is kept longer than one appended just now. Owned by
- * {@code Leader}.
+ * Expires a leader's receipts. Each receipt records when its write was appended, by the clock of
+ * the leader that appended it. The clocks of two leaders are never compared. Instead, the newest
+ * inherited receipt is dated to the start of this leadership, and the newest of each epoch to the
+ * oldest of the next epoch. So no receipt expires early, whatever the clocks read, and no inherited
+ * receipt outlives one appended just now. Owned by {@code Leader}.
  */
 public final class ReceiptTimes {
 
@@ -23,19 +22,19 @@ public final class ReceiptTimes {
   private final Map<Long, Long> shiftsMillis = new HashMap<>();
 
   /**
-   * @param receipts including all that were taken over
-   * @param keptMillis how long each is kept
+   * @param receipts including all inherited ones
+   * @param keptMillis how long each receipt is kept
    * @param beganMillis when this leadership began, by its clock
    */
   public ReceiptTimes(Receipts receipts, long keptMillis, long beganMillis) {
     this.receipts = receipts;
     this.keptMillis = keptMillis;
-    List<Mutation> takenOver = receipts.all();
+    List<Mutation> inherited = receipts.all();
     long nextMillis = beganMillis;
-    for (int i = takenOver.size() - 1; i >= 0; i--) {
-      Mutation taken = takenOver.get(i);
-      shiftsMillis.putIfAbsent(taken.epoch(), nextMillis - writtenMillis(taken));
-      nextMillis = appendedMillis(taken);
+    for (int i = inherited.size() - 1; i >= 0; i--) {
+      Mutation receipt = inherited.get(i);
+      shiftsMillis.putIfAbsent(receipt.epoch(), nextMillis - writtenMillis(receipt));
+      nextMillis = appendedMillis(receipt);
     }
   }
 
@@ -44,12 +43,12 @@ public final class ReceiptTimes {
     return receipt == null ? 0 : receipt.appendedMillis();
   }
 
-  /** By this leader's clock, which receipts of its own epoch already use. */
+  /** The append time by this leader's clock, which receipts of its own epoch already use. */
   private long appendedMillis(Mutation kept) {
     return writtenMillis(kept) + shiftsMillis.getOrDefault(kept.epoch(), 0L);
   }
 
-  /** Forgets receipts older than they are kept, the oldest first. */
+  /** Removes expired receipts, the oldest first. */
   public void forget(long timeMillis) {
     Mutation oldest = receipts.oldest();
     while (oldest != null && appendedMillis(oldest) + keptMillis <= timeMillis) {

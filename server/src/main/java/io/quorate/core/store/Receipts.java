@@ -12,21 +12,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receipts of writes that clients may repeat, as {@link Attributes#receiptOnly receipt-only}
- * mutations. Each is kept until it is forgotten on purpose, whatever happens to its key. Only the
- * store's owner uses it.
+ * The receipts of idempotent writes, as {@link Attributes#receiptOnly receipt-only} mutations. A
+ * receipt is kept until it is explicitly removed, whatever happens to its key. Only the store's
+ * owner uses this class.
  */
 public final class Receipts {
 
   /**
-   * What a receipt takes beside the bytes of its id and key: mutation, attributes, receipt and
-   * payload 152, id and key 96, entries in the two maps 112.
+   * The memory of a receipt, excluding the bytes of its id and key: mutation, attributes, receipt
+   * and payload 152, id and key 96, entries in the two maps 112.
    */
   private static final int OVERHEAD_BYTES = 360;
 
   /**
-   * A receipt's place in the order of writes. The revision alone is not unique: without disks, two
-   * leaders can use the same epoch, and a snapshot from one can replace the state of the other.
+   * A receipt's position in the order of writes. The revision alone is not unique: without disks,
+   * two leaders can use the same epoch, and a snapshot from one can replace the state of the other.
    */
   private record Position(long epoch, long version, String id) {
     static final Comparator<Position> ORDER =

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class Store {
 
   /**
-   * What an entry takes beside the bytes of its key and value, on a JVM with compressed pointers,
-   * object headers of 12 bytes and objects padded to multiples of 8:
+   * The memory of an entry, excluding the bytes of its key and value, on a JVM with compressed
+   * pointers, object headers of 12 bytes and objects padded to multiples of 8:
    *
    * <pre>
    *   32  node of the map           16  key       16  header of the key's array
@@ -36,14 +36,14 @@ public final class Store {
    */
   private static final long ENTRY_OVERHEAD_BYTES = 136;
 
-  /** What an expiring entry takes in addition: 16 in the entry, 72 in {@link Expiries}. */
-  private static final long ENDING_BYTES = 88;
+  /** The additional memory of an expiring entry: 16 in the entry, 72 in {@link Expiries}. */
+  private static final long EXPIRY_OVERHEAD_BYTES = 88;
 
   private final ConcurrentHashMap<Key, Entry> entries = new ConcurrentHashMap<>();
 
   /**
-   * The keys in order. Invariant between two calls of the owner: it has exactly the keys of {@link
-   * #entries}.
+   * The keys in order. Invariant between two calls by the owner: exactly the keys of
+   * {@link #entries}.
    */
   private final KeyIndex index = new KeyIndex();
 
@@ -53,14 +53,13 @@ public final class Store {
   /** The tombstones in the order they were applied. Only the owner uses it. */
   private final Tombstones deleted = new Tombstones();
 
-  /** The receipts of writes that clients may repeat. Only the owner uses it. */
+  /** The receipts of idempotent writes. Only the owner uses them. */
   private final Receipts receipts = new Receipts();
 
   /**
-   * Counts the moments at which a write of several keys became visible or confirmed, always for all
-   * its keys at once. Written by the owner.
+   * Incremented to make all keys of a batch visible, or confirmed, at once. Written by the owner.
    */
-  private volatile long moment;
+  private volatile long generation;
 
   /** The epoch of the newest entry. Only the owner uses it. */
   private Entry.Epoch epoch = new Entry.Epoch(0);
@@ -72,8 +71,8 @@ public final class Store {
   private volatile long servingEpoch;
 
   /**
-   * Whether a snapshot is being installed in place, key by key, so that a write of several keys may
-   * be visible in part. Written by the owner, before the first key is put and after the last.
+   * Whether a snapshot is being installed in place, key by key, so that part of a batch may be
+   * visible. Written by the owner, before the first key is put and after the last.
    */
   private volatile boolean partial;
 
@@ -81,10 +80,10 @@ public final class Store {
   private volatile long sizeBytes;
 
   /**
-   * How far the cluster's time, which expiry times are measured by, is ahead of the machine's wall
-   * clock. Written by the owner.
+   * How far the cluster time, by which values expire, is ahead of the machine's wall clock. Written
+   * by the owner.
    */
-  private volatile long endsAheadMillis;
+  private volatile long clockOffsetMillis;
 
   /** Number of entries with a value. Written by the owner. */
   private volatile long keys;
@@ -96,25 +95,25 @@ public final class Store {
    * The newest entry that this node holds of the key, possibly a tombstone; null if it holds none.
    */
   public @Nullable Entry newest(Key key) {
-    return present(entries.get(key));
+    return resolve(entries.get(key));
   }
 
-  /** The entry that is visible now, if a placeholder was found. */
-  private @Nullable Entry present(@Nullable Entry found) {
-    return found instanceof Entry.Veiled veiled ? veiled.at(moment) : found;
+  /** Resolves a placeholder to the entry that is visible now. */
+  private @Nullable Entry resolve(@Nullable Entry found) {
+    return found instanceof Entry.Veiled inBatch ? inBatch.at(generation) : found;
   }
 
   /**
-   * How often several keys have changed at one moment. If this is the same before and after reading
-   * several keys, no write of several keys came in between; single writes may have.
+   * A sequence number for batches. If it is the same before and after reading several keys, no
+   * batch came in between; single writes may have.
    */
   public long moment() {
-    return moment;
+    return generation;
   }
 
   /**
-   * The newest entry of the key that reached its quorum or was taken over by the current
-   * leadership. Meaningful only on a leader that serves.
+   * The newest entry of the key that reached its quorum or was inherited from an earlier epoch.
+   * Meaningful only on a leader that serves.
    */
   public @Nullable Entry confirmed(Key key) {
     Entry entry = newest(key);
@@ -122,7 +121,7 @@ public final class Store {
   }
 
   private @Nullable Entry confirmed(Entry entry) {
-    return entry.epoch() < servingEpoch ? entry : present(entry.confirmed());
+    return entry.epoch() < servingEpoch ? entry : resolve(entry.confirmed());
   }
 
   /** Whether data read just before may belong to an incomplete snapshot. Call it after reading. */
@@ -132,13 +131,13 @@ public final class Store {
 
   public void becomesPartial(boolean now) {
     if (partial != now) {
-      nextMoment();
+      nextGeneration();
       partial = now;
-      nextMoment();
+      nextGeneration();
     }
   }
 
-  /** Entries of earlier epochs were taken over, and count as confirmed from now on. */
+  /** Marks the entries of earlier epochs as confirmed; 0 when this node stops leading. */
   public void serve(long leadingEpoch) {
     servingEpoch = leadingEpoch;
   }
@@ -154,14 +153,14 @@ public final class Store {
   }
 
   /** Approximate growth of the store if the key gets this value; negative if it shrinks. */
-  public long growthBytes(Key key, int valueBytes, boolean ends) {
+  public long growthBytes(Key key, int valueBytes, boolean expires) {
     Entry held = entries.get(key);
-    return sizeBytes(key, valueBytes, ends) - (held == null ? 0 : sizeBytes(key, held));
+    return sizeBytes(key, valueBytes, expires) - (held == null ? 0 : sizeBytes(key, held));
   }
 
   /**
-   * The same for all these mutations; only the last one of each key counts. Receipts do not count,
-   * because their number has its own limit.
+   * Approximate growth of the store through these mutations; only the last one of each key counts.
+   * Receipts are excluded, because their number has its own limit.
    */
   public long growthBytes(List<Mutation> mutations) {
     Map<Key, Mutation> last = new HashMap<>();
@@ -187,8 +186,8 @@ public final class Store {
     long bytes = 0;
     for (Mutation mutation : mutations) {
       byte[] value = mutation.value();
-      boolean ends = mutation.attributes().expiresAtMillis() != 0;
-      bytes += sizeBytes(mutation.key(), value == null ? 0 : value.length, ends);
+      boolean expires = mutation.attributes().expiresAtMillis() != 0;
+      bytes += sizeBytes(mutation.key(), value == null ? 0 : value.length, expires);
     }
     return bytes;
   }
@@ -198,26 +197,26 @@ public final class Store {
     return sizeBytes(key, value == null ? 0 : value.length, entry.expiresAtMillis() != 0);
   }
 
-  private static long sizeBytes(Key key, int valueBytes, boolean ends) {
-    return ENTRY_OVERHEAD_BYTES + key.bytes().length + valueBytes + (ends ? ENDING_BYTES : 0);
+  private static long sizeBytes(Key key, int valueBytes, boolean expires) {
+    return ENTRY_OVERHEAD_BYTES + key.bytes().length + valueBytes + (expires ? EXPIRY_OVERHEAD_BYTES : 0);
   }
 
   /** Converts an expiry time to the machine's current wall clock. */
   public long wallMillis(long expiresAtMillis) {
-    return expiresAtMillis - endsAheadMillis;
+    return expiresAtMillis - clockOffsetMillis;
   }
 
   /** The same mutation, with its expiry time converted to the machine's current wall clock. */
   public Mutation inWallTime(Mutation mutation) {
-    return mutation.later(-endsAheadMillis);
+    return mutation.later(-clockOffsetMillis);
   }
 
   long endsAheadMillis() {
-    return endsAheadMillis;
+    return clockOffsetMillis;
   }
 
   public void endsAreAhead(long millis) {
-    endsAheadMillis = millis;
+    clockOffsetMillis = millis;
   }
 
   /** How many keys have a value. */
@@ -230,9 +229,10 @@ public final class Store {
   }
 
   /**
-   * A copy of all entries as they are now, for another thread to read. Only the owner calls it.
+   * A point-in-time copy of all entries, for another thread to read. Only the owner may call this
+   * method.
    *
-   * @param limitBytes most bytes of entries that may change while it is read
+   * @param limitBytes the maximum bytes of entries that may change while the copy is read
    */
   public StoreCopy copy(long limitBytes) {
     StoreCopy begun = new StoreCopy(this, limitBytes);
@@ -242,13 +242,13 @@ public final class Store {
     return begun;
   }
 
-  /** The copy is no longer read. Only the owner calls it. */
-  public void end(StoreCopy ended) {
-    copies = copies.stream().filter(copy -> copy != ended).toList();
+  /** Releases a copy that is no longer read. Only the owner may call this method. */
+  public void end(StoreCopy released) {
+    copies = copies.stream().filter(copy -> copy != released).toList();
   }
 
   /**
-   * Applies a mutation if it is newer than what is held of its key.
+   * Applies a mutation if it is newer than its key's entry.
    *
    * @return whether it was applied; if not, this mutation or a newer one is already there
    */
@@ -262,26 +262,26 @@ public final class Store {
   }
 
   /**
-   * Applies the mutations of one write, each with a different key, at one moment. Skips those for
-   * which something newer is held.
+   * Atomically applies a batch of mutations with distinct keys, except those whose key has a newer
+   * entry.
    *
-   * @return the applied ones
+   * @return the applied mutations
    */
   public List<Mutation> applyTogether(List<Mutation> write) {
     List<Mutation> newer = new ArrayList<>();
-    List<Entry> made = new ArrayList<>();
+    List<Entry> created = new ArrayList<>();
     for (Mutation mutation : write) {
       Entry held = entries.get(mutation.key());
       if (held == null || held.isOlderThan(mutation)) {
         newer.add(mutation);
-        made.add(entryOf(mutation));
+        created.add(entryOf(mutation));
       }
     }
-    replaceTogether(newer, made);
+    replaceAtomically(newer, created);
     return newer;
   }
 
-  /** Stores the mutation, whatever is held of its key. */
+  /** Stores the mutation, even if its key has a newer entry. */
   public void put(Mutation mutation) {
     replace(mutation.key(), entries.get(mutation.key()), entryOf(mutation));
   }
@@ -295,13 +295,13 @@ public final class Store {
     replace(mutation.key(), held, unconfirmed(mutation, held));
   }
 
-  /** Does the same for all mutations of one write, each with a different key, at one moment. */
+  /** As {@link #putUnconfirmed(Mutation)}, atomically for a batch with distinct keys. */
   public void putUnconfirmed(List<Mutation> write) {
-    List<Entry> made = new ArrayList<>();
+    List<Entry> created = new ArrayList<>();
     for (Mutation mutation : write) {
-      made.add(unconfirmed(mutation, entries.get(mutation.key())));
+      created.add(unconfirmed(mutation, entries.get(mutation.key())));
     }
-    replaceTogether(write, made);
+    replaceAtomically(write, created);
   }
 
   private Entry unconfirmed(Mutation mutation, @Nullable Entry held) {
@@ -310,41 +310,39 @@ public final class Store {
     return unconfirmed;
   }
 
-  /**
-   * Shows an appended mutation to readers of confirmed values, unless they already see a newer one.
-   */
+  /** Makes an appended mutation visible to confirmed reads, unless they already see a newer one. */
   public void confirm(Mutation mutation) {
     confirm(mutation, false);
   }
 
-  /** Does the same for all mutations of one write, at one moment. */
+  /** As {@link #confirm(Mutation)}, atomically for a batch. */
   public void confirmTogether(List<Mutation> write) {
     write.forEach(mutation -> confirm(mutation, true));
-    nextMoment();
+    nextGeneration();
     for (Mutation mutation : write) {
       Entry held = entries.get(mutation.key());
       if (held != null) {
-        held.setConfirmed(present(held.confirmed()));
+        held.setConfirmed(resolve(held.confirmed()));
       }
     }
   }
 
-  private void confirm(Mutation mutation, boolean veiled) {
+  private void confirm(Mutation mutation, boolean inBatch) {
     Entry held = entries.get(mutation.key());
     if (held == null) {
       return;
     }
     Entry confirmed = confirmed(held);
     if (confirmed == null || confirmed.isOlderThan(mutation)) {
-      Entry shown = held.is(mutation) ? held : entryOf(mutation);
-      held.setConfirmed(veiled ? new Entry.Veiled(shown, confirmed, moment + 1) : shown);
+      Entry visible = held.is(mutation) ? held : entryOf(mutation);
+      held.setConfirmed(inBatch ? new Entry.Veiled(visible, confirmed, generation + 1) : visible);
     }
   }
 
-  /** Makes all entries that were prepared for the next moment visible. */
+  /** Makes all entries that were prepared for the next generation visible. */
   @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
-  private void nextMoment() {
-    moment++;
+  private void nextGeneration() {
+    generation++;
   }
 
   /** Removes everything. */
@@ -379,12 +377,12 @@ public final class Store {
   }
 
   /**
-   * Passes the keys at or after a bound, including deleted ones, to the taker in byte order until
-   * it wants no more. Shows the keys as they are when this is called; read the entry of each one
-   * when it is reached. Any thread may call it.
+   * Visits the keys at or after a bound, including deleted ones, in byte order until the visitor
+   * returns false. The keys are those at the time of the call; read the entry of each one when it
+   * is visited. Any thread may call this method.
    */
-  void walk(Key from, Predicate<Key> taker) {
-    index.walk(from, taker);
+  void walk(Key from, Predicate<Key> visitor) {
+    index.walk(from, visitor);
   }
 
   private Entry entryOf(Mutation mutation) {
@@ -399,37 +397,37 @@ public final class Store {
   }
 
   /**
-   * @param placed the entry that readers find from now on, which is or stands for {@code entry}
+   * @param visible what readers find from now on: {@code entry} itself, or its placeholder
    */
-  private void replace(Key key, @Nullable Entry held, Entry entry, Entry placed) {
+  private void replace(Key key, @Nullable Entry held, Entry entry, Entry visible) {
     for (StoreCopy copy : copies) {
       copy.replacing(key, held);
     }
-    entries.put(key, placed);
-    Key own = key;
+    entries.put(key, visible);
+    Key interned = key;
     if (held == null) {
       index.add(key);
     } else {
       count(key, held, -1);
       if (entry.isTombstone() || entry.expiresAtMillis() != 0) {
-        own = index.own(key); // the same object as in the index, to save memory
+        interned = index.own(key); // the same object as in the index, to save memory
       }
     }
-    expiries.replaced(own, held, entry);
-    deleted.replaced(own, held, entry);
+    expiries.replaced(interned, held, entry);
+    deleted.replaced(interned, held, entry);
     count(key, entry, 1);
   }
 
-  /** Replaces the entries of the mutations' keys by these, at one moment. */
-  private void replaceTogether(List<Mutation> mutations, List<Entry> made) {
-    for (int i = 0; i < made.size(); i++) {
+  /** Atomically replaces the entries of the mutations' keys. */
+  private void replaceAtomically(List<Mutation> mutations, List<Entry> created) {
+    for (int i = 0; i < created.size(); i++) {
       Key key = mutations.get(i).key();
       Entry held = entries.get(key);
-      replace(key, held, made.get(i), new Entry.Veiled(made.get(i), held, moment + 1));
+      replace(key, held, created.get(i), new Entry.Veiled(created.get(i), held, generation + 1));
     }
-    nextMoment();
-    for (int i = 0; i < made.size(); i++) {
-      entries.put(mutations.get(i).key(), made.get(i));
+    nextGeneration();
+    for (int i = 0; i < created.size(); i++) {
+      entries.put(mutations.get(i).key(), created.get(i));
     }
   }
 
@@ -451,7 +449,7 @@ public final class Store {
     return receipts.all();
   }
 
-  /** Only the owner uses it. */
+  /** The receipts of idempotent writes. Only the owner uses them. */
   public Receipts receipts() {
     return receipts;
   }

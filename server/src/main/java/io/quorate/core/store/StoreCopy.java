@@ -11,16 +11,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store exactly as it was at one moment, read by another thread while the owner continues
- * writing. Before the owner replaces or removes an entry, it saves the entry here, until the copy
- * is ended.
+ * A point-in-time copy of a store, which another thread reads while the owner continues writing.
+ * Until the copy is released, the owner saves each entry here before it replaces or removes it.
  *
- * <p>Expiry times are converted to the machine's wall clock of that moment, because the reader uses
- * them elsewhere. After the entries come the {@link Attributes#receiptOnly receipts}.
+ * <p>Expiry times are converted to the machine's wall time at the time of the copy, because the
+ * reader uses them elsewhere. After the entries come the {@link Attributes#receiptOnly receipts}.
  *
  * <p>The owner saves first and then changes the store; the reader reads the store first and then
- * looks here. So for every changed entry the reader finds the old one here. Removed entries may be
- * shown twice.
+ * checks the saved entries. So the reader finds the old version of every changed entry. Removed
+ * entries may be returned twice.
  */
 public final class StoreCopy implements Iterator<Mutation> {
 
@@ -29,13 +28,13 @@ public final class StoreCopy implements Iterator<Mutation> {
   /** Changed keys with their entry before the first change; empty if there was none. */
   private final ConcurrentHashMap<Key, Optional<Entry>> changed = new ConcurrentHashMap<>();
 
-  /** Those of them that the store may not show any more. */
+  /** The changed entries that the store's iterator may no longer return. */
   private final ConcurrentHashMap<Key, Entry> removed = new ConcurrentHashMap<>();
 
   private final Iterator<Map.Entry<Key, Entry>> entries;
   private final Iterator<Mutation> receipts;
   private final long limitBytes;
-  private final long endsAheadMillis;
+  private final long clockOffsetMillis;
   private @Nullable Iterator<Map.Entry<Key, Entry>> remaining;
   private @Nullable Mutation next;
 
@@ -44,7 +43,7 @@ public final class StoreCopy implements Iterator<Mutation> {
 
   StoreCopy(Store store, long limitBytes) {
     this.limitBytes = limitBytes;
-    this.endsAheadMillis = store.endsAheadMillis();
+    this.clockOffsetMillis = store.endsAheadMillis();
     this.entries = store.entries().iterator();
     this.receipts = store.receiptsNow().iterator();
   }
@@ -76,7 +75,7 @@ public final class StoreCopy implements Iterator<Mutation> {
 
   /**
    * Whether more has changed than may be saved. The copy is then useless, and anything read since
-   * this last returned false may be wrong.
+   * this method last returned false may be wrong.
    */
   public boolean isOverfull() {
     return keptBytes > limitBytes;
@@ -92,8 +91,8 @@ public final class StoreCopy implements Iterator<Mutation> {
     while (next == null && entries.hasNext()) {
       Map.Entry<Key, Entry> held = entries.next();
       Optional<Entry> before = changed.get(held.getKey());
-      Entry then = before == null ? held.getValue() : before.orElse(null);
-      next = then == null ? null : then.toMutation(held.getKey());
+      Entry original = before == null ? held.getValue() : before.orElse(null);
+      next = original == null ? null : original.toMutation(held.getKey());
     }
     if (next == null) {
       Iterator<Map.Entry<Key, Entry>> rest =
@@ -116,6 +115,6 @@ public final class StoreCopy implements Iterator<Mutation> {
     }
     Mutation found = next;
     next = null;
-    return found.later(-endsAheadMillis);
+    return found.later(-clockOffsetMillis);
   }
 }

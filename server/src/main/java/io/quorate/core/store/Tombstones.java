@@ -8,9 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tombstones of a store in the order they were applied. They are collected once no late put can
- * bring their keys back. The list is linked through the tombstones themselves. Only the store's
- * owner uses it.
+ * The tombstones of a store, as an intrusive linked list in the order they were applied. They are
+ * collected once no late put can resurrect their keys. Only the store's owner uses the list.
  */
 public final class Tombstones {
 
@@ -59,7 +58,7 @@ public final class Tombstones {
     size--;
   }
 
-  /** Sorts them by epoch and version. */
+  /** Sorts the tombstones by epoch and version. */
   public void sort() {
     List<Entry.Deleted> all = new ArrayList<>(size);
     for (Entry.Deleted each = oldest; each != null; each = each.newer) {
@@ -75,7 +74,7 @@ public final class Tombstones {
     }
   }
 
-  /** Copies those above this version. Walks the whole list. */
+  /** Copies the tombstones above this version. Walks the whole list. */
   public List<Mutation> above(long version) {
     List<Mutation> found = new ArrayList<>();
     for (Entry.Deleted each = oldest; each != null; each = each.newer) {
@@ -92,16 +91,16 @@ public final class Tombstones {
 
   /**
    * Removes tombstones at or below {@code floor} from the store, from the head of the list. A
-   * tombstone above the floor holds up those after it until the floor passes it.
+   * tombstone above the floor blocks those after it until the floor passes it.
    *
    * @param epoch the floor's epoch; tombstones of a later epoch stay
-   * @param most largest number to remove
+   * @param max the maximum number to remove
    * @return how many were removed
    */
-  public int collectThrough(long floor, long epoch, int most, Store store) {
+  public int collectThrough(long floor, long epoch, int max, Store store) {
     int collected = 0;
     for (Entry.Deleted next = oldest;
-        next != null && next.version() <= floor && next.epoch() <= epoch && collected < most;
+        next != null && next.version() <= floor && next.epoch() <= epoch && collected < max;
         next = oldest) {
       store.remove(next.key, next.epoch(), next.version());
       collected++;
@@ -109,7 +108,7 @@ public final class Tombstones {
     return collected;
   }
 
-  /** The first one in the list, or null if it is empty. */
+  /** The first tombstone in the list, or null if there is none. */
   public Entry.@Nullable Deleted oldest() {
     return oldest;
   }

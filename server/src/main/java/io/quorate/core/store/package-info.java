@@ -1,6 +1,6 @@
 /**
- * The versioned values, their keys in order, their expiry times, and receipts of writes that
- * clients may repeat.
+ * The versioned values, their keys in order, their expiry times, and the receipts of idempotent
+ * writes.
  */
 @NullMarked
 package io.quorate.core.store;
