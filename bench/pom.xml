@@ -10,7 +10,7 @@
 
   <artifactId>bench</artifactId>
   <name>Quorate bench</name>
-  <description>The table of figures: measured side by side with what people would use instead.</description>
+  <description>Benchmarks Quorate side by side with alternative systems.</description>
 
   <dependencies>
     <dependency>

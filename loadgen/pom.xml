@@ -10,7 +10,7 @@
 
   <artifactId>loadgen</artifactId>
   <name>Quorate load generator</name>
-  <description>A black-box HTTP client: it loads a cluster, measures it, and proves that its replicas agree.</description>
+  <description>A black-box HTTP client: it puts load on a cluster, measures it, and verifies that its replicas agree.</description>
 
   <dependencies>
     <dependency>

@@ -42,15 +42,15 @@ import picocli.CommandLine.Spec;
           + " machine, and by itself, and compares every figure with its target. Uses wrk,"
           + " redis-server, nginx, etcd, postgres and strace; a row whose tool is missing is"
           + " skipped.",
-      "Sends to loopback only, and ends all that it starts. The machine should do nothing else.",
+      "Sends to loopback only, and stops every process it starts. The machine should be idle.",
       "Exit status: 0 when every row was measured or skipped for a missing tool, whatever the"
-          + " verdicts; 1 when a measurement broke or was stopped, 2 for bad input.",
+          + " verdicts; 1 when a measurement failed or was stopped, 2 for bad input.",
       ""
     })
 final class BenchCommand implements Callable<Integer> {
-  private static final int MOST_ROUNDS = 100;
+  private static final int MAX_ROUNDS = 100;
 
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -58,7 +58,7 @@ final class BenchCommand implements Callable<Integer> {
       names = "--rounds",
       paramLabel = "K",
       description =
-          "turns of each of those compared (default "
+          "turns of each compared system (default "
               + Plan.DEFAULT_ROUNDS
               + "; "
               + Plan.QUICK_ROUNDS
@@ -79,7 +79,7 @@ final class BenchCommand implements Callable<Integer> {
   @Option(
       names = "--scaling",
       description =
-          "in place of the table: how throughput and p99 grow with connections, value size, keys,"
+          "instead of the table: how throughput and p99 grow with connections, value size, keys,"
               + " followers and event loops")
   private boolean scaling;
 
@@ -91,15 +91,15 @@ final class BenchCommand implements Callable<Integer> {
               + " end")
   private @Nullable String out;
 
-  BenchCommand(Surroundings surroundings) {
-    this.surroundings = surroundings;
+  BenchCommand(Surroundings context) {
+    this.context = context;
   }
 
   @Override
   public Integer call() throws Refusal {
-    int usualRounds = quick ? Plan.QUICK_ROUNDS : Plan.DEFAULT_ROUNDS;
-    int roundCount = rounds == null ? usualRounds : Flags.whole("--rounds", rounds, 1, MOST_ROUNDS);
-    Set<Row> asked = only == null ? EnumSet.allOf(Row.class) : rows(only);
+    int defaultRounds = quick ? Plan.QUICK_ROUNDS : Plan.DEFAULT_ROUNDS;
+    int roundCount = rounds == null ? defaultRounds : Flags.whole("--rounds", rounds, 1, MAX_ROUNDS);
+    Set<Row> requested = only == null ? EnumSet.allOf(Row.class) : rows(only);
     if (scaling && only != null) {
       throw Refusal.flag("--only", only, "nothing together with --scaling");
     }
@@ -112,21 +112,21 @@ final class BenchCommand implements Callable<Integer> {
         ZonedDateTime.now(ZoneId.systemDefault())
             .truncatedTo(ChronoUnit.SECONDS)
             .format(DateTimeFormatter.ISO_OFFSET_DATE_TIME);
-    makeDirectory(directory);
+    createDirectory(directory);
     try (Scratch scratch = Scratch.make();
         HttpClient client = new HttpClient()) {
-      Bench bench = new Bench(plan, client, surroundings, scratch.directory(), directory);
-      return scaling ? curves(bench, directory, date) : table(bench, asked, directory, date);
+      Bench bench = new Bench(plan, client, context, scratch.directory(), directory);
+      return scaling ? curves(bench, directory, date) : table(bench, requested, directory, date);
     }
   }
 
-  private int table(Bench bench, Set<Row> asked, Path directory, String date) throws Refusal {
+  private int table(Bench bench, Set<Row> requested, Path directory, String date) throws Refusal {
     Map<String, String> tools = Versions.of(bench);
-    Results results = new Results(surroundings.out());
-    Table.measure(Table.experiments(sources()), bench, asked, results);
+    Results results = new Results(context.out());
+    Table.measure(Table.experiments(sources()), bench, requested, results);
     Run run =
         new Run(
-            typed(),
+            commandLine(),
             date,
             bench.plan().rounds(),
             bench.plan().turn().toSeconds(),
@@ -136,11 +136,11 @@ final class BenchCommand implements Callable<Integer> {
     String markdown = MarkdownReport.of(run);
     write(directory.resolve("bench.json"), JsonReport.of(run));
     write(directory.resolve("bench.md"), markdown);
-    surroundings.out().println();
-    surroundings.out().print(markdown);
-    surroundings.out().println();
-    surroundings.out().println("written to " + directory.resolve("bench.{json,md}"));
-    boolean stopped = surroundings.stop().isRequested();
+    context.out().println();
+    context.out().print(markdown);
+    context.out().println();
+    context.out().println("written to " + directory.resolve("bench.{json,md}"));
+    boolean stopped = context.stop().isRequested();
     return stopped || results.anyFailed() ? Refusal.FAILED : 0;
   }
 
@@ -148,7 +148,7 @@ final class BenchCommand implements Callable<Integer> {
     List<Growth> measured = new Scaling(bench).measure();
     String markdown =
         "`"
-            + typed()
+            + commandLine()
             + "`, "
             + date
             + "\n\n"
@@ -158,25 +158,25 @@ final class BenchCommand implements Callable<Integer> {
     write(directory.resolve("scaling.json"), GrowthReport.json(measured));
     write(directory.resolve("scaling.md"), markdown);
     GrowthReport.draw(measured, directory);
-    surroundings.out().println();
-    surroundings.out().print(markdown);
-    surroundings.out().println("written to " + directory);
+    context.out().println();
+    context.out().print(markdown);
+    context.out().println("written to " + directory);
     boolean broken = measured.stream().anyMatch(Growth::isBroken);
-    return surroundings.stop().isRequested() || broken ? Refusal.FAILED : 0;
+    return context.stop().isRequested() || broken ? Refusal.FAILED : 0;
   }
 
   static Set<Row> rows(String got) throws Refusal {
     Set<Row> rows = EnumSet.noneOf(Row.class);
-    for (String word : got.split(",", -1)) {
+    for (String name : got.split(",", -1)) {
       Row named =
           Arrays.stream(Row.values())
-              .filter(row -> row.word().equals(word))
+              .filter(row -> row.word().equals(name))
               .findFirst()
               .orElse(null);
       if (named == null) {
         throw Refusal.flag(
             "--only",
-            word,
+            name,
             "one or more of "
                 + Arrays.stream(Row.values()).map(Row::word).collect(Collectors.joining(", ")));
       }
@@ -191,18 +191,18 @@ final class BenchCommand implements Callable<Integer> {
     return jar.resolve("../../..").normalize();
   }
 
-  private String typed() {
-    List<String> words = new ArrayList<>(List.of(spec.root().name()));
-    words.addAll(spec.root().commandLine().getParseResult().originalArgs());
-    return String.join(" ", words);
+  private String commandLine() {
+    List<String> arguments = new ArrayList<>(List.of(spec.root().name()));
+    arguments.addAll(spec.root().commandLine().getParseResult().originalArgs());
+    return String.join(" ", arguments);
   }
 
   /** Runs first, so that no hours are spent on results that cannot be written. */
-  private static void makeDirectory(Path directory) throws Refusal {
+  private static void createDirectory(Path directory) throws Refusal {
     try {
       Files.createDirectories(directory);
     } catch (IOException failed) {
-      throw Refusal.badInput("--out: cannot make the directory " + directory + ": " + failed);
+      throw Refusal.badInput("--out: cannot create the directory " + directory + ": " + failed);
     }
   }
 

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * How throughput and latency change with one quantity while the others stay the same.
  *
- * @param name of its files
- * @param grows what grows, with its unit
- * @param fixed what stays the same, in words
+ * @param name the base name of the curve's files
+ * @param grows the varied quantity, with its unit
+ * @param fixed the fixed parameters, as text
  */
 record Growth(String name, String grows, String fixed, List<Point> points) {
 

@@ -23,17 +23,17 @@ final class GrowthReport {
 
   private GrowthReport() {}
 
-  static String markdown(List<Growth> growths) {
+  static String markdown(List<Growth> curves) {
     StringBuilder text = new StringBuilder();
-    for (Growth growth : growths) {
-      text.append("| ").append(growth.grows());
+    for (Growth curve : curves) {
+      text.append("| ").append(curve.grows());
       text.append(" | GET/s | GET p99 ms | PUT/s | PUT p99 ms |\n|---|---|---|---|---|\n");
-      for (Growth.Point point : growth.points()) {
+      for (Growth.Point point : curve.points()) {
         text.append(String.format(Locale.ROOT, "| %,d | ", point.at()));
         text.append(cells(point.get())).append(" | ").append(cells(point.put())).append(" |\n");
       }
-      text.append("\n").append(growth.fixed()).append(".\n");
-      growth.problems().forEach(problem -> text.append(problem).append("\n"));
+      text.append("\n").append(curve.fixed()).append(".\n");
+      curve.problems().forEach(problem -> text.append(problem).append("\n"));
       text.append("\n");
     }
     return text.toString();
@@ -46,20 +46,20 @@ final class GrowthReport {
             Locale.ROOT, "%,.0f | %.2f", report.perSecond(), report.p99Micros() / MICROS_PER_MILLI);
   }
 
-  static String json(List<Growth> growths) {
+  static String json(List<Growth> curves) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
       json.setPrettyPrinter(new DefaultPrettyPrinter());
       json.writeStartObject();
       json.writeStringField("schema", SCHEMA);
       json.writeArrayFieldStart("curves");
-      for (Growth growth : growths) {
+      for (Growth curve : curves) {
         json.writeStartObject();
-        json.writeStringField("name", growth.name());
-        json.writeStringField("grows", growth.grows());
-        json.writeStringField("fixed", growth.fixed());
+        json.writeStringField("name", curve.name());
+        json.writeStringField("grows", curve.grows());
+        json.writeStringField("fixed", curve.fixed());
         json.writeArrayFieldStart("points");
-        for (Growth.Point point : growth.points()) {
+        for (Growth.Point point : curve.points()) {
           write(json, point);
         }
         json.writeEndArray();
@@ -95,16 +95,16 @@ final class GrowthReport {
   }
 
   /** Draws a picture for each curve, as SVG and PNG. */
-  static void draw(List<Growth> growths, Path directory) throws Refusal {
+  static void draw(List<Growth> curves, Path directory) throws Refusal {
     try {
-      for (Growth growth : growths) {
+      for (Growth curve : curves) {
         GrowthPicture.write(
             directory,
-            "scaling-" + growth.name(),
-            growth.grows(),
-            growth.fixed() + "; wrk, one turn a point",
+            "scaling-" + curve.name(),
+            curve.grows(),
+            curve.fixed() + "; wrk, one turn a point",
             List.of(
-                line("GET", growth, Growth.Point::get), line("PUT", growth, Growth.Point::put)));
+                line("GET", curve, Growth.Point::get), line("PUT", curve, Growth.Point::put)));
       }
     } catch (IOException failed) {
       throw Refusal.failed("cannot write into " + directory + ": " + failed);
@@ -112,9 +112,9 @@ final class GrowthReport {
   }
 
   private static GrowthPicture.Line line(
-      String label, Growth growth, Function<Growth.Point, @Nullable WrkReport> operation) {
+      String label, Growth curve, Function<Growth.Point, @Nullable WrkReport> operation) {
     List<GrowthPicture.Point> points =
-        growth.points().stream().map(point -> point(point.at(), operation.apply(point))).toList();
+        curve.points().stream().map(point -> point(point.at(), operation.apply(point))).toList();
     return new GrowthPicture.Line(label, points);
   }
 

@@ -15,16 +15,16 @@ import picocli.CommandLine;
 public final class Main {
   private Main() {}
 
-  /** Runs it and ends the virtual machine with its exit status. */
+  /** Runs the benchmark and exits the JVM with its status. */
   public static void main(String[] args) {
     // The logging backend on the class path is the server's, and may be set to log everything.
     InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
     StopSignal stop = StopSignal.onShutdown();
-    Surroundings surroundings =
+    Surroundings context =
         new Surroundings(System.out, false, stop, NodeCommand.of(NodeCommand.NODE_MAIN));
     int status = Refusal.FAILED;
     try {
-      status = run(args, surroundings, System.err);
+      status = run(args, context, System.err);
     } finally {
       System.out.flush();
       stop.ended();
@@ -33,10 +33,10 @@ public final class Main {
   }
 
   /** Runs the command and returns its exit status. Prints an error as one line. */
-  static int run(String[] args, Surroundings surroundings, PrintStream err) {
+  static int run(String[] args, Surroundings context, PrintStream err) {
     CommandLine command =
-        new CommandLine(new BenchCommand(surroundings))
+        new CommandLine(new BenchCommand(context))
             .setCommandName(TypedCommand.of("bench.jar"));
-    return CommandRunner.run(command, args, surroundings.out(), err);
+    return CommandRunner.run(command, args, context.out(), err);
   }
 }

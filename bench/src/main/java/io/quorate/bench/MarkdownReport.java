@@ -20,7 +20,7 @@ final class MarkdownReport {
         String.format(
             Locale.ROOT,
             "Medians of %s, in turns of %d s, where two are compared; other rows describe their"
-                + " own samples. In brackets the least and the greatest.%n%n",
+                + " own samples. Minimum and maximum in brackets.%n%n",
             run.rounds() == 1 ? "one round" : run.rounds() + " rounds",
             run.turnSeconds()));
     text.append("| figure | measured | at least | aim | verdict | behind it |\n");

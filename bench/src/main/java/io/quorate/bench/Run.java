@@ -10,7 +10,7 @@ import java.util.Map;
  *
  * @param command as it was typed
  * @param date when it began, ISO 8601
- * @param rounds how many turns each of those compared got
+ * @param rounds how many turns each compared system got
  * @param turnSeconds how long each turn took
  * @param tools the version that each tool reports, by its command
  * @param results in the order of the table

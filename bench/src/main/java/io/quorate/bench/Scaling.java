@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /**
  * Measures how throughput and p99 of GET and PUT w=1 grow, with one turn for each point. Each
- * cluster is warm before its first.
+ * cluster is warmed up before its first point.
  */
 final class Scaling {
   private static final long[] CONNECTIONS = {1, 4, 16, 32, 64, 256, 1_000};
@@ -26,8 +26,8 @@ final class Scaling {
   private static final long[] KEYS = {100, 10_000, 1_000_000, 5_000_000};
   private static final long[] FOLLOWERS = {0, 1, 2, 3, 5, 7, 9};
   private static final long[] LOOPS = {1, 2};
-  private static final int USUAL_KEYS = 100;
-  private static final int USUAL_BYTES = 64;
+  private static final int DEFAULT_KEYS = 100;
+  private static final int DEFAULT_BYTES = 64;
 
   /** Fewer keys for large values, so that the nodes need not hold a hundred of them. */
   private static final int LARGE_VALUE_KEYS = 10;
@@ -41,7 +41,7 @@ final class Scaling {
 
   /** The load of one point. */
   private record Load(int connections, int valueBytes, long keys) {
-    static final Load USUAL = new Load(Wrk.CONNECTIONS, USUAL_BYTES, USUAL_KEYS);
+    static final Load DEFAULT = new Load(Wrk.CONNECTIONS, DEFAULT_BYTES, DEFAULT_KEYS);
   }
 
   private final Bench bench;
@@ -53,8 +53,8 @@ final class Scaling {
   }
 
   /**
-   * Measures all curves. A curve that fails ends with a point that says so, and the others go on.
-   * Once the user stops us, no further curve starts.
+   * Measures all curves. A curve that fails ends with a point that holds the error, and the others continue.
+   * Once the user requests a stop, no further curve starts.
    *
    * @throws Refusal when wrk is missing
    */
@@ -62,15 +62,15 @@ final class Scaling {
     if (Tool.WRK.find() == null) {
       throw Refusal.failed("--scaling: " + Tool.WRK.missing());
     }
-    List<Growth> growths = new ArrayList<>();
+    List<Growth> curves = new ArrayList<>();
     for (Supplier<Growth> curve :
         List.<Supplier<Growth>>of(
             this::connections, this::valueBytes, this::followers, this::loops, this::keys)) {
       if (!bench.surroundings().stop().isRequested()) {
-        growths.add(curve.get());
+        curves.add(curve.get());
       }
     }
-    return growths;
+    return curves;
   }
 
   /** Measures the points of a curve in their order, and adds each as soon as it is measured. */
@@ -78,25 +78,25 @@ final class Scaling {
     void measure(List<Growth.Point> points) throws Refusal;
   }
 
-  /** The points that a course measures. If it fails, the last point says why. */
-  static List<Growth.Point> points(String grows, long[] all, Course course) {
+  /** Runs a measurement and returns its points. If it fails, the last point holds the error. */
+  static List<Growth.Point> points(String quantity, long[] all, Course measurement) {
     List<Growth.Point> points = new ArrayList<>();
     try {
-      course.measure(points);
-    } catch (Refusal refusal) {
+      measurement.measure(points);
+    } catch (Refusal failure) {
       long at = all[Math.min(points.size(), all.length - 1)];
-      points.add(new Growth.Point(at, null, null, grows + " " + at + ": " + refusal.line()));
+      points.add(new Growth.Point(at, null, null, quantity + " " + at + ": " + failure.line()));
     }
     return points;
   }
 
   private Growth connections() {
-    Course course =
+    Course measurement =
         points -> {
           try (LocalCluster cluster = bench.cluster(Bench.FOLLOWERS)) {
             warm(cluster, 1);
             for (long each : CONNECTIONS) {
-              Load load = new Load((int) each, USUAL_BYTES, USUAL_KEYS);
+              Load load = new Load((int) each, DEFAULT_BYTES, DEFAULT_KEYS);
               points.add(point("connections", each, cluster, load, 1));
             }
           }
@@ -105,16 +105,16 @@ final class Scaling {
         "connections",
         "connections",
         "five followers, 64 bytes, 100 keys",
-        points("connections", CONNECTIONS, course));
+        points("connections", CONNECTIONS, measurement));
   }
 
   private Growth valueBytes() {
-    Course course =
+    Course measurement =
         points -> {
           try (LocalCluster cluster = bench.cluster(Bench.FOLLOWERS)) {
             warm(cluster, 1);
             for (long each : VALUE_BYTES) {
-              int keys = each > LARGE_VALUE_BYTES ? LARGE_VALUE_KEYS : USUAL_KEYS;
+              int keys = each > LARGE_VALUE_BYTES ? LARGE_VALUE_KEYS : DEFAULT_KEYS;
               Load load = new Load(Wrk.CONNECTIONS, (int) each, keys);
               points.add(point("value bytes", each, cluster, load, 1));
             }
@@ -124,17 +124,17 @@ final class Scaling {
         "value-bytes",
         "value (bytes)",
         "five followers, 32 connections, 10 to 100 keys",
-        points("value bytes", VALUE_BYTES, course));
+        points("value bytes", VALUE_BYTES, measurement));
   }
 
   private Growth followers() {
-    Course course =
+    Course measurement =
         points -> {
           for (long each : FOLLOWERS) {
             int quorum = each == 0 ? 0 : 1;
             try (LocalCluster cluster = bench.cluster((int) each)) {
               warm(cluster, quorum);
-              points.add(point("followers", each, cluster, Load.USUAL, quorum));
+              points.add(point("followers", each, cluster, Load.DEFAULT, quorum));
             }
           }
         };
@@ -142,18 +142,18 @@ final class Scaling {
         "followers",
         "followers",
         "32 connections, 64 bytes, 100 keys; w=0 without any",
-        points("followers", FOLLOWERS, course));
+        points("followers", FOLLOWERS, measurement));
   }
 
   private Growth loops() {
-    Course course =
+    Course measurement =
         points -> {
           for (long each : LOOPS) {
             Map<String, String> variables = Map.of("EVENT_LOOPS", Long.toString(each));
             try (LocalCluster cluster =
                 bench.cluster(Bench.FOLLOWERS, variables, bench.surroundings())) {
               warm(cluster, 1);
-              points.add(point("event loops", each, cluster, Load.USUAL, 1));
+              points.add(point("event loops", each, cluster, Load.DEFAULT, 1));
             }
           }
         };
@@ -161,31 +161,31 @@ final class Scaling {
         "event-loops",
         "event loops of every node",
         "five followers, 32 connections, 64 bytes, 100 keys",
-        points("event loops", LOOPS, course));
+        points("event loops", LOOPS, measurement));
   }
 
   private Growth keys() {
-    Surroundings usual = bench.surroundings();
-    Surroundings roomy =
+    Surroundings defaults = bench.surroundings();
+    Surroundings largeHeap =
         new Surroundings(
-            usual.out(),
-            usual.terminal(),
-            usual.stop(),
+            defaults.out(),
+            defaults.terminal(),
+            defaults.stop(),
             NodeCommand.withOptions(NodeCommand.NODE_MAIN, HEAP_OF_MANY_KEYS));
-    Course course =
+    Course measurement =
         points -> {
-          try (LocalCluster cluster = bench.cluster(FOLLOWERS_OF_MANY_KEYS, Map.of(), roomy)) {
+          try (LocalCluster cluster = bench.cluster(FOLLOWERS_OF_MANY_KEYS, Map.of(), largeHeap)) {
             warm(cluster, 1);
             for (long each : KEYS) {
               bench.say("filling to " + each + " keys");
               Filling.fill(bench, cluster.leader(), 1, each);
-              Load load = new Load(Wrk.CONNECTIONS, USUAL_BYTES, each);
+              Load load = new Load(Wrk.CONNECTIONS, DEFAULT_BYTES, each);
               points.add(point("keys", each, cluster, load, 1));
             }
           }
         };
     return new Growth(
-        "keys", "keys", "one follower, 32 connections, 64 bytes", points("keys", KEYS, course));
+        "keys", "keys", "one follower, 32 connections, 64 bytes", points("keys", KEYS, measurement));
   }
 
   private void warm(LocalCluster cluster, int quorum) throws Refusal {
@@ -194,20 +194,20 @@ final class Scaling {
     WarmUp.run(length -> wrk.gets(cluster.leader(), 1, length));
   }
 
-  private Growth.Point point(String grows, long at, LocalCluster cluster, Load load, int quorum)
+  private Growth.Point point(String quantity, long at, LocalCluster cluster, Load load, int quorum)
       throws Refusal {
-    bench.say(grows + ": " + at);
+    bench.say(quantity + ": " + at);
     NodeUrl leader = cluster.leader();
     WrkReport put = null;
     try {
       put = puts(leader, load, quorum);
       return new Growth.Point(at, gets(leader, load), put, null);
-    } catch (Refusal refusal) {
+    } catch (Refusal failure) {
       String ended = cluster.ended();
       if (bench.surroundings().stop().isRequested() || ended != null) {
-        throw ended == null ? refusal : Refusal.failed(ended);
+        throw ended == null ? failure : Refusal.failed(ended);
       }
-      return new Growth.Point(at, null, put, grows + " " + at + ": " + refusal.line());
+      return new Growth.Point(at, null, put, quantity + " " + at + ": " + failure.line());
     }
   }
 

@@ -41,7 +41,7 @@ public final class Table {
   private Table() {}
 
   /**
-   * In the order in which they run: those that load the disk or fill memory come last.
+   * In the order in which they run: those that load the disk or fill memory run last.
    *
    * @param root of the source tree
    */
@@ -71,14 +71,13 @@ public final class Table {
   }
 
   /**
-   * Measures the requested rows, as far as possible. An experiment that breaks fails its own rows,
-   * and the others go on. Once the user stops the bench, all remaining rows are skipped.
+   * Measures the requested rows, as far as possible. A failed experiment fails only its own rows. Once the user stops the bench, all remaining rows are skipped.
    */
-  static void measure(List<Experiment> experiments, Bench bench, Set<Row> asked, Results results) {
+  static void measure(List<Experiment> experiments, Bench bench, Set<Row> requested, Results results) {
     for (Experiment experiment : experiments) {
       Set<Row> wanted = EnumSet.noneOf(Row.class);
       for (Row row : experiment.rows()) {
-        if (asked.contains(row)) {
+        if (requested.contains(row)) {
           String missing = missing(row);
           if (missing == null) {
             wanted.add(row);
@@ -95,23 +94,23 @@ public final class Table {
 
   private static void measure(
       Experiment experiment, Bench bench, Set<Row> wanted, Results results) {
-    String why = StopSignal.STOPPED;
+    String reason = StopSignal.STOPPED;
     boolean broken = false;
     if (!bench.surroundings().stop().isRequested()) {
       try {
         experiment.measure(bench, wanted, results);
         return;
-      } catch (Refusal refusal) {
+      } catch (Refusal failure) {
         broken = !bench.surroundings().stop().isRequested();
-        why = broken ? refusal.line() : StopSignal.STOPPED;
+        reason = broken ? failure.line() : StopSignal.STOPPED;
       } catch (RuntimeException defect) {
         broken = true;
-        why = Printed.excerpt(defect.toString());
+        reason = Printed.excerpt(defect.toString());
       }
     }
     for (Row row : wanted) {
       if (!results.has(row)) {
-        results.add(broken ? Result.failed(row, why) : Result.skipped(row, why));
+        results.add(broken ? Result.failed(row, reason) : Result.skipped(row, reason));
       }
     }
   }

@@ -19,7 +19,7 @@ final class ArchitectureTest {
           .importPackages("io.quorate.bench", "io.quorate.loadgen");
 
   /** The packages of each module, from the top down. */
-  private static final List<List<String>> ROOMS =
+  private static final List<List<String>> LAYERS =
       List.of(
           List.of(
               "io.quorate.bench",
@@ -48,22 +48,22 @@ final class ArchitectureTest {
 
   @Test
   void neitherModuleImportsAnythingOfTheServer() {
-    for (List<String> rooms : ROOMS) {
-      assertThat(PRODUCTION.containPackage(rooms.get(0))).as(rooms.get(0)).isTrue();
+    for (List<String> layers : LAYERS) {
+      assertThat(PRODUCTION.containPackage(layers.get(0))).as(layers.get(0)).isTrue();
     }
     NOTHING_OF_THE_SERVER.check(PRODUCTION);
   }
 
   @Test
   void packagesDependOnlyOnThoseBelowThem() {
-    for (List<String> rooms : ROOMS) {
-      for (int i = 1; i < rooms.size(); i++) {
+    for (List<String> layers : LAYERS) {
+      for (int i = 1; i < layers.size(); i++) {
         noClasses()
             .that()
-            .resideInAPackage(rooms.get(i))
+            .resideInAPackage(layers.get(i))
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(rooms.subList(0, i).toArray(String[]::new))
+            .resideInAnyPackage(layers.subList(0, i).toArray(String[]::new))
             .check(PRODUCTION);
       }
     }

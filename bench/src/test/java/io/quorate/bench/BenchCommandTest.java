@@ -32,7 +32,7 @@ final class BenchCommandTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
   private final StopSignal stop = new StopSignal();
-  private final Surroundings surroundings =
+  private final Surroundings context =
       new Surroundings(
           new PrintStream(out, true, StandardCharsets.UTF_8), false, stop, List.of("false"));
 
@@ -50,20 +50,20 @@ final class BenchCommandTest {
         "--no-such-flag",
         "stray"
       })
-  void refusalNamesTheInvalidArgumentInOneLine(String flags) {
-    String[] words = flags.split(" ");
-    assertThat(run(words)).isEqualTo(Refusal.BAD_INPUT);
-    String complaint = err.toString(StandardCharsets.UTF_8);
-    assertThat(complaint.lines()).hasSize(1);
-    assertThat(complaint).contains(words[0]);
+  void errorNamesTheInvalidArgumentInOneLine(String flags) {
+    String[] arguments = flags.split(" ");
+    assertThat(run(arguments)).isEqualTo(Refusal.BAD_INPUT);
+    String error = err.toString(StandardCharsets.UTF_8);
+    assertThat(error.lines()).hasSize(1);
+    assertThat(error).contains(arguments[0]);
   }
 
   @Test
-  void refusalOfAnUnknownRowListsAllRows() {
+  void errorForAnUnknownRowListsAllRows() {
     assertThat(run("--only", "gets")).isEqualTo(Refusal.BAD_INPUT);
-    String complaint = err.toString(StandardCharsets.UTF_8);
+    String error = err.toString(StandardCharsets.UTF_8);
     for (Row row : Row.values()) {
-      assertThat(complaint).contains(row.word());
+      assertThat(error).contains(row.word());
     }
   }
 
@@ -71,7 +71,7 @@ final class BenchCommandTest {
   void benchRefusesAnUnusableOutputDirectoryBeforeMeasuring() throws Exception {
     Path file = Files.createFile(directory.resolve("file"));
     assertThat(run("--out", file.resolve("below").toString())).isEqualTo(Refusal.BAD_INPUT);
-    assertThat(err.toString(StandardCharsets.UTF_8)).startsWith("--out: cannot make");
+    assertThat(err.toString(StandardCharsets.UTF_8)).startsWith("--out: cannot create");
   }
 
   @Test
@@ -82,9 +82,9 @@ final class BenchCommandTest {
 
   @Test
   void failedExperimentFailsOnlyItsOwnRows() throws Exception {
-    Results results = new Results(surroundings.out());
+    Results results = new Results(context.out());
     try (HttpClient client = new HttpClient()) {
-      Bench bench = new Bench(Plan.quick(1), client, surroundings, directory, directory);
+      Bench bench = new Bench(Plan.quick(1), client, context, directory, directory);
       Experiment breaking = experiment(Row.COLD_START, false);
       Experiment other = experiment(Row.IDLE_MEMORY, true);
       Table.measure(List.of(breaking, other), bench, EnumSet.allOf(Row.class), results);
@@ -97,9 +97,9 @@ final class BenchCommandTest {
 
   @Test
   void crashedExperimentFailsOnlyItsOwnRows() throws Exception {
-    Results results = new Results(surroundings.out());
+    Results results = new Results(context.out());
     try (HttpClient client = new HttpClient()) {
-      Bench bench = new Bench(Plan.quick(1), client, surroundings, directory, directory);
+      Bench bench = new Bench(Plan.quick(1), client, context, directory, directory);
       List<Experiment> experiments =
           List.of(throwing(Row.COLD_START), experiment(Row.IDLE_MEMORY, true));
       Table.measure(experiments, bench, EnumSet.allOf(Row.class), results);
@@ -113,9 +113,9 @@ final class BenchCommandTest {
   @Test
   void stoppedBenchSkipsTheRemainingRows() throws Exception {
     stop.request();
-    Results results = new Results(surroundings.out());
+    Results results = new Results(context.out());
     try (HttpClient client = new HttpClient()) {
-      Bench bench = new Bench(Plan.quick(1), client, surroundings, directory, directory);
+      Bench bench = new Bench(Plan.quick(1), client, context, directory, directory);
       Table.measure(
           List.of(experiment(Row.COLD_START, true)), bench, EnumSet.allOf(Row.class), results);
     }
@@ -123,7 +123,7 @@ final class BenchCommandTest {
   }
 
   @Test
-  void missingToolSaysHowToInstallIt() {
+  void messageForAMissingToolExplainsHowToInstallIt() {
     assertThat(Tool.WRK.find(directory.toString())).isNull();
     assertThat(Tool.WRK.find(null)).isNull();
     assertThat(Tool.WRK.missing()).contains("wrk", "apt-get install", "brew install");
@@ -161,6 +161,6 @@ final class BenchCommandTest {
   }
 
   private int run(String... args) {
-    return Main.run(args, surroundings, new PrintStream(err, true, StandardCharsets.UTF_8));
+    return Main.run(args, context, new PrintStream(err, true, StandardCharsets.UTF_8));
   }
 }

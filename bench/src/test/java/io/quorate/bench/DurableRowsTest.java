@@ -29,7 +29,7 @@ final class DurableRowsTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
-  void refusalOfADirectoryInMemorySuggestsTheOutFlag() {
+  void messageForADirectoryInMemorySuggestsTheOutFlag() {
     assertThat(RealDisk.whyNone(directory, "tmpfs")).contains(directory.toString(), "--out");
     assertThat(RealDisk.whyNone(directory, "ext4")).isNull();
   }
@@ -42,7 +42,7 @@ final class DurableRowsTest {
   }
 
   @Test
-  void forceTakesMeasurableTimeAndLeavesNoFiles() throws Exception {
+  void fsyncTakesMeasurableTimeAndLeavesNoFiles() throws Exception {
     assertThat(RealDisk.forceMillis(directory)).isPositive();
     assertThat(directory).isEmptyDirectory();
   }
@@ -71,11 +71,11 @@ final class DurableRowsTest {
   @Test
   void restartThatLosesKeysIsNoMeasurement() throws Exception {
     RestartRows.requireKeys(7, 7);
-    assertThatThrownBy(() -> RestartRows.requireKeys(6, 7)).hasMessage("of 7 keys 6 came back");
+    assertThatThrownBy(() -> RestartRows.requireKeys(6, 7)).hasMessage("of 7 keys 6 were recovered");
   }
 
   @Test
-  void stintLastsAsLongAsTheRemainderNeedsUpToALimit() {
+  void fillRunLastsAsLongAsTheRemainderNeedsUpToALimit() {
     assertThat(Filling.nextStintSeconds(1_000, 10_000, 1)).isEqualTo(1);
     assertThat(Filling.nextStintSeconds(25_000, 10_000, 1)).isEqualTo(2);
     assertThat(Filling.nextStintSeconds(1_000_000, 10_000, 4)).isEqualTo(4);
@@ -120,7 +120,7 @@ final class DurableRowsTest {
   }
 
   @Test
-  void primaryForcesItsDiskAndWaitsForAnyOneStandby() {
+  void primaryFsyncsAndWaitsForAnyOneStandby() {
     List<Integer> ports = List.of(5_000, 5_001, 5_002);
     assertThat(PostgresServers.settings(ports, 0))
         .contains(

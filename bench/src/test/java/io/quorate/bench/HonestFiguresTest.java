@@ -19,7 +19,7 @@ final class HonestFiguresTest {
   private static final DelayError EMPTY = new DelayError(0, 0, 0, 0);
 
   @Test
-  void brokenCurveKeepsItsPointsAndSaysWhereItBroke() {
+  void failedCurveKeepsItsPointsAndReportsWhereItFailed() {
     List<Growth.Point> points =
         Scaling.points(
             "keys",
@@ -38,11 +38,11 @@ final class HonestFiguresTest {
   @Test
   void curveWithoutFiguresIsStillReported(@TempDir Path directory) throws Exception {
     Growth.Point broken = new Growth.Point(10, null, null, "keys 10: it broke");
-    List<Growth> growths = List.of(new Growth("keys", "keys", "", List.of(broken)));
-    GrowthReport.draw(growths, directory);
+    List<Growth> curves = List.of(new Growth("keys", "keys", "", List.of(broken)));
+    GrowthReport.draw(curves, directory);
     assertThat(directory.resolve("scaling-keys.svg")).isNotEmptyFile();
-    assertThat(GrowthReport.markdown(growths)).contains("| 10 | - | - | - | - |", "it broke");
-    assertThat(GrowthReport.json(growths)).contains("it broke");
+    assertThat(GrowthReport.markdown(curves)).contains("| 10 | - | - | - | - |", "it broke");
+    assertThat(GrowthReport.json(curves)).contains("it broke");
   }
 
   @Test

@@ -44,7 +44,7 @@ final class ReportTest {
   }
 
   @Test
-  void markdownSaysHowWhereAndWhenItWasMeasured() {
+  void markdownStatesCommandMachineAndDate() {
     assertThat(MarkdownReport.of(RUN))
         .contains(
             "`./quorate bench --rounds 3`, 2026-11-22T20:00:00Z",

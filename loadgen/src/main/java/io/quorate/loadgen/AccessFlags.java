@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The flags for a cluster that takes TLS or wants a token. */
+/** The flags for a cluster that requires TLS or a token. */
 final class AccessFlags {
   @Option(
       names = "--ca",
@@ -18,19 +18,19 @@ final class AccessFlags {
   @Option(
       names = "--cert",
       paramLabel = "FILE",
-      description = "PEM file with a certificate to show (default: QUORATE_CERT)")
+      description = "PEM file with a client certificate (default: QUORATE_CERT)")
   private @Nullable String certificate;
 
   @Option(
       names = "--key",
       paramLabel = "FILE",
-      description = "its private key, if that is in another file (default: QUORATE_KEY)")
+      description = "the certificate's private key, if in a separate file (default: QUORATE_KEY)")
   private @Nullable String key;
 
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
-      description = "file with a token to show (default: QUORATE_TOKEN, QUORATE_TOKEN_FILE)")
+      description = "file with a bearer token (default: QUORATE_TOKEN, QUORATE_TOKEN_FILE)")
   private @Nullable String tokenFile;
 
   ClientAccess read() throws Refusal {

@@ -15,24 +15,24 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Tells which settings fit an application, by what a sweep measured. */
+/** Recommends settings for an application from the results of a sweep. */
 @Command(
     name = "choose",
     description = {
-      "Tells which write quorum, which MIN_WRITE_QUORUM and which kind of read fit these wishes, or"
-          + " which wish has to give way, with the figures behind it.",
+      "Recommends a write quorum, MIN_WRITE_QUORUM and read consistency for these requirements, or"
+ + " reports which one cannot be met, with the supporting measurements.",
       ""
     })
 final class ChooseCommand implements Callable<Integer> {
-  private static final int MOST_NODES = 31;
+  private static final int MAX_NODES = 31;
   private static final double MICROS_PER_MILLI = 1e3;
 
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
   @Option(
       names = "--p99",
       paramLabel = "TIME",
-      description = "the longest that 99 % of the writes may take, such as 2ms")
+      description = "maximum p99 write latency, such as 2ms")
   private @Nullable String p99;
 
   @Option(
@@ -47,31 +47,31 @@ final class ChooseCommand implements Callable<Integer> {
       names = "--stale",
       paramLabel = "SHARE",
       description =
-          "the greatest share of reads that may miss a write which was just answered, such as 1%%")
+          "maximum share of reads that may miss a just-confirmed write, such as 1%%")
   private @Nullable String stale;
 
   @Option(
       names = "--from",
       paramLabel = "DIR",
       description =
-          "the directory of a sweep, best one with --staleness (default: makes a short one now)")
+          "the directory of a sweep, ideally run with --staleness (default: run a short one now)")
   private @Nullable Path from;
 
-  ChooseCommand(Surroundings surroundings) {
-    this.surroundings = surroundings;
+  ChooseCommand(Surroundings context) {
+    this.context = context;
   }
 
   @Override
   public Integer call() throws Refusal {
-    Choice.Wishes wishes =
+    Choice.Wishes requirements =
         new Choice.Wishes(
             p99 == null
                 ? null
                 : (Double) (MICROS_PER_MILLI * Flags.duration("--p99", p99).toMillis()),
-            Flags.whole("--lose", lose, 0, MOST_NODES),
+            Flags.whole("--lose", lose, 0, MAX_NODES),
             stale == null ? null : (Double) share("--stale", stale));
     Path directory = from == null ? sweepNow() : from;
-    Choice.lines(read(directory), wishes).forEach(surroundings.out()::println);
+    Choice.lines(read(directory), requirements).forEach(context.out()::println);
     return 0;
   }
 
@@ -86,10 +86,10 @@ final class ChooseCommand implements Callable<Integer> {
   private Path sweepNow() throws Refusal {
     Path directory = Flags.defaultOut("choose");
     int status =
-        new CommandLine(new SweepCommand(surroundings))
+        new CommandLine(new SweepCommand(context))
             .execute("--writes=2000", "--no-baseline", "--staleness", "--out=" + directory);
     if (status != 0) {
-      throw Refusal.failed("the sweep failed, so there is nothing to choose by");
+      throw Refusal.failed("the sweep failed, so there are no results to base a choice on");
     }
     return directory;
   }

@@ -9,14 +9,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what a cluster can still do after a node ended, and which command repairs it. */
+/** Explains what a cluster can still do after a node has exited, and which command repairs it. */
 final class ClusterAdvice {
   private final @Nullable String launcher;
   private final int nodes;
 
   /**
    * @param launcher runs the commands of Quorate; if null, the advice names curl and java instead
-   * @param nodes how many nodes the cluster has while all run
+   * @param nodes the size of the cluster
    */
   ClusterAdvice(@Nullable String launcher, int nodes) {
     this.launcher = launcher;
@@ -24,28 +24,28 @@ final class ClusterAdvice {
   }
 
   /**
-   * Advice for when nobody leads and these followers are left.
+   * Advice for a cluster that has no leader and only these followers.
    *
-   * @param ended environment variables of the leader that ended, or of the node that ended last
+   * @param exited environment variables of the leader that exited, or else of the last node to exit
    */
-  List<String> withoutLeader(List<NodeUrl> left, Map<String, String> ended) {
-    NodeUrl next = left.get(0);
-    // Perhaps only the leader and one follower hold a write: all nodes but one must be left.
-    boolean losesNothing = left.size() >= Math.max(nodes - 1, nodes / 2 + 1);
+  List<String> withoutLeader(List<NodeUrl> remaining, Map<String, String> exited) {
+    NodeUrl next = remaining.get(0);
+    // A write may exist only on the leader and one follower, so all nodes but one must remain.
+    boolean losesNothing = remaining.size() >= Math.max(nodes - 1, nodes / 2 + 1);
     List<String> lines = new ArrayList<>();
-    lines.add("  nobody takes writes now; the followers still answer local reads");
+    lines.add("  no node accepts writes now; the followers still serve local reads");
     if (losesNothing) {
       lines.add("  to promote a follower, type this in another terminal:");
       lines.add("    " + promotion(next, false));
-    } else if (ended.containsKey("DATA_DIR")) {
+    } else if (exited.containsKey("DATA_DIR")) {
       lines.add(
           "  too few nodes are left to be sure of every write; to start one again with its data,"
               + " type this in another terminal:");
-      lines.add("    " + start(ended));
+      lines.add("    " + start(exited));
     } else {
-      if (left.size() == 1) { // a leader serves once another node has followed it
-        lines.add("  to start a node for it to lead, type this in another terminal:");
-        lines.add("    " + start(asFollower(ended)));
+      if (remaining.size() == 1) { // a leader serves once another node has followed it
+        lines.add("  to start a follower for the new leader, type this in another terminal:");
+        lines.add("    " + start(asFollower(exited)));
       }
       lines.add(
           "  too few nodes are left to be sure of every write; to promote a follower anyway, and"
@@ -69,16 +69,16 @@ final class ClusterAdvice {
   }
 
   /**
-   * Advice for when a node ended and there is a leader.
+   * Advice for a cluster that has lost a node but has a leader.
    *
-   * @param followers how many are left
-   * @param variables environment variables of the node that ended
+   * @param followers how many followers remain
+   * @param variables environment variables of the node that exited
    */
   List<String> withoutFollower(NodeUrl leader, long followers, Map<String, String> variables) {
     return List.of(
         "  "
             + leader
-            + " leads; writes that ask for more than the "
+            + " leads; writes that require more than the "
             + followers
             + " followers left are not confirmed",
         "  to start the node again, type this in another terminal:",
@@ -101,8 +101,8 @@ final class ClusterAdvice {
             : launcher + " node");
   }
 
-  /** Quotes a word where a shell needs it. */
-  private static String quoted(String word) {
-    return word.matches("[A-Za-z0-9_./:,%+@-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  /** Quotes an argument if a shell requires it. */
+  private static String quoted(String argument) {
+    return argument.matches("[A-Za-z0-9_./:,%+@-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
   }
 }

@@ -41,14 +41,14 @@ import picocli.CommandLine.Option;
 final class ClusterCommand implements Callable<Integer> {
   private static final Duration POLL = Duration.ofMillis(200);
   private static final Duration STOP_GRACE = Duration.ofMillis(300);
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
 
-  /** An election takes about as long as a lease, 2 s. */
-  private static final Duration ELECTION_LIMIT = Duration.ofSeconds(10);
+  /** An election takes about one lease duration, 2 s. */
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final int MOST_PORT = 65_535;
+  private static final int MAX_PORT = 65_535;
 
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
   @Option(
       names = "--followers",
@@ -60,7 +60,7 @@ final class ClusterCommand implements Callable<Integer> {
       names = "--write-quorum",
       paramLabel = "W",
       description =
-          "followers that must confirm a write that names no w: a number, majority or all"
+          "followers that must confirm a write without w: a number, majority or all"
               + " (default majority)")
   private @Nullable String writeQuorum;
 
@@ -94,29 +94,29 @@ final class ClusterCommand implements Callable<Integer> {
       names = "--fsync",
       paramLabel = "WHEN",
       description =
-          "when writes are forced to disk: always, never or such as interval:50ms"
+          "when to fsync writes: always, never or an interval such as interval:50ms"
               + " (default always)")
   private @Nullable String fsync;
 
-  ClusterCommand(Surroundings surroundings) {
-    this.surroundings = surroundings;
+  ClusterCommand(Surroundings context) {
+    this.context = context;
   }
 
   @Override
   public Integer call() throws Refusal {
-    LocalCluster.Shape shape = shape();
-    requireFreePorts(shape);
+    LocalCluster.Shape config = config();
+    requireFreePorts(config);
     try (HttpClient client = new HttpClient();
-        LocalCluster cluster = LocalCluster.start(shape, client, surroundings)) {
-      print(cluster, shape, isAutomatic(client, cluster.leader()));
+        LocalCluster cluster = LocalCluster.start(config, client, context)) {
+      printSummary(cluster, config, isAutomatic(client, cluster.leader()));
       return runUntilStopped(cluster, client);
     }
   }
 
-  private LocalCluster.Shape shape() throws Refusal {
+  private LocalCluster.Shape config() throws Refusal {
     int count = Flags.whole("--followers", followers, 1, SweepFlags.MOST_FOLLOWERS);
     DelayRange delays = DelayRange.of(minDelayMs, maxDelayMs);
-    int leaderPort = Flags.whole("--port", port, 0, MOST_PORT - count);
+    int leaderPort = Flags.whole("--port", port, 0, MAX_PORT - count);
     if (writeQuorum != null && !writeQuorum.matches("majority|all")) {
       Flags.whole("--write-quorum", writeQuorum, 0, count);
     }
@@ -137,11 +137,11 @@ final class ClusterCommand implements Callable<Integer> {
     }
     Path data = Path.of(dataDir).toAbsolutePath();
     if (Files.exists(data) && !Files.isDirectory(data)) {
-      throw Refusal.flag("--data-dir", dataDir, "a directory, which is made if it is not there");
+      throw Refusal.flag("--data-dir", dataDir, "a directory, which is created if missing");
     }
     if (leaderPort == LocalCluster.ANY_PORT) {
       throw Refusal.flag(
-          "--data-dir", dataDir, "nothing together with --port 0: nodes come back where they were");
+          "--data-dir", dataDir, "nothing together with --port 0: nodes must restart on the same ports");
     }
     return data;
   }
@@ -150,24 +150,24 @@ final class ClusterCommand implements Callable<Integer> {
     try {
       return Files.createTempDirectory("quorate-cluster-");
     } catch (IOException failed) {
-      throw Refusal.failed("cannot make a directory for the nodes' output: " + failed);
+      throw Refusal.failed("cannot create a directory for the nodes' output: " + failed);
     }
   }
 
-  private static void requireFreePorts(LocalCluster.Shape shape) throws Refusal {
-    if (shape.leaderPort() == LocalCluster.ANY_PORT) {
+  private static void requireFreePorts(LocalCluster.Shape config) throws Refusal {
+    if (config.leaderPort() == LocalCluster.ANY_PORT) {
       return;
     }
-    for (int node = 0; node <= shape.followers(); node++) {
-      int wanted = shape.leaderPort() + node;
+    for (int node = 0; node <= config.followers(); node++) {
+      int wanted = config.leaderPort() + node;
       try (ServerSocket free = new ServerSocket(wanted, 1, InetAddress.getLoopbackAddress())) {
         assert free.isBound();
-      } catch (IOException taken) {
+      } catch (IOException inUse) {
         throw Refusal.failed(
             "port "
                 + wanted
                 + " is in use; --port takes the first of "
-                + (shape.followers() + 1)
+                + (config.followers() + 1)
                 + " free ports");
       }
     }
@@ -175,44 +175,43 @@ final class ClusterCommand implements Callable<Integer> {
 
   /** Whether the nodes elect a new leader by themselves. */
   private static boolean isAutomatic(HttpClient client, NodeUrl node) {
-    Response answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
-    JsonValue status = JsonValue.parseObject(answer.body());
+    Response response = client.ask(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
+    JsonValue status = JsonValue.parseObject(response.body());
     return status != null && "automatic".equals(status.getString("failover"));
   }
 
-  private void print(LocalCluster cluster, LocalCluster.Shape shape, boolean automatic) {
-    PrintStream out = surroundings.out();
+  private void printSummary(LocalCluster cluster, LocalCluster.Shape config, boolean automatic) {
+    PrintStream out = context.out();
     out.println("leader      " + cluster.leader());
     for (int follower = 0; follower < cluster.followers().size(); follower++) {
       out.printf(Locale.ROOT, "follower-%d  %s%n", follower + 1, cluster.followers().get(follower));
     }
-    Path data = shape.data();
+    Path data = config.data();
     out.println("data in     " + (data == null ? "memory only" : data + "/node-0 and so on"));
     out.println(
         "failover    "
             + (automatic
-                ? "automatic: if the leader ends, the others elect a new one"
-                : "manual: if the leader ends, you promote another node"));
-    out.println("output in   " + shape.logs());
+                ? "automatic: if the leader fails, the others elect a new one"
+                : "manual: if the leader fails, you promote another node"));
+    out.println("output in   " + config.logs());
     out.println("try         curl -X PUT -d hello '" + cluster.leader() + "/v1/kv/greeting?w=all'");
     out.println("            curl " + cluster.followers().get(0) + "/v1/kv/greeting");
     out.println("Ctrl-C stops the cluster");
   }
 
   /**
-   * Reports each node that ends, and goes on while any runs: users may kill one to see what
-   * happens.
+   * Reports each node that exits and keeps running while any is alive: users may kill one to see what happens.
    */
   private int runUntilStopped(LocalCluster cluster, HttpClient client) {
     ClusterAdvice advice = new ClusterAdvice(TypedCommand.launcher(), cluster.nodes().size());
     Set<NodeProcess> ended = new HashSet<>();
-    while (!surroundings.stop().await(POLL)) {
+    while (!context.stop().await(POLL)) {
       for (NodeProcess node : cluster.nodes()) {
-        String how = node.ended();
-        if (how != null && ended.add(node)) {
-          surroundings.out().println(how);
-          // Ctrl-C on a terminal also ends the nodes, perhaps before we notice it.
-          if (!surroundings.stop().await(STOP_GRACE)) {
+        String exitMessage = node.ended();
+        if (exitMessage != null && ended.add(node)) {
+          context.out().println(exitMessage);
+          // Ctrl-C on a terminal also stops the nodes, possibly before the stop signal arrives here.
+          if (!context.stop().await(STOP_GRACE)) {
             advise(cluster, node, client, advice);
           }
         }
@@ -224,49 +223,49 @@ final class ClusterCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** The leader of the nodes that are left; waits for a bounded time while they elect one. */
+  /** Finds the leader among the remaining nodes, waiting a bounded time for an election. */
   private LeaderSearch.@Nullable Found findLeader(HttpClient client, List<NodeUrl> nodes) {
-    LeaderSearch search = new LeaderSearch(client, surroundings.stop());
+    LeaderSearch search = new LeaderSearch(client, context.stop());
     LeaderSearch.Found leader = search.now(nodes);
     if (leader != null || !isAutomatic(client, nodes.get(0))) {
       return leader;
     }
-    surroundings.out().println("  the other nodes are electing a new leader");
-    long deadlineNanos = System.nanoTime() + ELECTION_LIMIT.toNanos();
+    context.out().println("  the other nodes are electing a new leader");
+    long deadlineNanos = System.nanoTime() + ELECTION_TIMEOUT.toNanos();
     while (leader == null
         && System.nanoTime() < deadlineNanos
-        && !surroundings.stop().await(POLL)) {
+        && !context.stop().await(POLL)) {
       leader = search.now(nodes);
     }
     return leader;
   }
 
-  /** Also counts nodes that were restarted by hand and so are not our children. */
+  /** Prints advice. Probes every URL, because a node that the user restarted is not our child process. */
   private void advise(
-      LocalCluster cluster, NodeProcess gone, HttpClient client, ClusterAdvice advice) {
-    List<NodeUrl> left =
+      LocalCluster cluster, NodeProcess exitedNode, HttpClient client, ClusterAdvice advice) {
+    List<NodeUrl> reachable =
         cluster.nodes().stream()
             .map(NodeProcess::url)
             .filter(Objects::nonNull)
-            .filter(node -> client.ask(node, Request.get("/livez"), ANSWER_LIMIT).arrived())
+            .filter(node -> client.ask(node, Request.get("/livez"), RESPONSE_TIMEOUT).arrived())
             .toList();
-    if (left.isEmpty()) {
+    if (reachable.isEmpty()) {
       return;
     }
-    LeaderSearch.Found leader = findLeader(client, left);
+    LeaderSearch.Found leader = findLeader(client, reachable);
     if (leader == null) {
       NodeProcess ended =
           cluster.nodes().stream()
               .filter(node -> node.ended() != null)
               .filter(node -> "leader".equals(cluster.variables(node).get("ROLE")))
               .findFirst()
-              .orElse(gone);
-      advice.withoutLeader(left, cluster.variables(ended)).forEach(surroundings.out()::println);
+              .orElse(exitedNode);
+      advice.withoutLeader(reachable, cluster.variables(ended)).forEach(context.out()::println);
       return;
     }
-    long followers = left.stream().filter(node -> !node.equals(leader.url())).count();
+    long followers = reachable.stream().filter(node -> !node.equals(leader.url())).count();
     advice
-        .withoutFollower(leader.url(), followers, cluster.variables(gone))
-        .forEach(surroundings.out()::println);
+        .withoutFollower(leader.url(), followers, cluster.variables(exitedNode))
+        .forEach(context.out()::println);
   }
 }

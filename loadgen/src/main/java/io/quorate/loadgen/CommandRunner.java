@@ -25,11 +25,11 @@ public final class CommandRunner {
         .setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
         .setUsageHelpWidth(USAGE_WIDTH)
         .setExecutionStrategy(CommandRunner::execute)
-        .setExecutionExceptionHandler((failure, command, parsed) -> refuse(failure, err))
+        .setExecutionExceptionHandler((thrown, command, parsed) -> reportFailure(thrown, err))
         .setParameterExceptionHandler(
-            (refused, arguments) -> {
-              String command = refused.getCommandLine().getCommandSpec().qualifiedName();
-              err.println(oneLine(refused) + "; " + command + " --help lists all flags");
+            (invalid, arguments) -> {
+              String command = invalid.getCommandLine().getCommandSpec().qualifiedName();
+              err.println(oneLine(invalid) + "; " + command + " --help lists all flags");
               return Refusal.BAD_INPUT;
             });
     addHelp(commands);
@@ -55,20 +55,20 @@ public final class CommandRunner {
           flag
               + ": got it before '"
               + parsed.subcommand().commandSpec().name()
-              + "', takes a place after it");
+              + "'; put it after the command");
     }
     return new CommandLine.RunLast().execute(parsed);
   }
 
-  private static int refuse(Exception failure, PrintStream err) throws Exception {
-    if (failure instanceof Refusal refusal) {
-      err.println(refusal.line());
-      return refusal.exitStatus();
+  private static int reportFailure(Exception thrown, PrintStream err) throws Exception {
+    if (thrown instanceof Refusal failure) {
+      err.println(failure.line());
+      return failure.exitStatus();
     }
-    throw failure;
+    throw thrown;
   }
 
-  private static String oneLine(CommandLine.ParameterException refused) {
-    return String.valueOf(refused.getMessage()).replaceAll("\\s+", " ");
+  private static String oneLine(CommandLine.ParameterException invalid) {
+    return String.valueOf(invalid.getMessage()).replaceAll("\\s+", " ");
   }
 }

@@ -32,15 +32,15 @@ final class CompareCommand implements Callable<Integer> {
   /** Exit status when B is worse than allowed. */
   static final int REGRESSED = 3;
 
-  private static final double LEAST_FACTOR = 0.01;
-  private static final double MOST_FACTOR = 1_000;
+  private static final double MIN_FACTOR = 0.01;
+  private static final double MAX_FACTOR = 1_000;
 
-  private static final String TAKES =
-      "the directory that a sweep names at its end, or the " + SweepFile.NAME + " in it";
+  private static final String SWEEP_PATH_HELP =
+      "the directory that a sweep prints at the end, or the " + SweepFile.NAME + " in it";
 
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
-  @Parameters(index = "0", paramLabel = "A", description = "the earlier sweep: " + TAKES)
+  @Parameters(index = "0", paramLabel = "A", description = "the earlier sweep: " + SWEEP_PATH_HELP)
   private Path before = Path.of("");
 
   @Parameters(index = "1", paramLabel = "B", description = "the later sweep, in the same form")
@@ -50,7 +50,7 @@ final class CompareCommand implements Callable<Integer> {
       names = "--fail-over",
       paramLabel = "FACTOR",
       description =
-          "end with status 3 when a mean or percentile of B is more than this times A's, or a"
+          "exit with status 3 when a mean or percentile of B is more than this times A's, or a"
               + " closed loop has that many times less throughput; such as 1.2")
   private @Nullable String failOver;
 
@@ -60,8 +60,8 @@ final class CompareCommand implements Callable<Integer> {
       description = "where the charts go (default out/compare-<timestamp>)")
   private @Nullable Path out;
 
-  CompareCommand(Surroundings surroundings) {
-    this.surroundings = surroundings;
+  CompareCommand(Surroundings context) {
+    this.context = context;
   }
 
   @Override
@@ -69,7 +69,7 @@ final class CompareCommand implements Callable<Integer> {
     Double factor =
         failOver == null
             ? null
-            : (Double) Flags.number("--fail-over", failOver, LEAST_FACTOR, MOST_FACTOR);
+            : (Double) Flags.number("--fail-over", failOver, MIN_FACTOR, MAX_FACTOR);
     Sweep a = read(before);
     Sweep b = read(after);
     if (Collections.disjoint(names(a), names(b))) {
@@ -83,14 +83,14 @@ final class CompareCommand implements Callable<Integer> {
               + names(a));
     }
     Comparison comparison = Comparison.of(a, b);
-    PrintStream printing = surroundings.out();
-    printing.println("A " + before);
-    printing.println("B " + after);
-    comparison.differences().forEach(printing::println);
-    comparison.table().forEach(printing::println);
+    PrintStream stdout = context.out();
+    stdout.println("A " + before);
+    stdout.println("B " + after);
+    comparison.differences().forEach(stdout::println);
+    comparison.table().forEach(stdout::println);
     draw(comparison, out == null ? Flags.defaultOut("compare") : out);
     List<String> regressions = factor == null ? List.of() : comparison.regressions(factor);
-    regressions.forEach(line -> printing.println("REGRESSION: " + line));
+    regressions.forEach(line -> stdout.println("REGRESSION: " + line));
     return regressions.isEmpty() ? 0 : REGRESSED;
   }
 
@@ -109,7 +109,7 @@ final class CompareCommand implements Callable<Integer> {
   private void draw(Comparison comparison, Path directory) throws Refusal {
     try {
       List<String> names = comparison.write(directory);
-      surroundings.out().println(names.size() + " charts in " + directory);
+      context.out().println(names.size() + " charts in " + directory);
     } catch (IOException failed) {
       throw Refusal.failed("cannot write " + directory + ": " + failed);
     }

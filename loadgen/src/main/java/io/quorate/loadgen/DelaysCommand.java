@@ -32,11 +32,11 @@ import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures how exactly the leader keeps to the delay that it injects. */
+/** Measures the accuracy of the leader's injected delay. */
 @Command(
     name = "delays",
     description = {
-      "Measures how much later than the injected delay writes leave for the followers, at"
+      "Measures how much later than the injected delay writes are sent to the followers, at"
           + " 0.1, 0.3 and 1 ms, idle (one connection) and loaded (20 connections), on a cluster of"
           + " its own.",
       ""
@@ -46,7 +46,7 @@ final class DelaysCommand implements Callable<Integer> {
   private static final int WARMUP_SHARE = 4;
 
   /**
-   * The first warm-up has this many times the writes of a measurement: the nodes compile hot code.
+   * The first warm-up has this many times the writes of a measurement, for JIT compilation.
    */
   private static final int OPENING_WARMUP_TIMES = 4;
 
@@ -54,15 +54,15 @@ final class DelaysCommand implements Callable<Integer> {
   private static final int KEYS = 100;
   private static final int VALUE_BYTES = 64;
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(7);
-  private static final Duration RUN_LIMIT = Duration.ofMinutes(5);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(7);
+  private static final Duration RUN_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration POLL = Duration.ofMillis(50);
   private static final int OK = 200;
   private static final String ROW = "%9s  %-6s  %9s  %7s  %10s  %10s  %10s%n";
 
   private record Load(String name, int connections) {}
 
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
   @Option(
       names = "--followers",
@@ -76,8 +76,8 @@ final class DelaysCommand implements Callable<Integer> {
       description = "writes of each measurement (default ${DEFAULT-VALUE})")
   private String writes = "10000";
 
-  DelaysCommand(Surroundings surroundings) {
-    this.surroundings = surroundings;
+  DelaysCommand(Surroundings context) {
+    this.context = context;
   }
 
   @Override
@@ -85,17 +85,17 @@ final class DelaysCommand implements Callable<Integer> {
     int count = Flags.whole("--followers", followers, 1, SweepFlags.MOST_FOLLOWERS);
     int writesEach = Flags.whole("--writes", writes, 1, 1_000_000);
     DelayRange first = new DelayRange(DELAYS_MS.get(0), DELAYS_MS.get(0));
-    LocalCluster.Shape shape =
+    LocalCluster.Shape config =
         new LocalCluster.Shape(count, "all", first, LocalCluster.ANY_PORT, logs());
     WriteLog log =
         new WriteLog(Workload.uniform(ThreadLocalRandom.current().nextLong(), KEYS, VALUE_BYTES));
     try (HttpClient client = new HttpClient();
-        LocalCluster cluster = LocalCluster.start(shape, client, surroundings)) {
-      surroundings
+        LocalCluster cluster = LocalCluster.start(config, client, context)) {
+      context
           .out()
           .println("microseconds from (version assigned + delay drawn) to the socket;");
-      surroundings.out().println("p50: median of the followers, p99 and max: worst of them");
-      surroundings
+      context.out().println("p50: median of the followers, p99 and max: worst of them");
+      context
           .out()
           .printf(
               Locale.ROOT, ROW, "delay ms", "load", "sent", "links", "p50 us", "p99 us", "max us");
@@ -108,7 +108,7 @@ final class DelaysCommand implements Callable<Integer> {
     try {
       return Files.createTempDirectory("quorate-delays-");
     } catch (IOException failed) {
-      throw Refusal.failed("cannot make a directory for the nodes' output: " + failed);
+      throw Refusal.failed("cannot create a directory for the nodes' output: " + failed);
     }
   }
 
@@ -144,29 +144,29 @@ final class DelaysCommand implements Callable<Integer> {
   /** Sets the delay. The leader then discards what it has measured. */
   private static void setDelay(HttpClient client, NodeUrl leader, double delayMs) throws Refusal {
     String patch = "{\"min_delay_ms\":" + delayMs + ",\"max_delay_ms\":" + delayMs + "}";
-    Response answer = client.ask(leader, Request.patchJson("/v1/config", patch), ANSWER_LIMIT);
-    if (answer.status() != OK) {
-      throw Refusal.failed("PATCH /v1/config " + patch + ": " + answer.describe());
+    Response response = client.ask(leader, Request.patchJson("/v1/config", patch), RESPONSE_TIMEOUT);
+    if (response.status() != OK) {
+      throw Refusal.failed("PATCH /v1/config " + patch + ": " + response.describe());
     }
   }
 
   private void await(Traffic traffic, int writesEach, LocalCluster cluster) throws Refusal {
     var run = traffic.closed(Quota.ofWrites(writesEach), new PassRecording());
-    long deadlineNanos = System.nanoTime() + RUN_LIMIT.toNanos();
+    long deadlineNanos = System.nanoTime() + RUN_TIMEOUT.toNanos();
     while (true) {
       try {
         run.get(POLL.toMillis(), TimeUnit.MILLISECONDS);
         return;
       } catch (TimeoutException notYet) {
         String ended = cluster.ended();
-        if (surroundings.stop().isRequested()) {
+        if (context.stop().isRequested()) {
           throw Refusal.failed("stopped by the user");
         }
         if (ended != null) {
           throw Refusal.failed(ended);
         }
         if (System.nanoTime() > deadlineNanos) {
-          throw Refusal.failed("the writes did not end within " + RUN_LIMIT.toSeconds() + " s");
+          throw Refusal.failed("the writes did not complete within " + RUN_TIMEOUT.toSeconds() + " s");
         }
       } catch (InterruptedException | ExecutionException bug) {
         throw new IllegalStateException(bug);
@@ -183,7 +183,7 @@ final class DelaysCommand implements Callable<Integer> {
       errors.add(follower.delayError());
     }
     double[] medians = errors.stream().mapToDouble(NodeStatus.DelayError::p50).sorted().toArray();
-    surroundings
+    context
         .out()
         .printf(
             Locale.ROOT,

@@ -31,26 +31,26 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Sends one operation to one node as fast as it answers, to compare with other load generators. */
+/** Drives one operation against one node in a closed loop, for comparison with other load generators. */
 @Command(
     name = "drive",
     description = {
-      "Reads or writes keys of one node as fast as it answers: a closed loop, for capacity. Prints"
+      "Reads or writes keys of one node as fast as it responds: a closed loop, for capacity. Prints"
           + " requests per second and latency; does not check the data.",
-      "Exit status: 0 if every request got the expected answer, 1 if not, 2 for bad input.",
+      "Exit status: 0 if every request got the expected response, 1 if not, 2 for bad input.",
       ""
     })
 final class DriveCommand implements Callable<Integer> {
-  private static final int MOST_CONNECTIONS = 1_000;
-  private static final int MOST_KEYS = 100_000;
-  private static final int MOST_VALUE_BYTES = 1 << 20;
-  private static final int MOST_FOLLOWERS = 1_000;
-  private static final Duration LONGEST = Duration.ofHours(24);
+  private static final int MAX_CONNECTIONS = 1_000;
+  private static final int MAX_KEYS = 100_000;
+  private static final int MAX_VALUE_BYTES = 1 << 20;
+  private static final int MAX_FOLLOWERS = 1_000;
+  private static final Duration MAX_DURATION = Duration.ofHours(24);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration SILENCE_LIMIT = Duration.ofSeconds(10);
+  private static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
   private static final long SEED = 1;
 
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
   @Option(
       names = "--url",
@@ -102,44 +102,44 @@ final class DriveCommand implements Callable<Integer> {
 
   @Mixin private final AccessFlags access = new AccessFlags();
 
-  DriveCommand(Surroundings surroundings) {
-    this.surroundings = surroundings;
+  DriveCommand(Surroundings context) {
+    this.context = context;
   }
 
   @Override
   public Integer call() throws Refusal {
     List<NodeUrl> nodes = Flags.urls("--url", url);
-    int lanes = Flags.whole("--connections", connections, 1, MOST_CONNECTIONS);
-    Duration measured = Flags.duration("--duration", duration, LONGEST);
-    Duration before = Flags.durationOrNone("--warmup", warmup);
+    int workers = Flags.whole("--connections", connections, 1, MAX_CONNECTIONS);
+    Duration measured = Flags.duration("--duration", duration, MAX_DURATION);
+    Duration warmupDuration = Flags.durationOrNone("--warmup", warmup);
     Integer w =
-        quorum == null ? null : (Integer) Flags.whole("--quorum", quorum, 0, MOST_FOLLOWERS);
-    int keyCount = Flags.whole("--keys", keys, 1, MOST_KEYS);
+        quorum == null ? null : (Integer) Flags.whole("--quorum", quorum, 0, MAX_FOLLOWERS);
+    int keyCount = Flags.whole("--keys", keys, 1, MAX_KEYS);
     int length =
-        Flags.whole("--value-bytes", valueBytes, Workload.LEAST_VALUE_BYTES, MOST_VALUE_BYTES);
+        Flags.whole("--value-bytes", valueBytes, Workload.LEAST_VALUE_BYTES, MAX_VALUE_BYTES);
     Workload workload =
         new Workload(SEED, KeyChoice.uniform(keyCount), length, length, put ? 0 : keyCount);
     try (HttpClient client = new HttpClient(access.read())) {
       LeaderSearch.Found leader =
-          new LeaderSearch(client, surroundings.stop()).find("--url", nodes);
-      surroundings.out().println("leader " + leader.url());
-      return drive(client, leader, lanes, w, workload, before, measured);
+          new LeaderSearch(client, context.stop()).find("--url", nodes);
+      context.out().println("leader " + leader.url());
+      return drive(client, leader, workers, w, workload, warmupDuration, measured);
     }
   }
 
   private int drive(
       HttpClient client,
       LeaderSearch.Found leader,
-      int lanes,
+      int workers,
       @Nullable Integer w,
       Workload workload,
-      Duration before,
+      Duration warmupDuration,
       Duration length)
       throws Refusal {
     WriteLog log = new WriteLog(workload);
     NodeUrl node = leader.url();
     LeaderWatch leaderWatch =
-        new LeaderWatch(new LeaderSearch(client, surroundings.stop()), leader);
+        new LeaderWatch(new LeaderSearch(client, context.stop()), leader);
     if (!put) {
       Traffic.Shape writing = new Traffic.Shape(node, List.of(), 1, Mix.WRITES, w, TIMEOUT);
       try (Traffic traffic = new Traffic(client, writing, log)) {
@@ -147,10 +147,10 @@ final class DriveCommand implements Callable<Integer> {
       }
     }
     Mix mix = put ? Mix.WRITES : new Mix(1, Sweep.ReadFrom.LEADER);
-    Traffic.Shape shape = new Traffic.Shape(node, List.of(), lanes, mix, w, TIMEOUT);
-    try (Traffic traffic = new Traffic(client, shape, log)) {
-      if (!before.isZero()) {
-        run(traffic, Quota.lasting(before), leaderWatch);
+    Traffic.Shape config = new Traffic.Shape(node, List.of(), workers, mix, w, TIMEOUT);
+    try (Traffic traffic = new Traffic(client, config, log)) {
+      if (!warmupDuration.isZero()) {
+        run(traffic, Quota.lasting(warmupDuration), leaderWatch);
       }
       return print(run(traffic, Quota.lasting(length), leaderWatch), length);
     }
@@ -158,9 +158,9 @@ final class DriveCommand implements Callable<Integer> {
 
   private PassRecording run(Traffic traffic, Quota quota, LeaderWatch leader) throws Refusal {
     PassRecording recording = new PassRecording();
-    ProgressLine progress = new ProgressLine(surroundings.out(), surroundings.terminal());
+    ProgressLine progress = new ProgressLine(context.out(), context.terminal());
     RunWatch watch =
-        new RunWatch(surroundings.stop(), progress, () -> null, leader::change, SILENCE_LIMIT);
+        new RunWatch(context.stop(), progress, () -> null, leader::change, STALL_TIMEOUT);
     String label = put ? "PUT" : "GET";
     String cutShort =
         watch.await(
@@ -177,7 +177,7 @@ final class DriveCommand implements Callable<Integer> {
   }
 
   private int print(PassRecording recording, Duration length) {
-    PrintStream out = surroundings.out();
+    PrintStream out = context.out();
     Histogram nanos = (put ? recording.writes() : recording.reads()).histogram();
     boolean few = Figures.isFew(nanos, 50) || Figures.isFew(nanos, 99);
     out.printf(

@@ -12,25 +12,25 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The flags that say what a pass of a sweep sends, and how. */
+/** The flags that define the load of each pass of a sweep. */
 final class LoadFlags {
-  private static final int MOST_WRITES = 10_000_000;
-  private static final int MOST_CONNECTIONS = 1_000;
-  private static final int MOST_KEYS = 100_000;
-  private static final int MOST_VALUE_BYTES = 1 << 20;
-  private static final double MOST_RATE = 1_000_000;
-  private static final double LEAST_THETA = 0.01;
-  private static final double MOST_THETA = 0.999;
+  private static final int MAX_WRITES = 10_000_000;
+  private static final int MAX_CONNECTIONS = 1_000;
+  private static final int MAX_KEYS = 100_000;
+  private static final int MAX_VALUE_BYTES = 1 << 20;
+  private static final double MAX_RATE = 1_000_000;
+  private static final double MIN_THETA = 0.01;
+  private static final double MAX_THETA = 0.999;
   private static final String DEFAULT_WRITES = "10000";
   private static final String CLOSED_CONNECTIONS = "20";
   private static final String OPEN_CONNECTIONS = "100";
-  private static final Duration LONGEST_PASS = Duration.ofHours(24);
+  private static final Duration MAX_PASS_DURATION = Duration.ofHours(24);
 
   @Option(
       names = "--rate",
       paramLabel = "R/s",
       description =
-          "open loop: start this many requests a second, whether or not earlier ones have ended,"
+          "open loop: start this many requests a second, whether or not earlier ones have completed,"
               + " and measure latency from the intended start (default: closed loops)")
   private @Nullable String rate;
 
@@ -69,7 +69,7 @@ final class LoadFlags {
       description =
           "connections of the loaded pass (default "
               + CLOSED_CONNECTIONS
-              + "); of an open loop: the most (default "
+              + "); of an open loop: the maximum (default "
               + OPEN_CONNECTIONS
               + "). Each may mean one connection to every node")
   private @Nullable String connections;
@@ -131,7 +131,7 @@ final class LoadFlags {
 
   /** Requests per second; null for closed loops. */
   @Nullable Double rate() throws Refusal {
-    return rate == null ? null : (Double) Flags.rate("--rate", rate, MOST_RATE);
+    return rate == null ? null : (Double) Flags.rate("--rate", rate, MAX_RATE);
   }
 
   /** Null for closed loops. */
@@ -150,12 +150,12 @@ final class LoadFlags {
   Quota quota() throws Refusal {
     if (duration == null) {
       return Quota.ofWrites(
-          Flags.whole("--writes", writes == null ? DEFAULT_WRITES : writes, 1, MOST_WRITES));
+          Flags.whole("--writes", writes == null ? DEFAULT_WRITES : writes, 1, MAX_WRITES));
     }
     if (writes != null) {
       throw Refusal.flag("--writes", writes, "nothing together with --duration");
     }
-    return Quota.lasting(Flags.duration("--duration", duration, LONGEST_PASS));
+    return Quota.lasting(Flags.duration("--duration", duration, MAX_PASS_DURATION));
   }
 
   Duration warmupLimit() throws Refusal {
@@ -165,7 +165,7 @@ final class LoadFlags {
   int connections() throws Refusal {
     String preset = rate == null ? CLOSED_CONNECTIONS : OPEN_CONNECTIONS;
     return Flags.whole(
-        "--connections", connections == null ? preset : connections, 1, MOST_CONNECTIONS);
+        "--connections", connections == null ? preset : connections, 1, MAX_CONNECTIONS);
   }
 
   Mix mix() throws Refusal {
@@ -177,9 +177,9 @@ final class LoadFlags {
   }
 
   Workload workload() throws Refusal {
-    int keyCount = Flags.whole("--keys", keys, 1, MOST_KEYS);
+    int keyCount = Flags.whole("--keys", keys, 1, MAX_KEYS);
     int[] lengths =
-        Flags.wholeRange("--value-bytes", valueBytes, Workload.LEAST_VALUE_BYTES, MOST_VALUE_BYTES);
+        Flags.wholeRange("--value-bytes", valueBytes, Workload.LEAST_VALUE_BYTES, MAX_VALUE_BYTES);
     return new Workload(
         seed == null ? ThreadLocalRandom.current().nextLong() : Flags.seed("--seed", seed),
         keyChoice(keyCount),
@@ -203,7 +203,7 @@ final class LoadFlags {
               keyCount,
               theta == null
                   ? KeyChoice.DEFAULT_THETA
-                  : Flags.number("--theta", theta, LEAST_THETA, MOST_THETA));
+                  : Flags.number("--theta", theta, MIN_THETA, MAX_THETA));
     };
   }
 

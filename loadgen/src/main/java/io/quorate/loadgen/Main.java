@@ -9,21 +9,21 @@ import io.quorate.loadgen.load.ProgressLine;
 import java.io.PrintStream;
 import picocli.CommandLine;
 
-/** The load generator: the sweep, unless another command is named. */
+/** The load generator. Runs a sweep unless another command is given. */
 public final class Main {
   private Main() {}
 
-  /** Runs a command and ends the virtual machine with its exit status. */
+  /** Runs a command and exits the JVM with its status. */
   public static void main(String[] args) {
     // The logging backend on the class path is the server's, and may be set to log everything.
     InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
     StopSignal stop = StopSignal.onShutdown();
-    Surroundings surroundings =
+    Surroundings context =
         new Surroundings(
             System.out, ProgressLine.onTerminal(), stop, NodeCommand.of(NodeCommand.NODE_MAIN));
     int status = Refusal.FAILED;
     try {
-      status = run(args, surroundings, System.err);
+      status = run(args, context, System.err);
     } finally {
       System.out.flush();
       stop.ended();
@@ -32,17 +32,17 @@ public final class Main {
   }
 
   /** Runs a command and returns its exit status. Prints an error as one line on {@code err}. */
-  static int run(String[] args, Surroundings surroundings, PrintStream err) {
+  static int run(String[] args, Surroundings context, PrintStream err) {
     CommandLine commands =
-        new CommandLine(new SweepCommand(surroundings))
+        new CommandLine(new SweepCommand(context))
             .setCommandName(TypedCommand.of("loadgen.jar"))
-            .addSubcommand("sweep", new SweepCommand(surroundings))
-            .addSubcommand("compare", new CompareCommand(surroundings))
-            .addSubcommand("choose", new ChooseCommand(surroundings))
-            .addSubcommand("drive", new DriveCommand(surroundings))
-            .addSubcommand("cluster", new ClusterCommand(surroundings))
-            .addSubcommand("play", new PlayCommand(surroundings))
-            .addSubcommand("delays", new DelaysCommand(surroundings));
-    return CommandRunner.run(commands, args, surroundings.out(), err);
+            .addSubcommand("sweep", new SweepCommand(context))
+            .addSubcommand("compare", new CompareCommand(context))
+            .addSubcommand("choose", new ChooseCommand(context))
+            .addSubcommand("drive", new DriveCommand(context))
+            .addSubcommand("cluster", new ClusterCommand(context))
+            .addSubcommand("play", new PlayCommand(context))
+            .addSubcommand("delays", new DelaysCommand(context));
+    return CommandRunner.run(commands, args, context.out(), err);
   }
 }

@@ -16,14 +16,14 @@ import java.util.stream.Stream;
 /** The command that starts a node from the jar that this code runs from. */
 public final class NodeCommand {
   /**
-   * Main class of a node. Only its name: the load generator's code does not depend on the server's.
+   * Main class of a node, by name only: the load generator does not depend on the server's code.
    */
   public static final String NODE_MAIN = "io.quorate.node.Main";
 
-  /** The Java options that every node runs with. Only the name of a resource, likewise. */
+  /** The resource with the JVM options of every node, also referenced by name only. */
   private static final String OPTIONS = "/io/quorate/node/java.options";
 
-  /** Ending of a file beside the jar: {@code ./quorate} writes options there for a faster start. */
+  /** Suffix of the file next to the jar in which {@code ./quorate} stores options for a faster start. */
   private static final String START_OPTIONS = ".options";
 
   /** Six nodes share a machine. */
@@ -65,9 +65,9 @@ public final class NodeCommand {
     try (BufferedReader lines =
         new BufferedReader(
             new InputStreamReader(Objects.requireNonNull(file), StandardCharsets.UTF_8))) {
-      Stream<String> ofEveryNode =
+      Stream<String> common =
           lines.lines().map(String::strip).filter(line -> !line.isEmpty() && !line.startsWith("#"));
-      return Stream.concat(ofEveryNode, Stream.of(HEAP)).toList();
+      return Stream.concat(common, Stream.of(HEAP)).toList();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

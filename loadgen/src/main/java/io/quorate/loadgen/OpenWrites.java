@@ -27,15 +27,15 @@ import org.HdrHistogram.Histogram;
  * that need the figures but no report.
  */
 public final class OpenWrites {
-  private static final int LANES = 100;
+  private static final int WORKERS = 100;
   private static final int KEYS = 100;
   private static final int VALUE_BYTES = 64;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration SILENCE_LIMIT = Duration.ofSeconds(10);
+  private static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
   private static final double NANOS_PER_MICRO = 1e3;
 
   /**
-   * The figures of the writes.
+   * Throughput and latency of the writes.
    *
    * @param perSecond writes confirmed
    * @param p50Us median latency, microseconds
@@ -47,10 +47,10 @@ public final class OpenWrites {
 
   /**
    * Starts {@code ratePerSecond} writes a second of {@value #VALUE_BYTES} bytes to {@value #KEYS}
-   * keys for {@code length}, on at most {@value #LANES} connections.
+   * keys for {@code length}, on at most {@value #WORKERS} connections.
    *
-   * @param quorum followers that must confirm each
-   * @throws Refusal when a write failed, the rate was not kept, or the user stopped us
+   * @param quorum followers that must confirm each write
+   * @throws Refusal when a write failed, the rate was not kept, or the user requested a stop
    */
   public static Outcome run(
       HttpClient client,
@@ -58,20 +58,20 @@ public final class OpenWrites {
       int quorum,
       double ratePerSecond,
       Duration length,
-      Surroundings surroundings)
+      Surroundings context)
       throws Refusal {
     PassRecording recording = new PassRecording();
-    RunEnd end = write(client, leader, quorum, ratePerSecond, length, surroundings, recording);
-    if (Boolean.FALSE.equals(end.rateReached())) {
+    RunEnd result = write(client, leader, quorum, ratePerSecond, length, context, recording);
+    if (Boolean.FALSE.equals(result.rateReached())) {
       throw Refusal.failed(
           label(ratePerSecond, quorum)
               + ": only "
-              + Math.round(recording.count() / end.seconds())
-              + "/s were answered");
+              + Math.round(recording.count() / result.seconds())
+              + "/s completed");
     }
     Histogram nanos = recording.writes().histogram();
     return new Outcome(
-        recording.count() / end.seconds(),
+        recording.count() / result.seconds(),
         nanos.getValueAtPercentile(50) / NANOS_PER_MICRO,
         nanos.getValueAtPercentile(99) / NANOS_PER_MICRO);
   }
@@ -79,7 +79,7 @@ public final class OpenWrites {
   /**
    * As {@link #run}, to warm up: the rate need not be kept.
    *
-   * @throws Refusal when a write failed, or the user stopped us
+   * @throws Refusal when a write failed, or the user requested a stop
    */
   public static void warm(
       HttpClient client,
@@ -87,16 +87,15 @@ public final class OpenWrites {
       int quorum,
       double ratePerSecond,
       Duration length,
-      Surroundings surroundings)
+      Surroundings context)
       throws Refusal {
-    write(client, leader, quorum, ratePerSecond, length, surroundings, new PassRecording());
+    write(client, leader, quorum, ratePerSecond, length, context, new PassRecording());
   }
 
   /**
-   * The writes confirmed per second when each connection sends its next write as soon as the last
-   * is answered: the capacity of nodes and generator together.
+   * The writes confirmed per second when each connection sends its next write as soon as the previous one completes: the capacity of nodes and generator together.
    *
-   * @throws Refusal when a write failed, or the user stopped us
+   * @throws Refusal when a write failed, or the user requested a stop
    */
   public static double capacity(
       HttpClient client,
@@ -104,10 +103,10 @@ public final class OpenWrites {
       int quorum,
       int connections,
       Duration length,
-      Surroundings surroundings)
+      Surroundings context)
       throws Refusal {
     PassRecording recording = new PassRecording();
-    RunEnd end =
+    RunEnd result =
         write(
             client,
             leader,
@@ -115,9 +114,9 @@ public final class OpenWrites {
             connections,
             "closed loop, w=" + quorum,
             traffic -> traffic.closed(Quota.lasting(length), recording),
-            surroundings,
+            context,
             recording);
-    return recording.count() / end.seconds();
+    return recording.count() / result.seconds();
   }
 
   private static String label(double ratePerSecond, int quorum) {
@@ -130,7 +129,7 @@ public final class OpenWrites {
       int quorum,
       double ratePerSecond,
       Duration length,
-      Surroundings surroundings,
+      Surroundings context,
       PassRecording recording)
       throws Refusal {
     ArrivalSchedule schedule =
@@ -139,10 +138,10 @@ public final class OpenWrites {
         client,
         leader,
         quorum,
-        LANES,
+        WORKERS,
         label(ratePerSecond, quorum),
         traffic -> traffic.open(schedule, Quota.lasting(length), recording),
-        surroundings,
+        context,
         recording);
   }
 
@@ -150,19 +149,19 @@ public final class OpenWrites {
       HttpClient client,
       NodeUrl leader,
       int quorum,
-      int lanes,
+      int workers,
       String label,
       Function<Traffic, CompletableFuture<RunEnd>> load,
-      Surroundings surroundings,
+      Surroundings context,
       PassRecording recording)
       throws Refusal {
     WriteLog log = new WriteLog(Workload.uniform(System.nanoTime(), KEYS, VALUE_BYTES));
-    Traffic.Shape shape = new Traffic.Shape(leader, List.of(), lanes, Mix.WRITES, quorum, TIMEOUT);
-    try (Traffic traffic = new Traffic(client, shape, log)) {
+    Traffic.Shape config = new Traffic.Shape(leader, List.of(), workers, Mix.WRITES, quorum, TIMEOUT);
+    try (Traffic traffic = new Traffic(client, config, log)) {
       var run = load.apply(traffic);
-      ProgressLine progress = new ProgressLine(surroundings.out(), surroundings.terminal());
+      ProgressLine progress = new ProgressLine(context.out(), context.terminal());
       String cutShort =
-          new RunWatch(surroundings.stop(), progress, () -> null, () -> null, SILENCE_LIMIT)
+          new RunWatch(context.stop(), progress, () -> null, () -> null, STALL_TIMEOUT)
               .await(
                   run,
                   recording,
@@ -173,11 +172,11 @@ public final class OpenWrites {
       if (cutShort != null) {
         throw Refusal.failed(label + ": " + cutShort);
       }
-      RunEnd end = run.join();
+      RunEnd result = run.join();
       if (recording.failed() > 0) {
         throw Refusal.failed(label + ": " + String.join(", ", recording.failures()));
       }
-      return end;
+      return result;
     }
   }
 }

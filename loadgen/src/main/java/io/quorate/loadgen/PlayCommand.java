@@ -13,15 +13,15 @@ import picocli.CommandLine.Option;
     name = "play",
     description = {
       "Runs a cluster with a little traffic, and opens its page. There you can pause, kill and"
-          + " restart nodes, cut links and empty disks, while a referee checks every answer. Its"
-          + " data is gone when you end it with Ctrl-C.",
+          + " restart nodes, cut links and wipe disks, while a checker verifies every response."
+ + " The data is deleted when you stop it with Ctrl-C.",
       ""
     })
 final class PlayCommand implements Callable<Integer> {
 
-  private static final int MOST_PORT = 65_535;
+  private static final int MAX_PORT = 65_535;
 
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
   @Option(
       names = "--followers",
@@ -35,16 +35,16 @@ final class PlayCommand implements Callable<Integer> {
       description = "the page's port (default ${DEFAULT-VALUE}); 0: any free port")
   private String port = "8079";
 
-  @Option(names = "--no-browser", description = "only print where the page is")
+  @Option(names = "--no-browser", description = "only print the page's URL")
   private boolean noBrowser;
 
-  PlayCommand(Surroundings surroundings) {
-    this.surroundings = surroundings;
+  PlayCommand(Surroundings context) {
+    this.context = context;
   }
 
   @Override
   public Integer call() throws Refusal {
     int count = Flags.whole("--followers", followers, 1, SweepFlags.MOST_FOLLOWERS);
-    return Play.run(count, Flags.whole("--port", port, 0, MOST_PORT), !noBrowser, surroundings);
+    return Play.run(count, Flags.whole("--port", port, 0, MAX_PORT), !noBrowser, context);
   }
 }

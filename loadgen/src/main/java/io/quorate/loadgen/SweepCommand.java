@@ -30,15 +30,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Measures what each write quorum costs and carries, then proves that the replicas agree. */
+/** Measures latency and throughput at each write quorum, then verifies that the replicas agree. */
 @Command(
     name = "sweep",
     description = {
       "Writes at each write quorum from 1 to the number of followers, prints and draws the latency"
           + " of each, and proves that every follower holds exactly what the leader holds.",
       "Each quorum has two passes, both closed loops, in which a connection sends its next request"
-          + " when the last is answered: 'light', one connection (what the quorum costs), and"
-          + " 'loaded', many (what the cluster carries). With --rate it has one, an open loop."
+          + " when the last one completes: 'light', one connection (the quorum's latency), and"
+ + " 'loaded', many (the cluster's throughput). With --rate it has one, an open loop."
           + " The light or open ones are repeated without injected delay, as a baseline.",
       "Exit status: 0 if every pass was completed, every write was confirmed and every"
           + " follower converged, 1 if not,"
@@ -46,14 +46,14 @@ import picocli.CommandLine.Spec;
       ""
     })
 final class SweepCommand implements Callable<Integer> {
-  private final Surroundings surroundings;
+  private final Surroundings context;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Mixin private final SweepFlags flags = new SweepFlags();
 
-  SweepCommand(Surroundings surroundings) {
-    this.surroundings = surroundings;
+  SweepCommand(Surroundings context) {
+    this.context = context;
   }
 
   @Override
@@ -64,22 +64,22 @@ final class SweepCommand implements Callable<Integer> {
         directory) {
       List<NodeUrl> nodes = settings.nodes();
       if (nodes != null) {
-        LeaderSearch search = new LeaderSearch(client, surroundings.stop());
+        LeaderSearch search = new LeaderSearch(client, context.stop());
         LeaderSearch.Found leader = search.find(SweepFlags.LEADER, nodes);
         return sweep(settings, directory, client, leader, null);
       }
       directory.make();
-      surroundings
+      context
           .out()
           .println("starting a leader and " + settings.followers() + " followers on loopback");
-      LocalCluster.Shape shape =
+      LocalCluster.Shape config =
           new LocalCluster.Shape(
               settings.followers(),
               null,
               settings.delays(),
               LocalCluster.ANY_PORT,
               directory.nodeLogs());
-      try (LocalCluster cluster = LocalCluster.start(shape, client, surroundings)) {
+      try (LocalCluster cluster = LocalCluster.start(config, client, context)) {
         NodeStatus status = new StatusReader(client).ownLeader(cluster.leader());
         LeaderSearch.Found leader = new LeaderSearch.Found(cluster.leader(), status);
         return sweep(settings, directory, client, leader, cluster);
@@ -92,22 +92,22 @@ final class SweepCommand implements Callable<Integer> {
       SweepDirectory directory,
       HttpClient client,
       LeaderSearch.Found found,
-      @Nullable LocalCluster own)
+      @Nullable LocalCluster ownCluster)
       throws Refusal {
     NodeUrl leader = found.url();
     NodeStatus status = found.status();
     Set<Integer> quorums = quorums(settings, leader, status.followers().size());
     directory.make();
     WriteLog log = new WriteLog(settings.workload());
-    SweepRun run = new SweepRun(client, found, settings, log, surroundings, own);
+    SweepRun run = new SweepRun(client, found, settings, log, context, ownCluster);
     boolean baseline = settings.hasBaseline(status.maxDelayMs() > 0);
     SweepReport report =
         new SweepReport(
-            surroundings.out(),
+            context.out(),
             directory,
-            typed(),
+            commandLine(),
             SettingsText.of(settings, leader, status),
-            SettingsText.machine(status, own != null),
+            SettingsText.machine(status, ownCluster != null),
             new SweepResults(settings),
             run.completers());
     report.printHeader(quorums, baseline);
@@ -119,7 +119,7 @@ final class SweepCommand implements Callable<Integer> {
     Sweep.Proof proof = null;
     if (cutShort == null) {
       List<NodeUrl> followers = status.followers().stream().map(NodeStatus.Follower::url).toList();
-      proof = new Proof(client, log).check(leader, followers, surroundings.stop());
+      proof = new Proof(client, log).check(leader, followers, context.stop());
     }
     String incomplete = incomplete(cutShort, run);
     report.end(incomplete, proof, run.staleness(), run.failures());
@@ -128,7 +128,7 @@ final class SweepCommand implements Callable<Integer> {
   }
 
   private @Nullable String incomplete(@Nullable String cutShort, SweepRun run) {
-    if (cutShort == null && surroundings.stop().isRequested()) {
+    if (cutShort == null && context.stop().isRequested()) {
       return StopSignal.STOPPED + " during the proof";
     }
     return cutShort == null && !run.passesCutShort().isEmpty()
@@ -136,20 +136,20 @@ final class SweepCommand implements Callable<Integer> {
         : cutShort;
   }
 
-  /** The words that this command was called with. */
-  private List<String> typed() {
-    List<String> words = new ArrayList<>(List.of(spec.root().name()));
-    words.addAll(spec.root().commandLine().getParseResult().originalArgs());
-    return words;
+  /** The command line that this command was invoked with. */
+  private List<String> commandLine() {
+    List<String> arguments = new ArrayList<>(List.of(spec.root().name()));
+    arguments.addAll(spec.root().commandLine().getParseResult().originalArgs());
+    return arguments;
   }
 
   private static Set<Integer> quorums(SweepSettings settings, NodeUrl leader, int followers)
       throws Refusal {
     if (followers == 0) {
       throw Refusal.badInput(
-          SweepFlags.LEADER + ": " + leader + " has no followers: a sweep takes at least one");
+          SweepFlags.LEADER + ": " + leader + " has no followers: a sweep needs at least one");
     }
-    String asked = settings.quorums();
-    return Flags.quorums("--quorums", asked == null ? "1-" + followers : asked, followers);
+    String requested = settings.quorums();
+    return Flags.quorums("--quorums", requested == null ? "1-" + followers : requested, followers);
   }
 }

@@ -19,7 +19,7 @@ final class SweepFlags {
   /** Names a running cluster. */
   static final String LEADER = "--leader";
 
-  private static final int MOST_ROUNDS = 100;
+  private static final int MAX_ROUNDS = 100;
   private static final int DEFAULT_FOLLOWERS = 5;
 
   @Option(
@@ -67,8 +67,8 @@ final class SweepFlags {
   @Option(
       names = "--staleness",
       description =
-          "also measure how long after its answer a write is missing at a random follower, beside"
-              + " what the injected delay predicts")
+          "also measure how long a confirmed write is missing on a random follower, compared with"
+ + " what the injected delay predicts")
   private boolean staleness;
 
   @Mixin private final LoadFlags load = new LoadFlags();
@@ -97,11 +97,11 @@ final class SweepFlags {
       description = "where the results go (default out/sweep-<timestamp>)")
   private @Nullable String out;
 
-  /** The settings that the flags ask for, each checked against its range. */
+  /** Builds the settings from the flags, checking the range of each. */
   SweepSettings settings() throws Refusal {
     List<NodeUrl> nodes = leader == null ? null : Flags.urls(LEADER, leader);
     if (nodes != null) {
-      refuseOwnClusterFlags();
+      rejectOwnClusterFlags();
     }
     if (baseline && noBaseline) {
       throw Refusal.badInput(
@@ -126,7 +126,7 @@ final class SweepFlags {
         load.connections(),
         load.mix(),
         load.workload(),
-        Flags.whole("--rounds", rounds, 1, MOST_ROUNDS),
+        Flags.whole("--rounds", rounds, 1, MAX_ROUNDS),
         (baseline || noBaseline) ? (Boolean) baseline : null,
         staleness,
         delays,
@@ -134,21 +134,21 @@ final class SweepFlags {
         load.timeout());
   }
 
-  /** What the sweep shows to a cluster that is not its own. */
+  /** The credentials for an external cluster; none for the sweep's own. */
   ClientAccess access() throws Refusal {
     return leader == null ? ClientAccess.NONE : access.read();
   }
 
-  private void refuseOwnClusterFlags() throws Refusal {
-    refuseWithLeader("--followers", followers);
-    refuseWithLeader("--min-delay-ms", minDelayMs);
-    refuseWithLeader("--max-delay-ms", maxDelayMs);
+  private void rejectOwnClusterFlags() throws Refusal {
+    rejectWithLeader("--followers", followers);
+    rejectWithLeader("--min-delay-ms", minDelayMs);
+    rejectWithLeader("--max-delay-ms", maxDelayMs);
   }
 
-  private static void refuseWithLeader(String flag, @Nullable String got) throws Refusal {
+  private static void rejectWithLeader(String flag, @Nullable String got) throws Refusal {
     if (got != null) {
       throw Refusal.flag(
-          flag, got, "nothing together with --leader: it shapes a cluster of the sweep's own");
+          flag, got, "nothing together with --leader: it configures the sweep's own cluster");
     }
   }
 

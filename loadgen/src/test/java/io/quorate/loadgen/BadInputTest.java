@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the commands refuse, in one line, before any load is sent; and what their help says. */
+/** Invalid input is rejected in one line before any load is sent. Also covers the help texts. */
 final class BadInputTest {
   private static final String NO_WARMUP = Commands.NO_WARMUP;
 
@@ -93,7 +93,7 @@ final class BadInputTest {
       })
   void badInputPrintsOneLineAndExitsWithStatus2(String arguments, String line) {
     assertThat(run(List.of(arguments.split(" ")))).isEqualTo(2);
-    assertRefused(line);
+    assertError(line);
   }
 
   @Test
@@ -103,23 +103,23 @@ final class BadInputTest {
       port = free.getLocalPort();
     }
     assertThat(run(List.of("sweep", "--leader", "http://127.0.0.1:" + port))).isEqualTo(2);
-    assertRefused("--leader: http://127.0.0.1:" + port + " does not answer");
+    assertError("--leader: http://127.0.0.1:" + port + " does not respond");
   }
 
   @Test
   void serverThatIsNotQuorateIsBadInput() {
     leader.status = "<html>\nhello</html>";
     assertThat(sweep()).isEqualTo(2);
-    assertRefused(
+    assertError(
         "--leader: "
             + leader.url()
-            + " is not a node of Quorate: GET /v1/status was answered with status 200: <html>");
+            + " is not a Quorate node: GET /v1/status returned status 200: <html>");
   }
 
   @Test
-  void refusalOfAFollowerNamesItsLeader() {
+  void errorForAFollowerNamesItsLeader() {
     assertThat(run(List.of("--leader", first.url().toString()))).isEqualTo(2);
-    assertRefused(
+    assertError(
         "--leader: "
             + first.url()
             + " is a follower, not a leader: its leader is http://127.0.0.1:1");
@@ -129,17 +129,17 @@ final class BadInputTest {
   void silentLeaderIsBadInput() {
     leader.status = FakeNode.NO_ANSWER;
     assertThat(sweep()).isEqualTo(2);
-    assertRefused("--leader: " + leader.url() + " does not answer");
+    assertError("--leader: " + leader.url() + " does not respond");
   }
 
   @Test
   void followerCountOfTheGivenLeaderLimitsTheQuorums() {
     assertThat(sweep("--quorums", "1-60")).isEqualTo(2);
-    assertRefused(
+    assertError(
         "--quorums: got '1-60', takes write quorums from 1 to the number of followers, here 2");
     commands.forgetComplaints();
     assertThat(sweep("--quorums", "x")).isEqualTo(2);
-    assertRefused(
+    assertError(
         "--quorums: got 'x', takes write quorums from 1 to the number of followers, here 2");
     FakeNode[] many = Stream.generate(FakeNode::follower).limit(51).toArray(FakeNode[]::new);
     try (FakeNode leaderOfMany = FakeNode.leader(many)) {
@@ -156,7 +156,7 @@ final class BadInputTest {
   @Test
   void quorumAboveTheFollowerCountIsBadInput() {
     assertThat(sweep("--quorums", "1-3")).isEqualTo(2);
-    assertRefused("--quorums: got '1-3', takes write quorums from 1 to the number of followers");
+    assertError("--quorums: got '1-3', takes write quorums from 1 to the number of followers");
     assertThat(leader.writes.get()).isZero();
   }
 
@@ -165,8 +165,8 @@ final class BadInputTest {
     try (FakeNode alone = FakeNode.leader()) {
       assertThat(run(List.of("--leader", alone.url().toString()))).isEqualTo(2);
     }
-    assertRefused("--leader: ");
-    assertRefused("has no followers");
+    assertError("--leader: ");
+    assertError("has no followers");
   }
 
   @Test
@@ -174,7 +174,7 @@ final class BadInputTest {
     Path file = Files.createFile(directory.resolve("file"));
     assertThat(run(List.of("--leader", leader.url().toString(), "--out", file.toString())))
         .isEqualTo(2);
-    assertRefused("--out: got '" + file + "', takes a directory");
+    assertError("--out: got '" + file + "', takes a directory");
   }
 
   @Test
@@ -184,8 +184,8 @@ final class BadInputTest {
     byte[] results = Files.readAllBytes(earlier.resolve("sweep.json"));
     long writes = leader.writes.get();
     assertThat(sweep("--writes", "5", NO_WARMUP)).isEqualTo(2);
-    assertRefused("--out: got '" + earlier + "', takes a new or empty directory; this one holds");
-    assertRefused("an earlier sweep");
+    assertError("--out: got '" + earlier + "', takes a new or empty directory; this one holds");
+    assertError("an earlier sweep");
     assertThat(leader.writes.get()).isEqualTo(writes);
     assertThat(earlier.resolve("sweep.json")).hasBinaryContent(results);
   }
@@ -194,7 +194,7 @@ final class BadInputTest {
   void outputDirectoryWithOtherFilesIsBadInput() throws IOException {
     Files.createFile(Files.createDirectories(directory.resolve("out")).resolve("notes"));
     assertThat(sweep()).isEqualTo(2);
-    assertRefused("takes a new or empty directory; this one holds other files");
+    assertError("takes a new or empty directory; this one holds other files");
   }
 
   @Test
@@ -202,7 +202,7 @@ final class BadInputTest {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
       assertThat(run(List.of("cluster", "--followers", "1", "--port", "" + port))).isEqualTo(1);
-      assertRefused("port " + port + " is in use");
+      assertError("port " + port + " is in use");
     }
   }
 
@@ -232,7 +232,7 @@ final class BadInputTest {
     return commands.printed();
   }
 
-  private void assertRefused(String line) {
+  private void assertError(String line) {
     assertThat(commands.complaints()).contains(line);
     assertThat(commands.complaints().lines()).hasSize(1);
   }

@@ -19,7 +19,7 @@ final class ClusterAdviceTest {
   @Test
   void adviceWithoutALeaderPromotesTheFirstRemainingFollower() {
     assertThat(launched.withoutLeader(followers(5), IN_MEMORY))
-        .anyMatch(line -> line.contains("nobody takes writes"))
+        .anyMatch(line -> line.contains("no node accepts writes"))
         .last()
         .isEqualTo("    ./quorate promote http://127.0.0.1:8081");
     assertThat(new ClusterAdvice(null, 6).withoutLeader(followers(5), IN_MEMORY))

@@ -40,10 +40,10 @@ public final class Commands implements AutoCloseable {
   /** Runs a command, and returns its exit status. */
   public int run(List<String> arguments) {
     PrintStream printing = new PrintStream(out, true, StandardCharsets.UTF_8);
-    Surroundings surroundings = new Surroundings(printing, false, stop, List.of("false"));
+    Surroundings context = new Surroundings(printing, false, stop, List.of("false"));
     return Main.run(
         arguments.toArray(String[]::new),
-        surroundings,
+        context,
         new PrintStream(err, true, StandardCharsets.UTF_8));
   }
 
@@ -52,7 +52,7 @@ public final class Commands implements AutoCloseable {
     return out.toString(StandardCharsets.UTF_8);
   }
 
-  /** What they printed as errors. */
+  /** What the commands printed on standard error. */
   public String complaints() {
     return err.toString(StandardCharsets.UTF_8);
   }

@@ -24,7 +24,7 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /**
- * Looks like a node to a client, and behaves as the test wants. A write reaches all nodes at once.
+ * A scriptable fake node. A write reaches all nodes at once.
  */
 public final class FakeNode implements AutoCloseable {
   /** A value on a node. Not to be compared with {@code equals}. */
@@ -45,24 +45,24 @@ public final class FakeNode implements AutoCloseable {
   /** The bodies of the PATCH requests for its settings, in their order. */
   public final List<String> patches = new CopyOnWriteArrayList<>();
 
-  /** The status of the answer to each PATCH of its settings, by number from 1. */
+  /** The response status for each PATCH of the settings, by number from 1. */
   public volatile IntUnaryOperator patchStatus = number -> 200;
 
-  /** The member of its status about completed quorums, with a comma after it. */
+  /** The {@code completions} member of the status, with a trailing comma. */
   volatile Supplier<String> completions = () -> "";
 
-  /** The status of the answer to each write, by number from 1. */
+  /** The response status for each write, by number from 1. */
   public volatile LongUnaryOperator writeStatus = number -> 200;
 
-  /** A value for {@link #status}: close the connection without an answer. */
-  static final String NO_ANSWER = "no answer";
+  /** A value for {@link #status}: close the connection without a response. */
+  static final String NO_ANSWER = "no response";
 
-  /** The body of its status; if empty, the usual one of a node. */
+  /** The status body; if empty, a normal node status. */
   public volatile String status = "";
 
   public volatile String convergence = "";
 
-  /** The answer to a request for convergence waits for this. */
+  /** Convergence requests block on this latch. */
   public volatile CountDownLatch convergenceGate = new CountDownLatch(0);
 
   public volatile String lastWriteTarget = "";
@@ -81,11 +81,11 @@ public final class FakeNode implements AutoCloseable {
       throw new UncheckedIOException(failed);
     }
     server.setExecutor(threads);
-    server.createContext("/v1/kv/", exchange -> answer(exchange, this::keyValue));
-    server.createContext("/v1/status", exchange -> answer(exchange, this::status));
-    server.createContext("/v1/convergence", exchange -> answer(exchange, this::convergence));
-    server.createContext("/v1/config", exchange -> answer(exchange, this::config));
-    server.createContext("/readyz", exchange -> answer(exchange, each -> reply(each, 200, "{}")));
+    server.createContext("/v1/kv/", exchange -> serve(exchange, this::keyValue));
+    server.createContext("/v1/status", exchange -> serve(exchange, this::status));
+    server.createContext("/v1/convergence", exchange -> serve(exchange, this::convergence));
+    server.createContext("/v1/config", exchange -> serve(exchange, this::config));
+    server.createContext("/readyz", exchange -> serve(exchange, each -> reply(each, 200, "{}")));
     server.start();
   }
 
@@ -120,7 +120,7 @@ public final class FakeNode implements AutoCloseable {
     void handle(HttpExchange exchange) throws IOException;
   }
 
-  private static void answer(HttpExchange exchange, Handler handler) throws IOException {
+  private static void serve(HttpExchange exchange, Handler handler) throws IOException {
     try (exchange) {
       handler.handle(exchange);
     }
@@ -133,33 +133,33 @@ public final class FakeNode implements AutoCloseable {
       return;
     }
     reads.incrementAndGet();
-    Held held = store.get(key);
-    if (held == null) {
+    Held stored = store.get(key);
+    if (stored == null) {
       notFound.incrementAndGet();
       reply(exchange, 404, "{}");
       return;
     }
-    exchange.getResponseHeaders().set("ETag", "\"" + held.version() + "\"");
-    reply(exchange, 200, held.value());
+    exchange.getResponseHeaders().set("ETag", "\"" + stored.version() + "\"");
+    reply(exchange, 200, stored.value());
   }
 
   private void put(HttpExchange exchange, String key) throws IOException {
     byte[] value = exchange.getRequestBody().readAllBytes();
     long number = writes.incrementAndGet();
     lastWriteTarget = exchange.getRequestURI().toString();
-    int answer = (int) writeStatus.applyAsLong(number);
-    Held held = new Held(new KeyVersion(1, number), value);
-    if (answer == 200 || answer == 504) {
-      apply(key, held);
-      followers.forEach(follower -> follower.apply(key, held));
+    int statusCode = (int) writeStatus.applyAsLong(number);
+    Held stored = new Held(new KeyVersion(1, number), value);
+    if (statusCode == 200 || statusCode == 504) {
+      apply(key, stored);
+      followers.forEach(follower -> follower.apply(key, stored));
     }
     exchange.getResponseHeaders().set("ETag", "\"1." + number + "\"");
-    reply(exchange, answer, "{}");
+    reply(exchange, statusCode, "{}");
   }
 
-  private void apply(String key, Held held) {
+  private void apply(String key, Held stored) {
     store.merge(
-        key, held, (old, given) -> given.version().compareTo(old.version()) > 0 ? given : old);
+        key, stored, (old, given) -> given.version().compareTo(old.version()) > 0 ? given : old);
   }
 
   private void status(HttpExchange exchange) throws IOException {

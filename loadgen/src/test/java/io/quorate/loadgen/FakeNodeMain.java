@@ -6,10 +6,10 @@ import java.util.Arrays;
 
 /** A process that starts like a node. Its WRITE_QUORUM selects a fault. */
 public final class FakeNodeMain {
-  /** A leader with this quorum ends at once, like one whose port is taken. */
+  /** A leader with this quorum exits at once, like one whose port is taken. */
   public static final String REFUSING = "0";
 
-  /** A leader with this quorum is ready, and does not answer when asked for its status. */
+  /** A leader with this quorum is ready, and does not respond to status requests. */
   public static final String SILENT = "1";
 
   /**
@@ -19,7 +19,7 @@ public final class FakeNodeMain {
 
   private FakeNodeMain() {}
 
-  /** Listens, and ends when its standard input closes. */
+  /** Listens, and exits when its standard input closes. */
   public static void main(String[] args) throws IOException {
     if (REFUSING.equals(System.getenv("WRITE_QUORUM"))) {
       System.out.println("port 4711 is in use");

@@ -64,7 +64,7 @@ final class OwnClusterTest {
     "--min-delay-ms, 0.3, 0.3, 1.0",
   })
   void singleDelayFlagAdjustsTheOtherBoundWhenNeeded(
-      String flag, String given, String least, String greatest) throws IOException {
+      String flag, String given, String min, String max) throws IOException {
     int status =
         run(
             "--followers=1",
@@ -77,7 +77,7 @@ final class OwnClusterTest {
             "" + directory);
     assertThat(status).as(printed()).isZero();
     assertThat(Files.readString(directory.resolve("nodes/leader.log")))
-        .contains("MIN_DELAY_MS is " + least, "MAX_DELAY_MS is " + greatest);
+        .contains("MIN_DELAY_MS is " + min, "MAX_DELAY_MS is " + max);
   }
 
   @Test

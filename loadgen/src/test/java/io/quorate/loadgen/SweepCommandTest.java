@@ -78,7 +78,7 @@ final class SweepCommandTest {
         .contains(
             "light            1 write",
             "loaded*          1 write",
-            "incomplete: w=1 loaded: no request was answered")
+            "incomplete: w=1 loaded: no request succeeded")
         .doesNotContain("proof");
     assertThat(directory.resolve("out/light-w1-write.hgrm")).exists();
   }
@@ -100,7 +100,7 @@ final class SweepCommandTest {
     assertThat(sweep("--writes", "5", NO_WARMUP, "--rounds", "2", "--baseline")).isZero();
     assertThat(leader.patches).containsExactly(NONE, OWN, NONE, OWN, NONE, OWN, NONE, OWN);
     assertThat(leader.writes.get()).isEqualTo(2 * (4 + 2) * 5);
-    assertThat(printed()).contains("light no delay   2 write", "least", "most", ResultTable.ROUNDS);
+    assertThat(printed()).contains("light no delay   2 write", "min", "max", ResultTable.ROUNDS);
     assertThat(directory.resolve("out/light-nolag-w2-write.hgrm")).exists();
   }
 
@@ -145,7 +145,7 @@ final class SweepCommandTest {
   }
 
   @Test
-  void sweepEndsAndSaysWhyWhenItCannotSetTheDelay() {
+  void sweepEndsAndReportsWhyWhenItCannotSetTheDelay() {
     leader.patchStatus = number -> 400;
     assertThat(sweep("--writes", "5", NO_WARMUP, "--baseline")).isEqualTo(1);
     assertThat(printed())
@@ -175,7 +175,7 @@ final class SweepCommandTest {
         };
     assertThat(sweep("--duration=1s", NO_WARMUP, "--rate=1000", "--quorums=1", "--connections=1"))
         .isZero();
-    assertThat(printed()).contains("RATE NOT REACHED: open w=1 write: asked for 1000/s");
+    assertThat(printed()).contains("RATE NOT REACHED: open w=1 write: requested 1000/s");
     assertThat(Files.readString(directory.resolve("out/sweep.json")))
         .contains("\"rate_reached\" : false");
   }
@@ -254,7 +254,7 @@ final class SweepCommandTest {
         .contains(
             "light*           1 write",
             ResultTable.CUT_SHORT,
-            "writes {no answer before the end=1}",
+            "writes {no response before the end=1}",
             "incomplete: stopped by the user");
     assertThat(Files.readString(directory.resolve("out/sweep.json")))
         .containsOnlyOnce("\"histogram_file\"")

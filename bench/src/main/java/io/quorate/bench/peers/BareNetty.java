@@ -16,9 +16,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Shows what Netty itself can do. Its own HTTP codec on one event loop answers every request with
- * the same 64 bytes, and pipelined requests with one flush for each read. Ends when its standard
- * input closes.
+ * A baseline for Netty itself: its stock HTTP codec on one event loop responds to every request with the same 64 bytes, with one flush per read for pipelined requests. Exits when standard input closes.
  */
 public final class BareNetty {
   private static final byte[] BODY = "x".repeat(64).getBytes(StandardCharsets.US_ASCII);
@@ -33,22 +31,22 @@ public final class BareNetty {
   private static final class Pipeline extends ChannelInitializer<Channel> {
     @Override
     protected void initChannel(Channel channel) {
-      channel.pipeline().addLast(new HttpServerCodec(), new Answering());
+      channel.pipeline().addLast(new HttpServerCodec(), new FixedResponseHandler());
     }
   }
 
-  private static final class Answering extends ChannelInboundHandlerAdapter {
+  private static final class FixedResponseHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
       if (message instanceof HttpRequest) {
-        DefaultFullHttpResponse answer =
+        DefaultFullHttpResponse response =
             new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1, HttpResponseStatus.OK, Unpooled.wrappedBuffer(BODY));
-        answer
+        response
             .headers()
             .set(HttpHeaderNames.CONTENT_TYPE, "application/octet-stream")
             .setInt(HttpHeaderNames.CONTENT_LENGTH, BODY.length);
-        context.write(answer, context.voidPromise());
+        context.write(response, context.voidPromise());
       }
       ReferenceCountUtil.release(message);
     }

@@ -9,14 +9,14 @@ import java.util.List;
 
 /** A leader and followers of {@link BareReplication}. */
 public final class BareReplicas implements AutoCloseable {
-  private static final Duration START_LIMIT = Duration.ofSeconds(30);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
   private final Servers servers = new Servers();
   private int port;
 
   private BareReplicas() {}
 
-  /** Starts them and waits until the leader is connected to all. */
+  /** Starts the processes and waits until the leader is connected to all followers. */
   public static BareReplicas start(Bench bench, int followers) throws Refusal {
     BareReplicas started = new BareReplicas();
     try {
@@ -26,18 +26,18 @@ public final class BareReplicas implements AutoCloseable {
       }
       started.port = started.add(bench, "bare-leader", ports);
       return started;
-    } catch (Refusal refusal) {
+    } catch (Refusal failure) {
       started.close();
-      throw refusal;
+      throw failure;
     }
   }
 
   private int add(Bench bench, String name, List<String> arguments) throws Refusal {
     NodeProcess program = servers.add(bench.program(name, BareReplication.class, arguments));
-    return program.awaitListening(START_LIMIT, bench.surroundings().stop()).port();
+    return program.awaitListening(START_TIMEOUT, bench.surroundings().stop()).port();
   }
 
-  /** What it is under load. */
+  /** These replicas as a load target. */
   public ReplicatedStore store() {
     return ReplicatedStore.http("bare Netty", port, servers.running());
   }

@@ -18,17 +18,15 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Shows what Netty itself can do when it replicates. The leader forwards the 64 bytes of each PUT
- * to every follower, one batch at a time, and answers 200 at the first acknowledgement. It keeps
- * nothing and checks nothing. Ends when its standard input closes.
+ * A baseline for replication with Netty. The leader forwards the 64 bytes of each PUT to every follower, one batch at a time, and responds with 200 on the first acknowledgement. Nothing is stored or validated. Exits when standard input closes.
  */
 public final class BareReplication {
   private static final int VALUE_BYTES = 64;
 
-  /** A usual batch; a larger one makes its buffer grow. */
+  /** The size of a typical batch; the buffer grows for a larger one. */
   private static final int BATCH_BYTES = 32 * VALUE_BYTES;
 
-  private static final ByteBuf ANSWER =
+  private static final ByteBuf RESPONSE =
       Unpooled.unreleasableBuffer(
           Unpooled.directBuffer()
               .writeBytes(
@@ -52,7 +50,7 @@ public final class BareReplication {
     }
     OneLoop.serve(
         loop,
-        handledBy(channel -> followers.length == 0 ? new Follower() : new Puts(leader, channel)));
+        handledBy(channel -> followers.length == 0 ? new FollowerHandler() : new PutDecoder(leader, channel)));
   }
 
   private static ChannelHandler handledBy(Function<Channel, ChannelHandler> handler) {
@@ -68,7 +66,7 @@ public final class BareReplication {
   private static final class Leader {
     private final List<Link> links = new ArrayList<>();
 
-    /** Who wrote what no follower has acknowledged, oldest first. */
+    /** The clients whose writes no follower has acknowledged yet, oldest first. */
     private final ArrayDeque<Channel> waiting = new ArrayDeque<>();
 
     private long confirmed;
@@ -87,7 +85,7 @@ public final class BareReplication {
       }
     }
 
-    /** At the end of this turn of the event loop, so that a batch has all that came in with it. */
+    /** Sends at the end of this event loop iteration, so that a batch includes every write read in it. */
     void sendSoon(Channel any) {
       if (!sending) {
         sending = true;
@@ -103,18 +101,18 @@ public final class BareReplication {
     void acknowledged(long writes) {
       for (; confirmed < writes; confirmed++) {
         Channel client = waiting.remove();
-        client.writeAndFlush(ANSWER.duplicate(), client.voidPromise());
+        client.writeAndFlush(RESPONSE.duplicate(), client.voidPromise());
       }
     }
   }
 
   /** A client's connection. All its requests are as long as the first. */
-  private static final class Puts extends ByteToMessageDecoder {
+  private static final class PutDecoder extends ByteToMessageDecoder {
     private final Leader leader;
     private final Channel client;
     private int requestBytes;
 
-    private Puts(Leader leader, Channel client) {
+    private PutDecoder(Leader leader, Channel client) {
       this.leader = leader;
       this.client = client;
     }
@@ -133,7 +131,7 @@ public final class BareReplication {
     }
   }
 
-  /** The connection to a follower, which answers how many bytes it has had. */
+  /** The connection to a follower, which acknowledges the total bytes received. */
   private static final class Link extends ByteToMessageDecoder {
     private final Leader leader;
     private final Channel follower;
@@ -165,8 +163,8 @@ public final class BareReplication {
     }
   }
 
-  /** Forgets what it reads, and answers once for all that came at once. */
-  private static final class Follower extends ChannelInboundHandlerAdapter {
+  /** Discards its input, and sends one acknowledgement per read cycle. */
+  private static final class FollowerHandler extends ChannelInboundHandlerAdapter {
     private long bytes;
 
     @Override

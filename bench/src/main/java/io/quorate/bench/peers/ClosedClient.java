@@ -20,25 +20,23 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A closed loop on the thread that calls it: each connection sends its next request when the last
- * one has been answered, and every answer is checked. It shares the processors with the servers, so
- * it makes no objects and parses no more than it must.
+ * A closed loop on the calling thread: each connection sends its next request when the previous response has arrived, and every response is checked. The client shares the CPUs with the servers, so it avoids allocation and parses as little as possible.
  */
 public final class ClosedClient {
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
   private static final long POLL_MILLIS = 100;
-  private static final int MOST_ANSWER_BYTES = 1_024;
+  private static final int MAX_RESPONSE_BYTES = 1_024;
 
   private final String server;
   private final Protocol protocol;
 
-  /** Connections with a request that is not answered. */
-  private int waiting;
+  /** Connections with a request in flight. */
+  private int inFlight;
 
-  private long answers;
+  private long responses;
   private boolean ending;
 
-  /** The first answer that was no success, or how a connection ended. */
+  /** The first unsuccessful response, or how a connection was closed. */
   private @Nullable String problem;
 
   private ClosedClient(String server, Protocol protocol) {
@@ -47,10 +45,10 @@ public final class ClosedClient {
   }
 
   /**
-   * What came of a turn.
+   * The result of a turn.
    *
-   * @param answers all of them success
-   * @param seconds from the first request to the last answer
+   * @param answers the number of responses, all successful
+   * @param seconds from the first request to the last response
    */
   public record Load(long answers, double seconds) {
     public double perSecond() {
@@ -59,10 +57,10 @@ public final class ClosedClient {
   }
 
   /**
-   * Loads a server of loopback for {@code length}, and lets the last requests be answered.
+   * Loads a server on loopback for {@code length}, then waits for the outstanding responses.
    *
-   * @param server its name in messages
-   * @throws Refusal when an answer was wrong or missing, a connection ended, or the user stopped us
+   * @param server the server's name in messages
+   * @throws Refusal when a response was wrong or missing, a connection ended, or the user requested a stop
    */
   public static Load run(
       Bench bench, String server, int port, Protocol protocol, int connections, Duration length)
@@ -89,7 +87,7 @@ public final class ClosedClient {
         SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     channel.configureBlocking(false);
     SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
-    key.attach(new Lane(channel, key, seed));
+    key.attach(new Worker(channel, key, seed));
     channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
   }
 
@@ -97,56 +95,56 @@ public final class ClosedClient {
       throws IOException, Refusal {
     long startNanos = System.nanoTime();
     for (SelectionKey key : selector.keys()) {
-      ((Lane) key.attachment()).next();
-      waiting++;
+      ((Worker) key.attachment()).next();
+      inFlight++;
     }
     Consumer<SelectionKey> ready = this::ready;
-    while (waiting > 0) {
+    while (inFlight > 0) {
       selector.select(ready, POLL_MILLIS);
       long overNanos = System.nanoTime() - startNanos - length.toNanos();
       ending = overNanos >= 0;
       if (problem != null) {
         throw Refusal.failed(server + " " + problem);
       }
-      if (overNanos > ANSWER_LIMIT.toNanos()) {
+      if (overNanos > RESPONSE_TIMEOUT.toNanos()) {
         throw Refusal.failed(
             server
                 + " left "
-                + waiting
-                + " requests without an answer for "
-                + ANSWER_LIMIT.toSeconds()
+                + inFlight
+                + " requests without a response for "
+                + RESPONSE_TIMEOUT.toSeconds()
                 + " s");
       }
       if (stop.isRequested()) {
         throw Refusal.failed(StopSignal.STOPPED);
       }
     }
-    return new Load(answers, (System.nanoTime() - startNanos) / 1e9);
+    return new Load(responses, (System.nanoTime() - startNanos) / 1e9);
   }
 
   private void ready(SelectionKey key) {
     try {
-      ((Lane) key.attachment()).ready();
+      ((Worker) key.attachment()).ready();
     } catch (IOException broken) {
       problem = "broke a connection: " + broken.getMessage();
     }
   }
 
-  /** One connection, with at most one request under way. */
-  private final class Lane {
+  /** One connection, with at most one request in flight. */
+  private final class Worker {
     private final SocketChannel channel;
     private final SelectionKey key;
     private final SplittableRandom random;
-    private final ByteBuffer received = ByteBuffer.allocateDirect(MOST_ANSWER_BYTES);
+    private final ByteBuffer received = ByteBuffer.allocateDirect(MAX_RESPONSE_BYTES);
 
     /** The same bytes for all connections, each with its own position in them. */
     private final List<ByteBuffer> requests =
         protocol.requests().stream().map(ByteBuffer::duplicate).toList();
 
-    /** The last one, which may not be sent completely yet. */
+    /** The current request, which may be only partly sent. */
     private ByteBuffer request = requests.get(0);
 
-    private Lane(SocketChannel channel, SelectionKey key, int seed) {
+    private Worker(SocketChannel channel, SelectionKey key, int seed) {
       this.channel = channel;
       this.key = key;
       random = new SplittableRandom(seed);
@@ -172,21 +170,21 @@ public final class ClosedClient {
         return;
       }
       if (channel.read(received) < 0) {
-        problem = "ended a connection";
+        problem = "closed a connection";
         return;
       }
       switch (protocol.read(received)) {
         case PART -> {
           if (!received.hasRemaining()) {
-            refuse();
+            reject();
           }
         }
-        case WRONG -> refuse();
+        case WRONG -> reject();
         case SUCCESS -> {
           received.clear();
-          answers++;
+          responses++;
           if (ending) {
-            waiting--;
+            inFlight--;
           } else {
             next();
           }
@@ -194,9 +192,9 @@ public final class ClosedClient {
       }
     }
 
-    private void refuse() {
+    private void reject() {
       problem =
-          "answered "
+          "responded with "
               + Printed.excerpt(StandardCharsets.ISO_8859_1.decode(received.flip()).toString());
     }
   }

@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
  * has ended with status 0. Only the event loop writes to the fields.
  */
 final class EtcdCalls {
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration POLL = Duration.ofMillis(20);
   private static final String STATUS = "grpc-status";
   private static final String SUCCESS = "0";
@@ -41,15 +41,15 @@ final class EtcdCalls {
   private final Http2Headers headers;
   private final List<ByteBuf> messages =
       Requests.keys().map(key -> message(key, "x".repeat(64))).toList();
-  private final List<Lane> lanes = new ArrayList<>();
+  private final List<Worker> workers = new ArrayList<>();
 
-  /** Ends with what went wrong, or nothing. */
+  /** Completes with the first error, or empty on success. */
   private final CompletableFuture<Optional<String>> done = new CompletableFuture<>();
 
   private long startNanos;
   private double seconds;
-  private int waiting;
-  private long answers;
+  private int inFlight;
+  private long responses;
 
   private EtcdCalls(int port, Duration length) {
     lengthNanos = length.toNanos();
@@ -83,14 +83,14 @@ final class EtcdCalls {
   /**
    * Loads a member for {@code length}, and lets the last calls end.
    *
-   * @throws Refusal when a call failed or did not end, or the user stopped us
+   * @throws Refusal when a call failed or did not end, or the user requested a stop
    */
   static ClosedClient.Load run(Bench bench, int port, int connections, Duration length)
       throws Refusal {
     EventLoopGroup group = OneLoop.start("etcd-calls");
     try {
       EtcdCalls calls = new EtcdCalls(port, length);
-      Bootstrap bootstrap = OneLoop.client(group, calls.new Lanes());
+      Bootstrap bootstrap = OneLoop.client(group, calls.new WorkerInitializer());
       for (int each = 0; each < connections; each++) {
         ChannelFuture connected = bootstrap.connect(LocalCluster.HOST, port).awaitUninterruptibly();
         if (!connected.isSuccess()) {
@@ -98,10 +98,10 @@ final class EtcdCalls {
         }
       }
       group.execute(calls::start);
-      return calls.await(bench, System.nanoTime() + length.plus(ANSWER_LIMIT).toNanos());
+      return calls.await(bench, System.nanoTime() + length.plus(RESPONSE_TIMEOUT).toNanos());
     } finally {
       group
-          .shutdownGracefully(0, ANSWER_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+          .shutdownGracefully(0, RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
           .awaitUninterruptibly();
     }
   }
@@ -110,7 +110,7 @@ final class EtcdCalls {
     while (!done.isDone()) {
       if (System.nanoTime() > deadlineNanos) {
         throw Refusal.failed(
-            "etcd left calls without an answer for " + ANSWER_LIMIT.toSeconds() + " s");
+            "etcd left calls without a response for " + RESPONSE_TIMEOUT.toSeconds() + " s");
       }
       bench.pause(POLL);
     }
@@ -118,47 +118,47 @@ final class EtcdCalls {
     if (problem.isPresent()) {
       throw Refusal.failed("etcd " + problem.get());
     }
-    return new ClosedClient.Load(answers, seconds);
+    return new ClosedClient.Load(responses, seconds);
   }
 
   private void start() {
     startNanos = System.nanoTime();
-    waiting = lanes.size();
-    lanes.forEach(Lane::next);
+    inFlight = workers.size();
+    workers.forEach(Worker::next);
   }
 
-  private void answered(Lane lane) {
-    answers++;
+  private void onSuccess(Worker worker) {
+    responses++;
     long nowNanos = System.nanoTime();
     if (nowNanos - startNanos < lengthNanos) {
-      lane.next();
+      worker.next();
       return;
     }
-    waiting--;
-    if (waiting == 0) {
+    inFlight--;
+    if (inFlight == 0) {
       seconds = (nowNanos - startNanos) / 1e9;
       done.complete(Optional.empty());
     }
   }
 
-  /** Only the first problem counts, and none after the end. */
+  /** Only the first error is kept, and none after completion. */
   private void fail(String problem) {
     done.complete(Optional.of(problem));
   }
 
   /** Sets up a connection. */
-  private final class Lanes extends ChannelInitializer<Channel> {
+  private final class WorkerInitializer extends ChannelInitializer<Channel> {
     @Override
     protected void initChannel(Channel channel) {
-      Lane lane = new Lane(channel, lanes.size());
-      lanes.add(lane);
-      channel.pipeline().addLast(lane.http2);
-      channel.closeFuture().addListener(closed -> fail("ended a connection"));
+      Worker worker = new Worker(channel, workers.size());
+      workers.add(worker);
+      channel.pipeline().addLast(worker.http2);
+      channel.closeFuture().addListener(closed -> fail("closed a connection"));
     }
   }
 
-  /** One connection, with at most one call under way. */
-  private final class Lane extends Http2EventAdapter {
+  /** One connection, with at most one call in flight. */
+  private final class Worker extends Http2EventAdapter {
     private final Channel channel;
     private final SplittableRandom random;
     private final Http2ConnectionHandler http2 =
@@ -168,7 +168,7 @@ final class EtcdCalls {
             .frameListener(this)
             .build();
 
-    private Lane(Channel channel, int seed) {
+    private Worker(Channel channel, int seed) {
       this.channel = channel;
       random = new SplittableRandom(seed);
     }
@@ -188,9 +188,9 @@ final class EtcdCalls {
         ChannelHandlerContext context, int call, Http2Headers fields, int padding, boolean end) {
       if (end) {
         if (SUCCESS.contentEquals(String.valueOf(fields.get(STATUS)))) {
-          answered(this);
+          onSuccess(this);
         } else {
-          fail("answered " + Printed.excerpt(fields.toString()));
+          fail("responded with " + Printed.excerpt(fields.toString()));
         }
       }
     }

@@ -20,10 +20,10 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** An etcd cluster with its default settings: a majority forces every write to disk. */
+/** An etcd cluster with its default settings: a majority fsyncs every write. */
 public final class EtcdMembers implements Killable {
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
-  private static final Duration START_LIMIT = Duration.ofSeconds(60);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
   private final Bench bench;
   private final Path data;
@@ -44,9 +44,9 @@ public final class EtcdMembers implements Killable {
   }
 
   /**
-   * Starts them and waits until every member says that it is healthy.
+   * Starts the members and waits until each reports that it is healthy.
    *
-   * @param data where each member makes its own directory
+   * @param data where each member creates its own directory
    */
   public static EtcdMembers start(Bench bench, int count, Path data) throws Refusal {
     EtcdMembers started = new EtcdMembers(bench, data, Ports.free(2 * count));
@@ -56,9 +56,9 @@ public final class EtcdMembers implements Killable {
       }
       started.awaitHealthy();
       return started;
-    } catch (Refusal refusal) {
+    } catch (Refusal failure) {
       started.close();
-      throw refusal;
+      throw failure;
     }
   }
 
@@ -86,12 +86,12 @@ public final class EtcdMembers implements Killable {
   }
 
   private void awaitHealthy() throws Refusal {
-    long deadlineNanos = System.nanoTime() + START_LIMIT.toNanos();
+    long deadlineNanos = System.nanoTime() + START_TIMEOUT.toNanos();
     for (NodeUrl member : members) {
       while (!isHealthy(member)) {
         if (System.nanoTime() > deadlineNanos) {
           throw Refusal.failed(
-              "etcd: " + member + " is not healthy after " + START_LIMIT.toSeconds() + " s");
+              "etcd: " + member + " is not healthy after " + START_TIMEOUT.toSeconds() + " s");
         }
         bench.pause(Duration.ofMillis(100));
       }
@@ -99,7 +99,7 @@ public final class EtcdMembers implements Killable {
   }
 
   private boolean isHealthy(NodeUrl member) {
-    return bench.client().ask(member, Request.get("/health"), ANSWER_LIMIT).status() == Response.OK;
+    return bench.client().ask(member, Request.get("/health"), RESPONSE_TIMEOUT).status() == Response.OK;
   }
 
   @Override
@@ -118,15 +118,15 @@ public final class EtcdMembers implements Killable {
         "POST " + path + " HTTP/1.1\r\ncontent-length: " + body.length + "\r\n", body);
   }
 
-  /** Each member says its own id and that of the leader. */
+  /** Each member reports its own id and the leader's. */
   @Override
   public int leader() {
     for (int at = 0; at < members.size(); at++) {
-      Response answer =
-          bench.client().ask(members.get(at), post("/v3/maintenance/status", "{}"), ANSWER_LIMIT);
-      JsonValue said = answer.status() == Response.OK ? JsonValue.parseObject(answer.body()) : null;
-      JsonValue header = said == null ? null : said.getObject("header");
-      String leader = said == null ? null : said.getString("leader");
+      Response response =
+          bench.client().ask(members.get(at), post("/v3/maintenance/status", "{}"), RESPONSE_TIMEOUT);
+      JsonValue json = response.status() == Response.OK ? JsonValue.parseObject(response.body()) : null;
+      JsonValue header = json == null ? null : json.getObject("header");
+      String leader = json == null ? null : json.getString("leader");
       if (header != null && leader != null && leader.equals(header.getString("member_id"))) {
         return at;
       }
@@ -154,7 +154,7 @@ public final class EtcdMembers implements Killable {
 
   /** How a client talks to a member. */
   public enum Speech {
-    /** Its own protocol. */
+    /** The native protocol. */
     GRPC,
     /** HTTP with JSON, which each member translates. */
     GATEWAY
@@ -163,21 +163,21 @@ public final class EtcdMembers implements Killable {
   /** The port of the member that confirms the most writes: the leader saves one hop. */
   public int fastest(Bench bench) throws Refusal {
     int fastest = 0;
-    double most = 0;
+    double max = 0;
     for (NodeUrl member : members) {
       double perSecond = puts(bench, member.port(), Speech.GRPC, Duration.ofSeconds(1));
-      if (perSecond > most) {
-        most = perSecond;
+      if (perSecond > max) {
+        max = perSecond;
         fastest = member.port();
       }
     }
     return fastest;
   }
 
-  /** Writes 64 bytes to the usual keys, and returns the writes confirmed per second. */
-  public static double puts(Bench bench, int port, Speech speech, Duration length) throws Refusal {
+  /** Writes 64 bytes to the default keys, and returns the writes confirmed per second. */
+  public static double puts(Bench bench, int port, Speech api, Duration length) throws Refusal {
     ClosedClient.Load load =
-        switch (speech) {
+        switch (api) {
           case GRPC -> EtcdCalls.run(bench, port, Wrk.CONNECTIONS, length);
           case GATEWAY ->
               ClosedClient.run(

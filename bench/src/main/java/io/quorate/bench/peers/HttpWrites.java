@@ -7,8 +7,7 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Writes by HTTP; success is a 200 with a {@code Content-Length}. The answers of a server are
- * alike, so each is first expected to have its fields where the last one had them.
+ * Writes over HTTP; success is a 200 with a {@code Content-Length}. A server's responses are alike, so the parser first tries the field offsets of the previous response.
  */
 final class HttpWrites implements Protocol {
   private static final byte[] OK = bytes("HTTP/1.1 200 ");
@@ -25,9 +24,9 @@ final class HttpWrites implements Protocol {
   }
 
   /**
-   * Writes to a leader of ours.
+   * Writes to a Quorate leader.
    *
-   * @param quorum followers that must confirm each
+   * @param quorum followers that must confirm each write
    */
   static HttpWrites puts(int port, int quorum, int valueBytes) {
     String value = "x".repeat(valueBytes);
@@ -35,13 +34,13 @@ final class HttpWrites implements Protocol {
         Requests.forKeys(key -> request("PUT /v1/kv/" + key + "?w=" + quorum, port, value)));
   }
 
-  /** Writes of 64 bytes to the gateway of etcd, which takes them as JSON with Base64. */
+  /** Writes of 64 bytes to the gateway of etcd, which accepts them as JSON with Base64. */
   static HttpWrites toGateway(int port) {
     return new HttpWrites(
         Requests.forKeys(key -> request("POST /v3/kv/put", port, gatewayPut(key))));
   }
 
-  /** A write of 64 bytes, as the gateway takes it. */
+  /** A write of 64 bytes, in the gateway's format. */
   static String gatewayPut(String key) {
     return "{\"key\":\"" + base64(key) + "\",\"value\":\"" + base64("x".repeat(64)) + "\"}";
   }
@@ -89,11 +88,11 @@ final class HttpWrites implements Protocol {
         return Received.WRONG;
       }
     }
-    int whole = headEndAt + HEAD_END.length + number(received, lengthAt + LENGTH.length);
-    return whole > end ? Received.PART : whole == end ? Received.SUCCESS : Received.WRONG;
+    int totalBytes = headEndAt + HEAD_END.length + number(received, lengthAt + LENGTH.length);
+    return totalBytes > end ? Received.PART : totalBytes == end ? Received.SUCCESS : Received.WRONG;
   }
 
-  /** Where the text is for the first time; the end if it is nowhere. */
+  /** The first offset of the text; the end of the input if it is absent. */
   private static int find(ByteBuffer received, byte[] text) {
     int at = 0;
     while (at < received.position() && !isAt(received, at, text)) {
@@ -102,7 +101,7 @@ final class HttpWrites implements Protocol {
     return at;
   }
 
-  /** Names of fields may have any case. */
+  /** Compares case-insensitively, as header names require. */
   private static boolean isAt(ByteBuffer received, int from, byte[] text) {
     if (from + text.length > received.position()) {
       return false;

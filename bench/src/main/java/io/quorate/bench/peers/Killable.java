@@ -8,10 +8,10 @@ import java.util.List;
 /** A cluster of which any server can be killed. */
 public interface Killable extends AutoCloseable {
 
-  /** Where its servers listen, even while they do not run. */
+  /** The URLs of all servers, including stopped ones. */
   List<NodeUrl> urls();
 
-  /** A write of 64 bytes. Any server may refuse it. */
+  /** A write of 64 bytes. Any server may reject it. */
   Request put(int key);
 
   /** Which server leads; -1 while none does. */
@@ -20,10 +20,10 @@ public interface Killable extends AutoCloseable {
   /** Whether all servers run and have caught up. */
   boolean isWhole() throws Refusal;
 
-  /** Kills a server at once, like a system that is out of memory. */
+  /** Kills a server with SIGKILL, as the OOM killer would. */
   void kill(int server) throws Refusal;
 
-  /** Starts it again with its data, and does not wait. */
+  /** Restarts a server with its data, without waiting. */
   void restart(int server) throws Refusal;
 
   @Override

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A leader and its followers with disks, which elect another leader by themselves. */
 public final class KillableNodes implements Killable {
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(1);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
   private static final byte[] VALUE = "x".repeat(64).getBytes(StandardCharsets.US_ASCII);
 
   private final Bench bench;
@@ -31,9 +31,9 @@ public final class KillableNodes implements Killable {
   }
 
   /**
-   * Starts them.
+   * Starts the nodes.
    *
-   * @param data where each makes its own directory
+   * @param data where each node creates its own directory
    * @param variables additional environment variables of every node
    */
   public static KillableNodes start(
@@ -58,9 +58,9 @@ public final class KillableNodes implements Killable {
         started.restart(at);
       }
       return started;
-    } catch (Refusal refusal) {
+    } catch (Refusal failure) {
       started.close();
-      throw refusal;
+      throw failure;
     }
   }
 
@@ -69,7 +69,7 @@ public final class KillableNodes implements Killable {
     return nodes.stream().map(LastingNode::url).toList();
   }
 
-  /** Followers that know of no leader answer soon, so that the client can ask another node. */
+  /** The short timeout makes a follower without a leader fail fast, so that the client can try another node. */
   @Override
   public Request put(int key) {
     String head = "PUT /v1/kv/key-" + key + "?w=1&timeout=250ms HTTP/1.1\r\ncontent-length: 64\r\n";
@@ -97,9 +97,9 @@ public final class KillableNodes implements Killable {
   }
 
   private @Nullable JsonValue status(int at) {
-    Response answer =
-        bench.client().ask(nodes.get(at).url(), Request.get("/v1/status"), ANSWER_LIMIT);
-    return answer.status() == Response.OK ? JsonValue.parseObject(answer.body()) : null;
+    Response response =
+        bench.client().ask(nodes.get(at).url(), Request.get("/v1/status"), RESPONSE_TIMEOUT);
+    return response.status() == Response.OK ? JsonValue.parseObject(response.body()) : null;
   }
 
   @Override

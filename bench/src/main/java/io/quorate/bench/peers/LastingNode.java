@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A node that can be killed and restarted at the same port with the same data. */
 public final class LastingNode implements AutoCloseable {
-  private static final Duration READY_LIMIT = Duration.ofMinutes(2);
-  private static final Duration END_LIMIT = Duration.ofSeconds(10);
+  private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration POLL = Duration.ofMillis(5);
 
   private final Bench bench;
@@ -35,60 +35,60 @@ public final class LastingNode implements AutoCloseable {
     this.variables = Map.copyOf(variables);
   }
 
-  /** Starts it without waiting. */
-  public NodeProcess start(Map<String, String> more) throws Refusal {
+  /** Starts the node without waiting. */
+  public NodeProcess start(Map<String, String> extraVariables) throws Refusal {
     if (running != null) {
-      throw new IllegalStateException(name + " runs");
+      throw new IllegalStateException(name + " is already running");
     }
     Map<String, String> all = new HashMap<>(variables);
     all.put("DATA_DIR", data.toString());
-    all.putAll(more);
+    all.putAll(extraVariables);
     NodeProcess started = bench.node(name, url.port(), all);
     running = started;
     return started;
   }
 
-  /** Starts it, and returns the seconds until it is ready. */
-  public double startReady(Map<String, String> more) throws Refusal {
+  /** Starts the node and returns the seconds until it is ready. */
+  public double startReady(Map<String, String> extraVariables) throws Refusal {
     long startNanos = System.nanoTime();
-    return bench.awaitReady(start(more), url, startNanos, READY_LIMIT);
+    return bench.awaitReady(start(extraVariables), url, startNanos, READY_TIMEOUT);
   }
 
-  /** Starts it, and waits until it has read its data. */
+  /** Starts the node and waits until it has recovered its data. */
   public void startAnswering() throws Refusal {
     start(Map.of());
-    long deadlineNanos = System.nanoTime() + READY_LIMIT.toNanos();
-    while (bench.client().ask(url, Request.get("/v1/status"), END_LIMIT).status() != Response.OK) {
+    long deadlineNanos = System.nanoTime() + READY_TIMEOUT.toNanos();
+    while (bench.client().ask(url, Request.get("/v1/status"), EXIT_TIMEOUT).status() != Response.OK) {
       String ended = ended();
       if (ended != null) {
         throw Refusal.failed(ended);
       }
       if (System.nanoTime() > deadlineNanos) {
         throw Refusal.failed(
-            name + " has not read its data after " + READY_LIMIT.toSeconds() + " s");
+            name + " has not read its data after " + READY_TIMEOUT.toSeconds() + " s");
       }
       bench.pause(POLL);
     }
   }
 
-  /** Kills it at once, like a system that is out of memory, and waits until it is gone. */
+  /** Kills the node with SIGKILL, as the OOM killer would, and waits for it to exit. */
   public void kill() throws Refusal {
     NodeProcess killed = running;
     if (killed == null) {
-      throw new IllegalStateException(name + " does not run");
+      throw new IllegalStateException(name + " is not running");
     }
     ProcessHandle.of(killed.pid()).ifPresent(ProcessHandle::destroyForcibly);
-    long deadlineNanos = System.nanoTime() + END_LIMIT.toNanos();
+    long deadlineNanos = System.nanoTime() + EXIT_TIMEOUT.toNanos();
     while (killed.ended() == null) {
       if (System.nanoTime() > deadlineNanos) {
-        throw Refusal.failed(name + " runs on though it was killed");
+        throw Refusal.failed(name + " is still running after SIGKILL");
       }
       bench.pause(POLL);
     }
     close();
   }
 
-  /** How it ended although nobody stopped it, in one line; null if it did not. */
+  /** A one-line description of an unexpected exit; null if there was none. */
   public @Nullable String ended() {
     return running == null ? null : running.ended();
   }
@@ -97,7 +97,7 @@ public final class LastingNode implements AutoCloseable {
     return url;
   }
 
-  /** Its data directory. */
+  /** The node's data directory. */
   public Path data() {
     return data;
   }

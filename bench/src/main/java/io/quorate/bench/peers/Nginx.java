@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/** nginx with one worker, which answers every request with 64 bytes from its configuration. */
+/** nginx with one worker, which responds to every request with 64 bytes from its configuration. */
 public final class Nginx implements AutoCloseable {
   private final NodeProcess server;
   private final NodeUrl url;
@@ -35,15 +35,15 @@ public final class Nginx implements AutoCloseable {
       throw Refusal.failed("cannot write " + file + ": " + failed.getMessage());
     }
     String nginx = Objects.requireNonNull(Tool.NGINX.find()).toString();
-    // Only flags that every version has: -e came with 1.19.5.
+    // Only flags that every version has: -e requires 1.19.5.
     NodeProcess server =
         bench.server("nginx", List.of(nginx, "-p", prefix.toString(), "-c", file.toString()));
     Nginx started = new Nginx(server, new NodeUrl(LocalCluster.HOST, port));
     try {
       bench.awaitAccepting(server, port);
-    } catch (Refusal refusal) {
+    } catch (Refusal failure) {
       started.close();
-      throw refusal;
+      throw failure;
     }
     return started;
   }

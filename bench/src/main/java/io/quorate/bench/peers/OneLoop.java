@@ -42,7 +42,7 @@ final class OneLoop {
   }
 
   /**
-   * Listens on a free port, and prints where. Ends the program when its standard input closes.
+   * Listens on a free port, and prints where. Exits when its standard input closes.
    *
    * @param handler of each connection
    */

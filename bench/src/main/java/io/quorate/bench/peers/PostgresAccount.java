@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * its package creates.
  *
  * @param postgres the program; the others are in the same directory
- * @param borrowed whether it is the user of the package
+ * @param borrowed whether the account is the package's user
  */
 public record PostgresAccount(Path postgres, boolean borrowed) {
   private static final String USER = "postgres";
@@ -40,7 +40,7 @@ public record PostgresAccount(Path postgres, boolean borrowed) {
     return postgres.resolveSibling(name).toString();
   }
 
-  /** Makes the account run a command, in the same process, so that signals reach it. */
+  /** Wraps a command to run as this account, in the same process, so that signals reach it. */
   public List<String> of(List<String> command) {
     List<String> all = new ArrayList<>();
     if (borrowed) {
@@ -51,7 +51,7 @@ public record PostgresAccount(Path postgres, boolean borrowed) {
   }
 
   /**
-   * Gives the account a directory.
+   * Makes the account the owner of a directory.
    *
    * @return why PostgreSQL cannot keep its files there, or which program is missing; null if all is
    *     well
@@ -80,7 +80,7 @@ public record PostgresAccount(Path postgres, boolean borrowed) {
           + USER
           + " cannot be used or cannot reach "
           + directory
-          + ": name a directory that everybody can reach by --out";
+          + ": pass a world-accessible directory to --out";
     }
   }
 }

@@ -16,8 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A PostgreSQL primary and its standbys: a commit is answered once it is forced to the disk of the
- * primary and of any one standby.
+ * A PostgreSQL primary and its standbys: a commit returns once the primary and any one standby have fsynced it.
  */
 public final class PostgresServers implements AutoCloseable {
   static final String USER = "quorate";
@@ -26,8 +25,8 @@ public final class PostgresServers implements AutoCloseable {
   /** How many rows are updated: enough that two clients seldom wait for the same one. */
   public static final int KEYS = 10_000;
 
-  private static final Duration COMMAND_LIMIT = Duration.ofSeconds(60);
-  private static final Duration LINK_LIMIT = Duration.ofSeconds(30);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration LINK_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration POLL = Duration.ofMillis(100);
 
   private static final String TABLE =
@@ -54,7 +53,7 @@ public final class PostgresServers implements AutoCloseable {
   }
 
   /**
-   * Starts them, waits until all standbys are connected, and fills the table.
+   * Starts the servers, waits until all standbys are connected, and fills the table.
    *
    * @param data a directory that belongs to the account
    */
@@ -64,20 +63,20 @@ public final class PostgresServers implements AutoCloseable {
     try {
       started.makePrimary();
       started.startServer(0);
-      started.awaitAnswer("SELECT 1", "1");
+      started.awaitResult("SELECT 1", "1");
       for (int standby = 1; standby <= standbys; standby++) {
         started.copyPrimary(standby);
         started.startServer(standby);
       }
-      started.awaitAnswer(
+      started.awaitResult(
           "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'"
               + " AND sync_state = 'quorum'",
           Integer.toString(standbys));
       started.run("psql", started.psql(TABLE));
       return started;
-    } catch (Refusal refusal) {
+    } catch (Refusal failure) {
       started.close();
-      throw refusal;
+      throw failure;
     }
   }
 
@@ -157,13 +156,13 @@ public final class PostgresServers implements AutoCloseable {
     return command;
   }
 
-  private void awaitAnswer(String statement, String wanted) throws Refusal {
-    long deadlineNanos = System.nanoTime() + LINK_LIMIT.toNanos();
+  private void awaitResult(String statement, String expected) throws Refusal {
+    long deadlineNanos = System.nanoTime() + LINK_TIMEOUT.toNanos();
     String last = "";
-    while (!last.equals(wanted)) {
+    while (!last.equals(expected)) {
       if (System.nanoTime() > deadlineNanos) {
         throw Refusal.failed(
-            "postgres: " + statement + ": '" + last + "' after " + LINK_LIMIT.toSeconds() + " s");
+            "postgres: " + statement + ": '" + last + "' after " + LINK_TIMEOUT.toSeconds() + " s");
       }
       bench.pause(POLL);
       try {
@@ -175,7 +174,7 @@ public final class PostgresServers implements AutoCloseable {
   }
 
   private String run(String name, List<String> command) throws Refusal {
-    return Command.run(name, command, bench.scratch(), COMMAND_LIMIT, bench.surroundings().stop());
+    return Command.run(name, command, bench.scratch(), COMMAND_TIMEOUT, bench.surroundings().stop());
   }
 
   /** Updates random rows for {@code length}, as wrk does with keys: many clients, one thread. */
@@ -192,7 +191,7 @@ public final class PostgresServers implements AutoCloseable {
             "--define=keys=" + KEYS,
             "--file=" + script,
             DATABASE));
-    Duration limit = COMMAND_LIMIT.plusSeconds(seconds);
+    Duration limit = COMMAND_TIMEOUT.plusSeconds(seconds);
     return PgbenchReport.perSecond(
         Command.run("pgbench", command, bench.scratch(), limit, bench.surroundings().stop()));
   }

@@ -3,9 +3,9 @@ package io.quorate.bench.peers;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** What a {@link ClosedClient} sends, and how it knows the answer. */
+/** The requests that a {@link ClosedClient} sends, and how it recognizes a successful response. */
 public interface Protocol {
-  /** What has come in since the request. */
+  /** The state of the response received so far. */
   enum Received {
     PART,
     SUCCESS,
@@ -16,9 +16,9 @@ public interface Protocol {
   List<ByteBuffer> requests();
 
   /**
-   * Compares what came in with the one answer that is success.
+   * Compares the received bytes with the expected response.
    *
-   * @param received from 0 to its position; left as it is
+   * @param received from 0 to its position; not modified
    */
   Received read(ByteBuffer received);
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class RealDisk {
   private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs");
   private static final int BLOCK_BYTES = 4096;
-  private static final int FORCES = 101;
+  private static final int FSYNCS = 101;
   private static final double NANOS_PER_MILLI = 1e6;
 
   private RealDisk() {}
@@ -27,18 +27,18 @@ public final class RealDisk {
     try {
       return Files.getFileStore(directory).type();
     } catch (IOException failed) {
-      throw Refusal.failed("cannot tell what " + directory + " is on: " + failed);
+      throw Refusal.failed("cannot determine the file system of " + directory + ": " + failed);
     }
   }
 
-  /** Why an fsync there says nothing about a disk; null if it does. */
+  /** Why the directory is unsuitable for measuring fsync; null if it is suitable. */
   public static @Nullable String whyNone(Path directory) throws Refusal {
     return whyNone(directory, kind(directory));
   }
 
   public static @Nullable String whyNone(Path directory, String kind) {
     return IN_MEMORY.contains(kind)
-        ? directory + " is in memory (" + kind + "): name a directory on a disk by --out"
+        ? directory + " is in memory (" + kind + "): pass a directory on a disk to --out"
         : null;
   }
 
@@ -48,9 +48,9 @@ public final class RealDisk {
     Rates millis = new Rates();
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-      channel.write(ByteBuffer.allocate(FORCES * BLOCK_BYTES), 0);
+      channel.write(ByteBuffer.allocate(FSYNCS * BLOCK_BYTES), 0);
       channel.force(true);
-      for (int nth = 0; nth < FORCES; nth++) {
+      for (int nth = 0; nth < FSYNCS; nth++) {
         long startNanos = System.nanoTime();
         channel.write(ByteBuffer.allocate(BLOCK_BYTES), (long) nth * BLOCK_BYTES);
         channel.force(false);
@@ -58,7 +58,7 @@ public final class RealDisk {
       }
       Files.delete(file);
     } catch (IOException failed) {
-      throw Refusal.failed("cannot force " + file + ": " + failed);
+      throw Refusal.failed("cannot fsync " + file + ": " + failed);
     }
     return millis.samples().median();
   }

@@ -20,8 +20,8 @@ import java.util.Objects;
 
 /** A Redis primary and its replicas, all in memory only. */
 public final class RedisReplicas implements AutoCloseable {
-  private static final Duration LINK_LIMIT = Duration.ofSeconds(30);
-  private static final int ANSWER_LIMIT_MILLIS = 2_000;
+  private static final Duration LINK_TIMEOUT = Duration.ofSeconds(30);
+  private static final int RESPONSE_TIMEOUT_MILLIS = 2_000;
 
   private final Servers servers;
   private final int port;
@@ -31,7 +31,7 @@ public final class RedisReplicas implements AutoCloseable {
     this.port = port;
   }
 
-  /** Starts them and waits until every replica is connected. */
+  /** Starts the servers and waits until every replica is connected. */
   public static RedisReplicas start(Bench bench, int replicas) throws Refusal {
     List<Integer> ports = Ports.free(replicas + 1);
     RedisReplicas started = new RedisReplicas(new Servers(), ports.get(0));
@@ -43,9 +43,9 @@ public final class RedisReplicas implements AutoCloseable {
       }
       started.awaitLinked(bench, replicas);
       return started;
-    } catch (Refusal refusal) {
+    } catch (Refusal failure) {
       started.close();
-      throw refusal;
+      throw failure;
     }
   }
 
@@ -72,34 +72,34 @@ public final class RedisReplicas implements AutoCloseable {
     return command;
   }
 
-  /** {@code WAIT} answers how many replicas have what was written before it. */
+  /** {@code WAIT} returns how many replicas have what was written before it. */
   private void awaitLinked(Bench bench, int replicas) throws Refusal {
-    long deadlineNanos = System.nanoTime() + LINK_LIMIT.toNanos();
-    while (!(":" + replicas).equals(answerTo("SET key-0000 x", "WAIT " + replicas + " 500"))) {
+    long deadlineNanos = System.nanoTime() + LINK_TIMEOUT.toNanos();
+    while (!(":" + replicas).equals(secondReply("SET key-0000 x", "WAIT " + replicas + " 500"))) {
       if (System.nanoTime() > deadlineNanos) {
         throw Refusal.failed(
-            "redis-server: not all replicas linked within " + LINK_LIMIT.toSeconds() + " s");
+            "redis-server: not all replicas linked within " + LINK_TIMEOUT.toSeconds() + " s");
       }
       bench.pause(Duration.ofMillis(100));
     }
   }
 
-  private String answerTo(String first, String second) throws Refusal {
+  private String secondReply(String first, String second) throws Refusal {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      socket.setSoTimeout(ANSWER_LIMIT_MILLIS);
+      socket.setSoTimeout(RESPONSE_TIMEOUT_MILLIS);
       String both = first + "\r\n" + second + "\r\n";
       socket.getOutputStream().write(both.getBytes(StandardCharsets.US_ASCII));
-      BufferedReader answers =
+      BufferedReader replies =
           new BufferedReader(
               new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
-      answers.readLine();
-      return String.valueOf(answers.readLine());
+      replies.readLine();
+      return String.valueOf(replies.readLine());
     } catch (IOException failed) {
       throw Refusal.failed("redis-server: " + failed.getMessage());
     }
   }
 
-  /** What it is under load. */
+  /** These servers as a load target. */
   public ReplicatedStore store() {
     List<NodeProcess> primaryLast = new ArrayList<>(servers.running());
     Collections.rotate(primaryLast, -1);

@@ -25,10 +25,10 @@ public final class RedisSets implements Protocol {
     requests = Requests.forKeys(key -> command("SET", key, value) + wait);
   }
 
-  private static String command(String... words) {
-    StringBuilder command = new StringBuilder("*" + words.length + "\r\n");
-    for (String word : words) {
-      command.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
+  private static String command(String... arguments) {
+    StringBuilder command = new StringBuilder("*" + arguments.length + "\r\n");
+    for (String argument : arguments) {
+      command.append('$').append(argument.length()).append("\r\n").append(argument).append("\r\n");
     }
     return command.toString();
   }
@@ -46,11 +46,11 @@ public final class RedisSets implements Protocol {
         return Received.WRONG;
       }
     }
-    int whole = OK.length + "5\r\n".length();
-    if (end < whole) {
+    int totalBytes = OK.length + "5\r\n".length();
+    if (end < totalBytes) {
       return Received.PART;
     }
     boolean enough = received.get(OK.length) - '0' >= replicas;
-    return end == whole && enough ? Received.SUCCESS : Received.WRONG;
+    return end == totalBytes && enough ? Received.SUCCESS : Received.WRONG;
   }
 }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A leader with followers that takes writes of the one {@link ClosedClient}, whatever it speaks.
+ * A leader with followers that {@link ClosedClient} can write to, in any protocol.
  *
  * @param port of the leader
  * @param processes the leader is the last
@@ -19,20 +19,19 @@ import java.util.List;
 public record ReplicatedStore(String name, int port, List<NodeProcess> processes, Writes writes) {
   private static final double MICROS_PER_SECOND = 1e6;
 
-  /** Makes the requests for writes of so many bytes that so many followers must confirm. */
+  /** Creates the write requests for a quorum and a value size. */
   public interface Writes {
     Protocol of(int quorum, int valueBytes);
   }
 
   /**
-   * What came of a turn.
+   * The result of a turn.
    *
-   * @param micros processor time of each process for a confirmed write; empty where the system does
-   *     not tell it
+   * @param micros CPU time of each process per confirmed write; empty if the system does not report it
    */
   public record Turn(double perSecond, List<Double> micros) {}
 
-  /** A cluster of ours. */
+  /** A Quorate cluster. */
   public static ReplicatedStore of(LocalCluster cluster) {
     return http("the leader", cluster.leader().port(), cluster.nodes());
   }
@@ -43,15 +42,15 @@ public record ReplicatedStore(String name, int port, List<NodeProcess> processes
   }
 
   /**
-   * Loads it with the usual number of connections.
+   * Loads the store with the default number of connections.
    *
    * @throws Refusal when a write was not confirmed by {@code quorum} followers
    */
   public Turn puts(Bench bench, int quorum, int valueBytes, Duration length) throws Refusal {
     Protocol protocol = writes.of(quorum, valueBytes);
-    List<Double> before = processorSeconds();
+    List<Double> before = cpuSeconds();
     ClosedClient.Load load = ClosedClient.run(bench, name, port, protocol, Wrk.CONNECTIONS, length);
-    List<Double> after = processorSeconds();
+    List<Double> after = cpuSeconds();
     List<Double> micros = new ArrayList<>();
     for (int each = 0; each < after.size(); each++) {
       micros.add((after.get(each) - before.get(each)) * MICROS_PER_SECOND / load.answers());
@@ -59,7 +58,7 @@ public record ReplicatedStore(String name, int port, List<NodeProcess> processes
     return new Turn(load.perSecond(), micros);
   }
 
-  private List<Double> processorSeconds() throws Refusal {
+  private List<Double> cpuSeconds() throws Refusal {
     List<Double> seconds = new ArrayList<>();
     if (ProcFile.isThere()) {
       for (NodeProcess process : processes) {

@@ -9,17 +9,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Requests that are made before anything is measured. */
+/** Requests that are encoded before anything is measured. */
 final class Requests {
   private Requests() {}
 
-  /** The usual keys. */
+  /** The default keys. */
   static Stream<String> keys() {
     return IntStream.range(0, Wrk.KEYS)
         .mapToObj(key -> String.format(Locale.ROOT, "key-%04d", key));
   }
 
-  /** The text that {@code request} makes for each of the usual keys, outside the heap. */
+  /** The text that {@code request} makes for each of the default keys, outside the heap. */
   static List<ByteBuffer> forKeys(UnaryOperator<String> request) {
     return keys()
         .map(request)

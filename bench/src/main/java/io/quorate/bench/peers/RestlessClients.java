@@ -11,14 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Clients that write all the time. Each keeps to a server that takes its writes, and asks the next
- * one when a write fails.
+ * Clients that write continuously. Each stays with a server that accepts its writes, and moves to the next when a write fails.
  */
 public final class RestlessClients implements AutoCloseable {
   private static final int CLIENTS = 16;
-  private static final Duration ANSWER_LIMIT = Duration.ofMillis(500);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(500);
   private static final Duration POLL = Duration.ofMillis(2);
-  private static final Duration CONFIRMED_LIMIT = Duration.ofSeconds(60);
+  private static final Duration CONFIRMED_TIMEOUT = Duration.ofSeconds(60);
 
   private final Bench bench;
   private final Killable servers;
@@ -44,20 +43,20 @@ public final class RestlessClients implements AutoCloseable {
 
   private HttpConnectionHandler connection(int server) {
     List<NodeUrl> urls = servers.urls();
-    return bench.client().connection(urls.get(server % urls.size()), ANSWER_LIMIT);
+    return bench.client().connection(urls.get(server % urls.size()), RESPONSE_TIMEOUT);
   }
 
-  /** Sends the next write once this one has ended. */
+  /** Sends the next write once this one has completed. */
   private void write(int client, int server, HttpConnectionHandler connection) {
     if (stopped) {
       connection.close();
       return;
     }
-    CompletableFuture<Response> asked = connection.ask(servers.put(client));
-    asked.thenAcceptAsync(
-        answer -> {
-          if (answer.status() == Response.OK) {
-            note(answer);
+    CompletableFuture<Response> pending = connection.ask(servers.put(client));
+    pending.thenAcceptAsync(
+        response -> {
+          if (response.status() == Response.OK) {
+            recordConfirmation(response);
             write(client, server, connection);
           } else {
             connection.close();
@@ -67,19 +66,19 @@ public final class RestlessClients implements AutoCloseable {
         bench.client().loop());
   }
 
-  private void note(Response answer) {
-    if (answer.sentNanos() - sentNanos.get() > 0) {
-      sentNanos.set(answer.sentNanos());
-      confirmedNanos.set(answer.arrivedNanos());
+  private void recordConfirmation(Response response) {
+    if (response.sentNanos() - sentNanos.get() > 0) {
+      sentNanos.set(response.sentNanos());
+      confirmedNanos.set(response.arrivedNanos());
     }
   }
 
-  /** Waits until a write is confirmed that was sent later than this, and returns when it was. */
+  /** Waits until a write sent after {@code nanos} is confirmed, and returns the time of confirmation. */
   public long confirmedAfter(long nanos) throws Refusal {
-    long deadlineNanos = System.nanoTime() + CONFIRMED_LIMIT.toNanos();
+    long deadlineNanos = System.nanoTime() + CONFIRMED_TIMEOUT.toNanos();
     while (sentNanos.get() - nanos <= 0) {
       if (System.nanoTime() > deadlineNanos) {
-        throw Refusal.failed("no write was confirmed for " + CONFIRMED_LIMIT.toSeconds() + " s");
+        throw Refusal.failed("no write was confirmed for " + CONFIRMED_TIMEOUT.toSeconds() + " s");
       }
       bench.pause(POLL);
     }

@@ -4,7 +4,7 @@ import io.quorate.loadgen.cluster.NodeProcess;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Servers that end together. */
+/** Servers that are stopped together. */
 final class Servers implements AutoCloseable {
   private final List<NodeProcess> running = new ArrayList<>();
 

@@ -7,8 +7,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
- * The figures of one of those that take turns, one for each round. Ratios compare figures of the
- * same round, so a machine that becomes slower distorts none of them.
+ * The measurements of one compared system, one per round. Ratios compare values of the same round, so a machine that slows down distorts none of them.
  */
 public final class Rates {
   private final List<Double> values = new ArrayList<>();
@@ -26,10 +25,10 @@ public final class Rates {
     return new Samples(values);
   }
 
-  /** Ours divided by the other's, round by round. */
+  /** These values divided by the other's, round by round. */
   public Samples over(Rates other) {
     if (values.size() != other.values.size()) {
-      throw new IllegalStateException(values.size() + " rounds beside " + other.values.size());
+      throw new IllegalStateException(values.size() + " rounds compared with " + other.values.size());
     }
     return new Samples(
         IntStream.range(0, values.size())

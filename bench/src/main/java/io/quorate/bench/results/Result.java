@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The outcome of a row.
  *
- * @param figure null exactly if it was not measured
- * @param measured how the figure was measured, or why there is none, in words
+ * @param figure null exactly if the row was not measured
+ * @param measured how the figure was measured, or why there is none
  */
 public record Result(Row row, @Nullable Samples figure, Verdict verdict, String measured) {
 
@@ -17,11 +17,11 @@ public record Result(Row row, @Nullable Samples figure, Verdict verdict, String 
     return new Result(row, figure, verdict, measured);
   }
 
-  public static Result skipped(Row row, String why) {
-    return new Result(row, null, Verdict.SKIPPED, why);
+  public static Result skipped(Row row, String reason) {
+    return new Result(row, null, Verdict.SKIPPED, reason);
   }
 
-  public static Result failed(Row row, String why) {
-    return new Result(row, null, Verdict.FAILED, why);
+  public static Result failed(Row row, String reason) {
+    return new Result(row, null, Verdict.FAILED, reason);
   }
 }

@@ -28,9 +28,9 @@ public final class Results {
 
   /** The rows of {@code wanted} that have no outcome yet. */
   public Set<Row> left(Set<Row> wanted) {
-    Set<Row> left = EnumSet.copyOf(wanted);
-    left.removeAll(byRow.keySet());
-    return left;
+    Set<Row> remaining = EnumSet.copyOf(wanted);
+    remaining.removeAll(byRow.keySet());
+    return remaining;
   }
 
   /** In the order of the table. */

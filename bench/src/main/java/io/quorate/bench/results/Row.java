@@ -32,9 +32,9 @@ public enum Row {
   PUT_3("PUT `w=3` / Redis `SET`+`WAIT 3`", "", atLeast(1.3, 1.45), REDIS),
   PUT_5("PUT `w=5` / Redis `SET`+`WAIT 5`", "", atLeast(1.15, 1.25), REDIS),
   PUT_PROCESSOR_1(
-      "processor time of all servers for a PUT `w=1` / Redis", "", atMost(0.65, 0.5), REDIS),
+      "CPU time of all servers for a PUT `w=1` / Redis", "", atMost(0.65, 0.5), REDIS),
   PUT_PROCESSOR_5(
-      "processor time of all servers for a PUT `w=5` / Redis", "", atMost(0.75, 0.6), REDIS),
+      "CPU time of all servers for a PUT `w=5` / Redis", "", atMost(0.75, 0.6), REDIS),
   PUT_BARE("PUT `w=1` / bare replicating Netty", "", atLeast(0.75, 0.9)),
   PUT_1_KIB("PUT `w=3` of 1 KiB / Redis `SET`+`WAIT 3`", "", atLeast(1.3, 1.6), REDIS),
   PUT_16_KIB("PUT `w=3` of 16 KiB / Redis `SET`+`WAIT 3`", "", atLeast(1.3, 1.6), REDIS),
@@ -54,7 +54,7 @@ public enum Row {
   GET_BYTES("bytes allocated per GET", "B", atMost(800, 400)),
   PUT_BYTES("bytes allocated per PUT beyond the stored value", "B", atMost(2_000, 1_000)),
   SYSTEM_CALLS("system calls of the leader per PUT, 64 connections", "", atMost(8, 3), WRK, STRACE),
-  IDLE_PROCESSOR("processor use of an idle six-node cluster", "% of a core", atMost(5, 2)),
+  IDLE_PROCESSOR("CPU use of an idle six-node cluster", "% of a core", atMost(5, 2)),
   IDLE_MEMORY("resident memory of an idle node", "MB", atMost(120, 100)),
   FOLLOWER_HEAP(
       "live heap of a follower per million 64-byte entries", "MB", atMost(260, 200), WRK, JCMD),
@@ -102,12 +102,12 @@ public enum Row {
     return target;
   }
 
-  /** What has to be installed to measure it. */
+  /** The tools that the measurement needs. */
   public List<Tool> tools() {
     return tools;
   }
 
-  /** Its name for {@code --only}. */
+  /** The row's name for {@code --only}. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -3,7 +3,7 @@ package io.quorate.bench.results;
 import io.quorate.bench.tools.Samples;
 import java.util.Locale;
 
-/** A result in words and figures. */
+/** Formats a result as text. */
 public final class TableText {
   private static final int FEW_DIGITS_FROM = 100;
   private static final int SOME_DIGITS_FROM = 10;
@@ -37,7 +37,7 @@ public final class TableText {
     return figure == null ? NONE : withUnit(result.row(), figure.median());
   }
 
-  /** From the least to the greatest of the rounds. */
+  /** The range from the minimum to the maximum of the rounds. */
   public static String spread(Result result) {
     Samples figure = result.figure();
     return figure == null || figure.values().size() == 1
@@ -45,13 +45,13 @@ public final class TableText {
         : number(figure.least()) + " to " + number(figure.most());
   }
 
-  /** What the row has to reach. */
+  /** The bound that the row must reach. */
   public static String least(Row row) {
     Target target = row.target();
     return target == null ? NONE : bound(row, target, target.least());
   }
 
-  /** What it should reach. */
+  /** The bound that the row should reach. */
   public static String aim(Row row) {
     Target target = row.target();
     return target == null ? NONE : bound(row, target, target.aim());

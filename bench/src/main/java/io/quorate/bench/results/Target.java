@@ -3,8 +3,8 @@ package io.quorate.bench.results;
 /**
  * The target of a figure.
  *
- * @param least what it has to reach
- * @param aim what it should reach
+ * @param least the bound that the figure must reach
+ * @param aim the bound that the figure should reach
  */
 public record Target(Better better, double least, double aim) {
   /** Which direction is better. */

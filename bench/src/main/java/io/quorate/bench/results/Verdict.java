@@ -9,10 +9,10 @@ public enum Verdict {
   /** Measured, and without a target. */
   REPORTED("reported"),
 
-  /** Not measured, because something that it needs is missing or nobody asked for it. */
+  /** Not measured, because a prerequisite is missing or the row was not requested. */
   SKIPPED("skipped"),
 
-  /** Not measured, because the measurement broke. */
+  /** Not measured, because the measurement failed. */
   FAILED("failed");
 
   private final String word;

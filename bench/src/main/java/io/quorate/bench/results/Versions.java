@@ -43,7 +43,7 @@ public final class Versions {
               Command.run(
                   tool.command(), command, bench.scratch(), LIMIT, bench.surroundings().stop()));
       return version.find() ? version.group() : UNKNOWN;
-    } catch (Refusal untold) {
+    } catch (Refusal failed) {
       return UNKNOWN;
     }
   }

@@ -34,11 +34,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What encryption and tokens cost: nodes with them beside nodes without, taking turns. */
+/** The cost of TLS and tokens: nodes with and without them, in alternating turns. */
 public final class AccessRows implements Experiment {
   private static final int QUORUM = 3;
   private static final String UNIT = "requests/s";
-  private static final Duration START_LIMIT = Duration.ofSeconds(30);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
   /** A token, and the line of {@code AUTH_FILE} with its SHA-256. */
   private static final String TOKEN = "quorate_bench";
@@ -53,7 +53,7 @@ public final class AccessRows implements Experiment {
   private final Path certificates;
 
   /**
-   * @param certificates the script that makes them
+   * @param certificates the script that generates the certificates
    */
   public AccessRows(Path certificates) {
     this.certificates = certificates;
@@ -73,8 +73,8 @@ public final class AccessRows implements Experiment {
       return;
     }
     Path files = bench.scratch().resolve("certificates");
-    List<String> making = List.of("bash", certificates.toString(), files.toString(), "node");
-    Command.run("bash", making, bench.scratch(), START_LIMIT, bench.surroundings().stop());
+    List<String> command = List.of("bash", certificates.toString(), files.toString(), "node");
+    Command.run("bash", command, bench.scratch(), START_TIMEOUT, bench.surroundings().stop());
     Map<String, String> variables =
         Map.of(
             "TLS_CERT", files.resolve("node/cert.pem").toString(),
@@ -83,30 +83,30 @@ public final class AccessRows implements Experiment {
     ClientAccess trusting =
         ClientAccess.read(Map.of("--ca", files.resolve("ca.pem").toString()), Map.of());
     try (HttpClient client = new HttpClient(trusting)) {
-      Bench closed =
+      Bench secured =
           new Bench(bench.plan(), client, bench.surroundings(), bench.scratch(), bench.disk());
       if (wanted.contains(Row.COLD_START_TLS)) {
-        results.add(coldStart(closed, variables));
+        results.add(coldStart(secured, variables));
       }
       if (!results.left(wanted).isEmpty()) {
-        clusters(bench, closed, variables, results.left(wanted), results);
+        clusters(bench, secured, variables, results.left(wanted), results);
       }
     }
   }
 
-  private static Result coldStart(Bench closed, Map<String, String> variables) throws Refusal {
+  private static Result coldStart(Bench secured, Map<String, String> variables) throws Refusal {
     Rates seconds = new Rates();
-    for (int round = 1; round <= closed.plan().rounds(); round++) {
-      closed.say("cold start with TLS, round " + round + " of " + closed.plan().rounds());
+    for (int round = 1; round <= secured.plan().rounds(); round++) {
+      secured.say("cold start with TLS, round " + round + " of " + secured.plan().rounds());
       int port = Ports.free(1).get(0);
       NodeUrl url = new NodeUrl(LocalCluster.HOST, port, true);
       long startNanos = System.nanoTime();
-      try (NodeProcess node = leader(closed, "tls", port, variables)) {
-        seconds.add(closed.awaitReady(node, url, startNanos, START_LIMIT));
+      try (NodeProcess node = leader(secured, "tls", port, variables)) {
+        seconds.add(secured.awaitReady(node, url, startNanos, START_TIMEOUT));
       }
     }
     return Result.measured(
-        Row.COLD_START_TLS, seconds.samples(), "median of " + closed.plan().rounds() + " starts");
+        Row.COLD_START_TLS, seconds.samples(), "median of " + secured.plan().rounds() + " starts");
   }
 
   private static NodeProcess leader(
@@ -117,19 +117,19 @@ public final class AccessRows implements Experiment {
   }
 
   private static void clusters(
-      Bench bench, Bench closed, Map<String, String> variables, Set<Row> wanted, Results results)
+      Bench bench, Bench secured, Map<String, String> variables, Set<Row> wanted, Results results)
       throws Refusal {
     Rates gets = new Rates();
     Rates plainGets = new Rates();
     Rates puts = new Rates();
     Rates plainPuts = new Rates();
     Rates handshakes = new Rates();
-    Wrk once = new Wrk(bench, "Connection: close");
+    Wrk connectionPerRequest = new Wrk(bench, "Connection: close");
     try (LocalCluster plain = bench.cluster(Bench.FOLLOWERS);
         LocalCluster encrypted =
-            closed.cluster(Bench.FOLLOWERS, variables, closed.surroundings())) {
-      for (Bench client : List.of(bench, closed)) {
-        NodeUrl leader = (client.equals(closed) ? encrypted : plain).leader();
+            secured.cluster(Bench.FOLLOWERS, variables, secured.surroundings())) {
+      for (Bench client : List.of(bench, secured)) {
+        NodeUrl leader = (client.equals(secured) ? encrypted : plain).leader();
         bench.say("TLS: warming up " + leader);
         WarmUp.run(length -> perSecond(client, leader, Mix.WRITES, length));
         WarmUp.run(length -> perSecond(client, leader, READS, length));
@@ -137,12 +137,12 @@ public final class AccessRows implements Experiment {
       for (int round = 1; round <= bench.plan().rounds(); round++) {
         bench.say("TLS, round " + round + " of " + bench.plan().rounds());
         Duration turn = bench.plan().turn();
-        gets.add(perSecond(closed, encrypted.leader(), READS, turn));
+        gets.add(perSecond(secured, encrypted.leader(), READS, turn));
         plainGets.add(perSecond(bench, plain.leader(), READS, turn));
-        puts.add(perSecond(closed, encrypted.leader(), Mix.WRITES, turn));
+        puts.add(perSecond(secured, encrypted.leader(), Mix.WRITES, turn));
         plainPuts.add(perSecond(bench, plain.leader(), Mix.WRITES, turn));
         if (wanted.contains(Row.HANDSHAKES)) {
-          handshakes.add(once.gets(encrypted.leader(), 1, turn));
+          handshakes.add(connectionPerRequest.gets(encrypted.leader(), 1, turn));
         }
       }
     }
@@ -159,15 +159,14 @@ public final class AccessRows implements Experiment {
   }
 
   /**
-   * What the load generator's closed loop gets. Unlike wrk, it encrypts as cheaply as the nodes,
-   * with which it shares the processors.
+   * The throughput of the load generator's closed loop. Unlike wrk, it encrypts as cheaply as the nodes, with which it shares the CPUs.
    */
   private static double perSecond(Bench bench, NodeUrl leader, Mix mix, Duration length)
       throws Refusal {
-    Traffic.Shape shape =
-        new Traffic.Shape(leader, List.of(), Wrk.CONNECTIONS, mix, QUORUM, START_LIMIT);
+    Traffic.Shape config =
+        new Traffic.Shape(leader, List.of(), Wrk.CONNECTIONS, mix, QUORUM, START_TIMEOUT);
     PassRecording recording = new PassRecording();
-    try (Traffic traffic = new Traffic(bench.client(), shape, new WriteLog(WORKLOAD))) {
+    try (Traffic traffic = new Traffic(bench.client(), config, new WriteLog(WORKLOAD))) {
       RunEnd end = traffic.closed(Quota.lasting(length), recording).join();
       if (end.cutShort() != null || recording.failed() > 0) {
         throw Refusal.failed(
@@ -177,10 +176,10 @@ public final class AccessRows implements Experiment {
     }
   }
 
-  /** A token that each request shows, at a node that knows its clients. */
+  /** Measures GET with a bearer token on a secured node against an unauthenticated node. */
   private static Result token(Bench bench) throws Refusal {
-    Rates known = new Rates();
-    Rates open = new Rates();
+    Rates withToken = new Rates();
+    Rates withoutToken = new Rates();
     Path clients = bench.scratch().resolve("clients");
     try {
       Files.writeString(clients, CLIENT);
@@ -189,22 +188,22 @@ public final class AccessRows implements Experiment {
     }
     Map<String, String> variables =
         Map.of("AUTH_FILE", clients.toString(), "CLUSTER_TOKEN", "token-of-the-bench");
-    Wrk stranger = new Wrk(bench);
+    Wrk anonymous = new Wrk(bench);
     Wrk client = new Wrk(bench, "Authorization: Bearer " + TOKEN);
-    try (NodeProcess closedNode = leader(bench, "closed", LocalCluster.ANY_PORT, variables);
-        NodeProcess openNode = leader(bench, "open", LocalCluster.ANY_PORT, Map.of())) {
-      NodeUrl closedUrl = closedNode.awaitListening(START_LIMIT, bench.surroundings().stop());
-      NodeUrl openUrl = openNode.awaitListening(START_LIMIT, bench.surroundings().stop());
-      client.puts(closedUrl, 0, Duration.ofSeconds(1));
-      stranger.puts(openUrl, 0, Duration.ofSeconds(1));
-      WarmUp.run(length -> client.gets(closedUrl, 1, length));
-      WarmUp.run(length -> stranger.gets(openUrl, 1, length));
+    try (NodeProcess securedNode = leader(bench, "closed", LocalCluster.ANY_PORT, variables);
+        NodeProcess unauthenticatedNode = leader(bench, "open", LocalCluster.ANY_PORT, Map.of())) {
+      NodeUrl securedUrl = securedNode.awaitListening(START_TIMEOUT, bench.surroundings().stop());
+      NodeUrl unauthenticatedUrl = unauthenticatedNode.awaitListening(START_TIMEOUT, bench.surroundings().stop());
+      client.puts(securedUrl, 0, Duration.ofSeconds(1));
+      anonymous.puts(unauthenticatedUrl, 0, Duration.ofSeconds(1));
+      WarmUp.run(length -> client.gets(securedUrl, 1, length));
+      WarmUp.run(length -> anonymous.gets(unauthenticatedUrl, 1, length));
       for (int round = 1; round <= bench.plan().rounds(); round++) {
         bench.say("tokens, round " + round + " of " + bench.plan().rounds());
-        known.add(client.gets(closedUrl, 1, bench.plan().turn()));
-        open.add(stranger.gets(openUrl, 1, bench.plan().turn()));
+        withToken.add(client.gets(securedUrl, 1, bench.plan().turn()));
+        withoutToken.add(anonymous.gets(unauthenticatedUrl, 1, bench.plan().turn()));
       }
     }
-    return Result.measured(Row.GET_TOKEN, known.over(open), known.beside(open, UNIT));
+    return Result.measured(Row.GET_TOKEN, withToken.over(withoutToken), withToken.beside(withoutToken, UNIT));
   }
 }

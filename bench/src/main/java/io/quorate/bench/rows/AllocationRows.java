@@ -45,7 +45,7 @@ public final class AllocationRows implements Experiment {
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
     if (!Files.exists(jar)) {
-      String missing = "no " + jar + " (./quorate jmh makes it)";
+      String missing = "no " + jar + " (./quorate jmh builds it)";
       wanted.forEach(row -> results.add(Result.skipped(row, missing)));
       return;
     }

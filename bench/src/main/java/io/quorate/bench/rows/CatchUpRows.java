@@ -25,13 +25,11 @@ import java.util.stream.Stream;
 
 /**
  * How fast a follower catches up with its leader, after it was killed and half of all entries were
- * written without it, and after its disk was wiped. The time starts with its first answer, so it
- * includes the wait until the leader tries again, but not reading its own log. This follower forces
- * every write to disk; the other nodes do not, because they are only filled.
+ * written without it, and after its disk was wiped. The time starts with the follower's first response, so it includes the wait for the leader's retry, but not reading its own log. This follower fsyncs every write; the other nodes do not, because they are only filled.
  */
 public final class CatchUpRows implements Experiment {
   private static final int FOLLOWERS = 2;
-  private static final Duration CATCH_UP_LIMIT = Duration.ofMinutes(2);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration POLL = Duration.ofMillis(5);
   private static final double BYTES_PER_MEGABYTE = 1e6;
 
@@ -74,7 +72,7 @@ public final class CatchUpRows implements Experiment {
   }
 
   /** Entries, the seconds they took, and the bytes that were sent for them. */
-  private record Course(long entries, double seconds, long sentBytes) {
+  private record CatchUp(long entries, double seconds, long sentBytes) {
     double perSecond() {
       return entries / seconds;
     }
@@ -87,8 +85,8 @@ public final class CatchUpRows implements Experiment {
 
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
-    try (Scratch kept = Scratch.below(bench.disk());
-        Nodes nodes = Nodes.of(bench, kept.directory())) {
+    try (Scratch data = Scratch.below(bench.disk());
+        Nodes nodes = Nodes.of(bench, data.directory())) {
       nodes.start();
       NodeUrl leader = nodes.leader().url();
       long keys = bench.plan().keys();
@@ -97,7 +95,7 @@ public final class CatchUpRows implements Experiment {
       awaitCaughtUp(bench, nodes);
       nodes.lagging().kill();
       Filling.fill(bench, leader, 1, keys);
-      Course down = course(bench, nodes, bench.keys(leader) - keys / 2);
+      CatchUp down = catchUp(bench, nodes, bench.keys(leader) - keys / 2);
       if (wanted.contains(Row.CATCH_UP)) {
         results.add(result(Row.CATCH_UP, List.of(down)));
       }
@@ -107,15 +105,15 @@ public final class CatchUpRows implements Experiment {
     }
   }
 
-  private static List<Course> wiped(Bench bench, Nodes nodes) throws Refusal {
-    List<Course> courses = new ArrayList<>();
+  private static List<CatchUp> wiped(Bench bench, Nodes nodes) throws Refusal {
+    List<CatchUp> catchUps = new ArrayList<>();
     for (int round = 1; round <= bench.plan().rounds(); round++) {
       bench.say("wiped follower, round " + round + " of " + bench.plan().rounds());
       nodes.lagging().kill();
       wipe(nodes.lagging().data());
-      courses.add(course(bench, nodes, bench.keys(nodes.leader().url())));
+      catchUps.add(catchUp(bench, nodes, bench.keys(nodes.leader().url())));
     }
-    return courses;
+    return catchUps;
   }
 
   private static void wipe(Path data) throws Refusal {
@@ -130,7 +128,7 @@ public final class CatchUpRows implements Experiment {
   }
 
   /** Starts the follower that is behind, and waits until it has caught up. */
-  private static Course course(Bench bench, Nodes nodes, long entries) throws Refusal {
+  private static CatchUp catchUp(Bench bench, Nodes nodes, long entries) throws Refusal {
     NodeUrl leader = nodes.leader().url();
     NodeUrl follower = nodes.lagging().url();
     long sentBefore = sentBytes(bench.status(leader), follower);
@@ -139,7 +137,7 @@ public final class CatchUpRows implements Experiment {
     awaitCaughtUp(bench, nodes);
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     long sentAfter = sentBytes(bench.status(leader), follower);
-    return new Course(entries, seconds, since(sentBefore, sentAfter));
+    return new CatchUp(entries, seconds, since(sentBefore, sentAfter));
   }
 
   /** The increase of a counter. If a new session has reset it, that is its whole value. */
@@ -148,7 +146,7 @@ public final class CatchUpRows implements Experiment {
   }
 
   private static void awaitCaughtUp(Bench bench, Nodes nodes) throws Refusal {
-    long deadlineNanos = System.nanoTime() + CATCH_UP_LIMIT.toNanos();
+    long deadlineNanos = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
     while (!isCaughtUp(bench, nodes)) {
       String ended = nodes.lagging().ended();
       if (ended != null) {
@@ -156,7 +154,7 @@ public final class CatchUpRows implements Experiment {
       }
       if (System.nanoTime() > deadlineNanos) {
         throw Refusal.failed(
-            nodes.lagging().url() + " is not caught up after " + CATCH_UP_LIMIT.toSeconds() + " s");
+            nodes.lagging().url() + " is not caught up after " + CATCH_UP_TIMEOUT.toSeconds() + " s");
       }
       bench.pause(POLL);
     }
@@ -170,7 +168,7 @@ public final class CatchUpRows implements Experiment {
         && bench.keys(follower) >= bench.keys(leader);
   }
 
-  /** How many bytes a leader says that it sent to a follower. */
+  /** How many bytes a leader reports having sent to a follower. */
   public static long sentBytes(JsonValue leaderStatus, NodeUrl follower) throws Refusal {
     List<JsonValue> followers = leaderStatus.getObjects("followers");
     for (JsonValue each : followers == null ? List.<JsonValue>of() : followers) {
@@ -179,18 +177,18 @@ public final class CatchUpRows implements Experiment {
         return sent;
       }
     }
-    throw Refusal.failed("the leader tells no sent_bytes of " + follower);
+    throw Refusal.failed("the leader reports no sent_bytes of " + follower);
   }
 
-  private static Result result(Row row, List<Course> courses) {
-    Samples perSecond = new Samples(courses.stream().map(Course::perSecond).toList());
-    Course last = courses.get(courses.size() - 1);
+  private static Result result(Row row, List<CatchUp> catchUps) {
+    Samples perSecond = new Samples(catchUps.stream().map(CatchUp::perSecond).toList());
+    CatchUp last = catchUps.get(catchUps.size() - 1);
     String measured =
         String.format(
             Locale.ROOT,
-            "%s, from its first answer until it has caught up, FSYNC=always; %,d entries in"
+            "%s, from its first response until it has caught up, FSYNC=always; %,d entries in"
                 + " %.2f s, %.1f MB sent, %.0f B each",
-            courses.size() == 1 ? "one sample" : "median of " + courses.size() + " times",
+            catchUps.size() == 1 ? "one sample" : "median of " + catchUps.size() + " times",
             last.entries(),
             last.seconds(),
             last.sentBytes() / BYTES_PER_MEGABYTE,

@@ -25,23 +25,23 @@ final class Crowd implements AutoCloseable {
       "GET /v1/kv/slow HTTP/1.1\r\nHost: slow\r\nX: ".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] MORE = {'x'};
 
-  /** Each slow connection sends in one of this many turns. */
-  private static final int TURNS = 10;
+  /** Each slow connection sends in one of this many time slots. */
+  private static final int SLOTS = 10;
 
-  private static final long TURN_MILLIS = 100;
-  private static final long END_MILLIS = 5_000;
+  private static final long SLOT_MILLIS = 100;
+  private static final long JOIN_MILLIS = 5_000;
 
   /**
    * Pause between two slow connections. The node gives each the same time, so it also closes them
    * spread out.
    */
-  private static final long BEGIN_MILLIS = 10;
+  private static final long CONNECT_PAUSE_MILLIS = 10;
 
   private final SocketAddress node;
   private final List<SocketChannel> idle = new ArrayList<>();
   private final List<SocketChannel> slow = new ArrayList<>();
   private final Thread sender = new Thread(this::trickle, "crowd");
-  private final ByteBuffer answer = ByteBuffer.allocate(4096);
+  private final ByteBuffer response = ByteBuffer.allocate(4096);
 
   /** Why the crowd is incomplete; empty while it is complete. */
   private volatile String problem = "";
@@ -58,8 +58,8 @@ final class Crowd implements AutoCloseable {
         crowd.idle.add(crowd.connect());
       }
       for (int i = 0; i < SLOW; i++) {
-        crowd.slow.add(crowd.begin());
-        Thread.sleep(BEGIN_MILLIS);
+        crowd.slow.add(crowd.connectSlow());
+        Thread.sleep(CONNECT_PAUSE_MILLIS);
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
@@ -79,7 +79,7 @@ final class Crowd implements AutoCloseable {
     return channel;
   }
 
-  private SocketChannel begin() throws IOException {
+  private SocketChannel connectSlow() throws IOException {
     SocketChannel channel = connect();
     channel.write(ByteBuffer.wrap(HEAD));
     return channel;
@@ -87,26 +87,26 @@ final class Crowd implements AutoCloseable {
 
   private void trickle() {
     try {
-      for (int turn = 0; !Thread.currentThread().isInterrupted(); turn = (turn + 1) % TURNS) {
-        for (int i = turn; i < SLOW; i += TURNS) {
-          if (!sends(slow.get(i))) {
+      for (int slot = 0; !Thread.currentThread().isInterrupted(); slot = (slot + 1) % SLOTS) {
+        for (int i = slot; i < SLOW; i += SLOTS) {
+          if (!trySend(slow.get(i))) {
             slow.get(i).close();
-            slow.set(i, begin());
+            slow.set(i, connectSlow());
           }
         }
-        Thread.sleep(TURN_MILLIS);
+        Thread.sleep(SLOT_MILLIS);
       }
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
     } catch (IOException failed) {
-      problem = "a slow connection could not come back: " + failed.getMessage();
+      problem = "a slow connection could not reconnect: " + failed.getMessage();
     }
   }
 
-  private boolean sends(SocketChannel channel) {
+  private boolean trySend(SocketChannel channel) {
     try {
-      answer.clear();
-      return channel.read(answer) >= 0 && channel.write(ByteBuffer.wrap(MORE)) >= 0;
+      response.clear();
+      return channel.read(response) >= 0 && channel.write(ByteBuffer.wrap(MORE)) >= 0;
     } catch (IOException closed) {
       return false;
     }
@@ -123,7 +123,7 @@ final class Crowd implements AutoCloseable {
   public void close() {
     sender.interrupt();
     try {
-      sender.join(END_MILLIS);
+      sender.join(JOIN_MILLIS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
 
-/** The p99 of clients beside a {@link Crowd} and without it, taking turns on one cluster. */
+/** The p99 of clients beside a {@link Crowd} and without it, in alternating turns on one cluster. */
 public final class CrowdRows implements Experiment {
   private static final double MICROS_PER_MILLI = 1e3;
 
@@ -46,8 +46,8 @@ public final class CrowdRows implements Experiment {
         }
       }
     }
-    tell(Row.GET_CROWD, getsBeside, getsAlone, wanted, results);
-    tell(Row.PUT_CROWD, putsBeside, putsAlone, wanted, results);
+    report(Row.GET_CROWD, getsBeside, getsAlone, wanted, results);
+    report(Row.PUT_CROWD, putsBeside, putsAlone, wanted, results);
   }
 
   private static void gets(Bench bench, NodeUrl leader, Duration turn, Rates p99) throws Refusal {
@@ -66,7 +66,7 @@ public final class CrowdRows implements Experiment {
             / MICROS_PER_MILLI);
   }
 
-  private static void tell(Row row, Rates beside, Rates alone, Set<Row> wanted, Results results) {
+  private static void report(Row row, Rates beside, Rates alone, Set<Row> wanted, Results results) {
     if (wanted.contains(row)) {
       String measured =
           String.format(

@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * What the injected delay costs beyond itself, at 500 writes a second: how late writes leave, and
+ * What the injected delay costs beyond itself, at 500 writes a second: how late writes are sent, and
  * how much the latency of a quorum exceeds the prediction plus the latency without delay.
  */
 public final class DelayRows implements Experiment {
@@ -55,7 +55,7 @@ public final class DelayRows implements Experiment {
         addQuorum(bench, leader, quorum);
       }
     }
-    tell(wanted, results, bench.plan().quorum());
+    report(wanted, results, bench.plan().quorum());
   }
 
   /** Starts alternately with and without delay, so that a drift favours neither. */
@@ -106,7 +106,7 @@ public final class DelayRows implements Experiment {
   }
 
   /**
-   * Refuses figures that do not come from all followers.
+   * Fails unless every follower has measurements.
    *
    * @param errors one for each follower for which the leader reports one
    */
@@ -143,7 +143,7 @@ public final class DelayRows implements Experiment {
             without));
   }
 
-  private void tell(Set<Row> wanted, Results results, Duration pass) {
+  private void report(Set<Row> wanted, Results results, Duration pass) {
     String load =
         String.format(
             Locale.ROOT, "at %.0f writes/s, one pass of %d s a quorum", RATE, pass.toSeconds());

@@ -13,7 +13,7 @@ import io.quorate.loadgen.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.Set;
 
-/** PUT w=3 with injected delay and without, taking turns on one cluster. */
+/** PUT w=3 with injected delay and without, in alternating turns on one cluster. */
 public final class DelayedPutRow implements Experiment {
   private static final int CONNECTIONS = 256;
   private static final String QUORUM = "3";

@@ -20,8 +20,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * PUT to a leader of five followers beside etcd, taking turns: both in memory, and both with every
- * write forced to disk. A majority of five members is three, the leader among them; {@code w=3} is
+ * PUT to a leader of five followers compared with etcd, in alternating turns: both in memory, and both with an fsync for every write. A majority of five members is three, the leader among them; {@code w=3} is
  * one more.
  */
 public final class EtcdRows implements Experiment {
@@ -29,7 +28,7 @@ public final class EtcdRows implements Experiment {
   private static final int QUORUM = 3;
   private static final int BYTES = 64;
 
-  /** A file system in memory, where a force costs nothing: etcd cannot do without files. */
+  /** A file system in memory, where an fsync costs nothing: etcd cannot do without files. */
   private static final Path MEMORY = Path.of("/dev/shm");
 
   @Override
@@ -46,8 +45,8 @@ public final class EtcdRows implements Experiment {
               : Result.skipped(Row.PUT_ETCD, "no " + MEMORY + " to keep etcd's files in memory"));
     }
     if (wanted.contains(Row.PUT_ETCD_FSYNC)) {
-      String none = RealDisk.whyNone(bench.disk());
-      results.add(none == null ? onDisk(bench) : Result.skipped(Row.PUT_ETCD_FSYNC, none));
+      String unsuitable = RealDisk.whyNone(bench.disk());
+      results.add(unsuitable == null ? onDisk(bench) : Result.skipped(Row.PUT_ETCD_FSYNC, unsuitable));
     }
   }
 
@@ -62,19 +61,19 @@ public final class EtcdRows implements Experiment {
     try (Scratch files = Scratch.below(bench.disk());
         LocalCluster ours =
             bench.clusterOnDisk(Bench.FOLLOWERS, files.directory().resolve("ours"), "always")) {
-      String place = "both forced to " + RealDisk.kind(bench.disk());
-      return compare(Row.PUT_ETCD_FSYNC, bench, ours, files.directory(), place);
+      String storage = "both fsynced on " + RealDisk.kind(bench.disk());
+      return compare(Row.PUT_ETCD_FSYNC, bench, ours, files.directory(), storage);
     }
   }
 
   private static Result compare(
-      Row row, Bench bench, LocalCluster cluster, Path files, String place) throws Refusal {
+      Row row, Bench bench, LocalCluster cluster, Path files, String storage) throws Refusal {
     Rates puts = new Rates();
     Rates grpc = new Rates();
     Rates gateway = new Rates();
     ReplicatedStore ours = ReplicatedStore.of(cluster);
     try (EtcdMembers members = EtcdMembers.start(bench, MEMBERS, files)) {
-      bench.say("PUT beside etcd, " + place + ", warm-up");
+      bench.say("PUT beside etcd, " + storage + ", warm-up");
       int member = members.fastest(bench);
       WarmUp.run(length -> ours.puts(bench, QUORUM, BYTES, length).perSecond());
       Duration turn = bench.plan().turn();
@@ -90,7 +89,7 @@ public final class EtcdRows implements Experiment {
             Locale.ROOT,
             "%s, %s; etcd by gRPC, and %,.0f through its HTTP gateway",
             puts.beside(grpc, "writes/s"),
-            place,
+            storage,
             gateway.samples().median());
     return Result.measured(row, puts.over(grpc), measured);
   }

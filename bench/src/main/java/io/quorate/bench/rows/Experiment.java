@@ -8,14 +8,14 @@ import java.util.Set;
 
 /** Measures rows that share the same servers. */
 public interface Experiment {
-  /** The rows that it can measure. */
+  /** The rows that this experiment can measure. */
   Set<Row> rows();
 
   /**
-   * Starts what it needs, measures, and ends what it started, even after a failure.
+   * Starts the servers, measures, and stops them again, even after a failure.
    *
    * @param wanted the rows to measure, not empty; their tools are installed
-   * @throws Refusal when the measurement breaks or the user stops it; rows that are already in the
+   * @throws Refusal when the measurement fails or the user stops it; rows that are already in the
    *     results stay there
    */
   void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal;

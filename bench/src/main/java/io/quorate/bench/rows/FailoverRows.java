@@ -17,13 +17,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** How long no write is confirmed after the leader was killed, and nobody promotes another. */
+/** Write downtime after the leader is killed, with automatic failover only. */
 public final class FailoverRows implements Experiment {
   private static final int ETCD_MEMBERS = 5;
 
   private static final int KILLS = 30;
 
-  private static final Duration WHOLE_LIMIT = Duration.ofSeconds(60);
+  private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration POLL = Duration.ofMillis(20);
 
   @Override
@@ -42,7 +42,7 @@ public final class FailoverRows implements Experiment {
     if (wanted.contains(Row.FAILOVER_ETCD)) {
       try (Scratch files = Scratch.below(bench.disk());
           EtcdMembers members = EtcdMembers.start(bench, ETCD_MEMBERS, files.directory())) {
-        results.add(killed(Row.FAILOVER_ETCD, bench, members));
+        results.add(measureKills(Row.FAILOVER_ETCD, bench, members));
       }
     }
   }
@@ -51,13 +51,13 @@ public final class FailoverRows implements Experiment {
     try (Scratch files = Scratch.below(bench.disk());
         KillableNodes nodes =
             KillableNodes.start(bench, Bench.FOLLOWERS, files.directory(), variables)) {
-      return killed(row, bench, nodes);
+      return measureKills(row, bench, nodes);
     }
   }
 
-  private static Result killed(Row row, Bench bench, Killable servers) throws Refusal {
+  private static Result measureKills(Row row, Bench bench, Killable servers) throws Refusal {
     Rates seconds = new Rates();
-    awaitWhole(bench, servers);
+    awaitRecovery(bench, servers);
     try (RestlessClients clients = RestlessClients.start(bench, servers)) {
       clients.confirmedAfter(System.nanoTime());
       for (int kill = 1; kill <= KILLS; kill++) {
@@ -65,10 +65,10 @@ public final class FailoverRows implements Experiment {
         int leader = servers.leader();
         long killedNanos = System.nanoTime();
         servers.kill(leader);
-        long goneNanos = System.nanoTime(); // until then, it may still confirm a write
+        long goneNanos = System.nanoTime(); // until then, the leader may still confirm a write
         seconds.add((clients.confirmedAfter(goneNanos) - killedNanos) / 1e9);
         servers.restart(leader);
-        awaitWhole(bench, servers);
+        awaitRecovery(bench, servers);
       }
     }
     Samples samples = seconds.samples();
@@ -81,12 +81,12 @@ public final class FailoverRows implements Experiment {
     return Result.measured(row, samples, measured);
   }
 
-  private static void awaitWhole(Bench bench, Killable servers) throws Refusal {
-    long deadlineNanos = System.nanoTime() + WHOLE_LIMIT.toNanos();
+  private static void awaitRecovery(Bench bench, Killable servers) throws Refusal {
+    long deadlineNanos = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
     while (servers.leader() < 0 || !servers.isWhole()) {
       if (System.nanoTime() > deadlineNanos) {
         throw Refusal.failed(
-            "after " + WHOLE_LIMIT.toSeconds() + " s, not all servers are back with a leader");
+            "after " + RECOVERY_TIMEOUT.toSeconds() + " s, not all servers are back with a leader");
       }
       bench.pause(POLL);
     }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * PUT to clusters that have just become ready, beside one that is warm, taking turns. The client is
+ * PUT to clusters that have just become ready, compared with one that is warm, in alternating turns. The client is
  * warm, too.
  */
 public final class FreshRows implements Experiment {
@@ -52,20 +52,20 @@ public final class FreshRows implements Experiment {
           home == null
               ? Result.skipped(
                   Row.PUT_FRESH_IMAGE,
-                  "takes Java 25 or newer: name its directory by " + ImageNode.HOME_VARIABLE)
+                  "needs Java 25 or newer: set its directory in " + ImageNode.HOME_VARIABLE)
               : measure(Row.PUT_FRESH_IMAGE, bench, ImageNode.around(bench, home, train)));
     }
   }
 
-  private static Result measure(Row row, Bench bench, Surroundings around) throws Refusal {
+  private static Result measure(Row row, Bench bench, Surroundings context) throws Refusal {
     Rates first = new Rates();
     Rates steady = new Rates();
-    try (LocalCluster warm = bench.cluster(Bench.FOLLOWERS, Map.of(), around)) {
+    try (LocalCluster warm = bench.cluster(Bench.FOLLOWERS, Map.of(), context)) {
       bench.say("PUT to fresh nodes, warm-up of others");
       WarmUp.run(length -> perSecond(bench, warm, length));
       for (int round = 1; round <= bench.plan().rounds(); round++) {
         bench.say("PUT to fresh nodes, round " + round + " of " + bench.plan().rounds());
-        try (LocalCluster fresh = bench.cluster(Bench.FOLLOWERS, Map.of(), around)) {
+        try (LocalCluster fresh = bench.cluster(Bench.FOLLOWERS, Map.of(), context)) {
           first.add(perSecond(bench, fresh, FIRST));
         }
         steady.add(perSecond(bench, warm, bench.plan().turn()));

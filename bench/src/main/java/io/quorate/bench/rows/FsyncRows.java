@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** PUT to clusters with different {@code FSYNC} settings, taking turns. */
+/** PUT to clusters with different {@code FSYNC} settings, in alternating turns. */
 public final class FsyncRows implements Experiment {
   private static final int CONNECTIONS = 256;
   private static final String QUORUM = "3";
@@ -29,8 +29,8 @@ public final class FsyncRows implements Experiment {
   private record Contender(String fsync, LocalCluster cluster, Rates rates, Rates p99Millis)
       implements AutoCloseable {
 
-    static Contender start(Bench bench, Path kept, String fsync) throws Refusal {
-      Path data = kept.resolve(fsync.replaceAll("\\W", "-"));
+    static Contender start(Bench bench, Path directory, String fsync) throws Refusal {
+      Path data = directory.resolve(fsync.replaceAll("\\W", "-"));
       LocalCluster cluster = bench.clusterOnDisk(Bench.FOLLOWERS, data, fsync);
       return new Contender(fsync, cluster, new Rates(), new Rates());
     }
@@ -58,23 +58,23 @@ public final class FsyncRows implements Experiment {
 
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
-    String none = RealDisk.whyNone(bench.disk());
-    if (none != null) {
-      wanted.forEach(row -> results.add(Result.skipped(row, none)));
+    String unsuitable = RealDisk.whyNone(bench.disk());
+    if (unsuitable != null) {
+      wanted.forEach(row -> results.add(Result.skipped(row, unsuitable)));
       return;
     }
-    try (Scratch kept = Scratch.below(bench.disk())) {
-      String place = place(kept.directory());
+    try (Scratch directory = Scratch.below(bench.disk())) {
+      String disk = describeDisk(directory.directory());
       List<Contender> contenders = new ArrayList<>();
       try {
         for (String fsync : fsyncs(wanted)) {
-          contenders.add(Contender.start(bench, kept.directory(), fsync));
+          contenders.add(Contender.start(bench, directory.directory(), fsync));
         }
         rounds(bench, contenders);
       } finally {
         contenders.forEach(Contender::close);
       }
-      tell(contenders, wanted, results, place);
+      report(contenders, wanted, results, disk);
     }
   }
 
@@ -89,12 +89,12 @@ public final class FsyncRows implements Experiment {
     return fsyncs;
   }
 
-  private static String place(Path kept) throws Refusal {
+  private static String describeDisk(Path directory) throws Refusal {
     return String.format(
         Locale.ROOT,
         "on %s, where a single fsync takes %.2f ms",
-        RealDisk.kind(kept),
-        RealDisk.forceMillis(kept));
+        RealDisk.kind(directory),
+        RealDisk.forceMillis(directory));
   }
 
   /** Each round starts with another cluster, so that the after-effects of a turn favour none. */
@@ -113,8 +113,8 @@ public final class FsyncRows implements Experiment {
     }
   }
 
-  private static void tell(
-      List<Contender> contenders, Set<Row> wanted, Results results, String place) {
+  private static void report(
+      List<Contender> contenders, Set<Row> wanted, Results results, String disk) {
     Contender always = contenders.get(0);
     for (Contender other : contenders.subList(1, contenders.size())) {
       Row row = other.fsync().equals("never") ? Row.PUT_FSYNC : Row.PUT_INTERVAL;
@@ -125,7 +125,7 @@ public final class FsyncRows implements Experiment {
                 "%s, p99 %s, %s",
                 always.rates().beside(other.rates(), "writes/s"),
                 millisBeside(always.p99Millis(), other.p99Millis()),
-                place);
+                disk);
         results.add(Result.measured(row, always.rates().over(other.rates()), measured));
       }
     }

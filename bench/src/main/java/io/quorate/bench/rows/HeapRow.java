@@ -22,7 +22,7 @@ import java.util.Set;
 public final class HeapRow implements Experiment {
   private static final double MILLION = 1e6;
   private static final double BYTES_PER_MEGABYTE = 1e6;
-  private static final Duration JCMD_LIMIT = Duration.ofSeconds(60);
+  private static final Duration JCMD_TIMEOUT = Duration.ofSeconds(60);
 
   @Override
   public Set<Row> rows() {
@@ -59,6 +59,6 @@ public final class HeapRow implements Experiment {
             Long.toString(pid),
             "GC.class_histogram");
     return ClassHistogram.liveBytes(
-        Command.run("jcmd", command, bench.scratch(), JCMD_LIMIT, bench.surroundings().stop()));
+        Command.run("jcmd", command, bench.scratch(), JCMD_TIMEOUT, bench.surroundings().stop()));
   }
 }

@@ -33,11 +33,11 @@ public final class IdleRows implements Experiment {
       List<NodeProcess> nodes = cluster.nodes();
       bench.say("an idle cluster, for " + bench.plan().idle().toSeconds() + " s");
       bench.pause(SETTLE);
-      double before = processorSeconds(nodes);
+      double before = cpuSeconds(nodes);
       long startNanos = System.nanoTime();
       bench.pause(bench.plan().idle());
       double seconds = (System.nanoTime() - startNanos) / 1e9;
-      double share = PERCENT * (processorSeconds(nodes) - before) / seconds;
+      double share = PERCENT * (cpuSeconds(nodes) - before) / seconds;
       if (wanted.contains(Row.IDLE_PROCESSOR)) {
         String measured =
             String.format(
@@ -50,7 +50,7 @@ public final class IdleRows implements Experiment {
     }
   }
 
-  private static double processorSeconds(List<NodeProcess> nodes) throws Refusal {
+  private static double cpuSeconds(List<NodeProcess> nodes) throws Refusal {
     double sum = 0;
     for (NodeProcess node : nodes) {
       sum += ProcFile.processorSeconds(node.pid());
@@ -58,7 +58,7 @@ public final class IdleRows implements Experiment {
     return sum;
   }
 
-  /** The figure is the greatest of all nodes: the target holds for each of them. */
+  /** The figure is the maximum over all nodes: the target holds for each of them. */
   private static Result memory(List<NodeProcess> nodes) throws Refusal {
     Rates megabytes = new Rates();
     for (NodeProcess node : nodes) {
@@ -68,7 +68,7 @@ public final class IdleRows implements Experiment {
     String measured =
         String.format(
             Locale.ROOT,
-            "one sample, VmRSS, the greatest of six; the least is %.0f MB",
+            "one sample, VmRSS, the maximum of six; the minimum is %.0f MB",
             all.least());
     return Result.measured(Row.IDLE_MEMORY, Samples.of(all.most()), measured);
   }

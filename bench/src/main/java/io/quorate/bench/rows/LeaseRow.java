@@ -14,8 +14,8 @@ import io.quorate.loadgen.cluster.LocalCluster;
 import java.util.Set;
 
 /**
- * GET of a leader with its data on disk, which answers only while its lease lasts, beside one with
- * its data in memory only and no lease, taking turns.
+ * GET of a leader with its data on disk, which serves reads only while its lease lasts, compared with one with
+ * its data in memory only and no lease, in alternating turns.
  */
 public final class LeaseRow implements Experiment {
   @Override
@@ -27,8 +27,8 @@ public final class LeaseRow implements Experiment {
   public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
     Rates with = new Rates();
     Rates without = new Rates();
-    try (Scratch kept = Scratch.below(bench.disk());
-        LocalCluster onDisk = bench.clusterOnDisk(Bench.FOLLOWERS, kept.directory(), "always");
+    try (Scratch data = Scratch.below(bench.disk());
+        LocalCluster onDisk = bench.clusterOnDisk(Bench.FOLLOWERS, data.directory(), "always");
         LocalCluster inMemory = bench.cluster(Bench.FOLLOWERS)) {
       Wrk wrk = new Wrk(bench);
       for (NodeUrl leader : new NodeUrl[] {onDisk.leader(), inMemory.leader()}) {

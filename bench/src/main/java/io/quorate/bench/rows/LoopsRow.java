@@ -15,9 +15,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
-/** GET of a node alone with two event loops, beside one with a single loop, taking turns. */
+/** GET of a node alone with two event loops, compared with one with a single loop, in alternating turns. */
 public final class LoopsRow implements Experiment {
-  private static final Duration START_LIMIT = Duration.ofSeconds(30);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
   @Override
   public Set<Row> rows() {
@@ -31,8 +31,8 @@ public final class LoopsRow implements Experiment {
     Wrk wrk = new Wrk(bench);
     try (NodeProcess withTwo = start(bench, "2");
         NodeProcess withOne = start(bench, "1")) {
-      NodeUrl twoUrl = withTwo.awaitListening(START_LIMIT, bench.surroundings().stop());
-      NodeUrl oneUrl = withOne.awaitListening(START_LIMIT, bench.surroundings().stop());
+      NodeUrl twoUrl = withTwo.awaitListening(START_TIMEOUT, bench.surroundings().stop());
+      NodeUrl oneUrl = withOne.awaitListening(START_TIMEOUT, bench.surroundings().stop());
       for (NodeUrl url : new NodeUrl[] {twoUrl, oneUrl}) {
         wrk.puts(url, 0, Duration.ofSeconds(1));
         WarmUp.run(length -> wrk.gets(url, 1, length));

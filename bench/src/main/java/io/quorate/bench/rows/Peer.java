@@ -23,7 +23,7 @@ final class Peer {
    * second case, the rows that need it are reported as failed with the reason, and all others can
    * be measured.
    *
-   * @throws Refusal when the user stops us
+   * @throws Refusal when the user requests a stop
    */
   static <T extends AutoCloseable> @Nullable T start(
       Tool tool, Set<Row> wanted, Bench bench, Results results, Start<T> start) throws Refusal {
@@ -32,13 +32,13 @@ final class Peer {
     }
     try {
       return start.start();
-    } catch (Refusal refusal) {
+    } catch (Refusal failure) {
       if (bench.surroundings().stop().isRequested()) {
-        throw refusal;
+        throw failure;
       }
       wanted.stream()
           .filter(row -> row.tools().contains(tool))
-          .forEach(row -> results.add(Result.failed(row, refusal.line())));
+          .forEach(row -> results.add(Result.failed(row, failure.line())));
       return null;
     }
   }

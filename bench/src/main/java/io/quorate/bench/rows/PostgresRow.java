@@ -23,8 +23,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * PUT with every write forced to disk, beside an upsert in PostgreSQL that waits for the disks of
- * the primary and one of two standbys, taking turns. Quorate waits for the leader and three of five
+ * PUT with an fsync for every write, compared with an upsert in PostgreSQL that waits for the disks of
+ * the primary and one of two standbys, in alternating turns. Quorate waits for the leader and three of five
  * followers.
  */
 public final class PostgresRow implements Experiment {
@@ -49,23 +49,23 @@ public final class PostgresRow implements Experiment {
     PostgresAccount account = PostgresAccount.here(Objects.requireNonNull(Tool.POSTGRES.find()));
     try (Scratch theirs = Scratch.below(bench.disk());
         Scratch ours = Scratch.below(bench.disk())) {
-      String whyNot = RealDisk.whyNone(bench.disk());
-      if (whyNot == null) {
-        whyNot = account.whyNot(theirs.directory(), bench);
+      String skipReason = RealDisk.whyNone(bench.disk());
+      if (skipReason == null) {
+        skipReason = account.whyNot(theirs.directory(), bench);
       }
-      if (whyNot != null) {
-        results.add(Result.skipped(Row.PUT_POSTGRES, whyNot));
+      if (skipReason != null) {
+        results.add(Result.skipped(Row.PUT_POSTGRES, skipReason));
         return;
       }
       try (LocalCluster cluster = bench.clusterOnDisk(Bench.FOLLOWERS, ours.directory(), "always");
           PostgresServers servers =
               PostgresServers.start(bench, account, theirs.directory(), STANDBYS)) {
-        results.add(beside(bench, cluster.leader(), servers));
+        results.add(compare(bench, cluster.leader(), servers));
       }
     }
   }
 
-  private static Result beside(Bench bench, NodeUrl leader, PostgresServers servers)
+  private static Result compare(Bench bench, NodeUrl leader, PostgresServers servers)
       throws Refusal {
     Rates ours = new Rates();
     Rates theirs = new Rates();
@@ -84,7 +84,7 @@ public final class PostgresRow implements Experiment {
     }
     String measured =
         ours.beside(theirs, "writes/s")
-            + "; 10,000 keys each; PostgreSQL by pgbench, an upsert a transaction, its log forced to "
+            + "; 10,000 keys each; PostgreSQL by pgbench, an upsert a transaction, its log fsynced on "
             + RealDisk.kind(bench.disk());
     return Result.measured(Row.PUT_POSTGRES, ours.over(theirs), measured);
   }

@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** GET of a node alone, beside bare Netty and nginx, taking turns. */
+/** GET of a node alone, compared with bare Netty and nginx, in alternating turns. */
 public final class ReadRows implements Experiment {
-  private static final Duration START_LIMIT = Duration.ofSeconds(30);
-  private static final int DEEP = 16;
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
+  private static final int PIPELINE_DEPTH = 16;
   private static final String UNIT = "requests/s";
 
   private final Rates node = new Rates();
@@ -39,9 +39,9 @@ public final class ReadRows implements Experiment {
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
     try (Nginx peer = Peer.start(Tool.NGINX, wanted, bench, results, () -> Nginx.start(bench))) {
-      Set<Row> left = results.left(wanted);
-      if (!left.isEmpty()) {
-        measure(bench, left, results, peer);
+      Set<Row> remaining = results.left(wanted);
+      if (!remaining.isEmpty()) {
+        measure(bench, remaining, results, peer);
       }
     }
   }
@@ -52,19 +52,19 @@ public final class ReadRows implements Experiment {
     Wrk wrk = new Wrk(bench);
     try (NodeProcess bareProgram = bench.program("bare-netty", BareNetty.class, List.of());
         NodeProcess leader = bench.loneLeader(LocalCluster.ANY_PORT)) {
-      NodeUrl bareUrl = bareProgram.awaitListening(START_LIMIT, stop);
-      NodeUrl leaderUrl = leader.awaitListening(START_LIMIT, stop);
+      NodeUrl bareUrl = bareProgram.awaitListening(START_TIMEOUT, stop);
+      NodeUrl leaderUrl = leader.awaitListening(START_TIMEOUT, stop);
       wrk.puts(leaderUrl, 0, Duration.ofSeconds(2));
       for (NodeUrl url : new NodeUrl[] {bareUrl, leaderUrl}) {
         wrk.gets(url, 1, bench.plan().warmup().dividedBy(2));
-        wrk.gets(url, DEEP, bench.plan().warmup().dividedBy(2));
+        wrk.gets(url, PIPELINE_DEPTH, bench.plan().warmup().dividedBy(2));
       }
       for (int round = 1; round <= bench.plan().rounds(); round++) {
         bench.say("GET, round " + round + " of " + bench.plan().rounds());
         turns(wrk, bench.plan().turn(), wanted, bareUrl, leaderUrl, peer);
       }
     }
-    tell(wanted, results);
+    report(wanted, results);
   }
 
   private void turns(
@@ -83,12 +83,12 @@ public final class ReadRows implements Experiment {
       nginx.add(wrk.gets(peer.url(), 1, turn));
     }
     if (wanted.contains(Row.GET_PIPELINED)) {
-      barePipelined.add(wrk.gets(bareUrl, DEEP, turn));
-      nodePipelined.add(wrk.gets(leaderUrl, DEEP, turn));
+      barePipelined.add(wrk.gets(bareUrl, PIPELINE_DEPTH, turn));
+      nodePipelined.add(wrk.gets(leaderUrl, PIPELINE_DEPTH, turn));
     }
   }
 
-  private void tell(Set<Row> wanted, Results results) {
+  private void report(Set<Row> wanted, Results results) {
     if (wanted.contains(Row.GET)) {
       results.add(Result.measured(Row.GET, node.over(bare), node.beside(bare, UNIT)));
     }

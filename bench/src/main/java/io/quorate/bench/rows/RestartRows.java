@@ -25,8 +25,8 @@ import java.util.Set;
 public final class RestartRows implements Experiment {
   private static final double MILLION = 1e6;
   private static final double BYTES_PER_MEGABYTE = 1e6;
-  private static final Duration SNAPSHOT_LIMIT = Duration.ofSeconds(60);
-  private static final Duration OLD_LOG_LIMIT = Duration.ofSeconds(3);
+  private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration OLD_LOG_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration POLL = Duration.ofMillis(50);
 
   /** Small, because the space that a node reserves for later writes depends on the segment size. */
@@ -37,8 +37,8 @@ public final class RestartRows implements Experiment {
 
   private static final Map<String, String> SNAPSHOT = Map.of("SNAPSHOT_BYTES", "4096");
 
-  /** The state of the node at one time. */
-  private record Standing(
+  /** The node's size and restart times at one stage. */
+  private record Measurement(
       long keys, long versions, Samples restartSeconds, long bytes, long logBytes) {}
 
   @Override
@@ -48,18 +48,18 @@ public final class RestartRows implements Experiment {
 
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
-    try (Scratch kept = Scratch.below(bench.disk());
-        LastingNode leader = leader(bench, kept.directory().resolve("leader"))) {
+    try (Scratch data = Scratch.below(bench.disk());
+        LastingNode leader = leader(bench, data.directory().resolve("leader"))) {
       leader.startReady(NO_SNAPSHOT);
-      Standing empty = standing(bench, leader);
+      Measurement empty = measureRestarts(bench, leader);
       bench.say("filling a leader's log with " + bench.plan().keys() + " keys");
       Filling.fill(bench, leader.url(), 0, bench.plan().keys());
-      Standing log = standing(bench, leader);
-      tell(Row.RESTART_LOG, Row.DISK_LOG, log, log.versions(), empty, wanted, results);
+      Measurement log = measureRestarts(bench, leader);
+      report(Row.RESTART_LOG, Row.DISK_LOG, log, log.versions(), empty, wanted, results);
       if (wanted.contains(Row.RESTART_SNAPSHOT) || wanted.contains(Row.DISK_SNAPSHOT)) {
         awaitSnapshot(bench, leader);
-        Standing snapshot = standing(bench, leader);
-        tell(
+        Measurement snapshot = measureRestarts(bench, leader);
+        report(
             Row.RESTART_SNAPSHOT,
             Row.DISK_SNAPSHOT,
             snapshot,
@@ -71,7 +71,7 @@ public final class RestartRows implements Experiment {
     }
   }
 
-  /** Never forces writes to disk: a killed process loses nothing that it has written. */
+  /** The leader never fsyncs: a killed process loses nothing that it has written. */
   private static LastingNode leader(Bench bench, Path data) throws Refusal {
     return new LastingNode(
         bench,
@@ -81,8 +81,8 @@ public final class RestartRows implements Experiment {
         Map.of("ROLE", "leader", "FSYNC", "never", "SEGMENT_BYTES", SEGMENT_BYTES));
   }
 
-  /** Kills and restarts it once for each round. It runs before and after. */
-  private static Standing standing(Bench bench, LastingNode leader) throws Refusal {
+  /** Kills and restarts the leader once per round, and leaves it running. */
+  private static Measurement measureRestarts(Bench bench, LastingNode leader) throws Refusal {
     long keys = bench.keys(leader.url());
     Rates seconds = new Rates();
     for (int round = 1; round <= bench.plan().rounds(); round++) {
@@ -91,7 +91,7 @@ public final class RestartRows implements Experiment {
       seconds.add(leader.startReady(NO_SNAPSHOT));
       requireKeys(bench.keys(leader.url()), keys);
     }
-    return new Standing(
+    return new Measurement(
         keys,
         bench.statusNumber(leader.url(), "last_version"),
         seconds.samples(),
@@ -99,28 +99,28 @@ public final class RestartRows implements Experiment {
         bench.statusNumber(leader.url(), "log_bytes"));
   }
 
-  /** Refuses a restart that lost keys. */
+  /** Fails if a restart lost keys. */
   public static void requireKeys(long now, long before) throws Refusal {
     if (now != before) {
-      throw Refusal.failed("of " + before + " keys " + now + " came back");
+      throw Refusal.failed("of " + before + " keys " + now + " were recovered");
     }
   }
 
-  /** Makes it write a snapshot of all its data, and remove the log that is no longer needed. */
+  /** Makes the leader snapshot all its data and delete the obsolete log. */
   private static void awaitSnapshot(Bench bench, LastingNode leader) throws Refusal {
     leader.kill();
     leader.startReady(SNAPSHOT);
     long logBytes = bench.statusNumber(leader.url(), "log_bytes");
     long startNanos = System.nanoTime();
     while (bench.statusNumber(leader.url(), "snapshot_version") == 0) {
-      if (System.nanoTime() - startNanos > SNAPSHOT_LIMIT.toNanos()) {
-        throw Refusal.failed("no snapshot after " + SNAPSHOT_LIMIT.toSeconds() + " s");
+      if (System.nanoTime() - startNanos > SNAPSHOT_TIMEOUT.toNanos()) {
+        throw Refusal.failed("no snapshot after " + SNAPSHOT_TIMEOUT.toSeconds() + " s");
       }
       bench.pause(POLL);
     }
     startNanos = System.nanoTime();
     while (bench.statusNumber(leader.url(), "log_bytes") >= logBytes
-        && System.nanoTime() - startNanos < OLD_LOG_LIMIT.toNanos()) {
+        && System.nanoTime() - startNanos < OLD_LOG_TIMEOUT.toNanos()) {
       bench.pause(POLL);
     }
   }
@@ -128,15 +128,15 @@ public final class RestartRows implements Experiment {
   /**
    * Adds the results: what a node with entries needs beyond one without any.
    *
-   * @param entries how many it reads when it starts: from a log all that were written, from a
+   * @param entries how many entries the node reads when it starts: from a log all that were written, from a
    *     snapshot one for each key
    */
-  private static void tell(
+  private static void report(
       Row restart,
       Row disk,
-      Standing full,
+      Measurement full,
       long entries,
-      Standing empty,
+      Measurement empty,
       Set<Row> wanted,
       Results results) {
     if (wanted.contains(restart)) {

@@ -25,13 +25,13 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * System calls of all threads of the leader while it answers PUTs, divided by the PUTs. strace
+ * System calls of all threads of the leader while it serves PUTs, divided by the PUTs. strace
  * slows down each call, so the leader handles more requests at once: the count is that of a loaded
  * leader.
  */
 public final class SystemCallRow implements Experiment {
   private static final int CONNECTIONS = 64;
-  private static final Duration ATTACH_LIMIT = Duration.ofSeconds(5);
+  private static final Duration ATTACH_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration POLL = Duration.ofMillis(50);
   private static final String QUORUM = "1";
 
@@ -89,7 +89,7 @@ public final class SystemCallRow implements Experiment {
                 Long.toString(pid)),
             bench.scratch());
     try {
-      long deadlineNanos = System.nanoTime() + ATTACH_LIMIT.toNanos();
+      long deadlineNanos = System.nanoTime() + ATTACH_TIMEOUT.toNanos();
       while (!strace.printed().contains(" attached")) {
         if (!strace.isRunning() || System.nanoTime() > deadlineNanos) {
           throw notAttached(strace.printed());
@@ -97,9 +97,9 @@ public final class SystemCallRow implements Experiment {
         bench.pause(POLL);
       }
       return strace;
-    } catch (Refusal refusal) {
+    } catch (Refusal failure) {
       strace.close();
-      throw refusal;
+      throw failure;
     }
   }
 

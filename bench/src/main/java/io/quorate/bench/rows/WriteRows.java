@@ -25,12 +25,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PUT to a leader of five followers, beside Redis with five replicas and bare Netty that
- * replicates, taking turns. One client loads them all.
+ * PUT to a leader of five followers, compared with Redis with five replicas and bare Netty that
+ * replicates, in alternating turns. One client loads them all.
  */
 public final class WriteRows implements Experiment {
   private static final int BYTES = 64;
-  private static final Set<Row> PROCESSOR_ROWS =
+  private static final Set<Row> CPU_ROWS =
       EnumSet.of(Row.PUT_PROCESSOR_1, Row.PUT_PROCESSOR_5);
 
   /** What the client writes. */
@@ -64,9 +64,9 @@ public final class WriteRows implements Experiment {
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
     if (!ProcFile.isThere()) {
-      PROCESSOR_ROWS.stream()
+      CPU_ROWS.stream()
           .filter(wanted::contains)
-          .forEach(row -> results.add(Result.skipped(row, "only Linux tells processor times")));
+          .forEach(row -> results.add(Result.skipped(row, "CPU times are available only on Linux")));
     }
     try (RedisReplicas redis =
             Peer.start(
@@ -77,11 +77,11 @@ public final class WriteRows implements Experiment {
                 () -> RedisReplicas.start(bench, Bench.FOLLOWERS));
         BareReplicas bare =
             wanted.contains(Row.PUT_BARE) ? BareReplicas.start(bench, Bench.FOLLOWERS) : null) {
-      Set<Row> left = results.left(wanted);
-      if (!left.isEmpty()) {
+      Set<Row> remaining = results.left(wanted);
+      if (!remaining.isEmpty()) {
         measure(
             bench,
-            left,
+            remaining,
             results,
             redis == null ? null : redis.store(),
             bare == null ? null : bare.store());
@@ -104,12 +104,12 @@ public final class WriteRows implements Experiment {
           others.put(row, Objects.requireNonNull(row == Row.PUT_BARE ? bare : redis));
         }
       }
-      forget(ours, others);
+      resetTurns(ours, others);
       warm(bench, ours);
       for (int round = 0; round <= bench.plan().rounds(); round++) {
         bench.say("PUT, round " + round + " of " + bench.plan().rounds());
         if (round == 1) {
-          forget(ours, others);
+          resetTurns(ours, others);
         }
         turns(bench);
         if (wanted.contains(Row.PUT_GET)) {
@@ -118,7 +118,7 @@ public final class WriteRows implements Experiment {
           gets.add(wrk.gets(cluster.leader(), 1, bench.plan().turn()));
         }
       }
-      others.forEach((row, other) -> tell(row, ours, other, results));
+      others.forEach((row, other) -> report(row, ours, other, results));
     }
     if (wanted.contains(Row.PUT_GET)) {
       String measured = puts.beside(gets, "requests/s") + ", both of wrk";
@@ -154,8 +154,8 @@ public final class WriteRows implements Experiment {
     return sum;
   }
 
-  /** Starts to count. The round before made sure that each kind of turn has happened once. */
-  private void forget(ReplicatedStore ours, Map<Row, ReplicatedStore> others) {
+  /** Discards the results so far. Round 0 only ensures that each kind of turn has run once. */
+  private void resetTurns(ReplicatedStore ours, Map<Row, ReplicatedStore> others) {
     turns.clear();
     others.forEach(
         (row, other) -> {
@@ -181,12 +181,12 @@ public final class WriteRows implements Experiment {
     }
   }
 
-  private void tell(Row row, ReplicatedStore ours, ReplicatedStore other, Results results) {
+  private void report(Row row, ReplicatedStore ours, ReplicatedStore other, Results results) {
     Map<ReplicatedStore, WriteTurns> ofLoad = Objects.requireNonNull(turns.get(LOADS.get(row)));
     WriteTurns here = Objects.requireNonNull(ofLoad.get(ours));
     WriteTurns there = Objects.requireNonNull(ofLoad.get(other));
     results.add(
-        PROCESSOR_ROWS.contains(row)
+        CPU_ROWS.contains(row)
             ? Result.measured(
                 row,
                 here.micros().over(there.micros()),

@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 final class WriteTurns {
   private final Rates perSecond = new Rates();
 
-  /** Processor time of all processes for a write, microseconds. */
+  /** CPU time of all processes per write, microseconds. */
   private final Rates micros = new Rates();
 
-  /** The same of each process; the leader is the last. */
+  /** CPU time of each process per write; the leader is last. */
   private final List<Rates> microsOfEach = new ArrayList<>();
 
   void add(ReplicatedStore.Turn turn) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What experiments share: nodes, tools, time, and directories for their files while they run.
  *
- * @param scratch a directory that is removed when all has ended
+ * @param scratch a directory that is removed at the end of the run
  * @param disk the parent of all data directories of nodes and other servers
  */
 public record Bench(
@@ -33,11 +33,11 @@ public record Bench(
   public static final DelayRange NO_DELAY = new DelayRange(0, 0);
   public static final DelayRange DELAY = new DelayRange(0.1, 1);
 
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
-  private static final Duration START_LIMIT = Duration.ofSeconds(30);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration READY_POLL = Duration.ofMillis(5);
 
-  /** A leader with this many followers and no injected delay, which ends when it is closed. */
+  /** A leader with this many followers and no injected delay, which stops when it is closed. */
   public LocalCluster cluster(int followers) throws Refusal {
     return cluster(followers, Map.of(), surroundings);
   }
@@ -46,11 +46,11 @@ public record Bench(
    * As {@link #cluster(int)}.
    *
    * @param variables additional environment variables of every node
-   * @param around contains the command that starts a node
+   * @param nodeContext contains the command that starts a node
    */
-  public LocalCluster cluster(int followers, Map<String, String> variables, Surroundings around)
+  public LocalCluster cluster(int followers, Map<String, String> variables, Surroundings nodeContext)
       throws Refusal {
-    return cluster(followers, variables, around, null);
+    return cluster(followers, variables, nodeContext, null);
   }
 
   /** A leader with this many followers, each with its own directory below {@code data}. */
@@ -59,14 +59,14 @@ public record Bench(
   }
 
   private LocalCluster cluster(
-      int followers, Map<String, String> variables, Surroundings around, @Nullable Path data)
+      int followers, Map<String, String> variables, Surroundings nodeContext, @Nullable Path data)
       throws Refusal {
     Path logs = scratch.resolve("cluster-" + System.nanoTime());
     return LocalCluster.start(
         new LocalCluster.Shape(
             followers, null, NO_DELAY, LocalCluster.ANY_PORT, logs, variables, data),
         client,
-        around);
+        nodeContext);
   }
 
   /** Starts a Java program of ours like a node; it prints where it listens. */
@@ -128,7 +128,7 @@ public record Bench(
 
   /** Waits until something accepts connections there. */
   public void awaitAccepting(NodeProcess server, int port) throws Refusal {
-    long deadlineNanos = System.nanoTime() + START_LIMIT.toNanos();
+    long deadlineNanos = System.nanoTime() + START_TIMEOUT.toNanos();
     while (!Ports.accepts(port)) {
       String ended = server.ended();
       if (ended != null) {
@@ -136,13 +136,13 @@ public record Bench(
       }
       if (System.nanoTime() > deadlineNanos) {
         throw Refusal.failed(
-            server.name() + " does not listen after " + START_LIMIT.toSeconds() + " s");
+            server.name() + " does not listen after " + START_TIMEOUT.toSeconds() + " s");
       }
       pause(Duration.ofMillis(50));
     }
   }
 
-  /** Waits for {@code time}, unless the user stops us. */
+  /** Waits for {@code time}, unless the user requests a stop. */
   public void pause(Duration time) throws Refusal {
     if (surroundings.stop().await(time)) {
       throw Refusal.failed(StopSignal.STOPPED);
@@ -153,9 +153,9 @@ public record Bench(
   public void setDelay(NodeUrl leader, DelayRange delay) throws Refusal {
     String json =
         "{\"min_delay_ms\":" + delay.leastMs() + ",\"max_delay_ms\":" + delay.greatestMs() + "}";
-    Response answer = client.ask(leader, Request.patchJson("/v1/config", json), ANSWER_LIMIT);
-    if (answer.status() != Response.OK) {
-      throw Refusal.failed("PATCH /v1/config " + json + ": " + answer.describe());
+    Response response = client.ask(leader, Request.patchJson("/v1/config", json), RESPONSE_TIMEOUT);
+    if (response.status() != Response.OK) {
+      throw Refusal.failed("PATCH /v1/config " + json + ": " + response.describe());
     }
   }
 
@@ -168,17 +168,17 @@ public record Bench(
   public long statusNumber(NodeUrl node, String field) throws Refusal {
     Long number = status(node).getLong(field);
     if (number == null) {
-      throw Refusal.failed(node + " tells no " + field + " in its status");
+      throw Refusal.failed(node + " reports no " + field + " in its status");
     }
     return number;
   }
 
   /** The status of a node. */
   public JsonValue status(NodeUrl node) throws Refusal {
-    Response answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
-    JsonValue status = answer.status() == Response.OK ? JsonValue.parseObject(answer.body()) : null;
+    Response response = client.ask(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
+    JsonValue status = response.status() == Response.OK ? JsonValue.parseObject(response.body()) : null;
     if (status == null) {
-      throw Refusal.failed(node + " does not tell its status: " + answer.describe());
+      throw Refusal.failed(node + " returned no status: " + response.describe());
     }
     return status;
   }

@@ -13,7 +13,7 @@ import java.util.List;
 /** A command under a {@link Guard}, with its complete output. */
 public final class Command implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(20);
-  private static final Duration END_LIMIT = Duration.ofSeconds(5);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
   private final String name;
   private final Process child;
@@ -28,7 +28,7 @@ public final class Command implements AutoCloseable {
   /**
    * Starts the command.
    *
-   * @param name its name in messages
+   * @param name the command's name in messages
    * @param scratch where its output is kept until {@link #close}
    */
   public static Command start(String name, List<String> command, Path scratch) throws Refusal {
@@ -48,14 +48,13 @@ public final class Command implements AutoCloseable {
   /**
    * Runs a command to its end and returns what it printed.
    *
-   * @throws Refusal when it ends with another status than 0, does not end in time, or the user
-   *     stopped us; the command no longer runs then
+   * @throws Refusal when it ends with another status than 0, does not end in time, or the user requested a stop; the command no longer runs then
    */
   public static String run(
       String name, List<String> command, Path scratch, Duration limit, StopSignal stop)
       throws Refusal {
     try (Command running = start(name, command, scratch)) {
-      running.awaitEnd(limit, stop);
+      running.awaitExit(limit, stop);
       String printed = running.printed();
       if (running.child.exitValue() != 0) {
         throw Refusal.failed(
@@ -70,7 +69,7 @@ public final class Command implements AutoCloseable {
     return lines.isEmpty() ? "(it printed nothing)" : lines.get(lines.size() - 1).strip();
   }
 
-  private void awaitEnd(Duration limit, StopSignal stop) throws Refusal {
+  private void awaitExit(Duration limit, StopSignal stop) throws Refusal {
     long deadlineNanos = System.nanoTime() + limit.toNanos();
     while (child.isAlive()) {
       if (stop.await(POLL)) {
@@ -86,10 +85,10 @@ public final class Command implements AutoCloseable {
     return child.isAlive();
   }
 
-  /** Asks it to end, and returns everything that it printed. */
+  /** Sends SIGTERM, and returns the command's output. */
   public String end() throws Refusal {
     child.destroy();
-    Launcher.awaitExitOrKill(child, END_LIMIT);
+    Launcher.awaitExitOrKill(child, EXIT_TIMEOUT);
     return printed();
   }
 
@@ -101,12 +100,12 @@ public final class Command implements AutoCloseable {
     }
   }
 
-  /** Ends it if it still runs, and removes its output. */
+  /** Stops the command if it is still running, and deletes its output. */
   @Override
   public void close() {
     if (child.isAlive()) {
       child.destroy();
-      Launcher.awaitExitOrKill(child, END_LIMIT);
+      Launcher.awaitExitOrKill(child, EXIT_TIMEOUT);
     }
     try {
       Files.deleteIfExists(output);

@@ -4,8 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes a third-party command end when we end, even if we are killed. A shell waits beside the
- * command, and ends it when the shell's standard input closes or the shell is asked to end.
+ * Makes a third-party command exit with this process, even if this process is killed. A wrapper shell terminates the command when the shell's standard input closes or the shell receives a signal.
  */
 final class Guard {
   /**

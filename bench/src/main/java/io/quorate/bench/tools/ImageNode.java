@@ -20,7 +20,7 @@ public final class ImageNode {
   public static final String HOME_VARIABLE = "JAVA_25_HOME";
 
   private static final int FEATURE = 25;
-  private static final Duration TRAINING_LIMIT = Duration.ofMinutes(2);
+  private static final Duration TRAINING_TIMEOUT = Duration.ofMinutes(2);
   private static final Pattern VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"(\\d+)");
 
   private ImageNode() {}
@@ -40,7 +40,7 @@ public final class ImageNode {
   }
 
   /**
-   * Surroundings in which nodes start that way.
+   * Returns a context whose nodes start as in the image.
    *
    * @param train the script that writes the cache
    */
@@ -55,11 +55,11 @@ public final class ImageNode {
         List.of("bash", train.toString(), bench.scratch().resolve("node.aot").toString()));
     training.addAll(java);
     training.addAll(node);
-    Surroundings usual = bench.surroundings();
-    String printed = Command.run("train", training, bench.scratch(), TRAINING_LIMIT, usual.stop());
+    Surroundings defaults = bench.surroundings();
+    String printed = Command.run("train", training, bench.scratch(), TRAINING_TIMEOUT, defaults.stop());
     List<String> command = new ArrayList<>(java);
     command.add(printed.strip().lines().reduce("", (before, last) -> last));
     command.addAll(node);
-    return new Surroundings(usual.out(), usual.terminal(), usual.stop(), command);
+    return new Surroundings(defaults.out(), defaults.terminal(), defaults.stop(), command);
   }
 }

@@ -21,9 +21,9 @@ public final class JmhReport {
    * @throws Refusal when this is not such a report, or the figure is missing
    */
   public static Samples bytesPerOperation(String json, String benchmark) throws Refusal {
-    JsonValue whole =
+    JsonValue root =
         JsonValue.parseObject(("{\"benchmarks\":" + json + "}").getBytes(StandardCharsets.UTF_8));
-    List<JsonValue> benchmarks = whole == null ? null : whole.getObjects("benchmarks");
+    List<JsonValue> benchmarks = root == null ? null : root.getObjects("benchmarks");
     if (benchmarks == null) {
       throw Printed.unreadable("JMH", "array of benchmarks", json);
     }

@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * How long everything is measured.
  *
- * @param rounds how many turns each of those compared gets
+ * @param rounds how many turns each compared system gets
  * @param turn how long each turn takes
  * @param warmup how long a cluster is loaded before the first round: six nodes compile their hot
  *     code

@@ -4,16 +4,16 @@ import io.quorate.loadgen.client.Refusal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds figures in what tools print. */
+/** Extracts values from the output of external tools. */
 public final class Printed {
-  private static final int LONGEST_EXCERPT = 120;
+  private static final int MAX_EXCERPT = 120;
 
   private Printed() {}
 
   /**
    * The first group of the pattern's first match.
    *
-   * @param tool who printed it
+   * @param tool the tool's name
    * @param what the figure is
    * @throws Refusal in one line, with what was printed instead
    */
@@ -27,7 +27,7 @@ public final class Printed {
 
   /** The error for a tool that did not print what was expected. */
   public static Refusal unreadable(String tool, String what, String printed) {
-    return Refusal.failed(tool + ": no " + what + " in what it printed: " + excerpt(printed));
+    return Refusal.failed(tool + ": no " + what + " in its output: " + excerpt(printed));
   }
 
   /** The beginning of what was printed, in one line. */
@@ -36,6 +36,6 @@ public final class Printed {
     if (line.isEmpty()) {
       return "nothing";
     }
-    return line.length() > LONGEST_EXCERPT ? line.substring(0, LONGEST_EXCERPT) + "..." : line;
+    return line.length() > MAX_EXCERPT ? line.substring(0, MAX_EXCERPT) + "..." : line;
   }
 }

@@ -23,23 +23,23 @@ public final class ProcFile {
 
   private ProcFile() {}
 
-  /** Processor time that the process has used, user and system, seconds. */
+  /** CPU time that the process has used, user and system, seconds. */
   public static double processorSeconds(long pid) throws Refusal {
     return processorSeconds(read(pid, "stat"));
   }
 
-  /** Of the process and all that it started, such as a server under a {@link Guard}. */
+  /** CPU time of the process and its descendants, such as a server under a {@link Guard}. */
   public static double processorSecondsOfAll(long pid) throws Refusal {
     double sum = processorSeconds(pid);
-    List<ProcessHandle> started =
+    List<ProcessHandle> descendants =
         ProcessHandle.of(pid).stream().flatMap(ProcessHandle::descendants).toList();
-    for (ProcessHandle each : started) {
+    for (ProcessHandle each : descendants) {
       sum += processorSeconds(each.pid());
     }
     return sum;
   }
 
-  /** Whether this system tells these things. */
+  /** Whether {@code /proc} is available. */
   public static boolean isThere() {
     return Files.isReadable(Path.of("/proc/self/stat"));
   }
@@ -72,7 +72,7 @@ public final class ProcFile {
     try {
       return Files.readString(path);
     } catch (IOException missing) {
-      throw Refusal.failed(path + " cannot be read: takes Linux, and a process that runs");
+      throw Refusal.failed(path + " cannot be read: this needs Linux and a running process");
     }
   }
 }

@@ -11,26 +11,26 @@ import java.util.stream.Stream;
 public record Scratch(Path directory) implements AutoCloseable {
   private static final String PREFIX = "quorate-bench-";
 
-  /** Makes one in the system's directory for temporary files. */
+  /** Creates a scratch directory in the system's temporary directory. */
   public static Scratch make() throws Refusal {
     try {
       return new Scratch(Files.createTempDirectory(PREFIX));
     } catch (IOException failed) {
-      throw cannotMake(failed);
+      throw cannotCreate(failed);
     }
   }
 
-  /** Makes one in another directory. */
+  /** Creates a scratch directory in {@code parent}. */
   public static Scratch below(Path parent) throws Refusal {
     try {
       return new Scratch(Files.createTempDirectory(parent.toAbsolutePath(), PREFIX));
     } catch (IOException failed) {
-      throw cannotMake(failed);
+      throw cannotCreate(failed);
     }
   }
 
-  private static Refusal cannotMake(IOException failed) {
-    return Refusal.failed("cannot make a directory for temporary files: " + failed);
+  private static Refusal cannotCreate(IOException failed) {
+    return Refusal.failed("cannot create a directory for temporary files: " + failed);
   }
 
   /** Removes the directory, and reports what cannot be removed. */

@@ -21,7 +21,7 @@ public enum Tool {
   STRACE("strace", "apt-get install strace; Linux only", "--version"),
   JCMD("jcmd", "apt-get install openjdk-17-jdk-headless, or brew install openjdk", "-h");
 
-  private static final List<Path> BESIDE_PATH = List.of(Path.of("/usr/sbin"), Path.of("/sbin"));
+  private static final List<Path> SYSTEM_DIRECTORIES = List.of(Path.of("/usr/sbin"), Path.of("/sbin"));
 
   /** Debian has a directory for each version of PostgreSQL, and none of them on PATH. */
   private static final Path POSTGRES_VERSIONS = Path.of("/usr/lib/postgresql");
@@ -36,17 +36,17 @@ public enum Tool {
     this.versionFlag = versionFlag;
   }
 
-  /** The command that runs it. */
+  /** The name of the executable. */
   public String command() {
     return command;
   }
 
-  /** The flag that makes it print its version. */
+  /** The flag that prints the tool's version. */
   public String versionFlag() {
     return versionFlag;
   }
 
-  /** Where it is, or null: on PATH, or where systems keep their servers; jcmd beside our Java. */
+  /** The tool's path, or null. Searches PATH, then the system's server directories; jcmd is taken from the running JDK. */
   public @Nullable Path find() {
     return find(System.getenv("PATH"));
   }
@@ -66,15 +66,15 @@ public enum Tool {
             .filter(each -> !each.isEmpty())
             .map(Path::of)
             .toList();
-    return Stream.concat(directories.stream(), besidePath())
+    return Stream.concat(directories.stream(), fallbackDirectories())
         .map(each -> each.resolve(command))
         .filter(Files::isExecutable)
         .findFirst()
         .orElse(null);
   }
 
-  private Stream<Path> besidePath() {
-    return this == POSTGRES ? newestFirst(POSTGRES_VERSIONS).stream() : BESIDE_PATH.stream();
+  private Stream<Path> fallbackDirectories() {
+    return this == POSTGRES ? newestFirst(POSTGRES_VERSIONS).stream() : SYSTEM_DIRECTORIES.stream();
   }
 
   /** The {@code bin} directory of each version, without those whose name is not a number. */
@@ -90,7 +90,7 @@ public enum Tool {
     }
   }
 
-  /** Why a row that needs it is skipped. */
+  /** Why a row that needs this tool is skipped. */
   public String missing() {
     return command + " is not installed (" + install + ")";
   }

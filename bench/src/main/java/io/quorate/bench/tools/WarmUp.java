@@ -5,27 +5,27 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Loads servers until they become no faster, so that their compiler is not in the figures. */
+/** Loads servers until throughput stops rising, so that JIT compilation is not measured. */
 public final class WarmUp {
   private static final Duration WINDOW = Duration.ofSeconds(2);
-  private static final int MOST_WINDOWS = 30;
+  private static final int MAX_WINDOWS = 30;
 
   /** How many windows are compared with as many before them: a single one is too uneven. */
   private static final int COMPARED = 3;
 
   private static final double GROWTH = 1.03;
 
-  /** Loads for {@code length}, and returns the requests answered per second. */
+  /** Loads for {@code length}, and returns the requests completed per second. */
   public interface Load {
     double perSecond(Duration length) throws Refusal;
   }
 
   private WarmUp() {}
 
-  /** Goes on until three windows bring less than 3 % over the three before, or for a minute. */
+  /** Runs until three windows gain less than 3 % over the previous three, or for a minute. */
   public static void run(Load load) throws Refusal {
     List<Double> rates = new ArrayList<>();
-    while (rates.size() < MOST_WINDOWS && isGrowing(rates)) {
+    while (rates.size() < MAX_WINDOWS && isGrowing(rates)) {
       rates.add(load.perSecond(WINDOW));
     }
   }

@@ -98,11 +98,11 @@ public final class Wrk {
   /**
    * GET of the 100 keys that {@link #puts} writes.
    *
-   * @param deep how many requests each connection sends at once
+   * @param pipelineDepth how many requests each connection sends at once
    */
-  public double gets(NodeUrl node, int deep, Duration length) throws Refusal {
+  public double gets(NodeUrl node, int pipelineDepth, Duration length) throws Refusal {
     return run(
-            node, CONNECTIONS, length, Script.GET, Integer.toString(deep), Integer.toString(KEYS))
+            node, CONNECTIONS, length, Script.GET, Integer.toString(pipelineDepth), Integer.toString(KEYS))
         .perSecond();
   }
 

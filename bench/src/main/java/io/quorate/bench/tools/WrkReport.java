@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * What one run of wrk printed.
  *
- * @param requests that were answered
+ * @param requests that received a response
  * @param p99Micros latency, microseconds
  */
 public record WrkReport(double perSecond, long requests, double p99Micros) {
@@ -15,14 +15,13 @@ public record WrkReport(double perSecond, long requests, double p99Micros) {
   private static final Pattern REQUESTS = Pattern.compile("(?m)^\\s+(\\d+) requests in ");
   private static final Pattern P99 =
       Pattern.compile("(?m)^\\s+99%\\s+(\\d+(?:\\.\\d+)?)(us|ms|s|m)\\s*$");
-  private static final Pattern REFUSED = Pattern.compile("Non-2xx or 3xx responses: (\\d+)");
+  private static final Pattern ERROR_RESPONSES = Pattern.compile("Non-2xx or 3xx responses: (\\d+)");
   private static final Pattern SOCKET_ERRORS = Pattern.compile("Socket errors: (.*)");
 
   /**
    * Reads what wrk printed with {@code --latency}.
    *
-   * @throws Refusal when this is something else, an answer was an error or missing, or there were
-   *     no answers
+   * @throws Refusal when the output is unreadable, a request failed, or no request completed
    */
   static WrkReport read(String printed) throws Refusal {
     String perSecond = Printed.find("wrk", "Requests/sec", PER_SECOND, printed);
@@ -31,21 +30,21 @@ public record WrkReport(double perSecond, long requests, double p99Micros) {
     if (!p99.find()) {
       throw Printed.unreadable("wrk", "99% latency", printed);
     }
-    Matcher refused = REFUSED.matcher(printed);
-    if (refused.find()) {
-      throw Refusal.failed("wrk: " + refused.group(1) + " of " + requests + " answers were errors");
+    Matcher errorResponses = ERROR_RESPONSES.matcher(printed);
+    if (errorResponses.find()) {
+      throw Refusal.failed("wrk: " + errorResponses.group(1) + " of " + requests + " responses were errors");
     }
     Matcher errors = SOCKET_ERRORS.matcher(printed);
     if (errors.find()) {
       throw Refusal.failed("wrk: socket errors: " + errors.group(1));
     }
-    long answered = Long.parseLong(requests);
-    if (answered == 0) {
-      throw Refusal.failed("wrk: not one request was answered");
+    long completed = Long.parseLong(requests);
+    if (completed == 0) {
+      throw Refusal.failed("wrk: not one request completed");
     }
     return new WrkReport(
         Double.parseDouble(perSecond),
-        answered,
+        completed,
         Double.parseDouble(p99.group(1)) * micros(p99.group(2)));
   }
 

@@ -24,8 +24,8 @@ final class ClosedClientTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
-  void everyRequestIsAnsweredAndCounted() throws Exception {
-    try (ServerSocket server = answering(OK, Integer.MAX_VALUE)) {
+  void everyResponseIsCounted() throws Exception {
+    try (ServerSocket server = stubServer(OK, Integer.MAX_VALUE)) {
       ClosedClient.Load load = load(server.getLocalPort());
       assertThat(load.answers()).isPositive();
       assertThat(load.seconds()).isGreaterThanOrEqualTo(0.2);
@@ -34,17 +34,17 @@ final class ClosedClientTest {
   }
 
   @Test
-  void wrongAnswerIsNoMeasurement() throws Exception {
-    try (ServerSocket server = answering("-ERR no\r\n", Integer.MAX_VALUE)) {
+  void wrongResponseIsNoMeasurement() throws Exception {
+    try (ServerSocket server = stubServer("-ERR no\r\n", Integer.MAX_VALUE)) {
       assertThatThrownBy(() -> load(server.getLocalPort()))
           .isInstanceOf(Refusal.class)
-          .hasMessage("the server answered -ERR no");
+          .hasMessage("the server responded with -ERR no");
     }
   }
 
   @Test
-  void endedConnectionIsNoMeasurement() throws Exception {
-    try (ServerSocket server = answering(OK, 3)) {
+  void closedConnectionIsNoMeasurement() throws Exception {
+    try (ServerSocket server = stubServer(OK, 3)) {
       assertThatThrownBy(() -> load(server.getLocalPort()))
           .isInstanceOf(Refusal.class)
           .hasMessageContaining("a connection");
@@ -52,7 +52,7 @@ final class ClosedClientTest {
   }
 
   @Test
-  void missingServerIsRefused() throws Exception {
+  void missingServerIsAnError() throws Exception {
     int port = Ports.free(1).get(0);
     assertThatThrownBy(() -> load(port)).hasMessageStartingWith("the server: ");
   }
@@ -60,7 +60,7 @@ final class ClosedClientTest {
   @Test
   void userStopsTheLoad() throws Exception {
     try (TestBench bench = new TestBench(directory);
-        ServerSocket server = answering(OK, Integer.MAX_VALUE)) {
+        ServerSocket server = stubServer(OK, Integer.MAX_VALUE)) {
       bench.stop().request();
       assertThatThrownBy(() -> load(bench, server.getLocalPort())).hasMessage(StopSignal.STOPPED);
     }
@@ -86,8 +86,8 @@ final class ClosedClientTest {
     return ClosedClient.run(bench.bench(), "the server", port, new RedisSets(1, 100_000), 1, SHORT);
   }
 
-  /** Answers so many requests of 100,000 bytes and their WAIT, and then ends the connection. */
-  private static ServerSocket answering(String answer, int requests) throws IOException {
+  /** Responds to this many requests of 100,000 bytes and their WAIT, then closes the connection. */
+  private static ServerSocket stubServer(String response, int requests) throws IOException {
     int requestBytes = new RedisSets(1, 100_000).requests().get(0).remaining();
     ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     Thread thread =
@@ -99,7 +99,7 @@ final class ClosedClientTest {
                   if (in.readNBytes(requestBytes).length < requestBytes) {
                     return;
                   }
-                  client.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
+                  client.getOutputStream().write(response.getBytes(StandardCharsets.US_ASCII));
                 }
               } catch (IOException over) {
                 // The client has what it wanted.

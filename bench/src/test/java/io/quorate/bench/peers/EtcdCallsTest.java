@@ -56,7 +56,7 @@ final class EtcdCallsTest {
   }
 
   @Test
-  void missingServerIsRefused() throws Exception {
+  void missingServerIsAnError() throws Exception {
     int port = Ports.free(1).get(0);
     try (TestBench bench = new TestBench(directory)) {
       assertThatThrownBy(() -> EtcdCalls.run(bench.bench(), port, 1, SHORT))
@@ -97,10 +97,10 @@ final class EtcdCallsTest {
 
     @Override
     protected void initChannel(Channel channel) {
-      channel.pipeline().addLast(Http2FrameCodecBuilder.forServer().build(), new Answering());
+      channel.pipeline().addLast(Http2FrameCodecBuilder.forServer().build(), new StatusHandler());
     }
 
-    private final class Answering extends SimpleChannelInboundHandler<Http2Frame> {
+    private final class StatusHandler extends SimpleChannelInboundHandler<Http2Frame> {
       @Override
       protected void channelRead0(ChannelHandlerContext context, Http2Frame frame) {
         if (frame instanceof Http2DataFrame data && data.isEndStream()) {

@@ -10,14 +10,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ProtocolTest {
-  private static final String HTTP_ANSWER =
+  private static final String HTTP_RESPONSE =
       "HTTP/1.1 200 OK\r\ncontent-type: text/plain\r\nContent-Length: 12\r\n\r\n{\"acks\": 10}";
 
   private final HttpWrites http = HttpWrites.puts(8_080, 1, 64);
   private final RedisSets redis = new RedisSets(3, 64);
 
   @Test
-  void requestsCarryKeyQuorumAndValue() {
+  void requestsContainKeyQuorumAndValue() {
     assertThat(text(http.requests().get(7)))
         .startsWith("PUT /v1/kv/key-0007?w=1 HTTP/1.1\r\n")
         .contains("\r\nContent-Length: 64\r\n")
@@ -35,11 +35,11 @@ final class ProtocolTest {
   }
 
   @Test
-  void successIsKnownOnlyOnceItIsThereToItsLastByte() {
-    for (int length = 0; length < HTTP_ANSWER.length(); length++) {
-      assertThat(http.read(received(HTTP_ANSWER.substring(0, length)))).isEqualTo(Received.PART);
+  void successRequiresTheCompleteResponse() {
+    for (int length = 0; length < HTTP_RESPONSE.length(); length++) {
+      assertThat(http.read(received(HTTP_RESPONSE.substring(0, length)))).isEqualTo(Received.PART);
     }
-    assertThat(http.read(received(HTTP_ANSWER))).isEqualTo(Received.SUCCESS);
+    assertThat(http.read(received(HTTP_RESPONSE))).isEqualTo(Received.SUCCESS);
     for (String part : new String[] {"", "+", "+OK\r\n", "+OK\r\n:", "+OK\r\n:3", "+OK\r\n:3\r"}) {
       assertThat(redis.read(received(part))).isEqualTo(Received.PART);
     }
@@ -48,10 +48,10 @@ final class ProtocolTest {
   }
 
   @Test
-  void httpAnswersMayHaveTheirFieldsElsewhereEachTime() {
+  void httpResponsesMayHaveTheirFieldsElsewhereEachTime() {
     String short200 = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
-    for (String answer : new String[] {HTTP_ANSWER, short200, HTTP_ANSWER, short200}) {
-      assertThat(http.read(received(answer))).isEqualTo(Received.SUCCESS);
+    for (String response : new String[] {HTTP_RESPONSE, short200, HTTP_RESPONSE, short200}) {
+      assertThat(http.read(received(response))).isEqualTo(Received.SUCCESS);
     }
   }
 
@@ -63,8 +63,8 @@ final class ProtocolTest {
         "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\nmore",
         "+OK\r\n:3\r\n nonsense"
       })
-  void anyOtherHttpAnswerIsWrong(String answer) {
-    assertThat(http.read(received(answer))).isEqualTo(Received.WRONG);
+  void anyOtherHttpResponseIsWrong(String response) {
+    assertThat(http.read(received(response))).isEqualTo(Received.WRONG);
   }
 
   @ParameterizedTest
@@ -75,8 +75,8 @@ final class ProtocolTest {
         "-READONLY You can't write against a read only replica.\r\n:0\r\n",
         "+OK\r\n-ERR\r\n"
       })
-  void errorOrTooFewReplicasIsWrong(String answer) {
-    assertThat(redis.read(received(answer))).isEqualTo(Received.WRONG);
+  void errorOrTooFewReplicasIsWrong(String response) {
+    assertThat(redis.read(received(response))).isEqualTo(Received.WRONG);
   }
 
   private static String text(ByteBuffer request) {

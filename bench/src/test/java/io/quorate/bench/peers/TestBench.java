@@ -15,8 +15,8 @@ record TestBench(HttpClient client, StopSignal stop, Path directory) implements 
   }
 
   Bench bench() {
-    Surroundings surroundings = new Surroundings(System.out, false, stop, List.of("false"));
-    return new Bench(Plan.quick(1), client, surroundings, directory, directory);
+    Surroundings context = new Surroundings(System.out, false, stop, List.of("false"));
+    return new Bench(Plan.quick(1), client, context, directory, directory);
   }
 
   @Override

@@ -13,16 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The crowd stands at the node for as long as it is measured, or says that it does not. */
+/** The crowd stays connected throughout a measurement, or reports that it could not. */
 final class CrowdTest {
 
-  private static final int WAITING = 4096;
+  private static final int BACKLOG = 4096;
   private static final int TIMEOUT_MILLIS = 10_000;
 
   @Test
   void crowdConnectsAndReplacesClosedConnections() throws Exception {
     List<Socket> accepted = new ArrayList<>();
-    try (ServerSocket node = new ServerSocket(0, WAITING, InetAddress.getLoopbackAddress());
+    try (ServerSocket node = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
         Crowd crowd = Crowd.gather(node.getLocalPort())) {
       node.setSoTimeout(TIMEOUT_MILLIS);
       for (int i = 0; i < Crowd.IDLE + Crowd.SLOW; i++) {

@@ -33,18 +33,18 @@ final class PrintedTest {
   }
 
   @Test
-  void wrkRunWithoutAnswersIsNoMeasurement() throws Exception {
+  void wrkRunWithoutResponsesIsNoMeasurement() throws Exception {
     String silent = sample("wrk.txt").replaceAll("\\d+ requests in ", "0 requests in ");
     assertOneLine(() -> WrkReport.read(silent), "not one request");
   }
 
   @Test
-  void errorSaysWhenStraceMayNotAttach() {
+  void errorReportsThatStraceMayNotAttach() {
     String printed = "strace: attach: ptrace(PTRACE_SEIZE, 17): Operation not permitted\n";
     assertThat(SystemCallRow.notAttached(printed).line())
         .startsWith("strace may not attach to the leader: ");
     assertThat(SystemCallRow.notAttached("").line())
-        .isEqualTo("strace: no 'attached' in what it printed: nothing");
+        .isEqualTo("strace: no 'attached' in its output: nothing");
   }
 
   @Test
@@ -98,7 +98,7 @@ final class PrintedTest {
   }
 
   @Test
-  void processorTimeIsReadDespiteSpacesAndParenthesesInTheName() throws Exception {
+  void cpuTimeIsReadDespiteSpacesAndParenthesesInTheName() throws Exception {
     String stat = "8227 (odd) (name) R 8215 8215 23436 0 -1 4194304 102 0 0 0 150 50 0 0 20 0 1";
     assertThat(ProcFile.processorSeconds(stat)).isEqualTo(2.0);
   }
@@ -129,7 +129,7 @@ final class PrintedTest {
   }
 
   @Test
-  void refusalOfUnreadableOutputNamesTheToolInOneLine() {
+  void errorForUnreadableOutputNamesTheToolInOneLine() {
     assertOneLine(() -> WrkReport.read(GARBAGE), "wrk: no Requests/sec");
     assertOneLine(() -> StraceReport.calls(GARBAGE), "strace: no table");
     assertOneLine(() -> PgbenchReport.perSecond(GARBAGE), "pgbench: no tps");

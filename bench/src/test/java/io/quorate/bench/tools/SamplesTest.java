@@ -19,7 +19,7 @@ final class SamplesTest {
   }
 
   @Test
-  void spreadIsFromTheLeastToTheGreatest() {
+  void spreadIsFromMinimumToMaximum() {
     Samples samples = Samples.of(2, -7, 11);
     assertThat(samples.least()).isEqualTo(-7);
     assertThat(samples.most()).isEqualTo(11);

@@ -11,10 +11,10 @@ import java.util.function.Function;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** What a client shows to nodes, and which of their certificates it trusts. */
+/** The credentials that a client presents to nodes, and the certificates that it trusts. */
 public final class ClientAccess {
 
-  /** Shows nothing, and trusts what Java trusts. */
+  /** No credentials, and the JVM's default trust store. */
   public static final ClientAccess NONE = new ClientAccess(null, null, null, "");
 
   private final @Nullable Path ca;
@@ -22,7 +22,7 @@ public final class ClientAccess {
   private final @Nullable Path key;
   private final String fields;
 
-  /** Made for the first encrypted connection. */
+  /** Created lazily, for the first TLS connection. */
   private @Nullable SslContext tls;
 
   private ClientAccess(
@@ -34,8 +34,7 @@ public final class ClientAccess {
   }
 
   /**
-   * Reads what the flags name, or else the variables {@code QUORATE_CA}, {@code QUORATE_CERT},
-   * {@code QUORATE_KEY}, {@code QUORATE_TOKEN} and {@code QUORATE_TOKEN_FILE}.
+   * Reads the credentials from the flags, or else from the variables {@code QUORATE_CA}, {@code QUORATE_CERT}, {@code QUORATE_KEY}, {@code QUORATE_TOKEN} and {@code QUORATE_TOKEN_FILE}.
    *
    * @param flags the values of {@code --ca}, {@code --cert}, {@code --key} and {@code --token-file}
    *     that were given
@@ -49,15 +48,15 @@ public final class ClientAccess {
               flags.getOrDefault(flag, variables.getOrDefault(variable.replace('-', '_'), ""));
           return given.isBlank() ? null : Path.of(given);
         };
-    Path own = file.apply("--cert");
-    Path ownKey = file.apply("--key");
+    Path clientCertificate = file.apply("--cert");
+    Path clientKey = file.apply("--key");
     ClientAccess access =
         new ClientAccess(
             file.apply("--ca"),
-            own,
-            ownKey == null ? own : ownKey,
+            clientCertificate,
+            clientKey == null ? clientCertificate : clientKey,
             fields(flags, variables, file.apply("--token-file")));
-    if (access.ca != null || own != null) {
+    if (access.ca != null || clientCertificate != null) {
       access.tls = access.context();
     }
     return access;
@@ -94,7 +93,7 @@ public final class ClientAccess {
       throw Refusal.badInput(
           "--ca, --cert, --key: "
               + innermost(unusable)
-              + "; take PEM files, and a key that begins with -----BEGIN PRIVATE KEY-----");
+              + "; use PEM files, and a key that begins with -----BEGIN PRIVATE KEY-----");
     }
   }
 
@@ -105,7 +104,7 @@ public final class ClientAccess {
     return file.toFile();
   }
 
-  /** The message of the innermost cause, which is the one that says something. */
+  /** The message of the root cause, which is the most informative one. */
   static String innermost(Throwable failure) {
     Throwable cause = failure;
     while (cause.getCause() != null) {
@@ -115,18 +114,18 @@ public final class ClientAccess {
     return message == null ? cause.getClass().getSimpleName() : message;
   }
 
-  /** For encrypted connections. */
+  /** The context for TLS connections. */
   synchronized SslContext tls() {
-    SslContext made = tls;
-    if (made == null) {
+    SslContext cached = tls;
+    if (cached == null) {
       try {
-        made = context();
+        cached = context();
       } catch (Refusal impossible) {
         throw new IllegalStateException(impossible);
       }
-      tls = made;
+      tls = cached;
     }
-    return made;
+    return cached;
   }
 
   /** Header fields of every request, with their line ends. */

@@ -17,24 +17,24 @@ import java.util.function.LongSupplier;
 
 /**
  * The one event loop that all connections of a command share, on epoll where the machine has it and
- * on NIO elsewhere. One loop, because nodes on the same machine need the other processors, and
+ * on NIO elsewhere. One loop, because nodes on the same machine need the other CPUs, and
  * because the recordings then have a single writer.
  */
 public final class HttpClient implements AutoCloseable {
   private static final int CONNECT_TIMEOUT_MILLIS = 3_000;
-  private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(2);
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
 
   private final ClientAccess access;
   private final EventLoopGroup group;
   private final Bootstrap bootstrap;
   private final LongSupplier clock;
 
-  /** A client that shows nothing. */
+  /** A client without credentials. */
   public HttpClient() {
     this(ClientAccess.NONE);
   }
 
-  /** Starts the loop; {@link #close} ends it. */
+  /** Starts the event loop; {@link #close} shuts it down. */
   public HttpClient(ClientAccess access) {
     this.access = access;
     clock = System::nanoTime;
@@ -70,20 +70,20 @@ public final class HttpClient implements AutoCloseable {
     return access.fields();
   }
 
-  /** The loop that handles everything that is sent and received. */
+  /** The event loop that performs all I/O. */
   public EventLoop loop() {
     return group.next();
   }
 
   /** A connection to {@code node}, opened by its first request, and again after it was lost. */
-  public HttpConnectionHandler connection(NodeUrl node, Duration answerLimit) {
+  public HttpConnectionHandler connection(NodeUrl node, Duration responseTimeout) {
     EventLoop loop = group.next();
-    return new HttpConnectionHandler(loop, clock, bootstrap.clone(loop), node, access, answerLimit);
+    return new HttpConnectionHandler(loop, clock, bootstrap.clone(loop), node, access, responseTimeout);
   }
 
-  /** Sends one request on its own connection, and waits for the answer or a timeout. */
-  public Response ask(NodeUrl node, Request request, Duration answerLimit) {
-    try (HttpConnectionHandler connection = connection(node, answerLimit)) {
+  /** Sends one request on its own connection, and waits for the response or a timeout. */
+  public Response ask(NodeUrl node, Request request, Duration responseTimeout) {
+    try (HttpConnectionHandler connection = connection(node, responseTimeout)) {
       return connection.ask(request).join();
     }
   }
@@ -91,7 +91,7 @@ public final class HttpClient implements AutoCloseable {
   @Override
   public void close() {
     group
-        .shutdownGracefully(0, SHUTDOWN_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
-        .awaitUninterruptibly(SHUTDOWN_LIMIT.toMillis());
+        .shutdownGracefully(0, SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .awaitUninterruptibly(SHUTDOWN_TIMEOUT.toMillis());
   }
 }

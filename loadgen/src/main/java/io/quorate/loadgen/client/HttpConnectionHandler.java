@@ -17,28 +17,27 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/1.1 connection to a node, one request at a time. The first request opens it, and the
- * next request after a loss opens it again. Only its event loop uses its state.
+ * One HTTP/1.1 connection to a node, one request at a time. The first request connects, and the first one after a disconnect reconnects. All state is confined to the event loop.
  *
  * <p>Closes an abandoned channel without waiting for the result.
  */
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class HttpConnectionHandler implements AutoCloseable {
-  private static final long WATCH_MILLIS = 100;
+  private static final long TIMEOUT_CHECK_MILLIS = 100;
 
   private final EventLoop loop;
   private final LongSupplier clock;
   private final Bootstrap bootstrap;
   private final NodeUrl node;
   private final ClientAccess access;
-  private final Duration answerLimit;
+  private final Duration responseTimeout;
 
   private @Nullable Channel channel;
 
-  /** Receives the answer. Invariant: not null exactly while a request is under way. */
-  private @Nullable Consumer<Response> waiting;
+  /** Receives the response. Invariant: not null exactly while a request is in flight. */
+  private @Nullable Consumer<Response> callback;
 
-  /** Whether the receiver also wants the body. */
+  /** Whether the callback needs the response body. */
   private boolean keepsBody;
 
   private long sentNanos;
@@ -50,12 +49,12 @@ public final class HttpConnectionHandler implements AutoCloseable {
       Bootstrap bootstrap,
       NodeUrl node,
       ClientAccess access,
-      Duration answerLimit) {
+      Duration responseTimeout) {
     this.loop = loop;
     this.clock = clock;
     this.node = node;
     this.access = access;
-    this.answerLimit = answerLimit;
+    this.responseTimeout = responseTimeout;
     this.bootstrap =
         bootstrap
             .remoteAddress(InetSocketAddress.createUnresolved(node.socketHost(), node.port()))
@@ -73,8 +72,8 @@ public final class HttpConnectionHandler implements AutoCloseable {
                     }
                     opened
                         .pipeline()
-                        .addLast(new ResponseDecoder(new Receiving(opened)))
-                        .addLast(new LossHandler());
+                        .addLast(new ResponseDecoder(new ResponseReceiver(opened)))
+                        .addLast(new DisconnectHandler());
                   }
                 });
   }
@@ -84,16 +83,16 @@ public final class HttpConnectionHandler implements AutoCloseable {
   }
 
   /**
-   * Sends a request and releases one reference to it. Calls {@code whenDone} exactly once, on the
-   * event loop, with the complete answer or the reason why there is none. Call it only on the event
-   * loop, and only when no request is under way.
+   * Sends a request and releases one reference to it. Calls {@code onResponse} exactly once, on the
+   * event loop, with the complete response or the reason why there is none. Call it only on the event
+   * loop, and only when no request is in flight.
    *
-   * @param keepsBody whether to keep the body of the answer
+   * @param keepsBody whether to keep the body of the response
    */
-  public void send(ByteBuf request, boolean keepsBody, Consumer<Response> whenDone) {
+  public void send(ByteBuf request, boolean keepsBody, Consumer<Response> onResponse) {
     assert loop.inEventLoop();
-    assert waiting == null;
-    waiting = whenDone;
+    assert callback == null;
+    callback = onResponse;
     this.keepsBody = keepsBody;
     sentNanos = clock.getAsLong();
     Channel open = channel;
@@ -107,16 +106,16 @@ public final class HttpConnectionHandler implements AutoCloseable {
     }
   }
 
-  /** The same for a request that is not encoded yet. */
-  public void send(Request request, boolean keepsBody, Consumer<Response> whenDone) {
-    send(request.encode(node, access.fields()), keepsBody, whenDone);
+  /** Encodes a request and sends it. */
+  public void send(Request request, boolean keepsBody, Consumer<Response> onResponse) {
+    send(request.encode(node, access.fields()), keepsBody, onResponse);
   }
 
-  /** Sends a request and keeps the body of its answer. From any thread but the event loop's. */
+  /** Sends a request and keeps the body of its response. Must not be called on the event loop. */
   public CompletableFuture<Response> ask(Request request) {
-    CompletableFuture<Response> answer = new CompletableFuture<>();
-    loop.execute(() -> send(request, true, answer::complete));
-    return answer;
+    CompletableFuture<Response> response = new CompletableFuture<>();
+    loop.execute(() -> send(request, true, response::complete));
+    return response;
   }
 
   private void connected(ChannelFuture connect, ByteBuf request) {
@@ -128,7 +127,7 @@ public final class HttpConnectionHandler implements AutoCloseable {
     }
     Channel opened = connect.channel();
     channel = opened;
-    watch(opened);
+    scheduleTimeoutCheck(opened);
     write(opened, request);
   }
 
@@ -139,41 +138,41 @@ public final class HttpConnectionHandler implements AutoCloseable {
   }
 
   /** One timer for each connection, not for each request. */
-  private void watch(Channel open) {
+  private void scheduleTimeoutCheck(Channel open) {
     var timer =
         loop.scheduleAtFixedRate(
             () -> {
-              if (waiting != null && clock.getAsLong() - sentNanos > answerLimit.toNanos()) {
-                lost(open, "no answer from " + node + " within " + answerLimit.toMillis() + " ms");
+              if (callback != null && clock.getAsLong() - sentNanos > responseTimeout.toNanos()) {
+                abandon(open, "no response from " + node + " within " + responseTimeout.toMillis() + " ms");
               }
             },
-            WATCH_MILLIS,
-            WATCH_MILLIS,
+            TIMEOUT_CHECK_MILLIS,
+            TIMEOUT_CHECK_MILLIS,
             TimeUnit.MILLISECONDS);
     open.closeFuture().addListener(closing -> timer.cancel(false));
   }
 
-  /** Abandons a channel, unless that was done before: another one may be in use by now. */
-  private void lost(Channel old, String why) {
+  /** Closes a channel and fails its request. Does nothing if the channel has already been replaced. */
+  private void abandon(Channel old, String reason) {
     if (channel != old) {
       return;
     }
     channel = null;
     old.close();
-    fail(why);
+    fail(reason);
   }
 
-  /** Answers later, not at once: the loss may be noticed while its request is still being sent. */
-  private void fail(String why) {
-    Response none = Response.none(why);
+  /** Fails the request asynchronously: the disconnect may be detected while it is still being sent. */
+  private void fail(String reason) {
+    Response none = Response.none(reason);
     loop.execute(() -> finish(none));
   }
 
-  private void finish(Response answer) {
-    Consumer<Response> waiter = waiting;
-    waiting = null;
-    if (waiter != null) {
-      waiter.accept(answer);
+  private void finish(Response response) {
+    Consumer<Response> pending = callback;
+    callback = null;
+    if (pending != null) {
+      pending.accept(response);
     }
   }
 
@@ -184,22 +183,22 @@ public final class HttpConnectionHandler implements AutoCloseable {
     return ClientAccess.innermost(cause);
   }
 
-  /** Closes the connection; a request under way ends without an answer. From any thread. */
+  /** Closes the connection and fails any request in flight. Thread-safe. */
   @Override
   public void close() {
     loop.execute(
         () -> {
           closed = true;
           if (channel != null) {
-            lost(channel, "closed");
+            abandon(channel, "closed");
           }
         });
   }
 
-  private final class Receiving implements ResponseDecoder.Receiver {
+  private final class ResponseReceiver implements ResponseDecoder.Receiver {
     private final Channel from;
 
-    Receiving(Channel from) {
+    ResponseReceiver(Channel from) {
       this.from = from;
     }
 
@@ -210,8 +209,8 @@ public final class HttpConnectionHandler implements AutoCloseable {
 
     @Override
     public void answer(int status, @Nullable KeyVersion version, byte[] body, boolean isLast) {
-      if (waiting == null) {
-        lost(from, node + " sent a response that was not asked for");
+      if (callback == null) {
+        abandon(from, node + " sent an unsolicited response");
         return;
       }
       if (isLast) {
@@ -222,20 +221,20 @@ public final class HttpConnectionHandler implements AutoCloseable {
     }
 
     @Override
-    public void unreadable(String why) {
-      lost(from, node + ": " + why);
+    public void unreadable(String reason) {
+      abandon(from, node + ": " + reason);
     }
   }
 
-  private final class LossHandler extends ChannelInboundHandlerAdapter {
+  private final class DisconnectHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-      lost(context.channel(), "connection to " + node + " was closed before the whole answer");
+      abandon(context.channel(), "connection to " + node + " was closed before the response was complete");
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      lost(context.channel(), "connection to " + node + " failed: " + reason(cause));
+      abandon(context.channel(), "connection to " + node + " failed: " + reason(cause));
     }
   }
 }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A key's version and the epoch that assigned it. The larger pair is the newer one. */
 public record KeyVersion(long epoch, long version) implements Comparable<KeyVersion> {
-  private static final int MOST_DIGITS = 18;
+  private static final int MAX_DIGITS = 18;
   private static final long NOT_A_NUMBER = -1;
   private static final Comparator<KeyVersion> ORDER =
       Comparator.comparingLong(KeyVersion::epoch).thenComparingLong(KeyVersion::version);
@@ -32,7 +32,7 @@ public record KeyVersion(long epoch, long version) implements Comparable<KeyVers
   }
 
   private static long number(ByteBuf line, int start, int end) {
-    if (end == start || end - start > MOST_DIGITS) {
+    if (end == start || end - start > MAX_DIGITS) {
       return NOT_A_NUMBER;
     }
     long value = 0;

@@ -8,12 +8,12 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the current leader of a cluster by asking any of its nodes. */
+/** Finds the current leader of a cluster through any of its nodes. */
 public final class LeaderSearch {
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
   /** How long to wait for nodes that are between two leaders, or have just started. */
-  private static final Duration CHANGE_LIMIT = Duration.ofSeconds(10);
+  private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration POLL = Duration.ofMillis(200);
   private static final int OK = 200;
@@ -24,8 +24,8 @@ public final class LeaderSearch {
   private final HttpClient client;
   private final StopSignal stop;
 
-  /** Whether a node that was asked waits for a leader. */
-  private boolean changing;
+  /** Whether a queried node is waiting for a leader. */
+  private boolean leaderPending;
 
   public LeaderSearch(HttpClient client, StopSignal stop) {
     this.client = client;
@@ -33,102 +33,99 @@ public final class LeaderSearch {
   }
 
   /**
-   * Asks the nodes that the user named, and the leaders that these name. Waits for a bounded time
-   * while the cluster has none.
+   * Queries the given nodes and the leaders that they report. Waits for a bounded time while the cluster has no leader.
    *
    * @throws Refusal as bad input that names the flag, and for each node why no leader was found
    *     through it
    */
-  public Found find(String flag, List<NodeUrl> named) throws Refusal {
-    long deadlineNanos = System.nanoTime() + CHANGE_LIMIT.toNanos();
+  public Found find(String flag, List<NodeUrl> nodes) throws Refusal {
+    long deadlineNanos = System.nanoTime() + CHANGE_TIMEOUT.toNanos();
     while (true) {
       List<String> problems = new ArrayList<>();
-      changing = false;
-      Found found = ask(named, problems);
+      leaderPending = false;
+      Found found = search(nodes, problems);
       if (found != null) {
         return found;
       }
-      if (!changing || System.nanoTime() > deadlineNanos || stop.await(POLL)) {
+      if (!leaderPending || System.nanoTime() > deadlineNanos || stop.await(POLL)) {
         throw Refusal.badInput(flag + ": " + String.join("; ", problems));
       }
     }
   }
 
-  /** The current leader according to these nodes, or null. Asks each node once. */
+  /** The current leader according to these nodes, or null. Queries each node once. */
   public @Nullable Found now(List<NodeUrl> nodes) {
-    return ask(nodes, new ArrayList<>());
+    return search(nodes, new ArrayList<>());
   }
 
-  private @Nullable Found ask(List<NodeUrl> nodes, List<String> problems) {
+  private @Nullable Found search(List<NodeUrl> nodes, List<String> problems) {
     for (NodeUrl node : nodes) {
-      Response answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
-      JsonValue said = answer.status() == OK ? JsonValue.parseObject(answer.body()) : null;
-      String role = said == null ? null : said.getString("role");
-      if (!answer.arrived()) {
-        problems.add(node + " does not answer: " + answer.describe());
-      } else if (said == null || role == null || said.getString("incarnation") == null) {
+      Response response = client.ask(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
+      JsonValue json = response.status() == OK ? JsonValue.parseObject(response.body()) : null;
+      String role = json == null ? null : json.getString("role");
+      if (!response.arrived()) {
+        problems.add(node + " does not respond: " + response.describe());
+      } else if (json == null || role == null || json.getString("incarnation") == null) {
         problems.add(
             node
-                + " is not a node of Quorate: GET /v1/status was answered with "
-                + answer.describe());
+                + " is not a Quorate node: GET /v1/status returned "
+                + response.describe());
       } else {
-        NodeStatus status = leading(said, answer);
-        Found found = status == null ? leaderOf(said, node) : new Found(node, status);
+        NodeStatus status = statusIfServing(json, response);
+        Found found = status == null ? leaderOf(json, node) : new Found(node, status);
         if (found != null) {
           return found;
         }
-        problems.add(node + " is a " + role + ", " + whyNot(role, said.getString("leader")));
+        problems.add(node + " is a " + role + ", " + describeNonLeader(role, json.getString("leader")));
       }
     }
     return null;
   }
 
-  private static String whyNot(String role, @Nullable String leader) {
+  private static String describeNonLeader(String role, @Nullable String leader) {
     if (role.equals("leader")) {
-      return "but takes no writes";
+      return "but does not accept writes";
     }
     return "not a leader: "
         + (leader == null ? "it knows of no leader" : "its leader is " + leader + ", not found");
   }
 
-  private @Nullable NodeStatus leading(JsonValue said, Response answer) {
-    if (!"leader".equals(said.getString("role"))) {
+  private @Nullable NodeStatus statusIfServing(JsonValue json, Response response) {
+    if (!"leader".equals(json.getString("role"))) {
       return null;
     }
-    if (Boolean.FALSE.equals(said.getBoolean("serving"))) {
-      changing = true;
+    if (Boolean.FALSE.equals(json.getBoolean("serving"))) {
+      leaderPending = true;
       return null;
     }
-    return NodeStatus.of(answer.body());
+    return NodeStatus.of(response.body());
   }
 
   /**
-   * The leader that a follower names. Tries its URL for clients, then its URL for other nodes,
-   * because the first may not be reachable from here. The node that answers must have the leader's
-   * id.
+   * Finds the leader that a follower reports. Tries the leader's client URL, then its peer URL, because the former may be unreachable from here. The responding node must have the leader's id.
    */
-  private @Nullable Found leaderOf(JsonValue follower, NodeUrl asked) {
+  private @Nullable Found leaderOf(JsonValue follower, NodeUrl queried) {
     String id = follower.getString("leader");
     if (id == null) {
-      changing = true;
+      leaderPending = true;
       return null;
     }
     List<NodeUrl> candidates =
-        Stream.of(follower.getString("leader_url"), asked.scheme() + id)
+        Stream.of(follower.getString("leader_url"), queried.scheme() + id)
             .filter(Objects::nonNull)
             .map(NodeUrl::parse)
             .filter(Objects::nonNull)
             .distinct()
             .toList();
     for (NodeUrl candidate : candidates) {
-      Response answer = client.ask(candidate, Request.get("/v1/status"), ANSWER_LIMIT);
-      JsonValue said = answer.status() == OK ? JsonValue.parseObject(answer.body()) : null;
-      if (said != null && id.equals(said.getString("id"))) {
-        NodeStatus status = leading(said, answer);
+      Response response = client.ask(candidate, Request.get("/v1/status"), RESPONSE_TIMEOUT);
+      JsonValue json = response.status() == OK ? JsonValue.parseObject(response.body()) : null;
+      if (json != null && id.equals(json.getString("id"))) {
+        NodeStatus status = statusIfServing(json, response);
         if (status != null) {
           return new Found(candidate, status);
         }
-        changing = true;
+        leaderPending = true;
       }
     }
     return null;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Notices when another node than the measured one leads. */
+/** Detects a change of leader during a measurement. */
 public final class LeaderWatch {
   private final LeaderSearch search;
   private final LeaderSearch.Found measured;
@@ -17,14 +17,14 @@ public final class LeaderWatch {
     measured.status().followers().forEach(follower -> nodes.add(follower.url()));
   }
 
-  /** Reports a change of leader in one line; null if there was none, or nobody leads yet. */
+  /** Reports a change of leader in one line; null if there was none, or there is no new leader yet. */
   public @Nullable String change() {
     LeaderSearch.Found now = search.now(nodes);
     if (now == null || now.status().incarnation().equals(measured.status().incarnation())) {
       return null;
     }
     return now.status().id().equals(measured.status().id())
-        ? "the leader " + measured.url() + " was started again while it was measured"
+        ? "the leader " + measured.url() + " restarted during the measurement"
         : "the leader changed: "
             + measured.url()
             + " led when the measurement began, "

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The part of {@code GET /v1/status} that the load generator uses.
  *
  * @param incarnation identifies one run of the node's process
- * @param leader where the node says that its leader is, or null
+ * @param leader the leader that the node reports, or null
  * @param followers as a leader lists them; empty on a follower
  * @param completions for each write quorum, how many writes each follower completed since the
  *     leadership began; empty if the node does not report it
@@ -46,7 +46,7 @@ public record NodeStatus(
   }
 
   /**
-   * How much later than their injected delay writes left for a follower, microseconds.
+   * How much later than their injected delay writes were sent to a follower, microseconds.
    *
    * @param count writes measured
    */
@@ -68,7 +68,7 @@ public record NodeStatus(
     return role.equals("leader");
   }
 
-  /** Whether it streams to all of these nodes that are its followers. */
+  /** Whether this leader streams to each of the given nodes that is one of its followers. */
   public boolean streamsTo(List<NodeUrl> nodes) {
     return followers.stream()
         .filter(follower -> nodes.contains(follower.url()))

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where a node listens: {@code http://host:port}, without a path.
  *
- * @param encrypted whether it is {@code https}
+ * @param encrypted whether the scheme is {@code https}
  */
 public record NodeUrl(String host, int port, boolean encrypted) {
   /** Describes a valid value in the message of a flag that takes a URL. */
@@ -38,8 +38,8 @@ public record NodeUrl(String host, int port, boolean encrypted) {
     }
     String digits = url.group("port");
     boolean encrypted = url.group("tls") != null;
-    int preset = encrypted ? HTTPS_PORT : HTTP_PORT;
-    int port = digits == null ? preset : Integer.parseInt(digits);
+    int defaultPort = encrypted ? HTTPS_PORT : HTTP_PORT;
+    int port = digits == null ? defaultPort : Integer.parseInt(digits);
     try {
       String host = url.group("host");
       return port == 0 || port > 65_535
@@ -56,7 +56,7 @@ public record NodeUrl(String host, int port, boolean encrypted) {
         : NetUtil.isValidIpV4Address(text) || !ENDS_IN_NUMBER.matcher(text).matches();
   }
 
-  /** The host as a socket wants it: an IPv6 address without its brackets. */
+  /** The host for a socket address: an IPv6 address has no brackets. */
   String socketHost() {
     return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
   }
@@ -66,7 +66,7 @@ public record NodeUrl(String host, int port, boolean encrypted) {
     return encrypted ? "https://" : "http://";
   }
 
-  /** The value of a {@code Host} header, without the zone: only this machine knows that. */
+  /** The value of a {@code Host} header, without the IPv6 zone, which is local to this machine. */
   public String authority() {
     int zone = host.indexOf('%');
     return (zone < 0 ? host : host.substring(0, zone) + "]") + ":" + port;

@@ -1,6 +1,6 @@
 package io.quorate.loadgen.client;
 
-/** Ends a command, with the reason in one line for the user and the exit status. */
+/** Aborts a command with a one-line message for the user and an exit status. */
 public final class Refusal extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -17,9 +17,9 @@ public final class Refusal extends Exception {
     this.exitStatus = exitStatus;
   }
 
-  /** A flag with a value that it does not take. */
-  public static Refusal flag(String flag, String got, String takes) {
-    return badInput(flag + ": got '" + got + "', takes " + takes);
+  /** A flag with an invalid value. */
+  public static Refusal flag(String flag, String got, String expected) {
+    return badInput(flag + ": got '" + got + "', takes " + expected);
   }
 
   /** Any other invalid input. */
@@ -37,7 +37,7 @@ public final class Refusal extends Exception {
     return exitStatus;
   }
 
-  /** The line for the user. */
+  /** The one-line message for the user. */
   public String line() {
     return String.valueOf(getMessage());
   }

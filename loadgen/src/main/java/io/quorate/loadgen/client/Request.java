@@ -13,19 +13,19 @@ import java.nio.charset.StandardCharsets;
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record Request(String head, byte[] body) {
-  private static final byte[] NOTHING = {};
+  private static final byte[] EMPTY_BODY = {};
 
   /** A request without a body. */
   public Request(String head) {
-    this(head, NOTHING);
+    this(head, EMPTY_BODY);
   }
 
-  /** Asks for {@code target}. */
+  /** A GET request for {@code target}. */
   public static Request get(String target) {
-    return new Request("GET " + target + " HTTP/1.1\r\n", NOTHING);
+    return new Request("GET " + target + " HTTP/1.1\r\n", EMPTY_BODY);
   }
 
-  /** Changes the settings at {@code target}. */
+  /** A PATCH request with a JSON body. */
   public static Request patchJson(String target, String json) {
     byte[] body = json.getBytes(StandardCharsets.UTF_8);
     String head =

@@ -4,14 +4,14 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcome of one request: a complete answer, or none. Not to be compared with {@code equals}.
+ * The outcome of one request: a complete response, or a transport failure. Not to be compared with {@code equals}.
  *
  * @param status the HTTP status, or {@link #NONE}
  * @param version the version in the {@code ETag}, or null if it has none
- * @param body empty where the request did not ask to keep it
+ * @param body empty if the sender chose to discard it
  * @param sentNanos when the request was handed to the socket, by {@link System#nanoTime}
- * @param arrivedNanos when the last byte of the answer arrived, or when we gave up
- * @param failure why there is no answer; null exactly when there is one
+ * @param arrivedNanos when the last byte of the response arrived, or when the request failed
+ * @param failure why there is no response; null exactly when there is one
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record Response(
@@ -22,37 +22,36 @@ public record Response(
     long arrivedNanos,
     @Nullable String failure) {
 
-  /** The status when there is no answer. */
+  /** The status when there is no response. */
   static final int NONE = 0;
 
-  /** The status of success. */
+  /** HTTP 200. */
   public static final int OK = 200;
 
   public static final int NOT_FOUND = 404;
 
-  /** The body of an answer that has none, or whose body was not kept. */
+  /** The body of a response that has none, or whose body was not kept. */
   static final byte[] NO_BODY = {};
 
-  private static final int LONGEST_EXCERPT = 200;
+  private static final int MAX_EXCERPT = 200;
 
   public static Response none(String failure) {
     long nowNanos = System.nanoTime();
     return new Response(NONE, null, NO_BODY, nowNanos, nowNanos, failure);
   }
 
-  /** Whether there is an answer. */
+  /** Whether there is a response. */
   public boolean arrived() {
     return failure == null;
   }
 
   /** How the request failed, in a word or two, for counting failures by kind. */
   public String kind() {
-    return arrived() ? Integer.toString(status) : "no answer";
+    return arrived() ? Integer.toString(status) : "no response";
   }
 
   /**
-   * The outcome in one line for people: the status and the start of the body, or why there is no
-   * answer.
+   * The outcome in one line for people: the status and the start of the body, or why there is no response.
    */
   public String describe() {
     if (failure != null) {
@@ -60,7 +59,7 @@ public record Response(
     }
     String text = new String(body, StandardCharsets.UTF_8).replaceAll("\\s+", " ").strip();
     String excerpt =
-        text.length() > LONGEST_EXCERPT ? text.substring(0, LONGEST_EXCERPT) + "..." : text;
+        text.length() > MAX_EXCERPT ? text.substring(0, MAX_EXCERPT) + "..." : text;
     return "status " + status + (excerpt.isEmpty() ? "" : ": " + excerpt);
   }
 }

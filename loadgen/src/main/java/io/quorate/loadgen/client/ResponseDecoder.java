@@ -8,22 +8,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes HTTP/1.1 answers with as little work as the answers of a node allow. It reads only the
- * status and these fields of the head, and skips a body that nobody wants.
+ * A minimal HTTP/1.1 response decoder, sufficient for a node's responses. Parses only the status and the header fields below, and skips bodies that are not needed.
  *
  * <pre>
  *   HTTP/1.1 200 OK                 version, status
  *   content-length: 64              required, except with 204 and 304
  *   etag: "1.4711"                  a key's version
- *   connection: close               no further answer comes
+ *   connection: close               no further response follows
  * </pre>
  *
- * A node never sends a chunked body, nor one that ends with the connection. Whatever does is not a
- * node, and its connection is not used any further.
+ * A node never sends a chunked body, nor one that ends with the connection. A peer that does is not a node, and its connection is abandoned.
  */
 final class ResponseDecoder extends ByteToMessageDecoder {
-  private static final int LARGEST_HEAD_BYTES = 64 << 10;
-  private static final int LARGEST_BODY_BYTES = 4 << 20;
+  private static final int MAX_HEAD_BYTES = 64 << 10;
+  private static final int MAX_BODY_BYTES = 4 << 20;
   private static final int NOT_A_NUMBER = -1;
   private static final int NO_CONTENT = 204;
   private static final int NOT_MODIFIED = 304;
@@ -35,16 +33,16 @@ final class ResponseDecoder extends ByteToMessageDecoder {
   private static final byte[] CLOSE = ascii("close");
   private static final byte[] HTTP = ascii("http/1.");
 
-  /** Receives the decoded answers. */
+  /** Receives the decoded responses. */
   interface Receiver {
-    /** Whether the body of the answer under way is to be kept. */
+    /** Whether to keep the body of the current response. */
     boolean wantsBody();
 
-    /** A complete answer has arrived. */
+    /** A complete response has arrived. */
     void answer(int status, @Nullable KeyVersion version, byte[] body, boolean isLast);
 
-    /** The bytes that arrived are not an answer of a node. */
-    void unreadable(String why);
+    /** The received bytes are not a valid response of a node. */
+    void unreadable(String reason);
   }
 
   private final Receiver receiver;
@@ -57,7 +55,7 @@ final class ResponseDecoder extends ByteToMessageDecoder {
   private byte[] body = Response.NO_BODY;
 
   /** Bytes of the current body that have not arrived yet. */
-  private int missing;
+  private int remaining;
 
   private boolean headRead;
   private boolean failed;
@@ -77,11 +75,11 @@ final class ResponseDecoder extends ByteToMessageDecoder {
       return;
     }
     if (!headRead) {
-      String wrong = readHead(in);
-      if (wrong != null) {
+      String error = readHead(in);
+      if (error != null) {
         failed = true;
         in.skipBytes(in.readableBytes());
-        receiver.unreadable(wrong);
+        receiver.unreadable(error);
         return;
       }
     }
@@ -97,13 +95,13 @@ final class ResponseDecoder extends ByteToMessageDecoder {
     int end = in.writerIndex();
     int lineEnd = in.indexOf(in.readerIndex(), end, (byte) '\n');
     if (lineEnd < 0) {
-      return in.readableBytes() > LARGEST_HEAD_BYTES
-          ? "the first line of its answer is too long"
+      return in.readableBytes() > MAX_HEAD_BYTES
+          ? "the response status line is too long"
           : null;
     }
     int number = statusOf(in, in.readerIndex(), lineEnd);
     if (number == NOT_A_NUMBER) {
-      return "not an HTTP answer";
+      return "not an HTTP response";
     }
     contentLength = NOT_A_NUMBER;
     version = null;
@@ -111,8 +109,8 @@ final class ResponseDecoder extends ByteToMessageDecoder {
     for (int line = lineEnd + 1; ; line = lineEnd + 1) {
       lineEnd = in.indexOf(line, end, (byte) '\n');
       if (lineEnd < 0) {
-        return in.readableBytes() > LARGEST_HEAD_BYTES
-            ? "the head of its answer is too long"
+        return in.readableBytes() > MAX_HEAD_BYTES
+            ? "the response head is too long"
             : null;
       }
       if (lineEnd - line <= 1) {
@@ -130,12 +128,12 @@ final class ResponseDecoder extends ByteToMessageDecoder {
   private @Nullable String expectBody(int number) {
     status = number;
     boolean bodiless = number == NO_CONTENT || number == NOT_MODIFIED;
-    if (!bodiless && (contentLength < 0 || contentLength > LARGEST_BODY_BYTES)) {
+    if (!bodiless && (contentLength < 0 || contentLength > MAX_BODY_BYTES)) {
       return "status " + number + " without the content-length that a node sends";
     }
     headRead = true;
-    missing = bodiless ? 0 : contentLength;
-    body = receiver.wantsBody() && missing > 0 ? new byte[missing] : Response.NO_BODY;
+    remaining = bodiless ? 0 : contentLength;
+    body = receiver.wantsBody() && remaining > 0 ? new byte[remaining] : Response.NO_BODY;
     return null;
   }
 
@@ -195,7 +193,7 @@ final class ResponseDecoder extends ByteToMessageDecoder {
       if (digit < 0 || digit > 9) {
         break;
       }
-      if (value > LARGEST_BODY_BYTES) {
+      if (value > MAX_BODY_BYTES) {
         return NOT_A_NUMBER;
       }
       value = 10 * value + digit;
@@ -205,13 +203,13 @@ final class ResponseDecoder extends ByteToMessageDecoder {
   }
 
   private boolean readBody(ByteBuf in) {
-    int come = Math.min(missing, in.readableBytes());
+    int available = Math.min(remaining, in.readableBytes());
     if (body.length > 0) {
-      in.readBytes(body, body.length - missing, come);
+      in.readBytes(body, body.length - remaining, available);
     } else {
-      in.skipBytes(come);
+      in.skipBytes(available);
     }
-    missing -= come;
-    return missing == 0;
+    remaining -= available;
+    return remaining == 0;
   }
 }

@@ -2,14 +2,14 @@ package io.quorate.loadgen.client;
 
 import java.time.Duration;
 
-/** Asks nodes that we started for their status. */
+/** Reads the status of nodes that this process started. */
 public final class StatusReader {
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
   private static final int OK = 200;
 
   private final HttpClient client;
 
-  /** Asks through {@code client}, which the caller closes. */
+  /** Sends requests through {@code client}, which the caller closes. */
   public StatusReader(HttpClient client) {
     this.client = client;
   }
@@ -17,29 +17,29 @@ public final class StatusReader {
   /**
    * The status of a leader that we started.
    *
-   * @throws Refusal when nothing answers there, or what answers is no leader
+   * @throws Refusal when the node does not respond or is not a leader
    */
   public NodeStatus ownLeader(NodeUrl node) throws Refusal {
-    Response answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
-    if (!answer.arrived()) {
-      throw Refusal.failed(node + " does not answer: " + answer.describe());
+    Response response = client.ask(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
+    if (!response.arrived()) {
+      throw Refusal.failed(node + " does not respond: " + response.describe());
     }
-    NodeStatus status = answer.status() == OK ? NodeStatus.of(answer.body()) : null;
+    NodeStatus status = response.status() == OK ? NodeStatus.of(response.body()) : null;
     if (status == null || !status.isLeader()) {
-      throw Refusal.failed(node + " is not a leader: " + answer.describe());
+      throw Refusal.failed(node + " is not a leader: " + response.describe());
     }
     return status;
   }
 
-  /** Whether a node says that its role is leader, ready or not. */
+  /** Whether a node reports the leader role, ready or not. */
   public boolean isLeader(NodeUrl node) {
-    Response answer = client.ask(node, Request.get("/v1/status"), ANSWER_LIMIT);
-    NodeStatus status = answer.status() == OK ? NodeStatus.of(answer.body()) : null;
+    Response response = client.ask(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
+    NodeStatus status = response.status() == OK ? NodeStatus.of(response.body()) : null;
     return status != null && status.isLeader();
   }
 
-  /** Whether a node says that it is ready; a leader is once it leads. */
+  /** Whether a node reports that it is ready; a leader does once it is serving. */
   public boolean isReady(NodeUrl node) {
-    return client.ask(node, Request.get("/readyz"), ANSWER_LIMIT).status() == OK;
+    return client.ask(node, Request.get("/readyz"), RESPONSE_TIMEOUT).status() == OK;
   }
 }

@@ -5,19 +5,18 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ctrl-C or a SIGTERM. A command checks for it between two steps, then stops and writes its
- * results; the virtual machine waits for that before it exits.
+ * Ctrl-C or SIGTERM. A command polls the signal between steps, then stops and writes its results; the JVM waits for that before it exits.
  */
 public final class StopSignal {
   /** The reason given when the user stopped something. */
   public static final String STOPPED = "stopped by the user";
 
-  private static final Duration LONGEST_END = Duration.ofSeconds(20);
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(20);
 
   private final CountDownLatch requested = new CountDownLatch(1);
   private final CountDownLatch ended = new CountDownLatch(1);
 
-  /** A signal that Ctrl-C triggers. The virtual machine exits once {@link #ended} is called. */
+  /** A signal that Ctrl-C triggers. The JVM exits once {@link #ended} is called. */
   public static StopSignal onShutdown() {
     StopSignal signal = new StopSignal();
     Runtime.getRuntime().addShutdownHook(new Thread(signal::shutDown, "stop"));
@@ -27,7 +26,7 @@ public final class StopSignal {
   private void shutDown() {
     request();
     try {
-      boolean inTime = ended.await(LONGEST_END.toMillis(), TimeUnit.MILLISECONDS);
+      boolean inTime = ended.await(SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       if (!inTime) {
         System.err.println("stopped before everything could be written");
       }
@@ -36,22 +35,22 @@ public final class StopSignal {
     }
   }
 
-  /** Asks the command to stop. */
+  /** Requests that the command stop. */
   public void request() {
     requested.countDown();
   }
 
-  /** Everything is written and closed: the virtual machine may exit. */
+  /** Everything is written and closed: the JVM may exit. */
   public void ended() {
     ended.countDown();
   }
 
-  /** Whether the command was asked to stop. */
+  /** Whether a stop was requested. */
   public boolean isRequested() {
     return requested.getCount() == 0;
   }
 
-  /** Waits for the request to stop, at most for {@code limit}, and returns whether it came. */
+  /** Waits up to {@code limit} for a stop request, and returns whether there was one. */
   public boolean await(Duration limit) {
     try {
       return requested.await(limit.toNanos(), TimeUnit.NANOSECONDS);

@@ -4,11 +4,11 @@ import java.io.PrintStream;
 import java.util.List;
 
 /**
- * The surroundings of a command.
+ * The environment in which a command runs.
  *
  * @param out where results go
  * @param terminal whether {@code out} is a terminal
- * @param stop how the user ends the command
+ * @param stop the user's request to stop
  * @param nodeCommand the command that starts a node
  */
 public record Surroundings(

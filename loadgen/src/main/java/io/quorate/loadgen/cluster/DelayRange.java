@@ -4,7 +4,7 @@ import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.load.Flags;
 import org.jspecify.annotations.Nullable;
 
-/** The least and greatest delay that our own cluster injects, milliseconds. */
+/** The minimum and maximum injected delay of a local cluster, milliseconds. */
 public record DelayRange(double leastMs, double greatestMs) {
   /** The default of {@code --min-delay-ms}, for its help text. */
   public static final String LEAST_DEFAULT = "(default 0.1, or --max-delay-ms if that is less)";
@@ -12,29 +12,29 @@ public record DelayRange(double leastMs, double greatestMs) {
   /** The default of {@code --max-delay-ms}, for its help text. */
   public static final String GREATEST_DEFAULT = "(default 1.0, or --min-delay-ms if that is more)";
 
-  private static final double DEFAULT_LEAST_MS = 0.1;
-  private static final double DEFAULT_GREATEST_MS = 1.0;
-  private static final double MOST_MS = 10_000;
-  private static final String LEAST_FLAG = "--min-delay-ms";
-  private static final String GREATEST_FLAG = "--max-delay-ms";
+  private static final double DEFAULT_MIN_MS = 0.1;
+  private static final double DEFAULT_MAX_MS = 1.0;
+  private static final double MAX_MS = 10_000;
+  private static final String MIN_FLAG = "--min-delay-ms";
+  private static final String MAX_FLAG = "--max-delay-ms";
 
-  /** The range that the two flags ask for; a flag that was not given is null. */
-  public static DelayRange of(@Nullable String least, @Nullable String greatest) throws Refusal {
-    if (least == null && greatest == null) {
-      return new DelayRange(DEFAULT_LEAST_MS, DEFAULT_GREATEST_MS);
+  /** Parses the two flags; a flag that was not given is null. */
+  public static DelayRange of(@Nullable String min, @Nullable String max) throws Refusal {
+    if (min == null && max == null) {
+      return new DelayRange(DEFAULT_MIN_MS, DEFAULT_MAX_MS);
     }
-    if (greatest == null) {
-      double leastMs = Flags.milliseconds(LEAST_FLAG, String.valueOf(least), MOST_MS);
-      return new DelayRange(leastMs, Math.max(leastMs, DEFAULT_GREATEST_MS));
+    if (max == null) {
+      double minMs = Flags.milliseconds(MIN_FLAG, String.valueOf(min), MAX_MS);
+      return new DelayRange(minMs, Math.max(minMs, DEFAULT_MAX_MS));
     }
-    double greatestMs = Flags.milliseconds(GREATEST_FLAG, greatest, MOST_MS);
-    if (least == null) {
-      return new DelayRange(Math.min(DEFAULT_LEAST_MS, greatestMs), greatestMs);
+    double maxMs = Flags.milliseconds(MAX_FLAG, max, MAX_MS);
+    if (min == null) {
+      return new DelayRange(Math.min(DEFAULT_MIN_MS, maxMs), maxMs);
     }
-    double leastMs = Flags.milliseconds(LEAST_FLAG, least, MOST_MS);
-    if (leastMs > greatestMs) {
-      throw Refusal.flag(LEAST_FLAG, least, "at most " + GREATEST_FLAG + ", which is " + greatest);
+    double minMs = Flags.milliseconds(MIN_FLAG, min, MAX_MS);
+    if (minMs > maxMs) {
+      throw Refusal.flag(MIN_FLAG, min, "at most " + MAX_FLAG + ", which is " + max);
     }
-    return new DelayRange(leastMs, greatestMs);
+    return new DelayRange(minMs, maxMs);
   }
 }

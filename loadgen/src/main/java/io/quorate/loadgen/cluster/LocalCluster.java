@@ -18,27 +18,26 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A leader and its followers on loopback, each in its own process. Closing this ends them. */
+/** A leader and its followers on loopback, each in its own process. Closing the cluster stops them. */
 public final class LocalCluster implements AutoCloseable {
   /** Instead of a leader's port: use any free ports. */
   public static final int ANY_PORT = 0;
 
-  /** Where its nodes listen. */
+  /** The address that the nodes bind to. */
   public static final String HOST = "127.0.0.1";
 
-  private static final Duration START_LIMIT = Duration.ofSeconds(60);
-  private static final Duration END_SEEN_LIMIT = Duration.ofSeconds(1);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration EXIT_DETECTION_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration POLL = Duration.ofMillis(50);
 
   /**
-   * What to start.
+   * The cluster to start.
    *
    * @param writeQuorum the leader's {@code WRITE_QUORUM}, or null for its default
    * @param leaderPort the leader's port, its followers take the next ones; or {@link #ANY_PORT}
    * @param logs where the nodes' output goes, one file each
    * @param variables additional environment variables of every node
-   * @param data where the nodes keep their data, a directory each; null for memory only. With it,
-   *     the node that led last is the leader
+   * @param data where the nodes keep their data, a directory each; null for memory only. With existing data, the most recent leader resumes
    */
   public record Shape(
       int followers,
@@ -66,7 +65,7 @@ public final class LocalCluster implements AutoCloseable {
       this(followers, writeQuorum, delays, leaderPort, logs, Map.of());
     }
 
-    /** Where a node keeps its data. Node 0 leads first. */
+    /** Where a node keeps its data. Node 0 is the initial leader. */
     static Path data(Path all, int node) {
       return all.resolve("node-" + node);
     }
@@ -81,7 +80,7 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  private final Shape shape;
+  private final Shape config;
   private final List<String> command;
   private final StopSignal stop;
   private final List<NodeProcess> nodes = new ArrayList<>();
@@ -92,97 +91,97 @@ public final class LocalCluster implements AutoCloseable {
   private final List<NodeUrl> followers = new ArrayList<>();
   private @Nullable NodeUrl leader;
 
-  private LocalCluster(Shape shape, List<String> command, StopSignal stop) {
-    this.shape = shape;
+  private LocalCluster(Shape config, List<String> command, StopSignal stop) {
+    this.config = config;
     this.command = command;
     this.stop = stop;
   }
 
   /**
-   * Starts a cluster and waits until its leader leads and streams to every follower.
+   * Starts a cluster and waits until its leader is serving and streams to every follower.
    *
    * @throws Refusal when that fails; no node is left running then
    */
-  public static LocalCluster start(Shape shape, HttpClient client, Surroundings surroundings)
+  public static LocalCluster start(Shape config, HttpClient client, Surroundings context)
       throws Refusal {
-    LocalCluster cluster = new LocalCluster(shape, surroundings.nodeCommand(), surroundings.stop());
+    LocalCluster cluster = new LocalCluster(config, context.nodeCommand(), context.stop());
     try {
       cluster.startNodes();
       cluster.awaitStreaming(new StatusReader(client));
       return cluster;
-    } catch (Refusal refusal) {
+    } catch (Refusal failure) {
       cluster.close();
-      throw refusal;
+      throw failure;
     }
   }
 
   private void startNodes() throws Refusal {
     try {
-      Files.createDirectories(shape.logs());
-      if (shape.data() != null) {
-        Files.createDirectories(shape.data());
+      Files.createDirectories(config.logs());
+      if (config.data() != null) {
+        Files.createDirectories(config.data());
       }
     } catch (IOException failed) {
-      throw Refusal.failed("cannot make a directory of the cluster: " + failed);
+      throw Refusal.failed("cannot create a directory of the cluster: " + failed);
     }
-    Map<String, String> following = new HashMap<>(shape.data() == null ? Map.of() : settings());
-    following.put("ROLE", "follower");
-    for (int follower = 1; follower <= shape.followers(); follower++) {
-      startNode(follower, following);
+    Map<String, String> followerVariables = new HashMap<>(config.data() == null ? Map.of() : settings());
+    followerVariables.put("ROLE", "follower");
+    for (int follower = 1; follower <= config.followers(); follower++) {
+      startNode(follower, followerVariables);
     }
     for (NodeProcess follower : nodes) {
-      followers.add(follower.awaitListening(START_LIMIT, stop));
+      followers.add(follower.awaitListening(START_TIMEOUT, stop));
     }
-    Map<String, String> leading = new HashMap<>(settings());
-    leading.put("ROLE", "leader");
-    if (shape.data() != null && !shape.variables().containsKey("FOLLOWER_WRITES")) {
-      leading.put("FOLLOWER_WRITES", "forward"); // its address takes all requests whoever leads
+    Map<String, String> leaderVariables = new HashMap<>(settings());
+    leaderVariables.put("ROLE", "leader");
+    if (config.data() != null && !config.variables().containsKey("FOLLOWER_WRITES")) {
+      leaderVariables.put("FOLLOWER_WRITES", "forward"); // this address then works whichever node leads
     }
-    leading.put(
+    leaderVariables.put(
         "FOLLOWER_URLS",
         followers.stream().map(NodeUrl::toString).collect(Collectors.joining(",")));
-    leader = startNode(0, leading).awaitListening(START_LIMIT, stop);
+    leader = startNode(0, leaderVariables).awaitListening(START_TIMEOUT, stop);
   }
 
   /** Settings of the leader, and of every node that may become the leader. */
   private Map<String, String> settings() {
     Map<String, String> settings = new HashMap<>();
-    settings.put("MIN_DELAY_MS", Double.toString(shape.delays().leastMs()));
-    settings.put("MAX_DELAY_MS", Double.toString(shape.delays().greatestMs()));
-    if (shape.writeQuorum() != null) {
-      settings.put("WRITE_QUORUM", shape.writeQuorum());
+    settings.put("MIN_DELAY_MS", Double.toString(config.delays().leastMs()));
+    settings.put("MAX_DELAY_MS", Double.toString(config.delays().greatestMs()));
+    if (config.writeQuorum() != null) {
+      settings.put("WRITE_QUORUM", config.writeQuorum());
     }
     return settings;
   }
 
   private NodeProcess startNode(int number, Map<String, String> role) throws Refusal {
-    String name = shape.name(number);
-    Map<String, String> own = new HashMap<>();
-    own.put("EVENT_LOOPS", "1"); // the nodes share this machine's processors
-    own.putAll(shape.variables());
-    own.putAll(role);
-    if (shape.data() != null) {
-      own.put("DATA_DIR", Shape.data(shape.data(), number).toString());
+    String name = config.name(number);
+    Map<String, String> environment = new HashMap<>();
+    environment.put("EVENT_LOOPS", "1"); // the nodes share this machine's CPUs
+    environment.putAll(config.variables());
+    environment.putAll(role);
+    if (config.data() != null) {
+      environment.put("DATA_DIR", Shape.data(config.data(), number).toString());
     }
-    own.put("BIND_ADDRESS", HOST);
-    own.put("PORT", Integer.toString(shape.port(number)));
-    NodeProcess node = spawn(name, own);
+    environment.put("BIND_ADDRESS", HOST);
+    environment.put("PORT", Integer.toString(config.port(number)));
+    NodeProcess node = spawn(name, environment);
     nodes.add(node);
     return node;
   }
 
-  private NodeProcess spawn(String name, Map<String, String> own) throws Refusal {
+  private NodeProcess spawn(String name, Map<String, String> environment) throws Refusal {
     Map<String, String> variables = new HashMap<>(NodeProcess.passedOn());
-    variables.putAll(own);
+    variables.putAll(environment);
     variables.put("EXIT_ON_STDIN_CLOSE", "true");
     NodeProcess node =
-        NodeProcess.start(name, command, variables, shape.logs().resolve(name + ".log"));
-    environments.put(node, own);
+        NodeProcess.start(name, command, variables, config.logs().resolve(name + ".log"));
+    environments.put(node, environment);
     return node;
   }
 
   private void awaitStreaming(StatusReader reader) throws Refusal {
-    long deadlineNanos = System.nanoTime() + START_LIMIT.toNanos();
+    long deadlineNanos = System.nanoTime() + START_TIMEOUT.toNanos();
     while (!isStreaming(reader)) {
       String ended = ended();
       if (ended != null) {
@@ -194,20 +193,20 @@ public final class LocalCluster implements AutoCloseable {
       if (System.nanoTime() > deadlineNanos) {
         throw Refusal.failed(
             "the leader had not reached all followers after "
-                + START_LIMIT.toSeconds()
+                + START_TIMEOUT.toSeconds()
                 + " s, output in "
-                + shape.logs());
+                + config.logs());
       }
     }
   }
 
   private boolean isStreaming(StatusReader reader) throws Refusal {
-    if (shape.data() != null) {
+    if (config.data() != null) {
       findLeader(reader);
     }
     return reader.isReady(leader())
-        && (shape.data() == null || reader.isLeader(leader()))
-        && reader.ownLeader(leader()).streamsTo(followers); // not to nodes that were added
+        && (config.data() == null || reader.isLeader(leader()))
+        && reader.ownLeader(leader()).streamsTo(followers); // ignores nodes that were added later
   }
 
   /** Finds the current leader, which may not be the node that led first. */
@@ -221,12 +220,12 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  /** Where its leader listens. */
+  /** The leader's URL. */
   public NodeUrl leader() {
     return Objects.requireNonNull(leader);
   }
 
-  /** Where its followers listen. */
+  /** The followers' URLs. */
   public List<NodeUrl> followers() {
     return List.copyOf(followers);
   }
@@ -236,7 +235,7 @@ public final class LocalCluster implements AutoCloseable {
     return List.copyOf(nodes);
   }
 
-  /** The environment variables that make another process this node again, at the same port. */
+  /** The environment variables that restart this node on the same port. */
   public Map<String, String> variables(NodeProcess node) {
     Map<String, String> variables = new HashMap<>(environments.getOrDefault(node, Map.of()));
     NodeUrl url = node.url();
@@ -247,18 +246,18 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Starts a node that has ended again, with the data that it left, at the same port.
+   * Restarts an exited node with its data, on the same port.
    *
    * @throws Refusal when the command cannot be run
    */
   public NodeProcess restart(NodeProcess ended) throws Refusal {
-    Map<String, String> own = variables(ended);
-    NodeProcess node = spawn(ended.name(), own);
+    Map<String, String> environment = variables(ended);
+    NodeProcess node = spawn(ended.name(), environment);
     nodes.set(nodes.indexOf(ended), node);
     return node;
   }
 
-  /** How the first node that is not running any more ended, in one line; null while all run. */
+  /** A one-line description of the first exited node; null while all are running. */
   public @Nullable String ended() {
     for (NodeProcess node : nodes) {
       String ended = node.ended();
@@ -271,10 +270,10 @@ public final class LocalCluster implements AutoCloseable {
 
   /**
    * As {@link #ended}, but waits for a bounded time: the connections of a dying node break shortly
-   * before its end is noticed.
+   * before its exit is detected.
    */
   public @Nullable String awaitEnded() {
-    long deadlineNanos = System.nanoTime() + END_SEEN_LIMIT.toNanos();
+    long deadlineNanos = System.nanoTime() + EXIT_DETECTION_TIMEOUT.toNanos();
     String ended = ended();
     while (ended == null && System.nanoTime() < deadlineNanos && !stop.await(POLL)) {
       ended = ended();
@@ -282,7 +281,7 @@ public final class LocalCluster implements AutoCloseable {
     return ended;
   }
 
-  /** Ends all nodes: asks, waits for a bounded time, kills. */
+  /** Stops all nodes: SIGTERM, then SIGKILL after a timeout. */
   @Override
   public void close() {
     nodes.forEach(NodeProcess::terminate);

@@ -26,19 +26,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node that runs as our child process. Its output goes to a file. Its standard input stays open
- * as long as our process runs; the node ends when it closes, even if we are killed.
+ * as long as our process runs; the node exits when the pipe closes, even if this process is killed.
  */
 public final class NodeProcess implements AutoCloseable {
   private static final Pattern LISTENING = Pattern.compile("listening on (https?://\\S+)");
   private static final Duration POLL = Duration.ofMillis(50);
-  private static final Duration END_LIMIT = Duration.ofSeconds(5);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
   private static final int KEPT_LINES = 5;
 
   /**
-   * Variables that nodes inherit. From the locale, Java knows how the path of its own jar is
-   * encoded, and where locales are.
+   * Variables that nodes inherit. The JVM needs the locale variables to decode the path of its own jar.
    */
-  private static final List<String> PASSED_ON =
+  private static final List<String> INHERITED_VARIABLES =
       List.of(
           "PATH",
           "HOME",
@@ -57,7 +56,7 @@ public final class NodeProcess implements AutoCloseable {
   private final Thread drain;
   private final CompletableFuture<Optional<NodeUrl>> listening = new CompletableFuture<>();
 
-  /** The last lines that it printed. Guarded by itself. */
+  /** The last lines of the node's output. Guarded by itself. */
   private final Deque<String> lastLines = new ArrayDeque<>();
 
   /** The part of our environment that a node inherits, without variables meant for another node. */
@@ -67,7 +66,7 @@ public final class NodeProcess implements AutoCloseable {
 
   public static Map<String, String> passedOn(Map<String, String> environment) {
     Map<String, String> variables = new HashMap<>(environment);
-    variables.keySet().retainAll(PASSED_ON);
+    variables.keySet().retainAll(INHERITED_VARIABLES);
     return variables;
   }
 
@@ -84,7 +83,7 @@ public final class NodeProcess implements AutoCloseable {
    * Starts a node.
    *
    * @param command what to run, with its arguments
-   * @param variables all of its environment
+   * @param variables the node's complete environment
    * @param log where its output goes
    * @throws Refusal when the command cannot be run
    */
@@ -128,17 +127,17 @@ public final class NodeProcess implements AutoCloseable {
     }
   }
 
-  /** Its name in messages. */
+  /** The node's name in messages. */
   public String name() {
     return name;
   }
 
-  /** Where it listens; null if it does not yet, or ended before it did. */
+  /** The node's URL; null if it is not listening yet, or exited before it did. */
   public @Nullable NodeUrl url() {
     return listening.getNow(Optional.empty()).orElse(null);
   }
 
-  /** Its process id. */
+  /** The node's process id. */
   public long pid() {
     return child.pid();
   }
@@ -146,8 +145,8 @@ public final class NodeProcess implements AutoCloseable {
   /**
    * Waits until the node listens.
    *
-   * @throws Refusal with its last line when it ended instead, or does not listen within {@code
-   *     limit}, or the user stopped us
+   * @throws Refusal with the node's last output line when it exits instead, or does not listen within {@code
+   *     limit}, or the user requested a stop
    */
   public NodeUrl awaitListening(Duration limit, StopSignal stop) throws Refusal {
     long deadlineNanos = System.nanoTime() + limit.toNanos();
@@ -162,13 +161,13 @@ public final class NodeProcess implements AutoCloseable {
     }
     Optional<NodeUrl> url = listening.join();
     if (url.isEmpty()) {
-      awaitEnd(Duration.ofSeconds(1));
+      awaitExit(Duration.ofSeconds(1));
       throw Refusal.failed(name + " did not start: " + lastLine());
     }
     return url.get();
   }
 
-  /** How the node ended, in one line; null while it runs. */
+  /** The exit status and last output line; null while the node is running. */
   public @Nullable String ended() {
     return child.isAlive()
         ? null
@@ -181,31 +180,31 @@ public final class NodeProcess implements AutoCloseable {
     }
   }
 
-  /** Kills the node (SIGKILL), and waits until it has ended. */
+  /** Kills the node (SIGKILL), and waits for it to exit. */
   public void kill() {
     child.destroyForcibly();
-    awaitEnd(END_LIMIT);
+    awaitExit(EXIT_TIMEOUT);
   }
 
-  /** Asks the node to end (SIGTERM), without waiting. */
+  /** Sends SIGTERM, without waiting. */
   void terminate() {
     child.destroy();
   }
 
-  /** Waits for the end for a bounded time, then kills the node and all that it started. */
+  /** Waits a bounded time for the node to exit, then kills it and its descendants. */
   void awaitEndOrKill() {
-    Launcher.awaitExitOrKill(child, END_LIMIT);
+    Launcher.awaitExitOrKill(child, EXIT_TIMEOUT);
     awaitOutput();
   }
 
-  /** Asks the node to end, waits for a bounded time, kills it. */
+  /** Sends SIGTERM, then SIGKILL after a timeout. */
   @Override
   public void close() {
     terminate();
     awaitEndOrKill();
   }
 
-  private void awaitEnd(Duration limit) {
+  private void awaitExit(Duration limit) {
     Launcher.awaitExit(child, limit);
     awaitOutput();
   }

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what all nodes show of one key in the end with what was acknowledged or seen confirmed.
+ * Compares the final state of one key on all nodes with the confirmed writes and reads.
  */
 final class FinalStates {
 
@@ -22,11 +22,11 @@ final class FinalStates {
     Revision newest = Revision.INITIAL;
     Operation newestConfirmed = null;
     for (Operation operation : operations) {
-      Revision token = origins.tokenOf(operation);
+      Revision revision = origins.tokenOf(operation);
       if (operation.kind() == Operation.Kind.FINAL_READ) {
         finals.add(operation);
-      } else if (operation.showsConfirmed() && token != null && token.compareTo(newest) > 0) {
-        newest = token;
+      } else if (operation.showsConfirmed() && revision != null && revision.compareTo(newest) > 0) {
+        newest = revision;
         newestConfirmed = operation;
       }
     }
@@ -43,18 +43,18 @@ final class FinalStates {
     }
   }
 
-  /** Whether a final read can be of a version no older than this. */
+  /** Whether a final read is consistent with a revision of at least {@code newest}. */
   private static boolean reaches(
       Operation read, Revision newest, List<Operation> operations, Origins origins) {
     if (read.value() != null) {
-      Revision token = origins.tokenOf(read);
-      return token != null && token.compareTo(newest) >= 0;
+      Revision revision = origins.tokenOf(read);
+      return revision != null && revision.compareTo(newest) >= 0;
     }
     return newest.equals(Revision.INITIAL)
         || operations.stream()
             .filter(Operation::mayDelete)
             .map(origins::tokenOf)
-            .anyMatch(token -> token == null || token.compareTo(newest) >= 0);
+            .anyMatch(revision -> revision == null || revision.compareTo(newest) >= 0);
   }
 
   private static @Nullable Operation differing(List<Operation> finals) {

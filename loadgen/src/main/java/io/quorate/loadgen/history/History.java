@@ -8,9 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the requests of clients and their answers, from any number of threads at once. All times
- * come from one monotonic clock: a client takes {@link #now} before it sends, and records when the
- * answer has come.
+ * Records client requests and their responses. Thread-safe. All times are from one monotonic clock: a client calls {@link #now} before sending, and records the operation once the response has arrived.
  */
 public final class History {
 
@@ -23,7 +21,7 @@ public final class History {
   }
 
   /**
-   * Adds a write that was answered or never will be. It ends now, unless its outcome is unknown.
+   * Adds a write that has received a response or never will. It completes now, unless its outcome is unknown.
    */
   public void write(
       long invokedNanos,
@@ -31,10 +29,10 @@ public final class History {
       String key,
       @Nullable String value,
       Outcome outcome,
-      @Nullable Revision token) {
+      @Nullable Revision revision) {
     Kind kind = value == null ? Kind.DELETE : Kind.PUT;
     long completedNanos = outcome == Outcome.UNKNOWN ? Operation.NEVER : now();
-    add(new Operation(invokedNanos, completedNanos, node, "", key, kind, value, token, outcome));
+    add(new Operation(invokedNanos, completedNanos, node, "", key, kind, value, revision, outcome));
   }
 
   /** Adds a finished operation, with times taken from {@link #now}. */
@@ -47,7 +45,7 @@ public final class History {
     return List.copyOf(operations);
   }
 
-  /** All keys that clients asked to write, sorted. */
+  /** All keys that clients tried to write, sorted. */
   public List<String> writtenKeys() {
     return operations.stream()
         .filter(Operation::isWrite)

@@ -13,43 +13,36 @@ import java.util.stream.Collectors;
 /**
  * Finds the promises that a history breaks, in time {@code n log n}.
  *
- * <p>Versions are compared together with their epochs, so there is one order over all leaderships.
+ * <p>Versions are compared together with their epochs, so they are totally ordered across leaderships.
  *
  * <p>In general it is hard to decide whether a history is linearizable, because all orders have to
- * be tried. Here only one order is left, that of the <em>versions</em>: every acknowledged write
- * names its version, and every read the version that it saw. So each operation on a key has a
- * place: a write at its version, a read right behind the write that it saw. Sorted by place, and by
- * time within a place, the operations are a legal history of one register, in which every read
- * shows the last write. They took effect in this order exactly if no operation is placed behind one
- * that began after it had ended. To check that, it is enough to walk through the history in the
- * order of time and remember the highest place of all operations that have ended: nothing that
- * begins later may be placed lower. Besides, no read may end before its write begins. Each key is a
+ * be tried. Here only one order is left, that of the <em>versions</em>: every acknowledged write reports its version, and every read the version that it saw. So each operation on a key has a
+ * position: a write at its version, a read directly after the write that it saw. Sorted by position, and by
+ * time within a position, the operations are a legal history of one register, in which every read returns the last write. They took effect in this order exactly if no operation is ordered after one that began after it had completed. To check that, it is enough to walk through the history in the
+ * order of time and remember the highest position of all operations that have completed: no later operation may have a lower position. Also, no read may complete before its write begins. Each key is a
  * register of its own; if each is linearizable, all of them together are.
  *
- * <p>Where an answer does not name a version, or nobody confirmed it:
+ * <p>Where a response has no version, or the write was not confirmed:
  *
  * <ul>
  *   <li>A write that was not acknowledged may take effect at any time after its invocation, or
- *       never. It counts as one that never ends, so it bounds nothing. If it was assigned a
- *       version, that is its place, whether or not it was seen: the version was assigned after
- *       everything that had ended before. If its version is unknown, it is the one at which a read
- *       showed its value. If nobody saw it, it is left out.
+ *       never. It is treated as never completing, so it bounds nothing. If it was assigned a
+ *       version, that is its position, whether or not it was seen: the version was assigned after
+ *       everything that had completed before. If its version is unknown, it is the one at which a read returned its value. If no read did, it is left out.
  *   <li>A leader that does not know yet that it was replaced still assigns versions of its own
- *       epoch, which are below all of the newer one. If no confirmed read shows such a write, it
- *       has vanished with its epoch. Then it has no place, and its version only has to be above
- *       what had ended of its own epoch. If a confirmed read shows it, it has a place like any
+ *       epoch, which are below all of the newer one. If no confirmed read returns such a write, it
+ *       has vanished with its epoch. Then it has no position, and its version only has to be above the completed operations of its own epoch. If a confirmed read returns it, it has a position like any
  *       other.
- *   <li>A read that finds nothing does not tell which delete it saw. It gets the lowest place that
+ *   <li>A read that finds nothing does not reveal which delete it saw. It gets the lowest position that
  *       it can have; {@link VersionOrder} explains why that is always right.
  *   <li>A delete of unknown version may have taken effect between any two writes that follow it.
  *       From its invocation on, reads of its key that find nothing prove nothing. Only here, and
- *       with writes that vanished, the checker accepts some histories that it could refuse. It
- *       never refuses a correct one.
+ *       with writes that vanished, the checker accepts some histories that it could reject. It never rejects a correct one.
  * </ul>
  *
  * <p>The same walk, over the local reads of one key in one incarnation and epoch of one node,
  * checks that versions never go back there. {@link Origins} compares every read with what was
- * written, {@link FinalStates} what all nodes show in the end with what was confirmed.
+ * written, {@link FinalStates} the final state of all nodes with what was confirmed.
  */
 public final class HistoryChecker {
 
@@ -64,21 +57,21 @@ public final class HistoryChecker {
   public static List<Violation> violations(Collection<Operation> history) {
     List<Violation> violations = new ArrayList<>();
     Origins origins = new Origins(history, violations::add);
-    for (List<Operation> ofKey : groups(history, Operation::key)) {
+    for (List<Operation> keyOperations : groups(history, Operation::key)) {
       VersionOrder.ofConfirmed(
-          ofKey.stream().filter(HistoryChecker::isConfirmedOrder).toList(),
+          keyOperations.stream().filter(HistoryChecker::isConfirmedOrder).toList(),
           origins,
           violations::add);
-      checkIncarnations(ofKey, origins, violations);
-      FinalStates.check(ofKey, origins, violations::add);
+      checkIncarnations(keyOperations, origins, violations);
+      FinalStates.check(keyOperations, origins, violations::add);
     }
     return violations;
   }
 
   private static void checkIncarnations(
-      List<Operation> ofKey, Origins origins, List<Violation> violations) {
-    List<Operation> deletes = ofKey.stream().filter(Operation::mayDelete).toList();
-    List<Operation> local = ofKey.stream().filter(HistoryChecker::isLocal).toList();
+      List<Operation> keyOperations, Origins origins, List<Violation> violations) {
+    List<Operation> deletes = keyOperations.stream().filter(Operation::mayDelete).toList();
+    List<Operation> local = keyOperations.stream().filter(HistoryChecker::isLocal).toList();
     for (List<Operation> reads : groups(local, read -> List.of(read.node(), read.incarnation()))) {
       VersionOrder.ofIncarnation(reads, deletes, origins, violations::add);
     }

@@ -4,17 +4,15 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One write or read of one key, as its client saw it. A read whose answer does not say what the key
- * holds is no operation: the client saw nothing.
+ * One write or read of one key, as its client saw it. A failed read is not an operation, because the client observed nothing.
  *
  * @param invokedNanos no later than the request was sent
- * @param completedNanos no earlier than the answer had come; {@link #NEVER} for {@link
+ * @param completedNanos no earlier than the response arrived; {@link #NEVER} for {@link
  *     Outcome#UNKNOWN}
- * @param node which was asked
- * @param incarnation of the node's data when it answered, with the epoch that it had entered; empty
- *     if nobody asked for them
- * @param value written or shown; null for a delete and for a read that found nothing
- * @param revision of the write, or of the value shown; null where no answer named one
+ * @param node that received the request
+ * @param incarnation of the node's data when it responded, with the node's current epoch; empty if not recorded
+ * @param value written or read; null for a delete and for a read that found nothing
+ * @param revision of the write, or of the value read; null if no response contained one
  */
 public record Operation(
     long invokedNanos,
@@ -30,9 +28,9 @@ public record Operation(
   /** Later than any operation is invoked. */
   public static final long NEVER = Long.MAX_VALUE;
 
-  private static final int SHOWN_CHARACTERS = 60;
+  private static final int MAX_PRINTED_CHARACTERS = 60;
 
-  /** What was asked for. A final read is a local one, after all writes and faults have ended. */
+  /** The request type. A final read is a local read after all writes and faults have ended. */
   public enum Kind {
     PUT,
     DELETE,
@@ -41,12 +39,12 @@ public record Operation(
     FINAL_READ
   }
 
-  /** What the answer promises; a read is always {@code OK}. */
+  /** What the response guarantees; a read is always {@code OK}. */
   public enum Outcome {
     OK,
     /** Was not and will not be applied. */
     NOT_APPLIED,
-    /** Unconfirmed, or not answered: takes effect at any time after its invocation, or never. */
+    /** Unconfirmed, or without a response: takes effect at any time after its invocation, or never. */
     UNKNOWN
   }
 
@@ -54,12 +52,12 @@ public record Operation(
     return kind == Kind.PUT || kind == Kind.DELETE;
   }
 
-  /** Whether it is a delete that may have taken effect. */
+  /** Whether this is a delete that may have taken effect. */
   boolean mayDelete() {
     return kind == Kind.DELETE && outcome != Outcome.NOT_APPLIED;
   }
 
-  /** Whether it is a write that was acknowledged, or a read that only shows confirmed writes. */
+  /** Whether this is an acknowledged write, or a read that returns only confirmed writes. */
   boolean showsConfirmed() {
     return outcome == Outcome.OK && (isWrite() || kind == Kind.CONFIRMED_READ);
   }
@@ -87,8 +85,8 @@ public record Operation(
   }
 
   private static String shortened(String value) {
-    return value.length() <= SHOWN_CHARACTERS
+    return value.length() <= MAX_PRINTED_CHARACTERS
         ? value
-        : value.substring(0, SHOWN_CHARACTERS) + "… (" + value.length() + " characters)";
+        : value.substring(0, MAX_PRINTED_CHARACTERS) + "… (" + value.length() + " characters)";
   }
 }

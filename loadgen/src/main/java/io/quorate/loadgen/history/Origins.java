@@ -11,8 +11,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the write that each value and each version comes from. A write whose answer named no
- * version gets the version at which a read showed its value.
+ * Maps each value and each revision to the write that produced it. A write whose response had no revision is assigned the revision at which a read returned its value.
  */
 final class Origins {
 
@@ -21,23 +20,22 @@ final class Origins {
 
   private final Consumer<Violation> violations;
   private final Map<Put, Operation> puts = new HashMap<>();
-  private final Map<Put, Revision> tokens = new HashMap<>();
-  private final Map<Revision, Operation> byToken = new HashMap<>();
+  private final Map<Put, Revision> revisions = new HashMap<>();
+  private final Map<Revision, Operation> byRevision = new HashMap<>();
 
   /**
-   * Reports each read of a value that was never written to its key, not yet written, or refused,
+   * Reports each read of a value that was never written to its key, not yet written, or rejected,
    * and each version that belongs to more than one write.
    *
-   * @throws IllegalArgumentException when a value was put to one key twice: no read of it tells
-   *     which write it saw
+   * @throws IllegalArgumentException when a value was put to one key twice: a read of it would be ambiguous
    */
   Origins(Collection<Operation> operations, Consumer<Violation> violations) {
     this.violations = violations;
-    operations.stream().filter(Operation::isWrite).forEach(this::written);
-    operations.stream().filter(operation -> !operation.isWrite()).forEach(this::shown);
+    operations.stream().filter(Operation::isWrite).forEach(this::indexWrite);
+    operations.stream().filter(operation -> !operation.isWrite()).forEach(this::checkRead);
   }
 
-  private void written(Operation write) {
+  private void indexWrite(Operation write) {
     if (write.value() != null) {
       Put put = new Put(write.key(), write.value());
       Operation other = puts.putIfAbsent(put, write);
@@ -45,10 +43,10 @@ final class Origins {
         throw new IllegalArgumentException("put twice: " + other + " and " + write);
       }
     }
-    named(write);
+    checkRevision(write);
   }
 
-  private void shown(Operation read) {
+  private void checkRead(Operation read) {
     if (read.value() == null) {
       return;
     }
@@ -56,30 +54,30 @@ final class Origins {
     if (put == null) {
       report(Promise.WRITTEN, "a value that was never written to this key", read);
     } else if (put.outcome() == Outcome.NOT_APPLIED) {
-      report(Promise.NOT_APPLIED_UNSEEN, "a write that was not applied is shown", put, read);
+      report(Promise.NOT_APPLIED_UNSEEN, "a write that was not applied was read", put, read);
     } else if (put.invokedNanos() > read.completedNanos()) {
-      report(Promise.WRITTEN, "a value is shown before it was written", read, put);
+      report(Promise.WRITTEN, "a value was read before it was written", read, put);
     }
-    named(read);
+    checkRevision(read);
   }
 
   /** Checks that a version belongs to one write, and that a value has one version. */
-  private void named(Operation operation) {
-    Revision token = operation.revision();
-    if (token == null) {
+  private void checkRevision(Operation operation) {
+    Revision revision = operation.revision();
+    if (revision == null) {
       if (!operation.isWrite()) {
-        report(Promise.WRITTEN, "a value is shown without a version", operation);
+        report(Promise.WRITTEN, "a value was read without a version", operation);
       }
       return;
     }
-    Operation first = byToken.putIfAbsent(token, operation);
+    Operation first = byRevision.putIfAbsent(revision, operation);
     if (first != null && !sameWrite(first, operation)) {
       report(Promise.WRITTEN, "one version of two writes", first, operation);
     }
     if (operation.value() != null) {
-      Revision other = tokens.putIfAbsent(new Put(operation.key(), operation.value()), token);
-      if (other != null && !other.equals(token)) {
-        report(Promise.WRITTEN, "one write with two versions", byToken.get(other), operation);
+      Revision other = revisions.putIfAbsent(new Put(operation.key(), operation.value()), revision);
+      if (other != null && !other.equals(revision)) {
+        report(Promise.WRITTEN, "one write with two versions", byRevision.get(other), operation);
       }
     }
   }
@@ -94,12 +92,12 @@ final class Origins {
         && Objects.equals(first.value(), other.value());
   }
 
-  /** The version of a write, or of the value that a read was shown; null where none is known. */
+  /** The version of a write, or of the value that a read returned; null where none is known. */
   @Nullable Revision tokenOf(Operation operation) {
-    Revision token = operation.revision();
-    return token != null || operation.value() == null
-        ? token
-        : tokens.get(new Put(operation.key(), operation.value()));
+    Revision revision = operation.revision();
+    return revision != null || operation.value() == null
+        ? revision
+        : revisions.get(new Put(operation.key(), operation.value()));
   }
 
   private void report(Promise promise, String what, @Nullable Operation... operations) {

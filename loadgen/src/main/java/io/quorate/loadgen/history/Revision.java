@@ -2,10 +2,10 @@ package io.quorate.loadgen.history;
 
 import java.util.Comparator;
 
-/** The place of a write in the order of all leaders' writes: its epoch, then its version. */
+/** The position of a write in the total order across leaders: its epoch, then its version. */
 public record Revision(long epoch, long version) implements Comparable<Revision> {
 
-  /** The token of a key before its first write. */
+  /** The revision of a key before its first write. */
   public static final Revision INITIAL = new Revision(0, 0);
 
   private static final Comparator<Revision> ORDER =

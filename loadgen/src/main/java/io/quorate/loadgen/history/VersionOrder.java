@@ -16,29 +16,25 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks through the operations on one key in the order of time. Reports each one that is placed
- * before an operation that had ended when it began.
+ * Walks the operations on one key in time order. Reports each one whose position is before that of an operation that had completed when it began.
  *
- * <p>A write is placed at its version, and a read that found a value right behind the write of that
- * value. A read that found nothing belongs behind some delete, or before the first write. Nothing
- * tells which, so it gets the lowest such place that is not below any operation that had ended when
- * it began. Only deletes that were requested before the read ended count. The place is chosen when
- * the read ends: all these deletes are known then, and no operation that the read bounds has begun
- * yet. A higher place would bound later operations more, never less: if this one leads to a
+ * <p>A write is positioned at its version, and a read that found a value directly after the write of that
+ * value. A read that found nothing belongs after some delete, or before the first write. Which one is unknown, so the read gets the lowest such position that is not below any operation that had completed when it began. Only deletes invoked before the read completed are considered. The position is chosen when the read completes: all these deletes are known then, and no operation that the read bounds has begun
+ * yet. A higher position would bound later operations more, never less: if this one leads to a
  * violation, every choice does. Some writes are bounded by their own epoch alone. Such a read
  * bounds them only if no delete of a later epoch could explain it.
  *
- * <p>A delete of unknown version may be placed anywhere above what had ended when it was requested.
+ * <p>A delete of unknown version may be positioned anywhere above the operations that had completed when it was invoked.
  * From then on, a read that finds nothing proves nothing and is skipped.
  */
 final class VersionOrder {
 
-  /** A place in the order of versions, and the operation there. */
-  private record Placed(Revision token, @Nullable Operation operation) {
-    static final Placed NOTHING = new Placed(Revision.INITIAL, null);
+  /** A position in the order of versions, and the operation there. */
+  private record Position(Revision revision, @Nullable Operation operation) {
+    static final Position NOTHING = new Position(Revision.INITIAL, null);
   }
 
-  /** Invocations sort before completions of the same time: such operations count as concurrent. */
+  /** Invocations sort before completions of the same time: such operations are concurrent. */
   private record Event(long nanos, boolean completion, Operation operation) {
     static final Comparator<Event> ORDER =
         Comparator.comparingLong(Event::nanos).thenComparing(Event::completion);
@@ -48,23 +44,23 @@ final class VersionOrder {
   private final Origins origins;
   private final Consumer<Violation> violations;
 
-  /** The highest place of all operations that have ended. */
-  private Placed bound = Placed.NOTHING;
+  /** The highest position of all operations that have completed. */
+  private Position bound = Position.NOTHING;
 
-  /** The same, for each epoch alone. */
-  private final Map<Long, Placed> highest = new HashMap<>();
+  /** The highest position of the completed operations of each epoch. */
+  private final Map<Long, Position> highest = new HashMap<>();
 
-  /** For each read that has not ended: {@link #bound} at its beginning. */
-  private final IdentityHashMap<Operation, Placed> boundAtInvocation = new IdentityHashMap<>();
+  /** For each pending read: {@link #bound} at its invocation. */
+  private final IdentityHashMap<Operation, Position> boundAtInvocation = new IdentityHashMap<>();
 
   /** Deletes of known version that were requested so far. */
   private final TreeMap<Revision, Operation> deletes = new TreeMap<>();
 
-  /** Versions that some read showed: such a write has not vanished. */
-  private final Set<Revision> shown;
+  /** Versions that some read returned: such a write has not vanished. */
+  private final Set<Revision> observed;
 
   /** Whether a delete of unknown version was requested. */
-  private boolean deletedSomewhere;
+  private boolean hasUnversionedDelete;
 
   private VersionOrder(
       Promise promise,
@@ -72,7 +68,7 @@ final class VersionOrder {
       Origins origins,
       Consumer<Violation> violations) {
     this.promise = promise;
-    this.shown =
+    this.observed =
         operations.stream()
             .filter(operation -> !operation.isWrite())
             .map(Operation::revision)
@@ -128,58 +124,58 @@ final class VersionOrder {
   }
 
   private void writeInvoked(Operation write) {
-    Revision token = origins.tokenOf(write);
-    if (token == null) {
-      deletedSomewhere |= write.mayDelete();
+    Revision revision = origins.tokenOf(write);
+    if (revision == null) {
+      hasUnversionedDelete |= write.mayDelete();
       return;
     }
     if (write.mayDelete()) {
-      deletes.put(token, write);
+      deletes.put(revision, write);
     }
-    boolean mayHaveVanished = write.outcome() == Outcome.UNKNOWN && !shown.contains(token);
-    Placed ended = mayHaveVanished ? endedIn(token.epoch()) : bound;
-    if (promise == Promise.LINEARIZABLE && token.compareTo(ended.token()) <= 0) {
-      report("a write whose version is not above what had ended before it", ended, write);
+    boolean mayHaveVanished = write.outcome() == Outcome.UNKNOWN && !observed.contains(revision);
+    Position completed = mayHaveVanished ? highestCompletedIn(revision.epoch()) : bound;
+    if (promise == Promise.LINEARIZABLE && revision.compareTo(completed.revision()) <= 0) {
+      report("a write whose version is not above an earlier completed operation", completed, write);
     }
   }
 
-  /** The highest place in this epoch, whose leader need not know of later ones. */
-  private Placed endedIn(long epoch) {
-    return highest.getOrDefault(epoch, Placed.NOTHING);
+  /** The highest position in this epoch, whose leader need not know of later ones. */
+  private Position highestCompletedIn(long epoch) {
+    return highest.getOrDefault(epoch, Position.NOTHING);
   }
 
   private void writeCompleted(Operation write) {
-    Revision token = origins.tokenOf(write);
-    if (promise == Promise.LINEARIZABLE && token != null) {
-      raiseBound(token, write);
+    Revision revision = origins.tokenOf(write);
+    if (promise == Promise.LINEARIZABLE && revision != null) {
+      raiseBound(revision, write);
     }
   }
 
   private void readCompleted(Operation read) {
-    Placed before = Objects.requireNonNull(boundAtInvocation.remove(read));
+    Position before = Objects.requireNonNull(boundAtInvocation.remove(read));
     if (read.value() == null) {
-      shownNothing(read, before);
+      checkEmptyRead(read, before);
       return;
     }
-    Revision token = origins.tokenOf(read);
-    if (token == null) {
+    Revision revision = origins.tokenOf(read);
+    if (revision == null) {
       return;
     }
-    if (token.compareTo(before.token()) < 0) {
-      report("a read of what was older than what had ended before it", before, read);
+    if (revision.compareTo(before.revision()) < 0) {
+      report("a read older than an earlier completed operation", before, read);
     }
-    raiseBound(token, read);
+    raiseBound(revision, read);
   }
 
-  private void shownNothing(Operation read, Placed before) {
-    if (deletedSomewhere || before.token().equals(Revision.INITIAL)) {
+  private void checkEmptyRead(Operation read, Position before) {
+    if (hasUnversionedDelete || before.revision().equals(Revision.INITIAL)) {
       return;
     }
-    Revision delete = deletes.ceilingKey(before.token());
+    Revision delete = deletes.ceilingKey(before.revision());
     if (delete == null) {
-      report("nothing is shown, and no delete explains it", before, read);
+      report("a read found nothing, and no delete explains it", before, read);
     } else {
-      Placed lowest = new Placed(delete, read);
+      Position lowest = new Position(delete, read);
       bound = higher(bound, lowest);
       if (delete.epoch() == deletes.lastKey().epoch()) {
         raiseEpoch(lowest);
@@ -187,21 +183,21 @@ final class VersionOrder {
     }
   }
 
-  private void raiseBound(Revision token, Operation operation) {
-    Placed placed = new Placed(token, operation);
-    bound = higher(bound, placed);
-    raiseEpoch(placed);
+  private void raiseBound(Revision revision, Operation operation) {
+    Position position = new Position(revision, operation);
+    bound = higher(bound, position);
+    raiseEpoch(position);
   }
 
-  private void raiseEpoch(Placed placed) {
-    highest.merge(placed.token().epoch(), placed, VersionOrder::higher);
+  private void raiseEpoch(Position position) {
+    highest.merge(position.revision().epoch(), position, VersionOrder::higher);
   }
 
-  private static Placed higher(Placed one, Placed other) {
-    return other.token().compareTo(one.token()) > 0 ? other : one;
+  private static Position higher(Position one, Position other) {
+    return other.revision().compareTo(one.revision()) > 0 ? other : one;
   }
 
-  private void report(String what, Placed before, Operation operation) {
+  private void report(String what, Position before, Operation operation) {
     violations.accept(Violation.of(promise, what, before.operation(), operation));
   }
 }

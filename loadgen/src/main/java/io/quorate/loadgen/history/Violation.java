@@ -9,35 +9,35 @@ import org.jspecify.annotations.Nullable;
 /**
  * A promise that a history breaks.
  *
- * @param what was seen that must not happen
- * @param operations that together show it
+ * @param the anomaly that was observed
+ * @param operations that together demonstrate the anomaly
  */
 public record Violation(Promise promise, String what, List<Operation> operations) {
 
-  /** What a history must keep. */
+  /** The guarantees that a history must satisfy. */
   public enum Promise {
     /** Confirmed reads and writes of a key are linearizable in the order of versions. */
     LINEARIZABLE,
-    /** Within one incarnation and epoch of a node, the version of a key never goes back. */
+    /** Within one incarnation and epoch of a node, the version of a key never decreases. */
     NEVER_BACK,
     /** Whatever is read was written to that key before, and has one version. */
     WRITTEN,
-    /** A write that was answered {@code not_applied} is seen by nobody. */
+    /** A write with the outcome {@code not_applied} is never read. */
     NOT_APPLIED_UNSEEN,
     /** Every acknowledged write, or a newer one of its key, is in every node's final state. */
     KEPT,
-    /** All nodes hold the same in the end. */
+    /** All nodes have the same final state. */
     CONVERGED
   }
 
   static Violation of(Promise promise, String what, @Nullable Operation... operations) {
-    List<Operation> shown = new ArrayList<>();
+    List<Operation> evidence = new ArrayList<>();
     for (Operation operation : operations) {
       if (operation != null) {
-        shown.add(operation);
+        evidence.add(operation);
       }
     }
-    return new Violation(promise, what, List.copyOf(shown));
+    return new Violation(promise, what, List.copyOf(evidence));
   }
 
   @Override

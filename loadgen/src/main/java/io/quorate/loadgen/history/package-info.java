@@ -1,4 +1,4 @@
-/** Checks whether what clients saw of a cluster is allowed. It needs neither HTTP nor threads. */
+/** Checks client histories for consistency violations. Uses neither HTTP nor threads. */
 @NullMarked
 package io.quorate.loadgen.history;
 

@@ -41,12 +41,12 @@ public record ArrivalSchedule(Sweep.Arrivals arrivals, double ratePerSecond, lon
     return new Starts(this);
   }
 
-  /** Goes through the starts of a schedule in their order. */
+  /** Iterates over the start times of a schedule. */
   static final class Starts {
     private final ArrivalSchedule schedule;
 
-    /** How many starts were taken. */
-    private long taken;
+    /** How many starts have been returned. */
+    private long count;
 
     /** Sum of the gaps so far: after a day its rounding is still below a nanosecond. */
     private double sumNanos;
@@ -59,10 +59,10 @@ public record ArrivalSchedule(Sweep.Arrivals arrivals, double ratePerSecond, lon
     long nextNanos() {
       double startNanos =
           schedule.arrivals() == Sweep.Arrivals.CONSTANT
-              ? (taken + 1) * NANOS_PER_SECOND / schedule.ratePerSecond()
-              : sumNanos + schedule.gapNanos(taken);
+              ? (count + 1) * NANOS_PER_SECOND / schedule.ratePerSecond()
+              : sumNanos + schedule.gapNanos(count);
       sumNanos = startNanos;
-      taken++;
+      count++;
       return Math.round(startNanos);
     }
   }

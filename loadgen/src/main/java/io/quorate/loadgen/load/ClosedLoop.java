@@ -7,11 +7,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A closed loop: each lane sends its next request when the last one has ended. The rate shows what
- * the nodes can carry; a stall affects at most one request of each lane.
+ * A closed loop: each worker sends its next request when the previous one has completed. The rate measures the nodes' capacity; a stall affects at most one request of each worker.
  */
 final class ClosedLoop implements Pace {
-  /** Pause of a lane whose request was refused or lost, to avoid a busy loop of failures. */
+  /** Pause of a worker whose request was rejected or lost, to avoid a busy loop of failures. */
   private static final long FAILED_PAUSE_MILLIS = 20;
 
   private final Traffic traffic;
@@ -20,8 +19,8 @@ final class ClosedLoop implements Pace {
   private final CompletableFuture<RunEnd> done = new CompletableFuture<>();
   private long startNanos;
 
-  /** Lanes with a request under way, or in a pause. */
-  private int going;
+  /** Workers with a request in flight, or in a pause. */
+  private int activeWorkers;
 
   private boolean ending;
   private @Nullable String cutShort;
@@ -33,44 +32,44 @@ final class ClosedLoop implements Pace {
   }
 
   @Override
-  public void start(List<Lane> lanes) {
+  public void start(List<Lane> workers) {
     startNanos = traffic.nanoTime();
-    going = lanes.size();
-    lanes.forEach(this::next);
+    activeWorkers = workers.size();
+    workers.forEach(this::next);
   }
 
-  private void next(Lane lane) {
+  private void next(Lane worker) {
     if (traffic.log().isFull()) {
       cutShort = "more than " + WriteLog.MOST_UNCONFIRMED + " writes failed";
       ending = true;
     }
     long nowNanos = traffic.nanoTime();
     if (!ending && !quota.isUsedUp(traffic.writesBegun(), nowNanos - startNanos)) {
-      lane.send(Lane.WHEN_SENT);
+      worker.send(Lane.WHEN_SENT);
       return;
     }
-    going--;
-    if (going == 0) {
+    activeWorkers--;
+    if (activeWorkers == 0) {
       done.complete(new RunEnd((nowNanos - startNanos) / 1e9, null, cutShort));
     }
   }
 
   @Override
-  public void free(Lane lane, boolean succeeded) {
+  public void free(Lane worker, boolean succeeded) {
     if (succeeded) {
-      next(lane);
+      next(worker);
     } else {
-      nextAfterPause(lane);
+      nextAfterPause(worker);
     }
   }
 
   /** The pause is never cancelled: the code after it checks whether the connections were closed. */
   @SuppressWarnings("FutureReturnValueIgnored")
-  private void nextAfterPause(Lane lane) {
+  private void nextAfterPause(Lane worker) {
     loop.schedule(
         () -> {
           if (!traffic.isStopped()) {
-            next(lane);
+            next(worker);
           }
         },
         FAILED_PAUSE_MILLIS,
@@ -82,7 +81,7 @@ final class ClosedLoop implements Pace {
     ending = true;
   }
 
-  /** The lanes account for the requests under way, and no other requests wait to be sent. */
+  /** The workers account for the requests in flight, and no other requests wait to be sent. */
   @Override
   public void stopped() {
     ending = true;

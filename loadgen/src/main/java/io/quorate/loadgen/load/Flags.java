@@ -24,62 +24,62 @@ public final class Flags {
   private static final Pattern RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,6})?)(?:/s)?");
   private static final DateTimeFormatter TIMESTAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);
-  private static final double LEAST_RATE = 1;
-  private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(10);
+  private static final double MIN_RATE = 1;
+  private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
 
   private Flags() {}
 
-  public static int whole(String flag, String got, int least, int most) throws Refusal {
+  public static int whole(String flag, String got, int min, int max) throws Refusal {
     try {
       int value = Integer.parseInt(got);
-      if (value >= least && value <= most) {
+      if (value >= min && value <= max) {
         return value;
       }
-    } catch (NumberFormatException notWhole) {
-      // Refused below, as a number out of range is.
+    } catch (NumberFormatException notAnInteger) {
+      // Rejected below, as a number out of range is.
     }
-    throw Refusal.flag(flag, got, "a whole number from " + least + " to " + most);
+    throw Refusal.flag(flag, got, "a whole number from " + min + " to " + max);
   }
 
   public static long seed(String flag, String got) throws Refusal {
     try {
       return Long.parseLong(got);
-    } catch (NumberFormatException notWhole) {
+    } catch (NumberFormatException notAnInteger) {
       throw Refusal.flag(flag, got, "a whole number of at most 64 bits");
     }
   }
 
   /** Milliseconds, decimals allowed. */
-  public static double milliseconds(String flag, String got, double most) throws Refusal {
+  public static double milliseconds(String flag, String got, double max) throws Refusal {
     try {
       double value = Double.parseDouble(got);
-      if (value >= 0 && value <= most) {
+      if (value >= 0 && value <= max) {
         return value;
       }
     } catch (NumberFormatException notANumber) {
-      // Refused below, as a number out of range is.
+      // Rejected below, as a number out of range is.
     }
-    throw Refusal.flag(flag, got, "milliseconds from 0 to " + (long) most + ", decimals allowed");
+    throw Refusal.flag(flag, got, "milliseconds from 0 to " + (long) max + ", decimals allowed");
   }
 
   /** A time such as {@code 250ms} or {@code 5s}. */
   public static Duration duration(String flag, String got) throws Refusal {
-    return duration(flag, got, LONGEST_TIMEOUT);
+    return duration(flag, got, MAX_TIMEOUT);
   }
 
-  /** As {@link #duration(String, String)}, of at most {@code longest}. */
-  public static Duration duration(String flag, String got, Duration longest) throws Refusal {
+  /** As {@link #duration(String, String)}, of at most {@code max}. */
+  public static Duration duration(String flag, String got, Duration max) throws Refusal {
     Matcher matcher = DURATION.matcher(got);
     if (matcher.matches()) {
       long amount = Long.parseLong(matcher.group(1));
       Duration value =
           matcher.group(2).equals("s") ? Duration.ofSeconds(amount) : Duration.ofMillis(amount);
-      if (!value.isZero() && value.compareTo(longest) <= 0) {
+      if (!value.isZero() && value.compareTo(max) <= 0) {
         return value;
       }
     }
     throw Refusal.flag(
-        flag, got, "a time from 1ms to " + longest.toSeconds() + "s, such as 250ms or 5s");
+        flag, got, "a time from 1ms to " + max.toSeconds() + "s, such as 250ms or 5s");
   }
 
   /** As {@link #duration(String, String)}, or {@code 0s} for none. */
@@ -93,11 +93,11 @@ public final class Flags {
   }
 
   /** Requests per second, such as {@code 2000/s} or {@code 2000}, decimals allowed. */
-  public static double rate(String flag, String got, double most) throws Refusal {
+  public static double rate(String flag, String got, double max) throws Refusal {
     Matcher matcher = RATE.matcher(got);
     if (matcher.matches()) {
       double value = Double.parseDouble(matcher.group(1));
-      if (value >= LEAST_RATE && value <= most) {
+      if (value >= MIN_RATE && value <= max) {
         return value;
       }
     }
@@ -105,81 +105,81 @@ public final class Flags {
         flag,
         got,
         "requests per second from "
-            + (long) LEAST_RATE
+            + (long) MIN_RATE
             + " to "
-            + (long) most
+            + (long) max
             + ", such as 2000/s");
   }
 
   /** A number between two bounds, decimals allowed. */
-  public static double number(String flag, String got, double least, double most) throws Refusal {
+  public static double number(String flag, String got, double min, double max) throws Refusal {
     try {
       double value = Double.parseDouble(got);
-      if (value >= least && value <= most) {
+      if (value >= min && value <= max) {
         return value;
       }
     } catch (NumberFormatException notANumber) {
-      // Refused below, as a number out of range is.
+      // Rejected below, as a number out of range is.
     }
-    throw Refusal.flag(flag, got, "a number from " + least + " to " + most);
+    throw Refusal.flag(flag, got, "a number from " + min + " to " + max);
   }
 
   /** A constant of an enum, in lower case. */
   public static <E extends Enum<E>> E word(String flag, String got, Class<E> type) throws Refusal {
-    List<String> words = Arrays.stream(type.getEnumConstants()).map(Pass::word).toList();
-    int at = words.indexOf(got);
+    List<String> names = Arrays.stream(type.getEnumConstants()).map(Pass::word).toList();
+    int at = names.indexOf(got);
     if (at < 0) {
-      throw Refusal.flag(flag, got, String.join(", ", words));
+      throw Refusal.flag(flag, got, String.join(", ", names));
     }
     return type.getEnumConstants()[at];
   }
 
   /** Two whole numbers such as {@code 16-1024}, or one such as {@code 64} for both. */
-  public static int[] wholeRange(String flag, String got, int least, int most) throws Refusal {
-    String takes =
-        "a whole number from " + least + " to " + most + ", or two of them such as 16-1024";
+  public static int[] wholeRange(String flag, String got, int min, int max) throws Refusal {
+    String expected =
+        "a whole number from " + min + " to " + max + ", or two of them such as 16-1024";
     String[] parts = got.split("-", -1);
     int[] range = new int[2];
     try {
       range[0] = Integer.parseInt(parts[0]);
       range[1] = Integer.parseInt(parts[parts.length - 1]);
-    } catch (NumberFormatException notWhole) {
-      throw Refusal.flag(flag, got, takes);
+    } catch (NumberFormatException notAnInteger) {
+      throw Refusal.flag(flag, got, expected);
     }
-    if (parts.length > 2 || range[0] < least || range[1] > most || range[0] > range[1]) {
-      throw Refusal.flag(flag, got, takes);
+    if (parts.length > 2 || range[0] < min || range[1] > max || range[0] > range[1]) {
+      throw Refusal.flag(flag, got, expected);
     }
     return range;
   }
 
   /** Write quorums such as {@code 1-5}, {@code 3} or {@code 1,3,5}, ascending, each once. */
-  public static NavigableSet<Integer> quorums(String flag, String got, int most) throws Refusal {
+  public static NavigableSet<Integer> quorums(String flag, String got, int max) throws Refusal {
     NavigableSet<Integer> quorums = new TreeSet<>();
     for (String part : got.split(",", -1)) {
       Matcher matcher = RANGE.matcher(part);
       if (!matcher.matches()) {
-        throw notQuorums(flag, got, most);
+        throw notQuorums(flag, got, max);
       }
       int first = Integer.parseInt(matcher.group(1));
       int last = matcher.group(2) == null ? first : Integer.parseInt(matcher.group(2));
-      if (first < 1 || last < first || last > most) {
-        throw notQuorums(flag, got, most);
+      if (first < 1 || last < first || last > max) {
+        throw notQuorums(flag, got, max);
       }
       IntStream.rangeClosed(first, last).forEach(quorums::add);
     }
     return quorums;
   }
 
-  private static Refusal notQuorums(String flag, String got, int most) {
+  private static Refusal notQuorums(String flag, String got, int max) {
     return Refusal.flag(
         flag,
         got,
         "write quorums from 1 to the number of followers, here "
-            + most
+            + max
             + ", such as 1-"
-            + most
+            + max
             + " or 1,"
-            + most);
+            + max);
   }
 
   /** Where a command's files go by default. */

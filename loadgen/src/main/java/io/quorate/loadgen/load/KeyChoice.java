@@ -4,7 +4,7 @@ import io.quorate.charts.Sweep;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How often each key is asked for.
+ * The distribution of requests over the keys.
  *
  * <p>Zipfian keys are drawn as YCSB's {@code ZipfianGenerator} draws them, by the formula of Gray
  * et al., "Quickly generating billion-record synthetic databases" (SIGMOD 1994), not scrambled: key

@@ -9,8 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client of a load, with at most one request under way. It has a connection to each node that
- * it has sent to. Only the event loop uses it.
+ * One simulated client, with at most one request in flight and a connection to each node that it has used. Confined to the event loop.
  */
 final class Lane implements Consumer<Response> {
   /** Instead of an intended start: measure latency from handing the request to the socket. */
@@ -21,7 +20,7 @@ final class Lane implements Consumer<Response> {
   private final Traffic traffic;
   private final @Nullable HttpConnectionHandler[] connections;
 
-  /** Reused for every request. Invariant: anyone else who holds it has yet to send it. */
+  /** Reused for every request. Invariant: any other reference belongs to a pending write. */
   private ByteBuf request = ByteBufAllocator.DEFAULT.directBuffer(REQUEST_BYTES);
 
   private long intendedNanos;
@@ -29,18 +28,18 @@ final class Lane implements Consumer<Response> {
   /** The number of the current or last write; {@link Workload#NO_NUMBER} if that is a read. */
   private long number = Workload.NO_NUMBER;
 
-  private boolean underWay;
+  private boolean inFlight;
 
   Lane(Traffic traffic, int nodes) {
     this.traffic = traffic;
     connections = new HttpConnectionHandler[nodes];
   }
 
-  /** Sends the next request of the mix. Only when none is under way. */
+  /** Sends the next request of the mix. No request may be in flight. */
   void send(long intendedStartNanos) {
-    assert !underWay;
+    assert !inFlight;
     intendedNanos = intendedStartNanos;
-    underWay = true;
+    inFlight = true;
     if (request.refCnt() > 1) {
       request.release();
       request = ByteBufAllocator.DEFAULT.directBuffer(REQUEST_BYTES);
@@ -57,30 +56,30 @@ final class Lane implements Consumer<Response> {
   }
 
   /**
-   * Takes what {@link Traffic#encodeNext} chose: a write's number, or {@link Workload#NO_NUMBER}.
+   * Sets the operation that {@link Traffic#encodeNext} chose: a write's number, or {@link Workload#NO_NUMBER}.
    */
   void carries(long writeNumber) {
     number = writeNumber;
   }
 
   @Override
-  public void accept(Response answer) {
-    if (!underWay) {
+  public void accept(Response response) {
+    if (!inFlight) {
       return;
     }
-    underWay = false;
+    inFlight = false;
     boolean reading = number == Workload.NO_NUMBER;
     Recording recording = recording();
-    boolean succeeded = reading ? isRead(answer) : isConfirmed(answer);
+    boolean succeeded = reading ? isRead(response) : isConfirmed(response);
     if (succeeded) {
-      long fromNanos = intendedNanos == WHEN_SENT ? answer.sentNanos() : intendedNanos;
-      recording.succeeded(answer.arrivedNanos() - fromNanos);
+      long fromNanos = intendedNanos == WHEN_SENT ? response.sentNanos() : intendedNanos;
+      recording.succeeded(response.arrivedNanos() - fromNanos);
     } else {
-      boolean nameless = answer.status() == Response.OK;
-      recording.failed(nameless ? "200 without a version" : answer.kind());
+      boolean missingVersion = response.status() == Response.OK;
+      recording.failed(missingVersion ? "200 without a version" : response.kind());
     }
     if (!reading) {
-      KeyVersion version = answer.version();
+      KeyVersion version = response.version();
       if (succeeded && version != null) {
         traffic.log().confirmed(number, version);
       } else {
@@ -90,16 +89,16 @@ final class Lane implements Consumer<Response> {
     traffic.free(this, succeeded);
   }
 
-  /** A missing key is a valid answer, too. */
-  private static boolean isRead(Response answer) {
-    return answer.status() == Response.OK || answer.status() == Response.NOT_FOUND;
+  /** A missing key is a valid response, too. */
+  private static boolean isRead(Response response) {
+    return response.status() == Response.OK || response.status() == Response.NOT_FOUND;
   }
 
-  private static boolean isConfirmed(Response answer) {
-    return answer.status() == Response.OK && answer.version() != null;
+  private static boolean isConfirmed(Response response) {
+    return response.status() == Response.OK && response.version() != null;
   }
 
-  /** For the current or last operation. */
+  /** The recording for the current or last operation. */
   private Recording recording() {
     return number == Workload.NO_NUMBER
         ? traffic.recording().reads()
@@ -111,15 +110,15 @@ final class Lane implements Consumer<Response> {
     return intendedNanos;
   }
 
-  /** Closes its connections. A request under way counts as failed; a write stays unconfirmed. */
+  /** Closes the connections. A request in flight is recorded as failed; a write stays unconfirmed. */
   void close() {
-    if (underWay) {
-      recording().failed("no answer before the end");
+    if (inFlight) {
+      recording().failed("no response before the end");
       if (number != Workload.NO_NUMBER) {
         traffic.log().unconfirmed(number);
       }
     }
-    underWay = false;
+    inFlight = false;
     for (HttpConnectionHandler connection : connections) {
       if (connection != null) {
         connection.close();

@@ -12,7 +12,7 @@ final class LoadRequests {
   private static final byte[] PUT = ascii("PUT /v1/kv/");
   private static final byte[] GET = ascii("GET /v1/kv/");
   private static final byte[] HEAD_END = ascii("\r\n\r\n");
-  private static final int MOST_DIGITS = 10;
+  private static final int MAX_DIGITS = 10;
 
   private final byte[][] keyNames;
 
@@ -23,7 +23,7 @@ final class LoadRequests {
   private final byte[][] afterGetKey;
 
   /** A buffer for the digits of a length. */
-  private final byte[] digits = new byte[MOST_DIGITS];
+  private final byte[] digits = new byte[MAX_DIGITS];
 
   /**
    * @param nodes the leader, which gets the writes, then the nodes that get the reads
@@ -70,12 +70,12 @@ final class LoadRequests {
   }
 
   private void writeNumber(int number, ByteBuf out) {
-    int at = MOST_DIGITS;
+    int at = MAX_DIGITS;
     int left = number;
     do {
       digits[--at] = (byte) ('0' + left % 10);
       left /= 10;
     } while (left > 0);
-    out.writeBytes(digits, at, MOST_DIGITS - at);
+    out.writeBytes(digits, at, MAX_DIGITS - at);
   }
 }

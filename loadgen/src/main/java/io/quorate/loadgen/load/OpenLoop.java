@@ -10,8 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open loop: requests start on schedule, whether or not earlier ones have ended, and their
- * latency counts from the scheduled start. A request that is due while every lane is busy waits for
+ * An open loop: requests start on schedule, whether or not earlier ones have completed, and their latency is measured from the scheduled start. A request that is due while every worker is busy waits for
  * one, and this wait is part of its latency.
  *
  * <p>The queue of waiting requests is the schedule itself, from {@link #nextNanos} to now. It takes
@@ -31,14 +30,14 @@ final class OpenLoop implements Pace {
   private final RateCheck rate = new RateCheck();
   private final CompletableFuture<RunEnd> done = new CompletableFuture<>();
   private final ArrayDeque<Lane> idle = new ArrayDeque<>();
-  private int lanes;
+  private int workers;
   private long originNanos;
 
   /** When the next request is to start, by {@link Traffic#nanoTime}. */
   private long nextNanos;
 
   /** Whether no further request is to start. */
-  private boolean over;
+  private boolean finished;
 
   private boolean timerSet;
   private @Nullable String cutShort;
@@ -53,7 +52,7 @@ final class OpenLoop implements Pace {
   @Override
   public void start(List<Lane> all) {
     originNanos = traffic.nanoTime() + LEAD_NANOS;
-    lanes = all.size();
+    workers = all.size();
     idle.addAll(all);
     advance();
     setTimer();
@@ -63,18 +62,18 @@ final class OpenLoop implements Pace {
     long fromOriginNanos = starts.nextNanos();
     nextNanos = originNanos + fromOriginNanos;
     if (quota.isUsedUp(traffic.writesBegun(), fromOriginNanos)) {
-      over(null);
+      finish(null);
     }
   }
 
-  private void over(@Nullable String why) {
-    over = true;
-    cutShort = why;
+  private void finish(@Nullable String reason) {
+    finished = true;
+    cutShort = reason;
   }
 
   /** Counts requests that are due but will not be sent as failed. */
   private void dropDue(long nowNanos) {
-    while (!over && nextNanos <= nowNanos) {
+    while (!finished && nextNanos <= nowNanos) {
       rate.started();
       traffic.drop();
       advance();
@@ -82,7 +81,7 @@ final class OpenLoop implements Pace {
   }
 
   private void setTimer() {
-    if (over) {
+    if (finished) {
       endWhenAllAreIdle();
     } else if (!timerSet && !idle.isEmpty()) {
       timerSet = true;
@@ -95,53 +94,53 @@ final class OpenLoop implements Pace {
     if (traffic.isStopped()) {
       return;
     }
-    for (Lane lane = idle.peek(); lane != null && !over; lane = idle.peek()) {
+    for (Lane worker = idle.peek(); worker != null && !finished; worker = idle.peek()) {
       long nowNanos = traffic.nanoTime();
       if (nextNanos > nowNanos) {
         break;
       }
       idle.remove();
-      sendNext(lane, nowNanos, nowNanos - nextNanos);
+      sendNext(worker, nowNanos, nowNanos - nextNanos);
     }
     setTimer();
   }
 
   /**
-   * @param lateNanos how long the request was due while a lane was free for it
+   * @param lateNanos how long the request was due while a worker was free for it
    */
-  private void sendNext(Lane lane, long nowNanos, long lateNanos) {
+  private void sendNext(Lane worker, long nowNanos, long lateNanos) {
     traffic.recording().late().succeeded(lateNanos);
     rate.started();
-    lane.send(nextNanos);
+    worker.send(nextNanos);
     advance();
-    if (over) {
+    if (finished) {
       return;
     }
     if (nowNanos - nextNanos > LONGEST_WAIT.toNanos()) {
       dropDue(nowNanos);
-      over("requests waited " + LONGEST_WAIT.toSeconds() + " s for a connection");
+      finish("requests waited " + LONGEST_WAIT.toSeconds() + " s for a connection");
     } else if (traffic.log().isFull()) {
       dropDue(nowNanos);
-      over("more than " + WriteLog.MOST_UNCONFIRMED + " writes failed");
+      finish("more than " + WriteLog.MOST_UNCONFIRMED + " writes failed");
     }
   }
 
   @Override
-  public void free(Lane lane, boolean succeeded) {
+  public void free(Lane worker, boolean succeeded) {
     long nowNanos = traffic.nanoTime();
     if (succeeded) {
-      rate.succeeded(lane.intendedNanos() - originNanos, nowNanos - originNanos);
+      rate.succeeded(worker.intendedNanos() - originNanos, nowNanos - originNanos);
     }
-    if (!over && idle.isEmpty() && nextNanos <= nowNanos) {
-      sendNext(lane, nowNanos, 0);
+    if (!finished && idle.isEmpty() && nextNanos <= nowNanos) {
+      sendNext(worker, nowNanos, 0);
       return;
     }
-    idle.add(lane);
+    idle.add(worker);
     setTimer();
   }
 
   private void endWhenAllAreIdle() {
-    if (idle.size() == lanes && !done.isDone()) {
+    if (idle.size() == workers && !done.isDone()) {
       double seconds = (traffic.nanoTime() - originNanos) / 1e9;
       done.complete(new RunEnd(seconds, rate.isReached(), cutShort));
     }
@@ -149,17 +148,17 @@ final class OpenLoop implements Pace {
 
   @Override
   public void end() {
-    if (!over) {
-      over(null);
+    if (!finished) {
+      finish(null);
       setTimer();
     }
   }
 
   @Override
   public void stopped() {
-    if (!over) {
+    if (!finished) {
       dropDue(traffic.nanoTime());
-      over(StopSignal.STOPPED);
+      finish(StopSignal.STOPPED);
     }
   }
 

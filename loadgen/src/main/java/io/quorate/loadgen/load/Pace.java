@@ -5,18 +5,18 @@ import java.util.concurrent.CompletableFuture;
 
 /** Decides when the requests of a load are sent. Runs on the event loop only. */
 interface Pace {
-  /** Starts to send on these lanes. */
-  void start(List<Lane> lanes);
+  /** Starts to send on these workers. */
+  void start(List<Lane> workers);
 
-  /** The request of a lane has ended. */
-  void free(Lane lane, boolean succeeded);
+  /** Called when the request of a worker has completed. */
+  void free(Lane worker, boolean succeeded);
 
-  /** Sends no more, and ends once the requests under way have ended. */
+  /** Stops sending, and finishes once the requests in flight have completed. */
   void end();
 
   /** The connections are about to be closed, whether the run has ended or not. */
   void stopped();
 
-  /** Completes, on the event loop, when the last request has ended. */
+  /** Completes, on the event loop, when the last request has completed. */
   CompletableFuture<RunEnd> done();
 }

@@ -52,12 +52,12 @@ public record Pass(Sweep.Load load, Sweep.Delay delay, int quorum, int round) {
     return isOpen() ? Sweep.Mode.OPEN : Sweep.Mode.CLOSED;
   }
 
-  /** Its name on the terminal. */
+  /** The name of the pass on the terminal. */
   public String label() {
     return "w=" + quorum + " " + word(load) + (delay == Sweep.Delay.NONE ? " no delay" : "");
   }
 
-  /** Its name in files and tags, which leaves out the round. */
+  /** The name of the pass in files and tags, without the round. */
   public String name() {
     return word(load) + (delay == Sweep.Delay.NONE ? "-nolag" : "") + "-w" + quorum;
   }

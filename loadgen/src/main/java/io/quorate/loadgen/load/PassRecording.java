@@ -18,7 +18,7 @@ public record PassRecording(Recording writes, Recording reads, Recording late) {
     return writes.count() + reads.count();
   }
 
-  /** Requests that wait for their answer. */
+  /** Requests in flight. */
   long underWay() {
     return writes.underWay() + reads.underWay();
   }
@@ -27,7 +27,7 @@ public record PassRecording(Recording writes, Recording reads, Recording late) {
     return writes.failed() + reads.failed();
   }
 
-  /** How often requests failed, by kind, in words; empty if none did. */
+  /** How often requests failed, by kind, as text; empty if none did. */
   public List<String> failures() {
     List<String> failures = new ArrayList<>();
     if (writes.failed() > 0) {

@@ -16,13 +16,13 @@ public final class ProgressLine {
   private static final String ERASE_LINE = "\r\u001b[K";
 
   private static final Pattern COLUMNS = Pattern.compile("[1-9]\\d{1,3}");
-  private static final int USUAL_COLUMNS = 80;
+  private static final int DEFAULT_COLUMNS = 80;
 
   private final PrintStream out;
   private final boolean live;
   private final int columns;
   private long lastNanos = System.nanoTime();
-  private boolean lineStands;
+  private boolean lineVisible;
 
   public ProgressLine(PrintStream out, boolean live) {
     this(out, live, columns());
@@ -39,7 +39,7 @@ public final class ProgressLine {
 
   private static int columns() {
     String set = System.getenv("COLUMNS");
-    return set != null && COLUMNS.matcher(set).matches() ? Integer.parseInt(set) : USUAL_COLUMNS;
+    return set != null && COLUMNS.matcher(set).matches() ? Integer.parseInt(set) : DEFAULT_COLUMNS;
   }
 
   /** Shows the line, unless the last one was shown only just before. */
@@ -54,17 +54,17 @@ public final class ProgressLine {
       String text = line.get();
       out.print(ERASE_LINE + text.substring(0, Math.min(text.length(), columns - 1)));
       out.flush();
-      lineStands = true;
+      lineVisible = true;
     } else {
       out.println(line.get());
     }
   }
 
-  /** Prints a line that stays. */
+  /** Prints a permanent line. */
   public void print(String line) {
-    if (lineStands) {
+    if (lineVisible) {
       out.print(ERASE_LINE);
-      lineStands = false;
+      lineVisible = false;
     }
     out.println(line);
     lastNanos = System.nanoTime();

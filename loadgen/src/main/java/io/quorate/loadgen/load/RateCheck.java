@@ -1,8 +1,7 @@
 package io.quorate.loadgen.load;
 
 /**
- * Whether an open loop's requests were answered as fast as they were due, within 1 %. If the nodes
- * carry less than the rate, each request waits longer than the one before it: in each second of the
+ * Whether an open loop's requests completed at the scheduled rate, within 1 %. If the nodes' capacity is below the rate, each request waits longer than the one before it: in each second of the
  * run, latency grows by the missing share of a second. So the rate is reached if 99 % of the
  * requests succeeded, and the regression line through their latencies rises by no more than 1 % of
  * the time, not counting what chance explains at this spread. Memory use does not grow with the
@@ -15,11 +14,11 @@ final class RateCheck {
   private static final double STANDARD_ERRORS = 3;
 
   /**
-   * A total rise that does not count: a node that becomes slower once by this much still keeps up.
+   * A total rise that is tolerated: a node that slows down once by this much still keeps up.
    */
   private static final double SLACK_SECONDS = 2e-3;
 
-  private static final int FEWEST = 3;
+  private static final int MIN_SAMPLES = 3;
   private static final double NANOS_PER_SECOND = 1e9;
 
   private long started;
@@ -63,7 +62,7 @@ final class RateCheck {
     if (succeeded < SHARE * started) {
       return false;
     }
-    if (succeeded < FEWEST || startSquares == 0) {
+    if (succeeded < MIN_SAMPLES || startSquares == 0) {
       return true;
     }
     double slope = products / startSquares;

@@ -17,7 +17,7 @@ public final class Recording {
   /** Digits of a latency that are kept. */
   public static final int SIGNIFICANT_DIGITS = 3;
 
-  private static final long LONGEST_NANOS = TimeUnit.HOURS.toNanos(1);
+  private static final long MAX_NANOS = TimeUnit.HOURS.toNanos(1);
 
   private final SingleWriterRecorder recorder = new SingleWriterRecorder(SIGNIFICANT_DIGITS);
 
@@ -31,12 +31,12 @@ public final class Recording {
   private final AtomicLong succeeded = new AtomicLong();
   private final ConcurrentHashMap<String, LongAdder> failures = new ConcurrentHashMap<>();
 
-  /** A request is on its way. */
+  /** Records that a request was sent. */
   void sent() {
     sent.lazySet(sent.getPlain() + 1);
   }
 
-  /** Requests that were sent and have not ended. */
+  /** Requests that were sent and have not completed. */
   long underWay() {
     long ended = ended();
     return sent.get() - ended;
@@ -44,11 +44,11 @@ public final class Recording {
 
   /** A request succeeded after this time. */
   void succeeded(long latencyNanos) {
-    recorder.recordValue(Math.max(0, Math.min(latencyNanos, LONGEST_NANOS)));
+    recorder.recordValue(Math.max(0, Math.min(latencyNanos, MAX_NANOS)));
     succeeded.lazySet(succeeded.getPlain() + 1);
   }
 
-  /** A request failed. Its latency is not recorded: a quick refusal would look fast. */
+  /** A request failed. Its latency is not recorded: a quick rejection would look fast. */
   void failed(String kind) {
     failures.computeIfAbsent(kind, first -> new LongAdder()).increment();
   }
@@ -71,7 +71,7 @@ public final class Recording {
     return count() + failed();
   }
 
-  /** How many requests failed in each way: by status, or without an answer. */
+  /** How many requests failed in each way: by status, or without a response. */
   NavigableMap<String, Long> failuresByKind() {
     NavigableMap<String, Long> counts = new TreeMap<>();
     failures.forEach((kind, count) -> counts.put(kind, count.sum()));

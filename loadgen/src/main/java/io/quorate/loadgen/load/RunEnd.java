@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a run of a load ended.
  *
- * @param seconds from the first request, or the start of the schedule, to the last answer
+ * @param seconds from the first request, or the start of the schedule, to the last response
  * @param rateReached according to {@link RateCheck}; null for a closed loop
  * @param cutShort why it ended before its quota was used up, or null if it did not
  */

@@ -11,44 +11,43 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for runs of a load, shows their progress, and notices when one cannot finish. */
+/** Waits for runs of a load, shows their progress, and detects when one cannot finish. */
 public final class RunWatch {
   private static final long POLL_MILLIS = 20;
   private static final long LEADER_POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Ctrl-C on a terminal also ends our nodes, perhaps before we notice it. */
+  /** Ctrl-C on a terminal also stops the nodes, possibly before the stop signal arrives here. */
   private static final Duration STOP_GRACE = Duration.ofMillis(300);
 
   private final StopSignal stop;
   private final ProgressLine progress;
-  private final Supplier<@Nullable String> clusterEnd;
+  private final Supplier<@Nullable String> clusterFailure;
   private final Supplier<@Nullable String> leaderChange;
-  private final Duration silenceLimit;
+  private final Duration stallTimeout;
 
   /**
-   * @param clusterEnd why the cluster cannot go on, or null
-   * @param leaderChange reports that another node leads than at the beginning, or null; called only
+   * @param clusterFailure why the cluster cannot continue, or null
+   * @param leaderChange describes a change of leader, or returns null; called only
    *     if requests fail
-   * @param silenceLimit if requests wait and none is answered for this long, the cluster counts as
-   *     ended
+   * @param stallTimeout if requests are pending and none succeeds for this long, the cluster is considered down
    */
   public RunWatch(
       StopSignal stop,
       ProgressLine progress,
-      Supplier<@Nullable String> clusterEnd,
+      Supplier<@Nullable String> clusterFailure,
       Supplier<@Nullable String> leaderChange,
-      Duration silenceLimit) {
+      Duration stallTimeout) {
     this.stop = stop;
     this.progress = progress;
-    this.clusterEnd = clusterEnd;
+    this.clusterFailure = clusterFailure;
     this.leaderChange = leaderChange;
-    this.silenceLimit = silenceLimit;
+    this.stallTimeout = stallTimeout;
   }
 
   /**
    * Waits for a run.
    *
-   * @param line what to show, given the seconds since the start
+   * @param line the progress line, given the seconds since the start
    * @param enough polled; once it is true, {@code end} is called
    * @return why the run did not finish, or null if it did
    */
@@ -60,24 +59,24 @@ public final class RunWatch {
       BooleanSupplier enough,
       Runnable end) {
     long startNanos = System.nanoTime();
-    Silence silence = new Silence(recording, startNanos);
+    Silence stall = new Silence(recording, startNanos);
     boolean ending = false;
-    long leaderAskedNanos = startNanos;
+    long leaderPolledNanos = startNanos;
     while (!isDone(run)) {
       long nowNanos = System.nanoTime();
       String cutShort = cutShort();
       if (cutShort != null) {
         return cutShort;
       }
-      if (recording.failed() > 0 && nowNanos - leaderAskedNanos > LEADER_POLL_NANOS) {
-        leaderAskedNanos = nowNanos;
+      if (recording.failed() > 0 && nowNanos - leaderPolledNanos > LEADER_POLL_NANOS) {
+        leaderPolledNanos = nowNanos;
         String change = leaderChange.get();
         if (change != null) {
           return change;
         }
       }
-      if (silence.lasted(nowNanos) > silenceLimit.toNanos()) {
-        return label + ": no request was answered for " + silenceLimit.toSeconds() + " s";
+      if (stall.lasted(nowNanos) > stallTimeout.toNanos()) {
+        return label + ": no request succeeded for " + stallTimeout.toSeconds() + " s";
       }
       if (!ending && enough.getAsBoolean()) {
         ending = true;
@@ -89,13 +88,13 @@ public final class RunWatch {
     return change == null ? run.join().cutShort() : change;
   }
 
-  /** Why no run can go on, or null. */
+  /** Why no run can continue, or null. */
   public @Nullable String cutShort() {
-    String clusterEnded = clusterEnd.get();
-    if (stop.isRequested() || (clusterEnded != null && stop.await(STOP_GRACE))) {
+    String failure = clusterFailure.get();
+    if (stop.isRequested() || (failure != null && stop.await(STOP_GRACE))) {
       return StopSignal.STOPPED;
     }
-    return clusterEnded;
+    return failure;
   }
 
   private static boolean isDone(CompletableFuture<RunEnd> run) {

@@ -2,12 +2,12 @@ package io.quorate.loadgen.load;
 
 /**
  * How long requests have been sent without any success. The time starts again with every success,
- * and while no request is under way and none has failed.
+ * and while no request is in flight and none has failed.
  */
 final class Silence {
   private final PassRecording recording;
   private long sinceNanos;
-  private long answered;
+  private long succeeded;
   private long failed;
 
   Silence(PassRecording recording, long nowNanos) {
@@ -15,13 +15,13 @@ final class Silence {
     sinceNanos = nowNanos;
   }
 
-  /** Looks at the recording, and returns the nanoseconds so far. Call it repeatedly. */
+  /** Polls the recording and returns the length of the current stall, nanoseconds. */
   long lasted(long nowNanos) {
     boolean waiting = recording.underWay() > 0;
-    long answeredNow = recording.count();
+    long succeededNow = recording.count();
     long failedNow = recording.failed();
-    if (answeredNow > answered || (!waiting && failedNow == failed)) {
-      answered = answeredNow;
+    if (succeededNow > succeeded || (!waiting && failedNow == failed)) {
+      succeeded = succeededNow;
       failed = failedNow;
       sinceNanos = nowNanos;
     }

@@ -17,22 +17,20 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one value after the other. After each answer it reads the key from a random follower at
- * once, and if that does not show the write yet, waits until it does. Records this time as the
- * latency of a read: 0 if the follower shows the write at once.
+ * Writes one value at a time. After each confirmation, immediately reads the key from a random follower and, if the write is not visible there yet, waits until it is. Records this wait as the read latency: 0 if the write was visible at once.
  */
 public final class StalenessLoad implements AutoCloseable {
   private static final long FAILED_PAUSE_MILLIS = 20;
-  private static final Duration ANSWER_SLACK = Duration.ofSeconds(2);
+  private static final Duration RESPONSE_SLACK = Duration.ofSeconds(2);
 
-  /** A write that was answered. */
-  private record Written(String key, KeyVersion version, long answeredNanos) {}
+  /** A confirmed write. */
+  private record Written(String key, KeyVersion version, long confirmedNanos) {}
 
   private final EventLoop loop;
   private final HttpConnectionHandler leader;
   private final List<HttpConnectionHandler> followers;
-  private final String terms;
-  private final String wait;
+  private final String putSuffix;
+  private final String timeoutParameter;
   private final WriteLog log;
   private final Quota quota;
   private final PassRecording recording;
@@ -45,7 +43,7 @@ public final class StalenessLoad implements AutoCloseable {
 
   /**
    * @param quorum the {@code w} of every write
-   * @param timeout how long the leader may take to confirm a write, and a follower to show it
+   * @param timeout how long the leader may take to confirm a write, and a follower to apply it
    */
   public StalenessLoad(
       HttpClient client,
@@ -56,12 +54,12 @@ public final class StalenessLoad implements AutoCloseable {
       WriteLog log,
       Quota quota,
       PassRecording recording) {
-    Duration limit = timeout.plus(ANSWER_SLACK);
+    Duration limit = timeout.plus(RESPONSE_SLACK);
     this.loop = client.loop();
     this.leader = client.connection(leader, limit);
     this.followers = followers.stream().map(node -> client.connection(node, limit)).toList();
-    this.wait = "timeout=" + timeout.toMillis() + "ms";
-    this.terms = "?w=" + quorum + "&" + wait + " HTTP/1.1\r\ncontent-length: ";
+    this.timeoutParameter = "timeout=" + timeout.toMillis() + "ms";
+    this.putSuffix = "?w=" + quorum + "&" + timeoutParameter + " HTTP/1.1\r\ncontent-length: ";
     this.log = log;
     this.quota = quota;
     this.recording = recording;
@@ -78,7 +76,7 @@ public final class StalenessLoad implements AutoCloseable {
     return done;
   }
 
-  /** How many reads did not show their write at once, and did later. */
+  /** How many reads missed their write at first and saw it later. */
   public long stale() {
     return stale.get();
   }
@@ -95,40 +93,40 @@ public final class StalenessLoad implements AutoCloseable {
     long number = log.begin();
     String key = Workload.keyName(log.workload().key(number));
     byte[] value = log.workload().value(number);
-    Request request = new Request("PUT /v1/kv/" + key + terms + value.length + "\r\n", value);
+    Request request = new Request("PUT /v1/kv/" + key + putSuffix + value.length + "\r\n", value);
     recording.writes().sent();
-    leader.send(request, false, answer -> written(number, key, answer));
+    leader.send(request, false, response -> onWriteResponse(number, key, response));
   }
 
-  private void written(long number, String key, Response answer) {
-    KeyVersion version = answer.version();
-    if (answer.status() != Response.OK || version == null) {
+  private void onWriteResponse(long number, String key, Response response) {
+    KeyVersion version = response.version();
+    if (response.status() != Response.OK || version == null) {
       log.unconfirmed(number);
-      recording.writes().failed(answer.kind());
+      recording.writes().failed(response.kind());
       writeLater();
       return;
     }
     log.confirmed(number, version);
-    recording.writes().succeeded(answer.arrivedNanos() - answer.sentNanos());
+    recording.writes().succeeded(response.arrivedNanos() - response.sentNanos());
     int follower = random.nextInt(followers.size());
-    Written written = new Written(key, version, answer.arrivedNanos());
+    Written written = new Written(key, version, response.arrivedNanos());
     recording.reads().sent();
-    read(follower, key, "", seen -> seen(follower, written, seen));
+    read(follower, key, "", first -> onFirstRead(follower, written, first));
   }
 
-  private void read(int follower, String key, String query, Consumer<Response> then) {
+  private void read(int follower, String key, String query, Consumer<Response> callback) {
     Request request = Request.get("/v1/kv/" + key + query);
-    followers.get(follower).send(request, false, then);
+    followers.get(follower).send(request, false, callback);
   }
 
-  /** The follower has answered the read that was sent at once. */
-  private void seen(int follower, Written written, Response answer) {
-    if (answer.status() != Response.OK && answer.status() != Response.NOT_FOUND) {
-      failed(answer);
+  /** Handles the response to the read that directly followed the write. */
+  private void onFirstRead(int follower, Written written, Response response) {
+    if (response.status() != Response.OK && response.status() != Response.NOT_FOUND) {
+      failed(response);
       return;
     }
-    KeyVersion shown = answer.version();
-    if (shown != null && shown.compareTo(written.version()) >= 0) {
+    KeyVersion observed = response.version();
+    if (observed != null && observed.compareTo(written.version()) >= 0) {
       recording.reads().succeeded(0);
       write();
       return;
@@ -136,31 +134,31 @@ public final class StalenessLoad implements AutoCloseable {
     read(
         follower,
         written.key(),
-        "?min_version=" + written.version() + "&" + wait,
-        later -> shown(written, later));
+        "?min_version=" + written.version() + "&" + timeoutParameter,
+        later -> onAwaitedRead(written, later));
   }
 
-  private void shown(Written written, Response answer) {
-    if (answer.status() == Response.OK) {
+  private void onAwaitedRead(Written written, Response response) {
+    if (response.status() == Response.OK) {
       stale.incrementAndGet();
-      recording.reads().succeeded(answer.arrivedNanos() - written.answeredNanos());
+      recording.reads().succeeded(response.arrivedNanos() - written.confirmedNanos());
       write();
     } else {
-      failed(answer);
+      failed(response);
     }
   }
 
-  private void failed(Response answer) {
-    recording.reads().failed(answer.kind());
+  private void failed(Response response) {
+    recording.reads().failed(response.kind());
     writeLater();
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // what runs later checks whether it is over
+  @SuppressWarnings("FutureReturnValueIgnored") // the scheduled task checks whether the run has ended
   private void writeLater() {
     loop.schedule(this::write, FAILED_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Lets the write under way end, and begins no more. */
+  /** Lets the write in flight complete, and starts no more. */
   public void end() {
     loop.execute(() -> ending = true);
   }

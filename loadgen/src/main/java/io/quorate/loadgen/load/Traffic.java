@@ -14,15 +14,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the reads and writes of a mix on a number of lanes. Several runs follow one another on the
+ * Sends the reads and writes of a mix on a number of workers. Several runs follow one another on the
  * same connections: a warm-up, then the measured one. Nothing here but the recording grows with a
  * run's length.
  */
 public final class Traffic implements AutoCloseable {
   private static final int LEADER = 0;
 
-  /** How much longer than the leader's timeout a client waits for an answer. */
-  private static final Duration ANSWER_SLACK = Duration.ofSeconds(2);
+  /** How much longer than the leader's timeout a client waits for a response. */
+  private static final Duration RESPONSE_SLACK = Duration.ofSeconds(2);
 
   /** Gives reads other random numbers than writes, though both use the same seed. */
   private static final long READS_SALT = 0x5DEECE66DL;
@@ -32,7 +32,7 @@ public final class Traffic implements AutoCloseable {
    *
    * @param quorum the {@code w} of every write; null: the leader's own
    * @param timeout how long the leader may take to confirm a write
-   * @param answerLimit how long to wait for an answer of any kind
+   * @param answerLimit how long to wait for any response
    */
   public record Shape(
       NodeUrl leader,
@@ -46,21 +46,21 @@ public final class Traffic implements AutoCloseable {
     public Shape(
         NodeUrl leader,
         List<NodeUrl> followers,
-        int lanes,
+        int workers,
         Mix mix,
         @Nullable Integer quorum,
         Duration timeout) {
-      this(leader, followers, lanes, mix, quorum, timeout, timeout.plus(ANSWER_SLACK));
+      this(leader, followers, workers, mix, quorum, timeout, timeout.plus(RESPONSE_SLACK));
     }
   }
 
   private final HttpClient client;
-  private final Shape shape;
+  private final Shape config;
   private final WriteLog log;
   private final List<NodeUrl> nodes = new ArrayList<>();
   private final LoadRequests requests;
   private final SplittableRandom random;
-  private final List<Lane> lanes;
+  private final List<Lane> workers;
 
   /** The current run. Only the event loop uses this and the fields below. */
   private PassRecording recording = new PassRecording();
@@ -69,27 +69,27 @@ public final class Traffic implements AutoCloseable {
   private long writesBegun;
   private boolean stopped;
 
-  public Traffic(HttpClient client, Shape shape, WriteLog log) {
+  public Traffic(HttpClient client, Shape config, WriteLog log) {
     this.client = client;
-    this.shape = shape;
+    this.config = config;
     this.log = log;
-    nodes.add(shape.leader());
-    nodes.addAll(shape.followers());
+    nodes.add(config.leader());
+    nodes.addAll(config.followers());
     Workload workload = log.workload();
     requests =
         new LoadRequests(
-            nodes, client.fields(), workload.keys().keys(), shape.quorum(), shape.timeout());
+            nodes, client.fields(), workload.keys().keys(), config.quorum(), config.timeout());
     random = new SplittableRandom(workload.seed() ^ READS_SALT);
-    lanes =
-        IntStream.range(0, shape.lanes()).mapToObj(each -> new Lane(this, nodes.size())).toList();
+    workers =
+        IntStream.range(0, config.lanes()).mapToObj(each -> new Lane(this, nodes.size())).toList();
   }
 
-  /** Each lane sends its next request when the last has been answered. */
+  /** Each worker sends its next request when the previous one has completed. */
   public CompletableFuture<RunEnd> closed(Quota quota, PassRecording into) {
     return run(new ClosedLoop(this, client.loop(), quota), into);
   }
 
-  /** Requests start as the schedule says, on whichever lane is free; until one is, they wait. */
+  /** Starts requests on schedule, on any free worker; they queue while none is free. */
   public CompletableFuture<RunEnd> open(ArrivalSchedule schedule, Quota quota, PassRecording into) {
     return run(new OpenLoop(this, client.loop(), schedule, quota), into);
   }
@@ -102,12 +102,12 @@ public final class Traffic implements AutoCloseable {
               recording = into;
               writesBegun = 0;
               pace = next;
-              next.start(lanes);
+              next.start(workers);
             });
     return next.done();
   }
 
-  /** Lets the requests of the run under way end, and sends no more. From any thread. */
+  /** Lets the requests in flight complete, and sends no more. Thread-safe. */
   public void end() {
     client
         .loop()
@@ -133,35 +133,35 @@ public final class Traffic implements AutoCloseable {
     return log;
   }
 
-  /** How many writes the run under way has begun. */
+  /** How many writes the current run has started. */
   long writesBegun() {
     return writesBegun;
   }
 
   HttpConnectionHandler connect(int node) {
-    return client.connection(nodes.get(node), shape.answerLimit());
+    return client.connection(nodes.get(node), config.answerLimit());
   }
 
-  /** Draws the next request for a lane, encodes it, and returns the number of its node. */
-  int encodeNext(Lane lane, ByteBuf out) {
+  /** Draws the next request for a worker, encodes it, and returns the number of its node. */
+  int encodeNext(Lane worker, ByteBuf out) {
     Workload workload = log.workload();
-    double reads = shape.mix().reads();
+    double reads = config.mix().reads();
     if (reads > 0 && random.nextDouble() < reads) {
-      lane.carries(Workload.NO_NUMBER);
+      worker.carries(Workload.NO_NUMBER);
       int node = nodeToReadFrom();
       requests.get(node, workload.keys().key(random.nextDouble()), out);
       return node;
     }
     long number = log.begin();
     writesBegun++;
-    lane.carries(number);
+    worker.carries(number);
     requests.put(workload.key(number), workload.value(number), out);
     return LEADER;
   }
 
   /** Draws a request that is due but will never be sent, and counts it as failed. */
   void drop() {
-    double reads = shape.mix().reads();
+    double reads = config.mix().reads();
     if (reads > 0 && random.nextDouble() < reads) {
       recording.reads().dropped();
     } else {
@@ -171,7 +171,7 @@ public final class Traffic implements AutoCloseable {
   }
 
   private int nodeToReadFrom() {
-    Sweep.ReadFrom from = shape.mix().readFrom();
+    Sweep.ReadFrom from = config.mix().readFrom();
     return switch (from) {
       case LEADER -> LEADER;
       case FOLLOWERS -> random.nextInt(LEADER + 1, nodes.size());
@@ -179,9 +179,9 @@ public final class Traffic implements AutoCloseable {
     };
   }
 
-  void free(Lane lane, boolean succeeded) {
+  void free(Lane worker, boolean succeeded) {
     if (!stopped && pace != null) {
-      pace.free(lane, succeeded);
+      pace.free(worker, succeeded);
     }
   }
 
@@ -190,8 +190,7 @@ public final class Traffic implements AutoCloseable {
   }
 
   /**
-   * Closes the connections, and returns when nothing more will be recorded. Later answers are
-   * ignored, and a run under way never completes. Do not call this on the event loop.
+   * Closes the connections, and returns when nothing more will be recorded. Later responses are ignored, and an unfinished run never completes. Do not call this on the event loop.
    */
   @Override
   public void close() {
@@ -204,7 +203,7 @@ public final class Traffic implements AutoCloseable {
       if (pace != null) {
         pace.stopped();
       }
-      lanes.forEach(Lane::close);
+      workers.forEach(Lane::close);
     }
   }
 }

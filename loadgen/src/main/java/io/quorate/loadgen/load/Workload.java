@@ -14,21 +14,21 @@ import java.util.SplittableRandom;
  * </pre>
  *
  * @param keys how often each key is written to, by the writes after the first ones
- * @param minValueBytes least length of a value, at least {@link #LEAST_VALUE_BYTES}
- * @param maxValueBytes greatest length of a value; all lengths between are equally likely
+ * @param minValueBytes minimum length of a value, at least {@link #LEAST_VALUE_BYTES}
+ * @param maxValueBytes maximum length of a value; all lengths between are equally likely
  * @param first the first writes, this many, go to one key each, in ascending order, so that there
  *     is something to read
  */
 public record Workload(long seed, KeyChoice keys, int minValueBytes, int maxValueBytes, int first) {
-  /** Room for the number of the write. */
+  /** Every value starts with the number of its write. */
   public static final int LEAST_VALUE_BYTES = Long.BYTES;
 
-  /** Stands for no write. */
+  /** Sentinel for "no write". */
   static final long NO_NUMBER = -1;
 
   private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
   private static final String KEY_PREFIX = "key-";
-  private static final int LEAST_KEY_DIGITS = 4;
+  private static final int MIN_KEY_DIGITS = 4;
 
   /** Writes of one length to equally popular keys, without first writes. */
   public static Workload uniform(long seed, int keys, int valueBytes) {
@@ -40,7 +40,7 @@ public record Workload(long seed, KeyChoice keys, int minValueBytes, int maxValu
     return number < first ? (int) number : keys.key(random(number).nextDouble());
   }
 
-  /** The value that write {@code number} carries. */
+  /** The value of write {@code number}. */
   public byte[] value(long number) {
     SplittableRandom random = random(number);
     random.nextDouble();
@@ -65,7 +65,7 @@ public record Workload(long seed, KeyChoice keys, int minValueBytes, int maxValu
 
   public static String keyName(int key) {
     String digits = Integer.toString(key);
-    return KEY_PREFIX + "0".repeat(Math.max(0, LEAST_KEY_DIGITS - digits.length())) + digits;
+    return KEY_PREFIX + "0".repeat(Math.max(0, MIN_KEY_DIGITS - digits.length())) + digits;
   }
 
   private SplittableRandom random(long number) {

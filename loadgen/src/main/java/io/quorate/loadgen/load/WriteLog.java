@@ -10,22 +10,20 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the proof has to know of the writes of a run: for each key the newest version answered 200,
- * and which writes were never confirmed. Only the event loop uses it while writes are under way,
- * and only the reader once all have ended.
+ * What the convergence check needs to know about the writes of a run: the newest confirmed version of each key, and which writes were never confirmed. Confined to the event loop while writes are in flight, and to the reader afterwards.
  *
  * <p>Its size depends on the number of keys and of failed writes, of which it remembers up to
  * {@link #MOST_UNCONFIRMED}. Confirmed writes add nothing, even in a run of days.
  */
 public final class WriteLog {
   /**
-   * At most this many writes may fail. Then the load must end, for the proof could not know more.
+   * The maximum number of failed writes. The load must then stop, because the convergence check could not account for more.
    */
   static final int MOST_UNCONFIRMED = 200_000;
 
   private final Workload workload;
 
-  /** For each key, the newest version answered 200. */
+  /** For each key, the newest confirmed version. */
   private final @Nullable KeyVersion[] newest;
 
   /** The number of the write that {@code newest} belongs to. */
@@ -61,7 +59,7 @@ public final class WriteLog {
     return number;
   }
 
-  /** Write {@code number} was answered 200 with {@code version}. */
+  /** Records that write {@code number} was confirmed with {@code version}. */
   void confirmed(long number, KeyVersion version) {
     int key = workload.key(number);
     KeyVersion known = newest[key];
@@ -71,7 +69,7 @@ public final class WriteLog {
     }
   }
 
-  /** Write {@code number} was not answered 200: only the nodes know whether they have it. */
+  /** Records that write {@code number} got no 200: it may or may not have been applied. */
   public void unconfirmed(long number) {
     unconfirmed.add(number);
   }
@@ -92,23 +90,22 @@ public final class WriteLog {
   }
 
   /**
-   * What is wrong with a node's value of {@code key}, or null. The value must come from the newest
-   * write answered 200, or from a newer one whose answer was an error or never came.
+   * What is wrong with a node's value of {@code key}, or null. The value must come from the newest confirmed write, or from a newer one that failed or got no response.
    *
    * @param version null if the node does not have the key
    */
   public @Nullable String problem(int key, @Nullable KeyVersion version, byte[] value) {
     KeyVersion known = newest[key];
     if (version == null) {
-      return known == null ? null : "is missing, but " + known + " was answered 200";
+      return known == null ? null : "is missing, but " + known + " was confirmed";
     }
     int order = known == null ? 1 : version.compareTo(known);
     if (order < 0) {
-      return "has version " + version + ", older than " + known + ", which was answered 200";
+      return "has version " + version + ", older than " + known + ", which was confirmed";
     }
     if (order == 0) {
       boolean same = Arrays.equals(value, workload.value(newestNumber[key]));
-      return same ? null : "has another value than " + version + ", which was answered 200";
+      return same ? null : "has another value than " + version + ", which was confirmed";
     }
     return isUnconfirmed(key, value)
         ? null

@@ -9,36 +9,36 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Sends the same events to all pages that are open. Any thread may call. */
+/** Broadcasts server-sent events to all open pages. Thread-safe. */
 final class EventStream {
 
-  /** A page that reads more slowly misses the rest. */
-  private static final int MOST_WAITING = 20;
+  /** Events beyond this backlog are dropped for a slow page. */
+  private static final int MAX_QUEUED_EVENTS = 20;
 
   private static final int OK = 200;
 
-  private final List<BlockingQueue<String>> readers = new CopyOnWriteArrayList<>();
+  private final List<BlockingQueue<String>> subscribers = new CopyOnWriteArrayList<>();
 
   void send(String json) {
-    readers.forEach(reader -> reader.offer(json));
+    subscribers.forEach(subscriber -> subscriber.offer(json));
   }
 
-  /** Serves one page, on its own thread, until it goes. */
+  /** Serves one page, on its own thread, until it disconnects. */
   void serve(HttpExchange exchange) throws IOException {
     exchange.getResponseHeaders().set("content-type", "text/event-stream; charset=utf-8");
     exchange.getResponseHeaders().set("cache-control", "no-store");
     exchange.sendResponseHeaders(OK, 0);
-    BlockingQueue<String> reader = new LinkedBlockingQueue<>(MOST_WAITING);
-    readers.add(reader);
+    BlockingQueue<String> subscriber = new LinkedBlockingQueue<>(MAX_QUEUED_EVENTS);
+    subscribers.add(subscriber);
     try (OutputStream out = exchange.getResponseBody()) {
       while (true) {
-        out.write(("data: " + reader.take() + "\n\n").getBytes(StandardCharsets.UTF_8));
+        out.write(("data: " + subscriber.take() + "\n\n").getBytes(StandardCharsets.UTF_8));
         out.flush();
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     } finally {
-      readers.remove(reader);
+      subscribers.remove(subscriber);
     }
   }
 }

@@ -13,37 +13,37 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the leader's stream of figures from whichever node answers. */
+/** Reads the leader's stream of figures through any running node. */
 final class Figures implements Runnable {
 
   private static final long PAUSE_NANOS = 300_000_000;
-  private static final int SILENCE_MILLIS = 1_500;
+  private static final int TIMEOUT_MILLIS = 1_500;
   private static final String DATA = "data: ";
 
-  /** A leader without followers may be cut off from the others, who may have another. */
-  private static final int MOST_ALONE = 4;
+  /** A leader without followers may be partitioned from the other nodes, which may have a new leader. */
+  private static final int MAX_EVENTS_WITHOUT_FOLLOWERS = 4;
 
-  private static final String FOLLOWED = "\"state\":\"streaming\"";
+  private static final String STREAMING_FOLLOWER = "\"state\":\"streaming\"";
 
   private final Supplier<List<NodeUrl>> nodes;
-  private final Consumer<String> arrived;
+  private final Consumer<String> listener;
   private volatile @Nullable NodeUrl source;
   private volatile boolean ended;
 
   /**
-   * @param arrived receives each event, as JSON
+   * @param listener receives each event, as JSON
    */
-  Figures(Supplier<List<NodeUrl>> nodes, Consumer<String> arrived) {
+  Figures(Supplier<List<NodeUrl>> nodes, Consumer<String> listener) {
     this.nodes = nodes;
-    this.arrived = arrived;
+    this.listener = listener;
   }
 
   @Override
   public void run() {
-    for (int turn = 0; !ended; turn++) {
-      List<NodeUrl> answering = nodes.get();
-      if (!answering.isEmpty()) {
-        read(answering.get(turn % answering.size()));
+    for (int attempt = 0; !ended; attempt++) {
+      List<NodeUrl> running = nodes.get();
+      if (!running.isEmpty()) {
+        read(running.get(attempt % running.size()));
       }
       LockSupport.parkNanos(PAUSE_NANOS);
     }
@@ -53,28 +53,28 @@ final class Figures implements Runnable {
     try {
       HttpURLConnection connection =
           (HttpURLConnection) URI.create(node + "/v1/figures").toURL().openConnection();
-      connection.setConnectTimeout(SILENCE_MILLIS);
-      connection.setReadTimeout(SILENCE_MILLIS);
+      connection.setConnectTimeout(TIMEOUT_MILLIS);
+      connection.setReadTimeout(TIMEOUT_MILLIS);
       try (BufferedReader lines =
           new BufferedReader(
               new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8))) {
-        int alone = 0;
+        int eventsWithoutFollowers = 0;
         for (String line = lines.readLine();
-            line != null && !ended && alone < MOST_ALONE;
+            line != null && !ended && eventsWithoutFollowers < MAX_EVENTS_WITHOUT_FOLLOWERS;
             line = lines.readLine()) {
           if (line.startsWith(DATA)) {
             source = node;
-            alone = line.contains(FOLLOWED) ? 0 : alone + 1;
-            arrived.accept(line.substring(DATA.length()));
+            eventsWithoutFollowers = line.contains(STREAMING_FOLLOWER) ? 0 : eventsWithoutFollowers + 1;
+            listener.accept(line.substring(DATA.length()));
           }
         }
       }
     } catch (IOException noLeader) {
-      // The next node, or the same one later, may know one.
+      // The next node, or the same one later, may know a leader.
     }
   }
 
-  /** The node that gave the latest figures; null before the first. */
+  /** The node that sent the latest figures; null before the first. */
   @Nullable NodeUrl source() {
     return source;
   }

@@ -8,20 +8,20 @@ import java.nio.charset.StandardCharsets;
 /** The files of the page: most are the same as on every node. */
 final class PageFiles {
 
-  /** What only a playground has. */
-  private static final String MORE =
+  /** The tags that load the playground's own files. */
+  private static final String PLAYGROUND_TAGS =
       """
       <link rel="stylesheet" href="page/play.css">
       <script type="module" src="page/play.js"></script>
       """;
 
-  private static final String OF_NODES = "/io/quorate/http/page/";
+  private static final String NODE_PAGE_PATH = "/io/quorate/http/page/";
 
   private PageFiles() {}
 
-  /** The page of a node, with what only a playground has. */
+  /** A node's page, extended with the playground. */
   static String html() {
-    return text("index.html").replace("<header>", MORE + "<header>");
+    return text("index.html").replace("<header>", PLAYGROUND_TAGS + "<header>");
   }
 
   static String text(String name) {
@@ -32,12 +32,12 @@ final class PageFiles {
   static boolean has(String name) {
     return name.matches("[a-z]+\\.[a-z]+")
         && (PageFiles.class.getResource(name) != null
-            || PageFiles.class.getResource(OF_NODES + name) != null);
+            || PageFiles.class.getResource(NODE_PAGE_PATH + name) != null);
   }
 
   static byte[] bytes(String name) {
-    String place = PageFiles.class.getResource(name) == null ? OF_NODES + name : name;
-    try (InputStream stream = PageFiles.class.getResourceAsStream(place)) {
+    String resource = PageFiles.class.getResource(name) == null ? NODE_PAGE_PATH + name : name;
+    try (InputStream stream = PageFiles.class.getResourceAsStream(resource)) {
       if (stream == null) {
         throw new IllegalStateException("not in the jar: " + name);
       }

@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** A cluster to play with, its clients, its referee and its page. */
+/** A cluster to play with, its clients, its checker and its page. */
 public final class Play {
 
-  private static final Duration LOOK = Duration.ofMillis(500);
+  private static final Duration POLL = Duration.ofMillis(500);
 
   private Play() {}
 
@@ -28,10 +28,10 @@ public final class Play {
    * @param port of the page
    * @return the exit status
    */
-  public static int run(int followers, int port, boolean opensBrowser, Surroundings surroundings)
+  public static int run(int followers, int port, boolean opensBrowser, Surroundings context)
       throws Refusal {
     Path scratch = scratch();
-    LocalCluster.Shape shape =
+    LocalCluster.Shape config =
         new LocalCluster.Shape(
             followers,
             null,
@@ -41,21 +41,21 @@ public final class Play {
             Map.of("FOLLOWER_WRITES", "forward", "TEST_DOOR", "true"),
             scratch.resolve("data"));
     try (HttpClient client = new HttpClient();
-        LocalCluster cluster = LocalCluster.start(shape, client, surroundings)) {
+        LocalCluster cluster = LocalCluster.start(config, client, context)) {
       Playground playground = new Playground(cluster, client);
-      SessionChecker referee = new SessionChecker(playground::forced);
-      try (PlayClients clients = new PlayClients(client, playground, referee::round);
-          PlayServer server = serve(port, playground, referee)) {
+      SessionChecker checker = new SessionChecker(playground::forced);
+      try (PlayClients clients = new PlayClients(client, playground, checker::round);
+          PlayServer server = serve(port, playground, checker)) {
         clients.start();
-        surroundings.out().println("the page is at " + server.url());
-        surroundings.out().println("Ctrl-C ends it");
+        context.out().println("the page is at " + server.url());
+        context.out().println("Ctrl-C stops the playground");
         if (opensBrowser) {
           open(server.url());
         }
-        Thread judging = new Thread(() -> judge(referee, clients, surroundings.stop()), "referee");
-        judging.setDaemon(true); // it may wait for nodes that do not answer
-        judging.start();
-        while (!surroundings.stop().await(LOOK)) {
+        Thread checking = new Thread(() -> runChecker(checker, clients, context.stop()), "checker");
+        checking.setDaemon(true); // may be blocked on unresponsive nodes
+        checking.start();
+        while (!context.stop().await(POLL)) {
           playground.keepCuts();
           server.show();
         }
@@ -68,18 +68,18 @@ public final class Play {
     }
   }
 
-  private static void judge(SessionChecker referee, PlayClients clients, StopSignal stop) {
-    while (!stop.await(LOOK)) {
-      referee.look(clients);
+  private static void runChecker(SessionChecker checker, PlayClients clients, StopSignal stop) {
+    while (!stop.await(POLL)) {
+      checker.look(clients);
     }
   }
 
-  private static PlayServer serve(int port, Playground playground, SessionChecker referee) throws Refusal {
+  private static PlayServer serve(int port, Playground playground, SessionChecker checker) throws Refusal {
     try {
-      PlayServer server = new PlayServer(port, playground, referee::verdict);
+      PlayServer server = new PlayServer(port, playground, checker::verdict);
       server.start();
       return server;
-    } catch (IOException taken) {
+    } catch (IOException inUse) {
       throw Refusal.failed("port " + port + " is in use; --port takes a free port");
     }
   }
@@ -88,11 +88,11 @@ public final class Play {
     try {
       return Files.createTempDirectory("quorate-play-");
     } catch (IOException failed) {
-      throw Refusal.failed("cannot make a directory for the nodes' data: " + failed);
+      throw Refusal.failed("cannot create a directory for the nodes' data: " + failed);
     }
   }
 
-  /** The first of so many free ports in a row: nodes come back where they were. */
+  /** The first of {@code count} consecutive free ports: nodes must restart on the same ports. */
   private static int firstOfFree(int count) throws Refusal {
     for (int first = 8_080; first < 9_000; first += count) {
       if (areFree(first, count)) {
@@ -106,14 +106,14 @@ public final class Play {
     for (int port = first; port < first + count; port++) {
       try (ServerSocket free = new ServerSocket(port)) {
         assert free.isBound();
-      } catch (IOException taken) {
+      } catch (IOException inUse) {
         return false;
       }
     }
     return true;
   }
 
-  /** Opens the page if this machine says how. */
+  /** Opens the page in a browser, if the system has a command for that. */
   private static void open(String url) {
     String system = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
     List<String> command = List.of(system.contains("mac") ? "open" : "xdg-open", url);
@@ -130,8 +130,8 @@ public final class Play {
   private static void delete(Path directory) {
     try {
       Playground.delete(directory);
-    } catch (Refusal left) {
-      System.err.println(left.getMessage());
+    } catch (Refusal undeleted) {
+      System.err.println(undeleted.getMessage());
     }
   }
 }

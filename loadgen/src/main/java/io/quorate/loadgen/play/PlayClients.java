@@ -20,13 +20,13 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A few clients that write and read all the time, at any node, and tell what they saw. */
+/** A few clients that continuously write and read on random nodes, and record their operations. */
 final class PlayClients implements AutoCloseable {
 
   private static final int CLIENTS = 4;
   private static final int KEYS = 4;
   private static final long PAUSE_NANOS = Duration.ofMillis(40).toNanos();
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(4);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(4);
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;
 
@@ -36,8 +36,8 @@ final class PlayClients implements AutoCloseable {
   private final AtomicLong values = new AtomicLong();
   private final List<Thread> threads = new ArrayList<>();
 
-  /** The node that answered the referee last; owned by the referee's thread. */
-  private @Nullable NodeUrl helpful;
+  /** The node that last served a read for the checker; owned by the checker's thread. */
+  private @Nullable NodeUrl lastResponsiveNode;
 
   private volatile boolean closed;
 
@@ -62,22 +62,22 @@ final class PlayClients implements AutoCloseable {
       List<NodeUrl> nodes = playground.answering();
       if (!nodes.isEmpty()) {
         NodeUrl node = nodes.get(random.nextInt(nodes.size()));
-        Round present = round.get();
-        String again = present.toRead(false);
-        String key = key(present, random.nextInt(KEYS));
-        int what = random.nextInt(10);
-        if (again != null) {
-          if (!read(present, node, again, Kind.CONFIRMED_READ)) {
-            present.readLater(again);
+        Round current = round.get();
+        String recheckKey = current.toRead(false);
+        String key = key(current, random.nextInt(KEYS));
+        int draw = random.nextInt(10);
+        if (recheckKey != null) {
+          if (!read(current, node, recheckKey, Kind.CONFIRMED_READ)) {
+            current.readLater(recheckKey);
           }
-        } else if (what < 1) {
-          String once = key(present, KEYS) + values.get() + "-" + random.nextInt(1_000_000);
-          write(present, node, once);
-          present.readLater(once);
-        } else if (what < 5) {
-          write(present, node, key);
+        } else if (draw < 1) {
+          String uniqueKey = key(current, KEYS) + values.get() + "-" + random.nextInt(1_000_000);
+          write(current, node, uniqueKey);
+          current.readLater(uniqueKey);
+        } else if (draw < 5) {
+          write(current, node, key);
         } else {
-          read(present, node, key, what < 8 ? Kind.CONFIRMED_READ : Kind.LOCAL_READ);
+          read(current, node, key, draw < 8 ? Kind.CONFIRMED_READ : Kind.LOCAL_READ);
         }
       }
       LockSupport.parkNanos(PAUSE_NANOS);
@@ -88,52 +88,52 @@ final class PlayClients implements AutoCloseable {
     return "play/" + round.number + "/" + (char) ('a' + number);
   }
 
-  private void write(Round present, NodeUrl node, String key) {
+  private void write(Round current, NodeUrl node, String key) {
     String value = "v" + values.incrementAndGet();
-    Round.Begun begun = present.begin(node.authority(), key, Kind.PUT, value);
+    Round.Begun invocation = current.begin(node.authority(), key, Kind.PUT, value);
     byte[] body = value.getBytes(StandardCharsets.UTF_8);
     String head =
         "PUT /v1/kv/" + key + "?timeout=2s HTTP/1.1\r\ncontent-length: " + body.length + "\r\n";
-    Response answer = client.ask(node, new Request(head, body), ANSWER_LIMIT);
-    JsonValue said = JsonValue.parseObject(answer.body());
-    if (said == null) {
-      present.written(begun, Outcome.UNKNOWN, null, true);
+    Response response = client.ask(node, new Request(head, body), RESPONSE_TIMEOUT);
+    JsonValue json = JsonValue.parseObject(response.body());
+    if (json == null) {
+      current.written(invocation, Outcome.UNKNOWN, null, true);
       return;
     }
-    Long epoch = said.getLong("epoch");
-    Long version = said.getLong("version");
-    Revision token = epoch == null || version == null ? null : new Revision(epoch, version);
-    boolean done = answer.status() == OK;
+    Long epoch = json.getLong("epoch");
+    Long version = json.getLong("version");
+    Revision revision = epoch == null || version == null ? null : new Revision(epoch, version);
+    boolean done = response.status() == OK;
     Outcome outcome =
         done
             ? Outcome.OK
-            : "not_applied".equals(said.getString("outcome"))
+            : "not_applied".equals(json.getString("outcome"))
                 ? Outcome.NOT_APPLIED
                 : Outcome.UNKNOWN;
-    Long required = said.getLong("required");
-    present.written(begun, outcome, token, required == null || required > 0);
+    Long required = json.getLong("required");
+    current.written(invocation, outcome, revision, required == null || required > 0);
   }
 
-  /** Returns whether the answer said what the key holds. */
-  private boolean read(Round present, NodeUrl node, String key, Kind kind) {
-    Round.Begun begun = present.begin(node.authority(), key, kind, null);
+  /** Returns whether the read succeeded, with a value or with 404. */
+  private boolean read(Round current, NodeUrl node, String key, Kind kind) {
+    Round.Begun invocation = current.begin(node.authority(), key, kind, null);
     String consistency = kind == Kind.LOCAL_READ ? "local" : "confirmed&timeout=2s";
-    Response answer =
+    Response response =
         client.ask(
-            node, Request.get("/v1/kv/" + key + "?consistency=" + consistency), ANSWER_LIMIT);
-    KeyVersion version = answer.version();
-    if (answer.status() == OK && version != null) {
-      present.read(
-          begun,
-          new String(answer.body(), StandardCharsets.UTF_8),
+            node, Request.get("/v1/kv/" + key + "?consistency=" + consistency), RESPONSE_TIMEOUT);
+    KeyVersion version = response.version();
+    if (response.status() == OK && version != null) {
+      current.read(
+          invocation,
+          new String(response.body(), StandardCharsets.UTF_8),
           new Revision(version.epoch(), version.version()));
       return true;
     }
-    if (answer.status() == NOT_FOUND) {
-      present.read(begun, null, null);
+    if (response.status() == NOT_FOUND) {
+      current.read(invocation, null, null);
       return true;
     }
-    present.unread(begun);
+    current.unread(invocation);
     return false;
   }
 
@@ -160,23 +160,23 @@ final class PlayClients implements AutoCloseable {
   /** Tries one node after the other, as some may be cut off. */
   private boolean readAnywhere(Round ended, String key) {
     List<NodeUrl> nodes = new ArrayList<>(playground.answering());
-    if (nodes.remove(helpful)) {
-      nodes.add(0, helpful);
+    if (nodes.remove(lastResponsiveNode)) {
+      nodes.add(0, lastResponsiveNode);
     }
     for (NodeUrl node : nodes) {
       if (read(ended, node, key, Kind.CONFIRMED_READ)) {
-        helpful = node;
+        lastResponsiveNode = node;
         return true;
       }
     }
     return false;
   }
 
-  /** Nobody looks at these keys any more. */
+  /** Deletes a key that is no longer checked. */
   private void delete(String key) {
-    NodeUrl node = helpful;
+    NodeUrl node = lastResponsiveNode;
     if (node != null) {
-      client.ask(node, new Request("DELETE /v1/kv/" + key + "?w=0 HTTP/1.1\r\n"), ANSWER_LIMIT);
+      client.ask(node, new Request("DELETE /v1/kv/" + key + "?w=0 HTTP/1.1\r\n"), RESPONSE_TIMEOUT);
     }
   }
 
@@ -185,7 +185,7 @@ final class PlayClients implements AutoCloseable {
     closed = true;
     try {
       for (Thread thread : threads) {
-        thread.join(ANSWER_LIMIT.toMillis());
+        thread.join(RESPONSE_TIMEOUT.toMillis());
       }
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();

@@ -37,15 +37,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Serves the page of the playground on loopback. Requests for the cluster go on to a node that
- * answers.
+ * Serves the page of the playground on loopback. Forwards requests for the cluster to a running node.
  */
 final class PlayServer implements AutoCloseable {
 
   private static final JsonFactory JSON = new JsonFactory();
-  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(40);
-  private static final int MOST_BODY_BYTES = 2 << 20;
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(40);
+  private static final int MAX_BODY_BYTES = 2 << 20;
   private static final int OK = 200;
   private static final int BAD_REQUEST = 400;
   private static final int FORBIDDEN = 403;
@@ -68,7 +67,7 @@ final class PlayServer implements AutoCloseable {
   private final SessionLog log = new SessionLog();
   private final EventStream figures = new EventStream();
   private final EventStream plays = new EventStream();
-  private final Figures reading;
+  private final Figures figuresReader;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(
           task -> {
@@ -79,7 +78,7 @@ final class PlayServer implements AutoCloseable {
   private final HttpClient client =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(CONNECT_LIMIT)
+          .connectTimeout(CONNECT_TIMEOUT)
           .build();
   private final HttpServer server;
 
@@ -87,7 +86,7 @@ final class PlayServer implements AutoCloseable {
       throws IOException {
     this.playground = playground;
     this.verdict = verdict;
-    this.reading =
+    this.figuresReader =
         new Figures(
             playground::answering,
             json -> {
@@ -105,7 +104,7 @@ final class PlayServer implements AutoCloseable {
   }
 
   void start() {
-    threads.execute(reading);
+    threads.execute(figuresReader);
     server.start();
   }
 
@@ -116,10 +115,10 @@ final class PlayServer implements AutoCloseable {
   private void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
       String path = exchange.getRequestURI().getPath();
-      if (isOfAnotherPage(exchange.getRequestHeaders())) {
-        answer(exchange, FORBIDDEN, "text/plain", "only for the page of this server");
+      if (isCrossOrigin(exchange.getRequestHeaders())) {
+        respond(exchange, FORBIDDEN, "text/plain", "only for the page of this server");
       } else if (path.equals("/")) {
-        answer(exchange, OK, TYPES.getOrDefault("html", ""), PageFiles.html());
+        respond(exchange, OK, TYPES.getOrDefault("html", ""), PageFiles.html());
       } else if (path.startsWith("/page/")) {
         file(exchange, path.substring("/page/".length()));
       } else if (path.equals("/v1/figures")) {
@@ -130,31 +129,31 @@ final class PlayServer implements AutoCloseable {
         exchange
             .getResponseHeaders()
             .set("content-disposition", "attachment; filename=\"quorate-session.html\"");
-        answer(exchange, OK, TYPES.getOrDefault("html", ""), log.html());
+        respond(exchange, OK, TYPES.getOrDefault("html", ""), log.html());
       } else if (path.startsWith("/play/")) {
         act(exchange, path.substring("/play/".length()).split("/", -1));
       } else {
-        passOn(exchange);
+        forward(exchange);
       }
     }
   }
 
-  /** A page from elsewhere must not kill nodes, nor read what they hold. */
-  private boolean isOfAnotherPage(Headers headers) {
+  /** A page of another origin must not be able to kill nodes or read their data. */
+  private boolean isCrossOrigin(Headers headers) {
     String host = "127.0.0.1:" + server.getAddress().getPort();
     String local = "localhost:" + server.getAddress().getPort();
-    String asked = String.valueOf(headers.getFirst("Host"));
+    String requested = String.valueOf(headers.getFirst("Host"));
     String origin = headers.getFirst("Origin");
-    return !(asked.equals(host) || asked.equals(local))
-        || (origin != null && !origin.equals("http://" + asked));
+    return !(requested.equals(host) || requested.equals(local))
+        || (origin != null && !origin.equals("http://" + requested));
   }
 
-  private static void answer(HttpExchange exchange, int status, String type, String text)
+  private static void respond(HttpExchange exchange, int status, String type, String text)
       throws IOException {
-    answer(exchange, status, type, text.getBytes(StandardCharsets.UTF_8));
+    respond(exchange, status, type, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static void answer(HttpExchange exchange, int status, String type, byte[] body)
+  private static void respond(HttpExchange exchange, int status, String type, byte[] body)
       throws IOException {
     exchange.getResponseHeaders().set("content-type", type);
     exchange.getResponseHeaders().set("cache-control", "no-store");
@@ -164,10 +163,10 @@ final class PlayServer implements AutoCloseable {
 
   private static void file(HttpExchange exchange, String name) throws IOException {
     if (PageFiles.has(name)) {
-      String ending = name.substring(name.lastIndexOf('.') + 1);
-      answer(exchange, OK, TYPES.getOrDefault(ending, "text/plain"), PageFiles.bytes(name));
+      String extension = name.substring(name.lastIndexOf('.') + 1);
+      respond(exchange, OK, TYPES.getOrDefault(extension, "text/plain"), PageFiles.bytes(name));
     } else {
-      answer(exchange, NOT_FOUND, "text/plain", "there is no such file");
+      respond(exchange, NOT_FOUND, "text/plain", "there is no such file");
     }
   }
 
@@ -175,56 +174,56 @@ final class PlayServer implements AutoCloseable {
    * {@code nodes/NAME/ACTION}, {@code links/ONE/OTHER/cut} or {@code links/ONE/OTHER/mend}, where
    * OTHER may be {@code all}.
    */
-  private void act(HttpExchange exchange, String[] words) throws IOException {
+  private void act(HttpExchange exchange, String[] segments) throws IOException {
     String problem = "there is nothing here";
     try {
       if (!exchange.getRequestMethod().equals("POST")) {
         problem = "send a POST";
-      } else if (words.length == 3 && words[0].equals("nodes")) {
-        String refused = playground.act(words[1], words[2]);
-        problem = refused == null ? "" : refused;
-      } else if (words.length == 4 && words[0].equals("links")) {
-        playground.link(words[1], words[2], words[3].equals("cut"));
+      } else if (segments.length == 3 && segments[0].equals("nodes")) {
+        String rejection = playground.act(segments[1], segments[2]);
+        problem = rejection == null ? "" : rejection;
+      } else if (segments.length == 4 && segments[0].equals("links")) {
+        playground.link(segments[1], segments[2], segments[3].equals("cut"));
         problem = "";
       }
-    } catch (Refusal refusal) {
-      problem = String.valueOf(refusal.getMessage());
+    } catch (Refusal failure) {
+      problem = String.valueOf(failure.getMessage());
     }
     show();
-    answer(exchange, problem.isEmpty() ? OK : BAD_REQUEST, "text/plain", problem);
+    respond(exchange, problem.isEmpty() ? OK : BAD_REQUEST, "text/plain", problem);
   }
 
-  /** Sends a request on to a node, and the answer back while it comes. */
-  private void passOn(HttpExchange exchange) throws IOException {
-    URI asked = exchange.getRequestURI();
-    List<NodeUrl> answering = playground.answering();
-    NodeUrl latest = reading.source();
+  /** Forwards a request to a node and streams the response back. */
+  private void forward(HttpExchange exchange) throws IOException {
+    URI requested = exchange.getRequestURI();
+    List<NodeUrl> running = playground.answering();
+    NodeUrl latest = figuresReader.source();
     Optional<NodeUrl> node =
-        answering.contains(latest) ? Optional.ofNullable(latest) : answering.stream().findFirst();
+        running.contains(latest) ? Optional.ofNullable(latest) : running.stream().findFirst();
     if (node.isEmpty()) {
-      answer(exchange, UNAVAILABLE, "text/plain", "no node runs");
+      respond(exchange, UNAVAILABLE, "text/plain", "no node is running");
       return;
     }
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(node.get() + asked.toString()))
+        HttpRequest.newBuilder(URI.create(node.get() + requested.toString()))
             .method(
                 exchange.getRequestMethod(),
-                BodyPublishers.ofByteArray(exchange.getRequestBody().readNBytes(MOST_BODY_BYTES)));
-    if (!asked.getPath().equals("/v1/watch")) {
-      request.timeout(ANSWER_LIMIT);
+                BodyPublishers.ofByteArray(exchange.getRequestBody().readNBytes(MAX_BODY_BYTES)));
+    if (!requested.getPath().equals("/v1/watch")) {
+      request.timeout(RESPONSE_TIMEOUT);
     }
     for (String field : List.of("Accept", "Last-Event-ID")) {
       Optional.ofNullable(exchange.getRequestHeaders().getFirst(field))
           .ifPresent(value -> request.header(field, value));
     }
     try {
-      HttpResponse<InputStream> answer = client.send(request.build(), BodyHandlers.ofInputStream());
-      answer
+      HttpResponse<InputStream> response = client.send(request.build(), BodyHandlers.ofInputStream());
+      response
           .headers()
           .firstValue("content-type")
           .ifPresent(type -> exchange.getResponseHeaders().set("content-type", type));
-      exchange.sendResponseHeaders(answer.statusCode(), 0);
-      copy(answer.body(), exchange.getResponseBody());
+      exchange.sendResponseHeaders(response.statusCode(), 0);
+      copy(response.body(), exchange.getResponseBody());
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     }
@@ -240,20 +239,20 @@ final class PlayServer implements AutoCloseable {
     }
   }
 
-  /** Tells all pages how the nodes are, and what the referee says. */
+  /** Publishes the node states and the checker's verdict to all pages. */
   void show() {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = JSON.createGenerator(text)) {
       json.writeStartObject();
       nodes(json);
-      SessionChecker.Verdict present = verdict.get();
-      json.writeNumberField("operations", present.operations());
-      json.writeNumberField("confirmed", present.confirmed());
+      SessionChecker.Verdict current = verdict.get();
+      json.writeNumberField("operations", current.operations());
+      json.writeNumberField("confirmed", current.confirmed());
       for (SessionChecker.Kind kind : SessionChecker.Kind.values()) {
-        json.writeNumberField(word(kind), present.count(kind));
+        json.writeNumberField(lowerCaseName(kind), current.count(kind));
       }
       json.writeArrayFieldStart("shown");
-      for (SessionChecker.Finding finding : present.shown()) {
+      for (SessionChecker.Finding finding : current.shown()) {
         finding(json, finding);
       }
       json.writeEndArray();
@@ -271,7 +270,7 @@ final class PlayServer implements AutoCloseable {
       json.writeStartObject();
       json.writeStringField("name", node.name());
       json.writeStringField("id", node.url().authority());
-      json.writeStringField("state", word(node.state()));
+      json.writeStringField("state", lowerCaseName(node.state()));
       json.writeArrayFieldStart("cut_from");
       for (String other : node.cutFrom()) {
         json.writeString(other);
@@ -282,7 +281,7 @@ final class PlayServer implements AutoCloseable {
     json.writeEndArray();
   }
 
-  /** Who knew what, and when: the operations that show it, and the faults in between. */
+  /** Writes a finding's timeline: its operations, and the faults between them. */
   private void finding(JsonGenerator json, SessionChecker.Finding finding) throws IOException {
     Violation violation = finding.violation();
     long from = Long.MAX_VALUE;
@@ -292,7 +291,7 @@ final class PlayServer implements AutoCloseable {
       to = Math.max(to, end(operation));
     }
     json.writeStartObject();
-    json.writeStringField("kind", word(finding.kind()));
+    json.writeStringField("kind", lowerCaseName(finding.kind()));
     json.writeStringField("what", violation.what());
     json.writeArrayFieldStart("operations");
     for (Operation operation : violation.operations()) {
@@ -301,8 +300,8 @@ final class PlayServer implements AutoCloseable {
       json.writeStringField("node", operation.node());
       json.writeStringField("key", operation.key());
       json.writeStringField("value", operation.value());
-      Revision token = operation.revision();
-      json.writeStringField("token", token == null ? null : token.toString());
+      Revision revision = operation.revision();
+      json.writeStringField("token", revision == null ? null : revision.toString());
       json.writeNumberField("from_ms", (operation.invokedNanos() - from) / 1e6);
       json.writeNumberField("to_ms", (end(operation) - from) / 1e6);
       json.writeEndObject();
@@ -325,7 +324,7 @@ final class PlayServer implements AutoCloseable {
     json.writeEndObject();
   }
 
-  private static String word(Enum<?> constant) {
+  private static String lowerCaseName(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 
@@ -337,7 +336,7 @@ final class PlayServer implements AutoCloseable {
 
   @Override
   public void close() {
-    reading.end();
+    figuresReader.end();
     server.stop(0);
     threads.shutdownNow();
   }

@@ -24,10 +24,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of a local cluster, and the faults that they can have. Any thread may call. */
+/** The nodes of a local cluster, and the faults injected into them. Thread-safe. */
 final class Playground {
 
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
 
   /** A fault, or its end. */
   record Event(long nanos, String text) {}
@@ -67,7 +67,7 @@ final class Playground {
   private final Set<Cut> cuts = new HashSet<>();
   private final List<Event> events = new ArrayList<>();
 
-  /** Epochs that began without enough votes, and when that was noticed. */
+  /** Epochs that began without enough votes, and when each was detected. */
   private final Map<String, Long> forced = new LinkedHashMap<>();
 
   Playground(LocalCluster cluster, HttpClient client) {
@@ -98,7 +98,7 @@ final class Playground {
     return cuts.stream().filter(cut -> cut.has(name)).map(cut -> cut.from(name)).sorted().toList();
   }
 
-  /** Where the nodes listen that can answer. */
+  /** The URLs of the nodes that are neither paused nor stopped. */
   List<NodeUrl> answering() {
     return nodes().stream().filter(node -> node.state() == State.RUNS).map(Shown::url).toList();
   }
@@ -108,38 +108,38 @@ final class Playground {
     return List.copyOf(events);
   }
 
-  /** When it was noticed that a leadership began without enough votes. */
+  /** When each forced promotion was detected. */
   synchronized List<Long> forced() {
     return List.copyOf(forced.values());
   }
 
-  /** The leader says that it was promoted by force. */
+  /** Records that the leader of this epoch reports a forced promotion. */
   synchronized void noteForced(String epoch) {
     if (forced.putIfAbsent(epoch, System.nanoTime()) == null) {
-      note("epoch " + epoch + ": forced promotion");
+      recordEvent("epoch " + epoch + ": forced promotion");
     }
   }
 
-  private void note(String text) {
+  private void recordEvent(String text) {
     events.add(new Event(System.nanoTime(), text));
   }
 
   /**
-   * Does something to a node.
+   * Applies an action to a node.
    *
-   * @return why it cannot be done; null if it was
+   * @return why the action was rejected; null on success
    */
-  synchronized @Nullable String act(String name, String what) throws Refusal {
+  synchronized @Nullable String act(String name, String action) throws Refusal {
     NodeProcess node =
         cluster.nodes().stream().filter(one -> one.name().equals(name)).findFirst().orElse(null);
     if (node == null) {
       return "there is no node " + name;
     }
     State state = state(node);
-    switch (what) {
+    switch (action) {
       case "pause" -> {
         if (state != State.RUNS) {
-          return name + " does not run";
+          return name + " is not running";
         }
         signal("STOP", node);
         paused.add(name);
@@ -154,7 +154,7 @@ final class Playground {
       }
       case "start" -> {
         if (state != State.STOPPED) {
-          return name + " runs already";
+          return name + " is already running";
         }
         cluster.restart(node);
       }
@@ -165,10 +165,10 @@ final class Playground {
         cluster.restart(node);
       }
       default -> {
-        return "a node can be asked to pause, resume, kill, start or empty, not to " + what;
+        return "unknown action " + action + "; use pause, resume, kill, start or empty";
       }
     }
-    note(name + ": " + what);
+    recordEvent(name + ": " + action);
     return null;
   }
 
@@ -180,7 +180,7 @@ final class Playground {
     }
   }
 
-  /** Deletes a directory with all that is in it. */
+  /** Deletes a directory recursively. */
   static void delete(Path directory) throws Refusal {
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -192,7 +192,7 @@ final class Playground {
   }
 
   /**
-   * Cuts the link between two nodes, or mends it.
+   * Cuts the link between two nodes, or repairs it.
    *
    * @param other may be {@code all}
    */
@@ -210,38 +210,38 @@ final class Playground {
       } else {
         changed.forEach(cuts::remove);
       }
-      note((cut ? "link cut: " : "link mended: ") + one + " to " + other);
+      recordEvent((cut ? "link cut: " : "link repaired: ") + one + " to " + other);
     }
-    changed.forEach(link -> tell(link, cut));
+    changed.forEach(link -> sendLinkState(link, cut));
   }
 
-  /** Tells nodes again which links are cut: one that has restarted does not know. */
+  /** Reapplies all cuts, because a restarted node has forgotten its own. */
   void keepCuts() {
     List<Cut> kept;
     synchronized (this) {
       kept = List.copyOf(cuts);
     }
-    kept.forEach(cut -> tell(cut, true));
+    kept.forEach(cut -> sendLinkState(cut, true));
   }
 
-  /** Both ends must not reach each other. */
-  private void tell(Cut link, boolean cut) {
-    Map<String, Shown> named =
+  /** Updates both ends of a link. */
+  private void sendLinkState(Cut link, boolean cut) {
+    Map<String, Shown> byName =
         nodes().stream().collect(Collectors.toMap(Shown::name, node -> node));
-    Shown one = Objects.requireNonNull(named.get(link.one()));
-    Shown other = Objects.requireNonNull(named.get(link.other()));
-    tell(one, other, cut);
-    tell(other, one, cut);
+    Shown one = Objects.requireNonNull(byName.get(link.one()));
+    Shown other = Objects.requireNonNull(byName.get(link.other()));
+    sendLinkState(one, other, cut);
+    sendLinkState(other, one, cut);
   }
 
-  private void tell(Shown from, Shown to, boolean cut) {
+  private void sendLinkState(Shown from, Shown to, boolean cut) {
     if (from.state() == State.RUNS) {
       String target = "/v1/test/link?cut=" + cut + "&to=" + to.url();
-      client.ask(from.url(), new Request("POST " + target + " HTTP/1.1\r\n"), ANSWER_LIMIT);
+      client.ask(from.url(), new Request("POST " + target + " HTTP/1.1\r\n"), RESPONSE_TIMEOUT);
     }
   }
 
-  /** Lets paused nodes go on, so that they can end. */
+  /** Resumes paused nodes, so that they can exit. */
   synchronized void end() throws Refusal {
     for (NodeProcess node : cluster.nodes()) {
       if (paused.contains(node.name())) {

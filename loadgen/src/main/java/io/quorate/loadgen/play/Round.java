@@ -16,108 +16,107 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients asked and saw of one set of keys. Later rounds have other keys, so that each can be
- * checked by itself. Any thread may call.
+ * The client history of one set of keys. Each round uses new keys, so that it can be checked independently. Thread-safe.
  */
 final class Round {
 
-  /** A request that has begun. */
+  /** The invocation of an operation. */
   record Begun(long nanos, String node, String key, Kind kind, @Nullable String value) {}
 
-  private record Later(String key, long nanos) {}
+  private record Recheck(String key, long nanos) {}
 
-  private static final long LATER_NANOS = Duration.ofSeconds(4).toNanos();
+  private static final long RECHECK_DELAY_NANOS = Duration.ofSeconds(4).toNanos();
 
   final int number;
 
-  /** What the cluster promises. */
+  /** The operations that the cluster guarantees to be linearizable. */
   private final List<Operation> promised = new ArrayList<>();
 
-  /** The same, with what looks like a promise and is none: writes with w=0, and local reads. */
+  /** All operations, treating even writes with w=0 and local reads as if they were linearizable. */
   private final List<Operation> hoped = new ArrayList<>();
 
-  private final IdentityHashMap<Begun, Boolean> open = new IdentityHashMap<>();
+  private final IdentityHashMap<Begun, Boolean> pending = new IdentityHashMap<>();
 
   /** Keys that are written once, to be read again some time later. */
-  private final Queue<Later> later = new ArrayDeque<>();
+  private final Queue<Recheck> rechecks = new ArrayDeque<>();
 
-  /** Values of writes that waited for nobody: they may be seen, and then be lost. */
-  private final Set<String> unpromised = new HashSet<>();
+  /** Values written with w=0: they may be read and then lost. */
+  private final Set<String> unguaranteed = new HashSet<>();
 
   Round(int number) {
     this.number = number;
   }
 
   synchronized Begun begin(String node, String key, Kind kind, @Nullable String value) {
-    Begun begun = new Begun(System.nanoTime(), node, key, kind, value);
-    open.put(begun, true);
-    return begun;
+    Begun invocation = new Begun(System.nanoTime(), node, key, kind, value);
+    pending.put(invocation, true);
+    return invocation;
   }
 
-  /** A write was answered, or will never be. */
-  synchronized void written(Begun write, Outcome outcome, @Nullable Revision token, boolean promises) {
-    open.remove(write);
-    hoped.add(operation(write, write.kind, write.value, token, outcome));
-    Outcome safe = promises || outcome != Outcome.OK ? outcome : Outcome.UNKNOWN;
-    promised.add(operation(write, write.kind, write.value, token, safe));
-    // While some writes wait for nobody, those without an answer may be of that kind, too.
-    boolean maybe = outcome == Outcome.UNKNOWN && !unpromised.isEmpty();
-    if ((!promises || maybe) && write.value != null) {
-      unpromised.add(write.value);
+  /** Completes a write that has received a response or never will. */
+  synchronized void written(Begun write, Outcome outcome, @Nullable Revision revision, boolean guaranteed) {
+    pending.remove(write);
+    hoped.add(operation(write, write.kind, write.value, revision, outcome));
+    Outcome safe = guaranteed || outcome != Outcome.OK ? outcome : Outcome.UNKNOWN;
+    promised.add(operation(write, write.kind, write.value, revision, safe));
+    // Once any write has used w=0, a write with an unknown outcome may have used it, too.
+    boolean maybe = outcome == Outcome.UNKNOWN && !unguaranteed.isEmpty();
+    if ((!guaranteed || maybe) && write.value != null) {
+      unguaranteed.add(write.value);
     }
   }
 
-  /** A read was answered. */
-  synchronized void read(Begun read, @Nullable String value, @Nullable Revision token) {
-    open.remove(read);
-    // Compared as if it promised the newest.
-    hoped.add(operation(read, Kind.CONFIRMED_READ, value, token, Outcome.OK));
+  /** Completes a successful read. */
+  synchronized void read(Begun read, @Nullable String value, @Nullable Revision revision) {
+    pending.remove(read);
+    // Checked as if every read were linearizable.
+    hoped.add(operation(read, Kind.CONFIRMED_READ, value, revision, Outcome.OK));
     if (read.kind == Kind.CONFIRMED_READ) {
-      promised.add(operation(read, read.kind, value, token, Outcome.OK));
+      promised.add(operation(read, read.kind, value, revision, Outcome.OK));
     }
   }
 
-  /** A read was not answered: its client saw nothing. */
+  /** Discards a failed read: its client observed nothing. */
   synchronized void unread(Begun read) {
-    open.remove(read);
+    pending.remove(read);
   }
 
   private static Operation operation(
-      Begun begun, Kind kind, @Nullable String value, @Nullable Revision token, Outcome outcome) {
+      Begun invocation, Kind kind, @Nullable String value, @Nullable Revision revision, Outcome outcome) {
     return new Operation(
-        begun.nanos,
+        invocation.nanos,
         outcome == Outcome.UNKNOWN ? Operation.NEVER : System.nanoTime(),
-        begun.node + (begun.kind == Kind.LOCAL_READ ? ", locally" : ""),
+        invocation.node + (invocation.kind == Kind.LOCAL_READ ? ", locally" : ""),
         "",
-        begun.key,
+        invocation.key,
         kind,
         value,
-        token,
+        revision,
         outcome);
   }
 
-  /** Has this key read again some time later. */
+  /** Schedules a later read of this key. */
   synchronized void readLater(String key) {
-    later.add(new Later(key, System.nanoTime() + LATER_NANOS));
+    rechecks.add(new Recheck(key, System.nanoTime() + RECHECK_DELAY_NANOS));
   }
 
   /**
    * The next key that is to be read again.
    *
-   * @param now whether its time does not matter
+   * @param now whether to ignore the scheduled time
    * @return null if there is none
    */
   synchronized @Nullable String toRead(boolean now) {
-    Later first = later.peek();
+    Recheck first = rechecks.peek();
     if (first == null || (!now && first.nanos - System.nanoTime() > 0)) {
       return null;
     }
-    later.remove();
+    rechecks.remove();
     return first.key;
   }
 
   synchronized boolean isQuiet() {
-    return open.isEmpty();
+    return pending.isEmpty();
   }
 
   /** All keys that were written. */
@@ -133,22 +132,22 @@ final class Round {
   }
 
   synchronized List<Operation> promised() {
-    return withOpen(
+    return withPending(
         promised.stream()
-            .filter(one -> one.kind() == Kind.PUT || !unpromised.contains(one.value()))
+            .filter(one -> one.kind() == Kind.PUT || !unguaranteed.contains(one.value()))
             .toList());
   }
 
   synchronized List<Operation> hoped() {
-    return withOpen(hoped);
+    return withPending(hoped);
   }
 
-  /** A write that has not been answered may have taken effect. */
-  private List<Operation> withOpen(List<Operation> ended) {
-    List<Operation> all = new ArrayList<>(ended);
-    for (Begun begun : open.keySet()) {
-      if (begun.kind == Kind.PUT) {
-        all.add(operation(begun, begun.kind, begun.value, null, Outcome.UNKNOWN));
+  /** Adds the pending writes, which may have taken effect. */
+  private List<Operation> withPending(List<Operation> completed) {
+    List<Operation> all = new ArrayList<>(completed);
+    for (Begun invocation : pending.keySet()) {
+      if (invocation.kind == Kind.PUT) {
+        all.add(operation(invocation, invocation.kind, invocation.value, null, Outcome.UNKNOWN));
       }
     }
     return all;

@@ -19,33 +19,34 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks all that clients saw, round by round. Owned by one thread, which calls {@link #look}. */
+/** Checks the clients' history, round by round. Owned by the thread that calls {@link #look}. */
 final class SessionChecker {
 
   private static final long ROUND_NANOS = Duration.ofSeconds(15).toNanos();
 
-  /** Of each kind. */
-  private static final int MOST_SHOWN = 2;
 
-  /** What an answer shows that must not happen, or that nobody wants. */
+
+  private static final int MAX_SHOWN_PER_KIND = 2;
+
+  /** A class of anomaly: forbidden, or permitted but undesirable. */
   enum Kind {
     /** A promise was broken. */
     BROKEN,
-    /** A forced promotion has lost something, as it may. */
+    /** A forced promotion lost a write, which is permitted. */
     FORCED,
-    /** A write has vanished that waited for nobody. */
+    /** A write with w=0 was lost. */
     LOST,
-    /** A local read was not the newest. */
+    /** A local read was stale. */
     STALE
   }
 
-  /** Answers that show it together. */
+  /** An anomaly and the operations that demonstrate it. */
   record Finding(Kind kind, Violation violation) {}
 
   /**
    * What has been found.
    *
-   * @param operations how many answers were checked
+   * @param operations how many operations were checked
    * @param confirmed how many of them confirmed a write
    * @param found how many findings there are of each kind
    * @param shown the latest of each kind
@@ -70,20 +71,20 @@ final class SessionChecker {
         all.put(kind, count(kind) + later.count(kind));
         Stream.concat(later.shown.stream(), shown.stream())
             .filter(finding -> finding.kind() == kind)
-            .limit(MOST_SHOWN)
+            .limit(MAX_SHOWN_PER_KIND)
             .forEach(latest::add);
       }
       return new Verdict(operations + later.operations, confirmed + later.confirmed, all, latest);
     }
   }
 
-  /** Rounds whose keys could not be read again yet; the oldest is given up beyond this many. */
-  private static final int MOST_ENDING = 20;
+  /** Rounds whose keys could not be read again yet; beyond this many, the oldest is closed anyway. */
+  private static final int MAX_CLOSING_ROUNDS = 20;
 
-  /** A forced promotion is noticed a little later. */
-  private static final long NOTICED_NANOS = Duration.ofSeconds(3).toNanos();
+  /** A forced promotion is detected with a short delay. */
+  private static final long DETECTION_DELAY_NANOS = Duration.ofSeconds(3).toNanos();
 
-  private final Deque<Round> ending = new ArrayDeque<>();
+  private final Deque<Round> closing = new ArrayDeque<>();
   private final Map<Round, Verdict> checked = new HashMap<>();
   private final Supplier<List<Long>> forced;
   private Verdict ended = Verdict.NOTHING;
@@ -92,37 +93,37 @@ final class SessionChecker {
   private volatile Verdict verdict = Verdict.NOTHING;
 
   /**
-   * @param forced when it was noticed that a leadership began without enough votes
+   * @param forced when each forced promotion was detected
    */
   SessionChecker(Supplier<List<Long>> forced) {
     this.forced = forced;
   }
 
-  /** The present round, for clients. Any thread. */
+  /** The current round, for clients. Thread-safe. */
   Round round() {
     return round;
   }
 
-  /** What has been found so far. Any thread. */
+  /** What has been found so far. Thread-safe. */
   Verdict verdict() {
     return verdict;
   }
 
-  /** Checks the news. Ends a round once all of its keys could be read again. */
+  /** Checks new operations. Closes a round once all of its keys have been read again. */
   void look(PlayClients clients) {
     if (System.nanoTime() - roundSinceNanos > ROUND_NANOS) {
-      ending.add(round);
+      closing.add(round);
       round = new Round(round.number + 1);
       roundSinceNanos = System.nanoTime();
     }
-    Round oldest = ending.peek();
-    if (oldest != null && (isOver(oldest, clients) || ending.size() > MOST_ENDING)) {
+    Round oldest = closing.peek();
+    if (oldest != null && (isOver(oldest, clients) || closing.size() > MAX_CLOSING_ROUNDS)) {
       ended = ended.with(verdictOf(oldest));
       checked.remove(oldest);
-      ending.remove();
+      closing.remove();
     }
     Verdict all = ended;
-    for (Round open : ending) {
+    for (Round open : closing) {
       all = all.with(verdictOf(open));
     }
     verdict = all.with(verdictOf(round));
@@ -152,7 +153,7 @@ final class SessionChecker {
     byLast(HistoryChecker.violations(round.hoped()))
         .forEach(
             (last, one) -> {
-              Kind kind = hopeless(one);
+              Kind kind = classifyUnguaranteed(one);
               if (kind != null && !broken.containsKey(last)) {
                 findings.add(new Finding(kind, one));
               }
@@ -169,21 +170,20 @@ final class SessionChecker {
 
   private static boolean isAround(Violation violation, long nanos) {
     return violation.operations().get(0).invokedNanos() < nanos
-        && last(violation).completedNanos() > nanos - NOTICED_NANOS;
+        && last(violation).completedNanos() > nanos - DETECTION_DELAY_NANOS;
   }
 
   /**
-   * What nobody promised. Null if a local read saw a write before it was confirmed: what came later
-   * is no older than it had to be.
+   * Classifies an anomaly that breaks no guarantee. Returns null if a local read saw a write before it was confirmed: later reads may legitimately return the older value.
    */
-  private static @Nullable Kind hopeless(Violation violation) {
+  private static @Nullable Kind classifyUnguaranteed(Violation violation) {
     if (isLocal(last(violation))) {
       return Kind.STALE;
     }
     return violation.operations().stream().anyMatch(SessionChecker::isLocal) ? null : Kind.LOST;
   }
 
-  /** Each operation that breaks something, once. */
+  /** Keeps one violation per offending operation. */
   private static Map<String, Violation> byLast(List<Violation> violations) {
     return violations.stream()
         .collect(

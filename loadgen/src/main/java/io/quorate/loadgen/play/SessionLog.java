@@ -7,18 +7,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * All that the page was shown, to be played back from one file without a network. Any thread may
- * call.
+ * Records the events sent to the page, for offline replay from a single file. Thread-safe.
  */
 final class SessionLog {
 
   /** An hour of two kinds of events, twice a second each. */
-  private static final int MOST_EVENTS = 4 * 3_600;
+  private static final int MAX_EVENTS = 4 * 3_600;
 
   /** Of the writes in an event, this many are kept. */
-  private static final int MOST_WRITES = 12;
+  private static final int MAX_WRITES = 12;
 
-  /** In the order in which they refer to each other. One replays what others ask nodes for. */
+  /** In dependency order. {@code replay.js} replaces the modules that send requests to nodes. */
   private static final List<String> MODULES =
       List.of(
           "dom.js",
@@ -40,7 +39,7 @@ final class SessionLog {
   synchronized void add(String kind, String json) {
     long millis = (System.nanoTime() - beginNanos) / 1_000_000;
     events.add("[" + millis + ",\"" + kind + "\"," + withFewWrites(json) + "]");
-    if (events.size() > MOST_EVENTS) {
+    if (events.size() > MAX_EVENTS) {
       events.remove();
     }
   }
@@ -54,19 +53,19 @@ final class SessionLog {
     }
     int first = at + begin.length();
     int from = json.length();
-    for (int write = 0; write < MOST_WRITES && from > first; write++) {
+    for (int write = 0; write < MAX_WRITES && from > first; write++) {
       from = Math.max(first, json.lastIndexOf("{\"token\"", from - 1));
     }
     return json.substring(0, first) + json.substring(from);
   }
 
-  /** The page with everything in it. */
+  /** A self-contained page with styles, scripts and the recording. */
   String html() {
     List<String> all;
     synchronized (this) {
       all = new ArrayList<>(events);
     }
-    String script = MODULES.stream().map(SessionLog::plain).collect(Collectors.joining("\n"));
+    String script = MODULES.stream().map(SessionLog::inline).collect(Collectors.joining("\n"));
     String recording = String.join(",\n", all).replace("</", "<\\/");
     return PageFiles.text("index.html")
         .replaceAll("<link rel=\"icon\".*\n", "")
@@ -86,8 +85,8 @@ final class SessionLog {
                 + "</script>");
   }
 
-  /** A module without its imports and exports: all of them together are one. */
-  private static String plain(String module) {
+  /** Strips a module's imports and exports, so that all modules can be concatenated. */
+  private static String inline(String module) {
     return PageFiles.text(module)
         .replaceAll("(?m)^import .*\\n", "")
         .replaceAll("(?m)^export ", "");

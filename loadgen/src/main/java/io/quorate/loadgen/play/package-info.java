@@ -1,5 +1,5 @@
 /**
- * A cluster to play with: faults at the press of a button, and a referee who checks every answer.
+ * The playground: a local cluster with interactive fault injection and a consistency checker.
  */
 @NullMarked
 package io.quorate.loadgen.play;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * reports nothing, all of this is empty.
  */
 public final class Completers {
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
   private final HttpClient client;
   private final NodeUrl leader;
@@ -75,11 +75,11 @@ public final class Completers {
   }
 
   private @Nullable NodeStatus status() {
-    Response answer = client.ask(leader, Request.get("/v1/status"), ANSWER_LIMIT);
-    return answer.status() == Response.OK ? NodeStatus.of(answer.body()) : null;
+    Response response = client.ask(leader, Request.get("/v1/status"), RESPONSE_TIMEOUT);
+    return response.status() == Response.OK ? NodeStatus.of(response.body()) : null;
   }
 
-  /** Those of the light or open passes if there are any, else those of the loaded ones. */
+  /** The completions of the light or open passes if there are any, else of the loaded ones. */
   List<Sweep.Completions> completions() {
     Map<Integer, Map<String, Long>> byQuorum =
         counts.entrySet().stream()

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Who completed the quorums, and how long the links took, in lines of at most 100 columns. */
+/** Which followers completed the quorums, and the links' round trips, in lines of at most 100 columns. */
 final class CompletionTable {
   private static final int LABEL = 8;
 

@@ -11,11 +11,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The delay that the leader injects: that of its own configuration, or none for a baseline. Whoever
- * changes it must call {@link #restore} in the end.
+ * The delay that the leader injects: that of its own configuration, or none for a baseline. A caller that changes the delay must call {@link #restore} afterwards.
  */
 final class InjectedDelay {
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(3);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
   private static final int ATTEMPTS = 3;
   private static final Duration PAUSE = Duration.ofMillis(200);
 
@@ -50,7 +49,7 @@ final class InjectedDelay {
   }
 
   private @Nullable String setNone() {
-    // Even if the answer is lost, the change may be in force.
+    // Even if the response is lost, the change may have been applied.
     altered = true;
     String failure = patch(new DelayRange(0, 0));
     none = failure == null;
@@ -60,7 +59,7 @@ final class InjectedDelay {
   /** Restores the leader's own delay, in a few attempts. Returns why that failed, or null. */
   @Nullable String restore() {
     String failure = altered ? patch(injected) : null;
-    for (int again = 1; failure != null && again < ATTEMPTS; again++) {
+    for (int attempt = 1; failure != null && attempt < ATTEMPTS; attempt++) {
       LockSupport.parkNanos(PAUSE.toNanos());
       failure = patch(injected);
     }
@@ -80,10 +79,10 @@ final class InjectedDelay {
 
   private @Nullable String patch(DelayRange delays) {
     String json = json(delays);
-    Response answer = client.ask(leader, Request.patchJson("/v1/config", json), ANSWER_LIMIT);
-    return answer.status() == Response.OK
+    Response response = client.ask(leader, Request.patchJson("/v1/config", json), RESPONSE_TIMEOUT);
+    return response.status() == Response.OK
         ? null
-        : "PATCH /v1/config " + json + " of " + leader + ": " + answer.describe();
+        : "PATCH /v1/config " + json + " of " + leader + ": " + response.describe();
   }
 
   private static String json(DelayRange delays) {

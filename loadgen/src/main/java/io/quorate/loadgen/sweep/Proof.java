@@ -22,16 +22,13 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that all replicas hold the same data. It asks the leader, and also reads every written key
- * from every node and compares it with the other nodes and with the writes answered 200. Both
- * checks must pass. The URLs must also belong to different nodes, as the nodes' own identities
- * show.
+ * Checks that all replicas hold the same data. Requests the leader's convergence report, and also reads every written key from every node and compares it with the other nodes and with the confirmed writes. Both checks must pass, and the URLs must belong to distinct nodes.
  */
 public final class Proof {
   private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration ANSWER_SLACK = Duration.ofSeconds(5);
+  private static final Duration RESPONSE_SLACK = Duration.ofSeconds(5);
   private static final Duration STOP_POLL = Duration.ofMillis(10);
-  private static final int MOST_PROBLEMS = 20;
+  private static final int MAX_PROBLEMS = 20;
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;
 
@@ -52,7 +49,7 @@ public final class Proof {
   }
 
   /**
-   * Reads and compares. The time is bounded: a node that does not answer is read no further.
+   * Reads and compares. The time is bounded: an unresponsive node is skipped from then on.
    *
    * @param followers all of them, as the leader lists them
    */
@@ -64,11 +61,11 @@ public final class Proof {
     if (followers.isEmpty()) {
       problem("the leader has no followers: nothing to compare with");
     }
-    String digest = askLeader(leader, followers.size(), stop);
+    String digest = checkLeaderReport(leader, followers.size(), stop);
     List<NodeUrl> nodes = new ArrayList<>(List.of(leader));
     nodes.addAll(followers);
     List<HttpConnectionHandler> connections =
-        nodes.stream().map(node -> client.connection(node, ANSWER_SLACK)).toList();
+        nodes.stream().map(node -> client.connection(node, RESPONSE_SLACK)).toList();
     requireDistinct(nodes, connections);
     int compared = readAll(nodes, connections, keys, stop);
     connections.forEach(HttpConnectionHandler::close);
@@ -82,58 +79,58 @@ public final class Proof {
         problems.isEmpty(), nodes.size(), compared, digest, List.copyOf(problems));
   }
 
-  /** Asks the leader whether all converged. Returns the digest that it reports. */
-  private @Nullable String askLeader(NodeUrl leader, int followers, StopSignal stop) {
-    Response answer = convergence(leader, stop);
-    JsonValue said = answer.status() == OK ? JsonValue.parseObject(answer.body()) : null;
-    if (said == null) {
-      problem("GET /v1/convergence of the leader: " + answer.describe());
+  /** Checks the leader's convergence report, and returns its digest. */
+  private @Nullable String checkLeaderReport(NodeUrl leader, int followers, StopSignal stop) {
+    Response response = convergence(leader, stop);
+    JsonValue json = response.status() == OK ? JsonValue.parseObject(response.body()) : null;
+    if (json == null) {
+      problem("GET /v1/convergence of the leader: " + response.describe());
       return null;
     }
-    Boolean converged = said.getBoolean("converged");
+    Boolean converged = json.getBoolean("converged");
     if (converged == null) {
-      problem("the leader cannot say whether its followers converged: " + said.getString("reason"));
+      problem("the leader cannot determine whether its followers converged: " + json.getString("reason"));
     } else if (!converged) {
-      problem("the leader says that its followers differ: " + said.getString("reason"));
-      said.getStrings("differences").forEach(each -> problem("the leader says: " + each));
+      problem("the leader reports that its followers differ: " + json.getString("reason"));
+      json.getStrings("differences").forEach(each -> problem("the leader reports: " + each));
     }
-    List<JsonValue> listed = said.getObjects("followers");
+    List<JsonValue> listed = json.getObjects("followers");
     long equal =
         listed == null
             ? 0
             : listed.stream().filter(each -> Boolean.TRUE.equals(each.getBoolean("equal"))).count();
     if (equal != followers) {
-      problem("the leader calls " + equal + " of " + followers + " followers equal");
+      problem("the leader reports " + equal + " of " + followers + " followers equal");
     }
-    return said.getString("digest");
+    return json.getString("digest");
   }
 
-  /** Waits for the leader's answer, or for the user's stop. */
+  /** Waits for the leader's response, or for the user's stop. */
   private Response convergence(NodeUrl leader, StopSignal stop) {
     String target = "/v1/convergence?timeout=" + convergenceTimeout.toMillis() + "ms";
     try (HttpConnectionHandler connection =
-        client.connection(leader, convergenceTimeout.plus(ANSWER_SLACK))) {
-      CompletableFuture<Response> answer = connection.ask(Request.get(target));
-      while (!answer.isDone()) {
+        client.connection(leader, convergenceTimeout.plus(RESPONSE_SLACK))) {
+      CompletableFuture<Response> response = connection.ask(Request.get(target));
+      while (!response.isDone()) {
         if (stop.await(STOP_POLL)) {
-          return answer.getNow(Response.none(StopSignal.STOPPED));
+          return response.getNow(Response.none(StopSignal.STOPPED));
         }
       }
-      return answer.join();
+      return response.join();
     }
   }
 
-  /** Reports a node that answers under two URLs: it is only one replica. */
+  /** Reports a node that is reachable under two URLs: it is only one replica. */
   private void requireDistinct(List<NodeUrl> nodes, List<HttpConnectionHandler> connections) {
-    List<CompletableFuture<Response>> asked =
+    List<CompletableFuture<Response>> pending =
         connections.stream().map(each -> each.ask(Request.get("/v1/status"))).toList();
     Map<String, NodeUrl> byIncarnation = new HashMap<>();
     for (int node = 0; node < nodes.size(); node++) {
       NodeUrl url = nodes.get(node);
-      Response answer = asked.get(node).join();
-      NodeStatus status = answer.status() == OK ? NodeStatus.of(answer.body()) : null;
+      Response response = pending.get(node).join();
+      NodeStatus status = response.status() == OK ? NodeStatus.of(response.body()) : null;
       if (status == null) {
-        problem(url + ": cannot tell which node it is: " + answer.describe());
+        problem(url + ": cannot identify the node: " + response.describe());
         continue;
       }
       NodeUrl other = byIncarnation.putIfAbsent(status.incarnation(), url);
@@ -153,15 +150,15 @@ public final class Proof {
         problem("stopped before every key was read");
         break;
       }
-      List<CompletableFuture<Response>> asked = new ArrayList<>();
+      List<CompletableFuture<Response>> pending = new ArrayList<>();
       for (int node = 0; node < nodes.size(); node++) {
-        asked.add(
+        pending.add(
             unreadable[node]
                 ? CompletableFuture.completedFuture(Response.none("not read any more"))
                 : connections.get(node).ask(Request.get(target(key))));
       }
-      List<Response> answers = asked.stream().map(CompletableFuture::join).toList();
-      compared += compare(key, nodes, answers, unreadable) ? 1 : 0;
+      List<Response> responses = pending.stream().map(CompletableFuture::join).toList();
+      compared += compare(key, nodes, responses, unreadable) ? 1 : 0;
     }
     return compared;
   }
@@ -172,19 +169,19 @@ public final class Proof {
 
   /** Compares one key. True if every node could be read, whatever the comparison found. */
   private boolean compare(
-      int key, List<NodeUrl> nodes, List<Response> answers, boolean[] unreadable) {
-    Response first = answers.get(0);
+      int key, List<NodeUrl> nodes, List<Response> responses, boolean[] unreadable) {
+    Response first = responses.get(0);
     boolean allRead = true;
     for (int node = 0; node < nodes.size(); node++) {
-      Response answer = answers.get(node);
-      boolean held = answer.status() == OK && answer.version() != null;
-      if (held || answer.status() == NOT_FOUND) {
-        String wrong = log.problem(key, held ? answer.version() : null, answer.body());
-        if (wrong == null && readable(first) && !same(first, answer)) {
-          wrong = "has " + shown(answer) + " where " + nodes.get(0) + " has " + shown(first);
+      Response response = responses.get(node);
+      boolean present = response.status() == OK && response.version() != null;
+      if (present || response.status() == NOT_FOUND) {
+        String mismatch = log.problem(key, present ? response.version() : null, response.body());
+        if (mismatch == null && readable(first) && !same(first, response)) {
+          mismatch = "has " + describe(response) + " where " + nodes.get(0) + " has " + describe(first);
         }
-        if (wrong != null) {
-          problem(nodes.get(node) + ": " + Workload.keyName(key) + " " + wrong);
+        if (mismatch != null) {
+          problem(nodes.get(node) + ": " + Workload.keyName(key) + " " + mismatch);
         }
         continue;
       }
@@ -192,14 +189,14 @@ public final class Proof {
       if (!unreadable[node]) {
         unreadable[node] = true;
         problem(
-            nodes.get(node) + ": cannot read " + Workload.keyName(key) + ": " + answer.describe());
+            nodes.get(node) + ": cannot read " + Workload.keyName(key) + ": " + response.describe());
       }
     }
     return allRead;
   }
 
-  private static boolean readable(Response answer) {
-    return answer.status() == NOT_FOUND || answer.version() != null;
+  private static boolean readable(Response response) {
+    return response.status() == NOT_FOUND || response.version() != null;
   }
 
   private static boolean same(Response one, Response other) {
@@ -210,14 +207,14 @@ public final class Proof {
     return one.status() == NOT_FOUND || (sameVersion && Arrays.equals(one.body(), other.body()));
   }
 
-  private static String shown(Response answer) {
-    return answer.version() == null
+  private static String describe(Response response) {
+    return response.version() == null
         ? "nothing"
-        : "version " + answer.version() + " of " + answer.body().length + " bytes";
+        : "version " + response.version() + " of " + response.body().length + " bytes";
   }
 
   private void problem(String line) {
-    if (problems.size() < MOST_PROBLEMS) {
+    if (problems.size() < MAX_PROBLEMS) {
       problems.add(line);
     } else {
       unlistedProblems++;

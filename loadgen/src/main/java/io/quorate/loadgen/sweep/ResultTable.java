@@ -38,7 +38,7 @@ public final class ResultTable {
           + " samples lie beyond this percentile: unreliable";
 
   /** Printed under the table if the rounds have figures of their own. */
-  public static final String ROUNDS = "least, most: of the rounds' own figures";
+  public static final String ROUNDS = "min, max: over the individual rounds";
 
   /** Shown if there is no latency. */
   private static final String NONE = "-";
@@ -67,27 +67,27 @@ public final class ResultTable {
       lines.add(row(result));
       lines.addAll(spread(result));
     }
-    lines.addAll(feet(sweep.results(), lines));
+    lines.addAll(footnotes(sweep.results(), lines));
     return lines;
   }
 
-  private static List<String> feet(List<Sweep.Result> results, List<String> rows) {
-    List<String> feet = new ArrayList<>();
+  private static List<String> footnotes(List<Sweep.Result> results, List<String> rows) {
+    List<String> footnotes = new ArrayList<>();
     if (!results.stream().allMatch(Sweep.Result::complete)) {
-      feet.add(CUT_SHORT);
+      footnotes.add(CUT_SHORT);
     }
     if (rows.stream().anyMatch(row -> row.contains("~"))) {
-      feet.add(FEW);
+      footnotes.add(FEW);
     }
     if (results.stream().anyMatch(result -> result.rounds() > 1)) {
-      feet.add(ROUNDS);
+      footnotes.add(ROUNDS);
     }
     for (Sweep.Result result : results) {
       if (Boolean.FALSE.equals(result.rateReached())) {
-        feet.add(
+        footnotes.add(
             String.format(
                 Locale.ROOT,
-                "RATE NOT REACHED: %s: asked for %.0f/s in all, %.0f/s of these were answered",
+                "RATE NOT REACHED: %s: requested %.0f/s in total, %.0f/s of these completed",
                 result.name(),
                 result.rateAsked(),
                 result.perSecond()));
@@ -96,14 +96,14 @@ public final class ResultTable {
     List<Sweep.Late> late =
         results.stream().map(Sweep.Result::late).filter(Objects::nonNull).toList();
     if (!late.isEmpty()) {
-      feet.add(
+      footnotes.add(
           String.format(
               Locale.ROOT,
               "the generator itself sent late by %.3f ms at p99 of its worst pass, %.3f ms at most",
               late.stream().mapToDouble(Sweep.Late::p99).max().orElseThrow() / 1e3,
               late.stream().mapToDouble(Sweep.Late::max).max().orElseThrow() / 1e3));
     }
-    return feet;
+    return footnotes;
   }
 
   private static String row(Sweep.Result result) {
@@ -124,8 +124,8 @@ public final class ResultTable {
     return latency == null || latency.mean().low() == null
         ? List.of()
         : List.of(
-            format("", "", "least", latency, Sweep.Figure::low, result.rounds(), "", ""),
-            format("", "", "most", latency, Sweep.Figure::high, result.rounds(), "", ""));
+            format("", "", "min", latency, Sweep.Figure::low, result.rounds(), "", ""),
+            format("", "", "max", latency, Sweep.Figure::high, result.rounds(), "", ""));
   }
 
   /**

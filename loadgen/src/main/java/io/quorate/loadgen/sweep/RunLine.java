@@ -7,7 +7,7 @@ import io.quorate.loadgen.load.Recording;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
 
-/** One line about a run, while it goes on and when it has ended. */
+/** Formats the progress line and the result line of a run. */
 public final class RunLine {
   private static final String UNKNOWN = "-";
 
@@ -29,7 +29,7 @@ public final class RunLine {
 
   /** The progress of the run after this many seconds. */
   String under(double seconds) {
-    return name() + "  " + done(seconds) + left(seconds) + rateAndLatency(recording, seconds);
+    return name() + "  " + done(seconds) + remaining(seconds) + rateAndLatency(recording, seconds);
   }
 
   /** The result of the run. */
@@ -76,7 +76,7 @@ public final class RunLine {
     return nanos.getTotalCount() == 0 ? UNKNOWN : Figures.shown(nanos, percentile);
   }
 
-  private String left(double seconds) {
+  private String remaining(double seconds) {
     double leftSeconds;
     if (quota.writes() == Long.MAX_VALUE) {
       leftSeconds = quota.nanos() / 1e9 - seconds;

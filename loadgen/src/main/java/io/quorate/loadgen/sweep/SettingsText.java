@@ -11,25 +11,25 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of a sweep as its files have them, and in words. */
+/** Converts the settings of a sweep for its files and for the terminal. */
 public final class SettingsText {
   private SettingsText() {}
 
-  public static Sweep.Settings of(SweepSettings asked, NodeUrl leader, NodeStatus status) {
-    Quota quota = asked.quota();
-    Workload workload = asked.workload();
+  public static Sweep.Settings of(SweepSettings requested, NodeUrl leader, NodeStatus status) {
+    Quota quota = requested.quota();
+    Workload workload = requested.workload();
     boolean counted = quota.writes() != Long.MAX_VALUE;
     return new Sweep.Settings(
         leader.toString(),
         status.followers().size(),
         status.minDelayMs(),
         status.maxDelayMs(),
-        asked.mode(),
-        asked.connections(),
-        asked.rate(),
-        asked.arrivals(),
-        asked.mix().reads(),
-        asked.mix().readFrom(),
+        requested.mode(),
+        requested.connections(),
+        requested.rate(),
+        requested.arrivals(),
+        requested.mix().reads(),
+        requested.mix().readFrom(),
         workload.keys().keys(),
         workload.keys().distribution(),
         workload.keys().theta(),
@@ -37,9 +37,9 @@ public final class SettingsText {
         workload.maxValueBytes(),
         counted ? (Long) quota.writes() : null,
         counted ? null : (Double) (quota.nanos() / 1e9),
-        asked.warmup(),
-        asked.rounds(),
-        asked.timeout().toMillis(),
+        requested.warmup(),
+        requested.rounds(),
+        requested.timeout().toMillis(),
         workload.seed());
   }
 

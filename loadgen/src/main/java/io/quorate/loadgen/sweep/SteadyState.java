@@ -10,7 +10,7 @@ import java.util.Deque;
  */
 final class SteadyState {
   private static final int WINDOWS = 3;
-  private static final double MOST_APART = 0.05;
+  private static final double MAX_SPREAD = 0.05;
 
   /** The three windows may differ by this many standard deviations of a Poisson count. */
   private static final double DEVIATIONS = 4;
@@ -23,7 +23,7 @@ final class SteadyState {
     this.randomArrivals = randomArrivals;
   }
 
-  /** A window of {@code seconds} has ended, in which {@code count} requests were answered. */
+  /** A window of {@code seconds} has ended, in which {@code count} requests succeeded. */
   void add(long count, double seconds) {
     rates.addLast(count / seconds);
     counts.addLast(count);
@@ -37,16 +37,16 @@ final class SteadyState {
     if (rates.size() < WINDOWS) {
       return false;
     }
-    double least = rates.stream().mapToDouble(Double::doubleValue).min().orElseThrow();
-    double most = rates.stream().mapToDouble(Double::doubleValue).max().orElseThrow();
-    return least > 0 && (most - least) / most < tolerance();
+    double min = rates.stream().mapToDouble(Double::doubleValue).min().orElseThrow();
+    double max = rates.stream().mapToDouble(Double::doubleValue).max().orElseThrow();
+    return min > 0 && (max - min) / max < tolerance();
   }
 
   private double tolerance() {
     if (!randomArrivals) {
-      return MOST_APART;
+      return MAX_SPREAD;
     }
     double meanCount = counts.stream().mapToLong(Long::longValue).average().orElseThrow();
-    return Math.max(MOST_APART, DEVIATIONS / Math.sqrt(meanCount));
+    return Math.max(MAX_SPREAD, DEVIATIONS / Math.sqrt(meanCount));
   }
 }

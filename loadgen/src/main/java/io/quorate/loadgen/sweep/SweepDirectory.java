@@ -35,7 +35,7 @@ public final class SweepDirectory implements AutoCloseable {
   }
 
   /**
-   * The directory at {@code path}, which need not exist yet: {@link #make} makes it.
+   * The directory at {@code path}, which need not exist yet: {@link #make} creates it.
    *
    * @throws Refusal as bad input when it is not empty: the files of two sweeps must not mix
    */
@@ -59,15 +59,15 @@ public final class SweepDirectory implements AutoCloseable {
   }
 
   /**
-   * Makes the directory, unless it is there.
+   * Creates the directory if it is missing.
    *
-   * @throws Refusal as bad input when it cannot be made
+   * @throws Refusal as bad input when it cannot be created
    */
   public void make() throws Refusal {
     try {
       Files.createDirectories(path);
     } catch (IOException failed) {
-      throw Refusal.flag(FLAG, path.toString(), "a directory that can be made: " + failed);
+      throw Refusal.flag(FLAG, path.toString(), "a directory that can be created: " + failed);
     }
   }
 

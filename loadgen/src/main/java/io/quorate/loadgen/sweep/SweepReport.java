@@ -29,7 +29,7 @@ public final class SweepReport {
   private final Completers completers;
 
   /**
-   * @param command the words typed
+   * @param command the command line
    * @param completers what the leader reports of the measured writes
    */
   public SweepReport(
@@ -81,7 +81,7 @@ public final class SweepReport {
    * Prints the table and the proof, and writes the files.
    *
    * @param cutShort why the sweep ended early, or null if it did not
-   * @param staleness what was measured of it; empty if it was not
+   * @param staleness the staleness results; empty if not measured
    * @param failures one line for each part of the sweep in which requests failed
    */
   public void end(

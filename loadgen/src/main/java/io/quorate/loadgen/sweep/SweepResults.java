@@ -92,7 +92,7 @@ public final class SweepResults {
       return lastRound == null ? total : lastRound;
     }
 
-    /** Names its files and its lines in the log: no comma, no space. */
+    /** The result's name in files and in the log: no comma, no space. */
     String name() {
       return pass.name() + "-" + Pass.word(operation);
     }

@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The passes of a sweep, each after a warm-up of its own. */
 public final class SweepRun {
-  private static final Duration ANSWER_SLACK = Duration.ofSeconds(2);
+  private static final Duration RESPONSE_SLACK = Duration.ofSeconds(2);
 
-  /** After this many timeouts without any request answered, the cluster counts as ended. */
+  /** After this many timeouts without a successful request, the cluster is considered down. */
   private static final int SILENT_TIMEOUTS = 2;
 
   /** Receives the passes as they end. */
@@ -46,7 +46,7 @@ public final class SweepRun {
 
   private final HttpClient client;
   private final NodeUrl leader;
-  private final @Nullable LocalCluster own;
+  private final @Nullable LocalCluster ownCluster;
   private final List<NodeUrl> followers;
   private final SweepSettings settings;
   private final WriteLog log;
@@ -65,23 +65,23 @@ public final class SweepRun {
       LeaderSearch.Found found,
       SweepSettings settings,
       WriteLog log,
-      Surroundings surroundings,
-      @Nullable LocalCluster own) {
+      Surroundings context,
+      @Nullable LocalCluster ownCluster) {
     this.client = client;
     leader = found.url();
     NodeStatus status = found.status();
-    this.own = own;
+    this.ownCluster = ownCluster;
     this.followers = status.followers().stream().map(NodeStatus.Follower::url).toList();
     this.settings = settings;
     this.log = log;
-    progress = new ProgressLine(surroundings.out(), surroundings.terminal());
+    progress = new ProgressLine(context.out(), context.terminal());
     watch =
         new RunWatch(
-            surroundings.stop(),
+            context.stop(),
             progress,
-            () -> own == null ? null : own.ended(),
-            new LeaderWatch(new LeaderSearch(client, surroundings.stop()), found)::change,
-            settings.timeout().multipliedBy(SILENT_TIMEOUTS).plus(ANSWER_SLACK));
+            () -> ownCluster == null ? null : ownCluster.ended(),
+            new LeaderWatch(new LeaderSearch(client, context.stop()), found)::change,
+            settings.timeout().multipliedBy(SILENT_TIMEOUTS).plus(RESPONSE_SLACK));
     delay =
         new InjectedDelay(client, leader, new DelayRange(status.minDelayMs(), status.maxDelayMs()));
     completers = new Completers(client, leader);
@@ -102,7 +102,7 @@ public final class SweepRun {
       }
       return cutShort;
     } finally {
-      setDelayBack();
+      restoreDelay();
     }
   }
 
@@ -136,13 +136,13 @@ public final class SweepRun {
               seconds -> RunLine.ofUnmeasured(label, recording, seconds),
               () -> false,
               load::end);
-      noteFailures(label, recording);
-      Histogram shown = recording.reads().histogram();
-      Sweep.Latency latency = Figures.latency(shown, List.of());
+      recordFailures(label, recording);
+      Histogram waits = recording.reads().histogram();
+      Sweep.Latency latency = Figures.latency(waits, List.of());
       if (latency != null) {
         staleness.add(
             new Staleness(
-                quorum, shown.getTotalCount(), load.stale(), latency, Figures.spectrum(shown)));
+                quorum, waits.getTotalCount(), load.stale(), latency, Figures.spectrum(waits)));
       }
       return cutShort;
     }
@@ -154,17 +154,17 @@ public final class SweepRun {
   }
 
   /**
-   * Returns why the leader does not inject this delay, or null. If a node has ended, that is the
+   * Returns why the leader does not inject this delay, or null. If a node has exited, that is the
    * reason given.
    */
   private @Nullable String setDelay(Sweep.Delay wanted) {
     String failure = delay.set(wanted);
-    String ended = failure == null || own == null ? null : own.awaitEnded();
+    String ended = failure == null || ownCluster == null ? null : ownCluster.awaitEnded();
     return ended == null ? failure : ended;
   }
 
   /** Restores the leader's own delay. Warns if that fails, unless our own cluster has ended. */
-  private void setDelayBack() {
+  private void restoreDelay() {
     String failure = delay.restore();
     if (failure != null && (settings.nodes() != null || watch.cutShort() == null)) {
       delaySetBack = false;
@@ -173,7 +173,7 @@ public final class SweepRun {
     }
   }
 
-  /** Whether the leader injects what it did before. */
+  /** Whether the leader's original injected delay is in effect again. */
   public boolean isDelaySetBack() {
     return delaySetBack;
   }
@@ -183,12 +183,12 @@ public final class SweepRun {
     return List.copyOf(passesCutShort);
   }
 
-  /** One line for each part of the sweep that had failures, saying which. */
+  /** One line for each part of the sweep that had failures, listing them. */
   public List<String> failures() {
     return List.copyOf(failures);
   }
 
-  /** Who completed the quorums, as far as the leader reports it. */
+  /** Which followers completed the quorums, as far as the leader reports it. */
   public Completers completers() {
     return completers;
   }
@@ -216,21 +216,20 @@ public final class SweepRun {
             seconds -> RunLine.ofUnmeasured(label, recording, seconds),
             () -> false,
             traffic::end);
-    noteFailures(label, recording);
+    recordFailures(label, recording);
     return cutShort;
   }
 
   /**
-   * Runs a closed loop on many lanes, so that all nodes compile their hot code. But if the user
-   * asked for a rate on a running cluster, this load does not exceed it.
+   * Runs a closed loop on many workers, so that all nodes compile their hot code. But if the user specified a rate on a running cluster, this load does not exceed it.
    */
   private @Nullable String openingWarmUp(Pass first) {
     if (settings.warmupLimit().isZero()) {
       return null;
     }
     boolean full = settings.opensAtFullSpeed();
-    int lanes = full ? SweepSettings.OPENING_LANES : settings.connections();
-    try (Traffic traffic = traffic(lanes, settings.mix(), first.quorum())) {
+    int workers = full ? SweepSettings.OPENING_LANES : settings.connections();
+    try (Traffic traffic = traffic(workers, settings.mix(), first.quorum())) {
       PassRecording recording = new PassRecording();
       return warmUp(
           traffic,
@@ -261,13 +260,13 @@ public final class SweepRun {
             seconds -> RunLine.ofUnmeasured(label, recording, seconds),
             warmUp,
             traffic::end);
-    noteFailures(label, recording);
+    recordFailures(label, recording);
     return cutShort;
   }
 
   private @Nullable String pass(Pass pass, Results results) throws Refusal {
-    int lanes = pass.load() == Sweep.Load.LIGHT ? 1 : settings.connections();
-    try (Traffic traffic = traffic(lanes, settings.mix(), pass.quorum())) {
+    int workers = pass.load() == Sweep.Load.LIGHT ? 1 : settings.connections();
+    try (Traffic traffic = traffic(workers, settings.mix(), pass.quorum())) {
       String cutShort = settings.warmupLimit().isZero() ? null : warmUp(traffic, pass);
       return cutShort == null ? measured(traffic, pass, results) : cutShort;
     }
@@ -283,9 +282,9 @@ public final class SweepRun {
         new WarmUp(recording, Duration.ZERO, settings.warmupLimit(), pass.isOpen()));
   }
 
-  private Traffic traffic(int lanes, Mix mix, int quorum) {
+  private Traffic traffic(int workers, Mix mix, int quorum) {
     return new Traffic(
-        client, new Traffic.Shape(leader, followers, lanes, mix, quorum, settings.timeout()), log);
+        client, new Traffic.Shape(leader, followers, workers, mix, quorum, settings.timeout()), log);
   }
 
   private CompletableFuture<RunEnd> start(
@@ -310,7 +309,7 @@ public final class SweepRun {
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     traffic.close();
     completers.after(pass);
-    noteFailures(pass.label(), recording);
+    recordFailures(pass.label(), recording);
     if (recording.count() + recording.failed() == 0) {
       return cutShort;
     }
@@ -322,11 +321,11 @@ public final class SweepRun {
         new PassOutcome(pass, recording, end.seconds(), end.rateReached(), cutShort, startedMillis);
     results.add(outcome);
     progress.print(line.ended(outcome));
-    // A load that was too much for this quorum is reported, and the sweep goes on with the next.
+    // A load that was too much for this quorum is reported, and the sweep continues with the next.
     return end.cutShort() != null && run.isDone() && pass.isOpen() ? null : cutShort;
   }
 
-  private void noteFailures(String label, PassRecording recording) {
+  private void recordFailures(String label, PassRecording recording) {
     recording.failures().forEach(each -> failures.add(label + ": " + each));
   }
 }

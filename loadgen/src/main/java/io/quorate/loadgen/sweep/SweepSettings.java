@@ -82,7 +82,7 @@ public record SweepSettings(
     return warmupLimit.multipliedBy(2);
   }
 
-  /** How the nodes are warmed up, in words. */
+  /** How the nodes are warmed up, as text. */
   String warmup() {
     return warmupLimit.isZero()
         ? "none"

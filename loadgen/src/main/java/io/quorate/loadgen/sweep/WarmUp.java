@@ -6,22 +6,22 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Decides when a warm-up may end: once throughput has been steady over windows of half a second,
- * but not before the least time has passed, and at the limit at the latest.
+ * but not before the minimum duration has passed, and at the limit at the latest.
  */
 final class WarmUp implements BooleanSupplier {
   private static final double WINDOW_SECONDS = 0.5;
 
   private final PassRecording recording;
-  private final Duration least;
+  private final Duration minDuration;
   private final Duration limit;
   private final SteadyState steadyState;
   private final long startNanos = System.nanoTime();
   private long windowStartNanos = startNanos;
   private long countBefore;
 
-  WarmUp(PassRecording recording, Duration least, Duration limit, boolean randomArrivals) {
+  WarmUp(PassRecording recording, Duration minDuration, Duration limit, boolean randomArrivals) {
     this.recording = recording;
-    this.least = least;
+    this.minDuration = minDuration;
     this.limit = limit;
     this.steadyState = new SteadyState(randomArrivals);
   }
@@ -38,6 +38,6 @@ final class WarmUp implements BooleanSupplier {
       windowStartNanos = nowNanos;
     }
     return elapsedNanos >= limit.toNanos()
-        || (elapsedNanos >= least.toNanos() && steadyState.isSteady());
+        || (elapsedNanos >= minDuration.toNanos() && steadyState.isSteady());
   }
 }

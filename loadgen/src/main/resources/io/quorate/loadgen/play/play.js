@@ -1,4 +1,4 @@
-// Faults at the press of a button, and the referee's verdict.
+// Faults at the press of a button, and the checker's verdict.
 
 import { element, inMs, onWidth, shape } from './dom.js';
 import { act, followPlay } from './playfeed.js';
@@ -7,22 +7,22 @@ const ACTIONS = { runs: [['pause', 'Pause'], ['kill', 'Kill'], ['empty', 'Empty 
 const STATES = { runs: 'runs', paused: 'paused', stopped: 'stopped' };
 const BAR = 30;
 
-/** Who knew what, and when. */
-function story(violation) {
+/** Draws the timeline of a finding. */
+function findingFigure(violation) {
   const { kind, operations, events, what } = violation;
   const caption = {
-    stale: 'A local read was not the newest. Local reads may do that; min_version prevents it.',
-    lost: 'A write with w=0 was seen, and then it was gone. It had waited for nobody.',
-    forced: 'A forced promotion lost this. It had not asked enough nodes.',
+    stale: 'A local read was stale. Local reads may be; min_version prevents it.',
+    lost: 'A write with w=0 was read and then lost. It had not waited for any follower.',
+    forced: 'A forced promotion lost this write. It had too few votes.',
     broken: `A promise was broken: ${what}`,
   }[kind];
   const figure = element('figure', { class: 'story', 'data-kind': kind }, element('figcaption', {}, caption));
-  const place = element('div', {});
-  figure.append(place);
-  onWidth(place, width => {
+  const container = element('div', {});
+  figure.append(container);
+  onWidth(container, width => {
     const height = operations.length * 2 * BAR + (events.length ? 24 : 0) + 6;
-    const most = Math.max(1, ...operations.map(one => one.to_ms)) * 1.02;
-    const x = ms => (ms / most) * width;
+    const maxMs = Math.max(1, ...operations.map(one => one.to_ms)) * 1.02;
+    const x = ms => (ms / maxMs) * width;
     const svg = shape('svg', { viewBox: `0 0 ${width} ${height}`, height, role: 'img', 'aria-label': caption });
     operations.forEach((one, row) => {
       const y = row * 2 * BAR;
@@ -38,17 +38,17 @@ function story(violation) {
         shape('line', { class: 'event', x1: at, x2: at, y1: 0, y2: height - 20 }),
         shape('text', { class: 'quiet', x: at, y: height - 5, 'text-anchor': at > width / 2 ? 'end' : 'start' }, event.text));
     });
-    place.replaceChildren(svg);
+    container.replaceChildren(svg);
   });
   return figure;
 }
 
 class Playground {
   constructor() {
-    this.verdict = element('p', { class: 'verdict', id: 'verdict', role: 'status' }, 'The referee waits for answers…');
+    this.verdict = element('p', { class: 'verdict', id: 'verdict', role: 'status' }, 'The checker is waiting for responses…');
     this.details = element('p', { class: 'note' });
     this.nodes = element('ul', { class: 'nodes' });
-    this.problem = element('p', { class: 'answer bad', role: 'alert' });
+    this.problem = element('p', { class: 'feedback bad', role: 'alert' });
     this.stories = element('div', { class: 'stories' });
     this.section = element('section', { class: 'play', 'aria-label': 'Playground' },
       this.verdict, this.details, this.nodes, this.problem, this.stories,
@@ -63,23 +63,23 @@ class Playground {
   show(play) {
     const { operations, confirmed, broken, forced, lost, stale, shown, nodes } = play;
     const count = number => number.toLocaleString('en');
-    const words = broken > 0
-      ? `✗ ${count(broken)} of ${count(operations)} answers broke a promise`
+    const summary = broken > 0
+      ? `✗ ${count(broken)} of ${count(operations)} operations broke a promise`
       : confirmed === 0
         ? 'No write has been confirmed yet'
-        : `✓ ${count(operations)} answers are linearizable; of ${count(confirmed)} confirmed writes, 0 are lost`;
-    if (this.verdict.textContent !== words) this.verdict.textContent = words;
+        : `✓ ${count(operations)} operations are linearizable; of ${count(confirmed)} confirmed writes, 0 are lost`;
+    if (this.verdict.textContent !== summary) this.verdict.textContent = summary;
     this.verdict.className = broken > 0 || confirmed === 0 ? 'verdict broken' : 'verdict';
-    this.details.textContent = `Without a promise: ${count(stale)} local reads were not the newest, and ${count(lost)} answers show that a write with w=0 was lost${forced ? `, ${count(forced)} that a forced promotion lost one` : ''}.`;
+    this.details.textContent = `Without a promise: ${count(stale)} local reads were stale, and ${count(lost)} operations show that a write with w=0 was lost${forced ? `, ${count(forced)} that a forced promotion lost one` : ''}.`;
     const state = JSON.stringify(nodes);
     if (state !== this.state) {
       this.state = state;
       this.nodes.replaceChildren(...nodes.map(node => this.node(node, nodes)));
     }
     const stories = JSON.stringify(shown);
-    if (stories !== this.told) {
-      this.told = stories;
-      this.stories.replaceChildren(...shown.map(story));
+    if (stories !== this.renderedStories) {
+      this.renderedStories = stories;
+      this.stories.replaceChildren(...shown.map(findingFigure));
     }
   }
 
@@ -89,12 +89,12 @@ class Playground {
     const others = all.filter(other => other.name !== node.name);
     const links = element('select', { 'aria-label': `Links of ${node.name}`, onchange: () => {
       const other = links.value;
-      const mends = other === 'all' ? node.cut_from.length > 0 : node.cut_from.includes(other);
-      this.act(`links/${node.name}/${other}/${mends ? 'mend' : 'cut'}`);
+      const isCut = other === 'all' ? node.cut_from.length > 0 : node.cut_from.includes(other);
+      this.act(`links/${node.name}/${other}/${isCut ? 'mend' : 'cut'}`);
     } },
       element('option', { value: '' }, 'Cut a link…'),
-      element('option', { value: 'all' }, node.cut_from.length ? 'mend all links' : 'cut all links'),
-      ...others.map(other => element('option', { value: other.name }, `${node.cut_from.includes(other.name) ? 'mend link to' : 'cut link to'} ${other.id}`)));
+      element('option', { value: 'all' }, node.cut_from.length ? 'repair all links' : 'cut all links'),
+      ...others.map(other => element('option', { value: other.name }, `${node.cut_from.includes(other.name) ? 'repair link to' : 'cut link to'} ${other.id}`)));
     return element('li', { class: node.state },
       element('strong', {}, node.id),
       element('span', { class: 'quiet' }, ` ${STATES[node.state]}${node.cut_from.length ? `, ${node.cut_from.length} links cut` : ''}`),

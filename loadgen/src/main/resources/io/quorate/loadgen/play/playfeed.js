@@ -1,16 +1,16 @@
-// What only a playground has: the states of its nodes, and the referee's verdict.
+// The playground's own feed: the states of its nodes, and the checker's verdict.
 
 import { whileVisible } from './feed.js';
 
-export function followPlay(arrived) {
+export function followPlay(listener) {
   whileVisible(() => {
     const source = new EventSource('play/events');
-    source.onmessage = event => arrived(JSON.parse(event.data));
+    source.onmessage = event => listener(JSON.parse(event.data));
     return source;
   });
 }
 
 export async function act(path) {
-  const answer = await fetch(`play/${path}`, { method: 'POST' });
-  return answer.ok ? '' : answer.text();
+  const response = await fetch(`play/${path}`, { method: 'POST' });
+  return response.ok ? '' : response.text();
 }

@@ -6,12 +6,12 @@ const endMs = recorded.at(-1)?.[0] ?? 0;
 const listeners = { figures: [], play: [] };
 let nowMs = recorded[0]?.[0] ?? 0;
 let next = 0;
-let silence = () => {};
+let onFiguresMissing = () => {};
 let lastFigures = 0;
 
 function deliver([at, kind, event]) {
   if (kind === 'figures') lastFigures = at;
-  listeners[kind].forEach(arrived => arrived(event));
+  listeners[kind].forEach(listener => listener(event));
 }
 
 function jump(to) {
@@ -24,20 +24,20 @@ function jump(to) {
   }
 }
 
-export function follow(arrived, missing) {
-  listeners.figures.push(arrived);
-  silence = missing;
+export function follow(listener, missing) {
+  listeners.figures.push(listener);
+  onFiguresMissing = missing;
 }
 
-export function followPlay(arrived) {
-  listeners.play.push(arrived);
+export function followPlay(listener) {
+  listeners.play.push(listener);
 }
 
 export async function act() {
   return 'This is a recording.';
 }
 
-export async function ask(method, path) {
+export async function request(method, path) {
   if (path === 'v1/status') return { ok: true, status: 200, json: { leader: null }, problem: '' }; // figures are missing
   return { ok: false, status: 0, json: null, problem: 'This is a recording.' };
 }
@@ -46,19 +46,19 @@ export function keyPath(key) {
   return key;
 }
 
-export function showPlayer(place) {
+export function showPlayer(container) {
   const clock = document.createElement('output');
   const slider = document.createElement('input');
   slider.type = 'range';
   slider.max = endMs;
   slider.setAttribute('aria-label', 'Time in the recording');
   slider.addEventListener('input', () => jump(Number(slider.value)));
-  place.append('A saved session ', slider, clock);
+  container.append('A saved session ', slider, clock);
   setInterval(() => {
     if (!slider.matches(':active') && nowMs < endMs) nowMs += STEP_MS;
     slider.value = nowMs;
     clock.textContent = `${Math.round(nowMs / 1000)} of ${Math.round(endMs / 1000)} s`;
     while (next < recorded.length && recorded[next][0] <= nowMs) deliver(recorded[next++]);
-    if (nowMs - lastFigures > 1500 && nowMs < endMs) silence(nowMs - lastFigures);
+    if (nowMs - lastFigures > 1500 && nowMs < endMs) onFiguresMissing(nowMs - lastFigures);
   }, STEP_MS);
 }

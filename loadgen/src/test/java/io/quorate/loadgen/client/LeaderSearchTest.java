@@ -29,7 +29,7 @@ final class LeaderSearchTest {
   }
 
   @Test
-  void sweepOfAFollowerMeasuresItsLeaderAndSaysSo() throws IOException {
+  void sweepOfAFollowerMeasuresAndReportsItsLeader() throws IOException {
     first.status = followerStatus("n", leader.url().toString());
     assertThat(sweep(first.url().toString())).as(commands.complaints()).isZero();
     assertThat(leader.writes.get()).isPositive();

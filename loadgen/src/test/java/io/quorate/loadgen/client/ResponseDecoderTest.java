@@ -38,7 +38,7 @@ final class ResponseDecoderTest implements ResponseDecoder.Receiver {
   }
 
   @Test
-  void decoderReadsAnAnswerSplitAnywhere() {
+  void decoderReadsAResponseSplitAnywhere() {
     for (int cut = 0; cut <= WRITTEN.length(); cut++) {
       received.clear();
       receive(WRITTEN.substring(0, cut));
@@ -48,7 +48,7 @@ final class ResponseDecoderTest implements ResponseDecoder.Receiver {
   }
 
   @Test
-  void decoderReadsAnAnswerByteByByte() {
+  void decoderReadsAResponseByteByByte() {
     for (int at = 0; at < WRITTEN.length(); at++) {
       receive(WRITTEN.substring(at, at + 1));
     }
@@ -56,7 +56,7 @@ final class ResponseDecoderTest implements ResponseDecoder.Receiver {
   }
 
   @Test
-  void decoderReadsConsecutiveAnswers() {
+  void decoderReadsConsecutiveResponses() {
     receive(WRITTEN + "HTTP/1.1 404 Not Found\r\nContent-Length:0\r\n\r\n" + WRITTEN);
     assertThat(received).containsExactly("200 3.4711 {12}", "404 null ", "200 3.4711 {12}");
   }
@@ -75,7 +75,7 @@ final class ResponseDecoderTest implements ResponseDecoder.Receiver {
   }
 
   @Test
-  void decoderSkipsInterimAnswersAndExpectsNoBodyAfterStatus204() {
+  void decoderSkipsInterimResponsesAndExpectsNoBodyAfterStatus204() {
     receive("HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 204 No Content\r\n\r\n" + WRITTEN);
     assertThat(received).containsExactly("204 null ", "200 3.4711 {12}");
   }
@@ -91,8 +91,8 @@ final class ResponseDecoderTest implements ResponseDecoder.Receiver {
         "HTTP/1.1 200 OK\r\ncontent-length: 1x\r\n\r\n",
         "HTTP/1.1 200 OK\r\ncontent-length: 5000000\r\n\r\n",
       })
-  void decoderReportsAnUnreadableAnswerOnce(String answer) {
-    receive(answer);
+  void decoderReportsAnUnreadableResponseOnce(String response) {
+    receive(response);
     receive(WRITTEN);
     assertThat(received).hasSize(1).allMatch(each -> each.startsWith("unreadable: "));
   }

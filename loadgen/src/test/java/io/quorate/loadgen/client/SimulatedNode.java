@@ -39,7 +39,7 @@ public final class SimulatedNode implements AutoCloseable {
   /** The resolution of virtual time. Service times and schedules must be multiples of it. */
   public static final Duration TICK = Duration.ofNanos(100_000);
 
-  private static final Duration LONGEST_RUN = Duration.ofMinutes(1);
+  private static final Duration MAX_RUN = Duration.ofMinutes(1);
 
   private final MockTicker ticker = Ticker.newMockTicker();
   private final ManualIoEventLoop loop =
@@ -103,17 +103,17 @@ public final class SimulatedNode implements AutoCloseable {
 
   /** Advances virtual time until the future completes, and returns its result. */
   public <T> T runUntil(CompletableFuture<T> future) {
-    long deadlineNanos = ticker.nanoTime() + LONGEST_RUN.toNanos();
+    long deadlineNanos = ticker.nanoTime() + MAX_RUN.toNanos();
     runDueTasks();
     while (!future.isDone() && ticker.nanoTime() < deadlineNanos) {
       ticker.advance(TICK.toNanos(), TimeUnit.NANOSECONDS);
       runDueTasks();
     }
-    assertThat(future).as("after %s of virtual time", LONGEST_RUN).isDone();
+    assertThat(future).as("after %s of virtual time", MAX_RUN).isDone();
     return future.join();
   }
 
-  /** Runs a call that waits for the client's loop. Virtual time stands still meanwhile. */
+  /** Runs a call that waits for the client's loop. Virtual time does not advance meanwhile. */
   public void runBlocking(Runnable call) {
     CompletableFuture<Void> done = CompletableFuture.runAsync(call);
     while (!done.isDone()) {

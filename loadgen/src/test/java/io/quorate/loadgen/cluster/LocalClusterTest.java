@@ -58,7 +58,7 @@ final class LocalClusterTest {
   }
 
   @Test
-  void clusterNamesAnEndedNodeAndItsLastLine() throws Refusal {
+  void clusterReportsAnExitedNodeAndItsLastLine() throws Refusal {
     try (LocalCluster cluster = start(null)) {
       ProcessHandle.of(cluster.nodes().get(1).pid()).orElseThrow().destroyForcibly();
       await().atMost(LIMIT).until(() -> cluster.ended() != null);
@@ -78,7 +78,7 @@ final class LocalClusterTest {
   @Test
   void silentLeaderOfAnOwnClusterIsAFailureAndNotBadInput() {
     assertThatThrownBy(() -> start(FakeNodeMain.SILENT))
-        .hasMessageContaining(" does not answer: ")
+        .hasMessageContaining(" does not respond: ")
         .asInstanceOf(InstanceOfAssertFactories.type(Refusal.class))
         .extracting(Refusal::exitStatus)
         .isEqualTo(Refusal.FAILED);
@@ -117,13 +117,13 @@ final class LocalClusterTest {
       @Nullable String writeQuorum, Map<String, String> variables, @Nullable Path data)
       throws Refusal {
     DelayRange delays = new DelayRange(0.25, 1);
-    LocalCluster.Shape shape =
+    LocalCluster.Shape config =
         new LocalCluster.Shape(
             2, writeQuorum, delays, LocalCluster.ANY_PORT, directory, variables, data);
     PrintStream nowhere =
         new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
     return LocalCluster.start(
-        shape,
+        config,
         client,
         new Surroundings(nowhere, false, stop, NodeCommand.of(FakeNodeMain.class.getName())));
   }

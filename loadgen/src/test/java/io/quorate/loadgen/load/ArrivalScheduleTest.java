@@ -97,13 +97,13 @@ final class ArrivalScheduleTest {
   private static double distance(double[] sample, DoubleUnaryOperator cdf) {
     double[] sorted = sample.clone();
     Arrays.sort(sorted);
-    double most = 0;
+    double max = 0;
     for (int at = 0; at < sorted.length; at++) {
       double expected = cdf.applyAsDouble(sorted[at]);
-      most = Math.max(most, Math.abs(expected - (double) at / sorted.length));
-      most = Math.max(most, Math.abs(expected - (at + 1.0) / sorted.length));
+      max = Math.max(max, Math.abs(expected - (double) at / sorted.length));
+      max = Math.max(max, Math.abs(expected - (at + 1.0) / sorted.length));
     }
-    return most * Math.sqrt(sorted.length);
+    return max * Math.sqrt(sorted.length);
   }
 
   private static long seed() {

@@ -68,17 +68,17 @@ final class ClosedLoopTest {
   }
 
   @Test
-  void writesToAnUnreachableServerCountAsNoAnswer() throws IOException {
+  void writesToAnUnreachableServerCountAsNoResponse() throws IOException {
     try (Traffic traffic = traffic(freeUrl(), 1)) {
       run(traffic, 3).join();
     }
-    assertThat(recording.writes().failuresByKind()).containsOnlyKeys("no answer");
+    assertThat(recording.writes().failuresByKind()).containsOnlyKeys("no response");
     assertThat(recording.failed()).isEqualTo(3);
     assertThat(recording.writes().histogram().getTotalCount()).isZero();
   }
 
   @Test
-  void writesToASilentServerCountAsNoAnswer() throws IOException {
+  void writesToASilentServerCountAsNoResponse() throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         Traffic traffic =
             new Traffic(
@@ -94,7 +94,7 @@ final class ClosedLoopTest {
                 log)) {
       run(traffic, 2).join();
     }
-    assertThat(recording.writes().failuresByKind()).containsEntry("no answer", 2L);
+    assertThat(recording.writes().failuresByKind()).containsEntry("no response", 2L);
   }
 
   /** Two requests start at once, and one more with each response from 1 ms through 149 ms. */
@@ -109,9 +109,9 @@ final class ClosedLoopTest {
   @Test
   void readsGoToFollowersAndAreCountedSeparatelyEvenIfTheyFindNothing() {
     Mix mix = new Mix(0.5, Sweep.ReadFrom.FOLLOWERS);
-    Traffic.Shape shape =
+    Traffic.Shape config =
         new Traffic.Shape(leader.url(), List.of(follower.url()), 2, mix, 1, LIMIT);
-    try (Traffic traffic = new Traffic(client, shape, log)) {
+    try (Traffic traffic = new Traffic(client, config, log)) {
       run(traffic, 50).join();
     }
     assertThat(recording.writes().count()).isEqualTo(50);
@@ -153,9 +153,9 @@ final class ClosedLoopTest {
     assertThat(recording.failed()).isEqualTo(2);
   }
 
-  private Traffic traffic(NodeUrl node, int lanes) {
+  private Traffic traffic(NodeUrl node, int workers) {
     return new Traffic(
-        client, new Traffic.Shape(node, List.of(), lanes, Mix.WRITES, 1, LIMIT), log);
+        client, new Traffic.Shape(node, List.of(), workers, Mix.WRITES, 1, LIMIT), log);
   }
 
   private CompletableFuture<RunEnd> run(Traffic traffic, long writes) {

@@ -68,13 +68,13 @@ final class KeyChoiceTest {
     double zeta = zeta(counts.length, theta);
     double expected = 0;
     double share = 0;
-    double most = 0;
+    double max = 0;
     for (int key = 0; key < counts.length; key++) {
       expected += Math.pow(key + 1, -theta) / zeta;
       share += (double) counts[key] / DRAWS;
-      most = Math.max(most, Math.abs(share - expected));
+      max = Math.max(max, Math.abs(share - expected));
     }
-    return most;
+    return max;
   }
 
   private static double zeta(int keys, double theta) {

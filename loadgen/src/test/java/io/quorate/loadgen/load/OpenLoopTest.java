@@ -28,13 +28,13 @@ final class OpenLoopTest {
   /**
    * Each request after the paused one is due one gap later and served one service time later, so it
    * waits less by the difference, until the node has caught up. A generator with coordinated
-   * omission would record at most one long latency per lane.
+   * omission would record at most one long latency per worker.
    */
   @ParameterizedTest
   @ValueSource(ints = {1, 100})
-  void everyRequestDueDuringAPauseRecordsItsWait(int lanes) {
+  void everyRequestDueDuringAPauseRecordsItsWait(int workers) {
     SimulatedRun run =
-        SimulatedRun.open(OpenLoopTest::pausingOnce, lanes, RATE, Quota.ofWrites(WRITES));
+        SimulatedRun.open(OpenLoopTest::pausingOnce, workers, RATE, Quota.ofWrites(WRITES));
 
     assertThat(run.end().cutShort()).isNull();
     assertThat(run.received()).isEqualTo(WRITES);

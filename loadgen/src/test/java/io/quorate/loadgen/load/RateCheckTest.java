@@ -29,7 +29,7 @@ final class RateCheckTest {
   }
 
   /**
-   * As with an injected delay of 0 to 100 ms: of 2,000 requests the last hundred are under way at
+   * As with an injected delay of 0 to 100 ms: of 2,000 requests the last hundred are in flight at
    * the end.
    */
   @Test
@@ -64,7 +64,7 @@ final class RateCheckTest {
     assertThat(check.isReached()).isFalse();
   }
 
-  /** Nodes that carry this share of the rate, one request after the other, each after a latency. */
+  /** Nodes that sustain this share of the rate, one request after the other, each after a latency. */
   private static boolean reached(int requests, double share, LongSupplier latencyNanos) {
     RateCheck check = new RateCheck();
     long last = 0;

@@ -16,24 +16,24 @@ import java.util.function.LongFunction;
 record SimulatedRun(RunEnd end, PassRecording recording, long received) {
 
   static SimulatedRun open(
-      LongFunction<Duration> serviceTime, int lanes, double rate, Quota quota) {
+      LongFunction<Duration> serviceTime, int workers, double rate, Quota quota) {
     ArrivalSchedule schedule = new ArrivalSchedule(Sweep.Arrivals.CONSTANT, rate, 1);
-    return run(serviceTime, lanes, (traffic, into) -> traffic.open(schedule, quota, into));
+    return run(serviceTime, workers, (traffic, into) -> traffic.open(schedule, quota, into));
   }
 
-  static SimulatedRun closed(LongFunction<Duration> serviceTime, int lanes, Quota quota) {
-    return run(serviceTime, lanes, (traffic, into) -> traffic.closed(quota, into));
+  static SimulatedRun closed(LongFunction<Duration> serviceTime, int workers, Quota quota) {
+    return run(serviceTime, workers, (traffic, into) -> traffic.closed(quota, into));
   }
 
   private static SimulatedRun run(
       LongFunction<Duration> serviceTime,
-      int lanes,
+      int workers,
       BiFunction<Traffic, PassRecording, CompletableFuture<RunEnd>> start) {
     try (SimulatedNode node = new SimulatedNode(serviceTime)) {
-      Traffic.Shape shape =
-          new Traffic.Shape(node.url(), List.of(), lanes, Mix.WRITES, 1, Duration.ofSeconds(5));
+      Traffic.Shape config =
+          new Traffic.Shape(node.url(), List.of(), workers, Mix.WRITES, 1, Duration.ofSeconds(5));
       Traffic traffic =
-          new Traffic(node.client(), shape, new WriteLog(Workload.uniform(1, 10, 16)));
+          new Traffic(node.client(), config, new WriteLog(Workload.uniform(1, 10, 16)));
       try {
         PassRecording recording = new PassRecording();
         RunEnd end = node.runUntil(start.apply(traffic, recording));

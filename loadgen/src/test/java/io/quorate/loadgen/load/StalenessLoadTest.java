@@ -36,7 +36,7 @@ final class StalenessLoadTest {
   }
 
   @Test
-  void writeThatAFollowerShowsAtOnceIsNotStale() {
+  void writeVisibleOnAFollowerAtOnceIsNotStale() {
     try (StalenessLoad load = load(20)) {
       assertThat(load.start().join().cutShort()).isNull();
       assertThat(load.stale()).isZero();
@@ -47,7 +47,7 @@ final class StalenessLoadTest {
   }
 
   @Test
-  void failedWriteIsNotLookedFor() {
+  void failedWriteIsNotReadBack() {
     leader.writeStatus = number -> number % 2 == 0 ? 503 : 200;
     try (StalenessLoad load = load(10)) {
       load.start().join();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class WorkloadTest {
   @Test
-  void noTwoWritesCarryTheSameValue() {
+  void noTwoWritesHaveTheSameValue() {
     Workload workload = Workload.uniform(7, 100, Workload.LEAST_VALUE_BYTES);
     Set<String> values = new HashSet<>();
     for (int number = 0; number < 1_000; number++) {

@@ -9,14 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Each answer is judged by what was promised for it. */
+/** Each operation is checked against the guarantee that applies to it. */
 final class SessionCheckerTest {
 
   private final Round round = new Round(1);
 
-  private void write(String value, long version, boolean promises) {
+  private void write(String value, long version, boolean guaranteed) {
     Round.Begun write = round.begin("node", "key", Kind.PUT, value);
-    round.written(write, Outcome.OK, new Revision(1, version), promises);
+    round.written(write, Outcome.OK, new Revision(1, version), guaranteed);
   }
 
   private void read(Kind kind, @Nullable String value, long version) {
@@ -50,7 +50,7 @@ final class SessionCheckerTest {
   }
 
   @Test
-  void lostWriteThatWaitedForNobodyBreaksNone() {
+  void lostWriteWithQuorumZeroBreaksNoPromise() {
     write("a", 1, false);
     read(Kind.CONFIRMED_READ, "a", 1);
     read(Kind.CONFIRMED_READ, null, 0);
@@ -69,7 +69,7 @@ final class SessionCheckerTest {
   }
 
   @Test
-  void localReadMayShowAWriteBeforeItIsConfirmed() {
+  void localReadMayReturnAWriteBeforeItIsConfirmed() {
     write("a", 1, true);
     Round.Begun open = round.begin("node", "key", Kind.PUT, "b");
     read(Kind.LOCAL_READ, "b", 2);
@@ -79,7 +79,7 @@ final class SessionCheckerTest {
   }
 
   @Test
-  void localReadMayBeOld() {
+  void localReadMayBeStale() {
     write("a", 1, true);
     write("b", 2, true);
     read(Kind.LOCAL_READ, "a", 1);
@@ -87,7 +87,7 @@ final class SessionCheckerTest {
   }
 
   @Test
-  void writeWithoutAnAnswerMayBeSeen() {
+  void writeWithoutAResponseMayBeSeen() {
     round.begin("node", "key", Kind.PUT, "a");
     read(Kind.CONFIRMED_READ, "a", 1);
     assertFound(0, 0, 0);

@@ -10,7 +10,7 @@ final class SessionLogTest {
   private final SessionLog log = new SessionLog();
 
   @Test
-  void fileHasTheEventsAndNamesNoOther() {
+  void fileContainsTheEventsAndReferencesNoOtherFile() {
     log.add("play", "{\"text\":\"</script><b>\"}");
     String html = log.html();
     assertThat(html)

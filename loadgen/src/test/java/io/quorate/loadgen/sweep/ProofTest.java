@@ -57,34 +57,34 @@ final class ProofTest {
 
   @Test
   void proofFindsAnAlteredByteOnAFollower() {
-    FakeNode.Held held = held(second, 3);
-    held.value()[20] ^= 1;
-    second.hold(3, held.version(), held.value());
+    FakeNode.Held stored = stored(second, 3);
+    stored.value()[20] ^= 1;
+    second.hold(3, stored.version(), stored.value());
     assertFinds(second.url() + ": key-0003 has another value");
   }
 
   @Test
   void proofFindsAnAlteredByteOnAllNodes() {
-    FakeNode.Held held = held(leader, 3);
-    byte[] altered = held.value().clone();
+    FakeNode.Held stored = stored(leader, 3);
+    byte[] altered = stored.value().clone();
     altered[20] ^= 1;
     for (FakeNode node : List.of(leader, first, second)) {
-      node.hold(3, held.version(), altered);
+      node.hold(3, stored.version(), altered);
     }
     assertFinds("key-0003 has another value");
   }
 
   @Test
   void proofFindsAnOlderVersion() {
-    FakeNode.Held held = held(first, 4);
-    first.hold(4, new KeyVersion(1, held.version().version() - 1), held.value());
+    FakeNode.Held stored = stored(first, 4);
+    first.hold(4, new KeyVersion(1, stored.version().version() - 1), stored.value());
     assertFinds(first.url() + ": key-0004 has version");
   }
 
   @Test
   void proofFindsANewerVersionOfTheSameValue() {
-    FakeNode.Held held = held(first, 4);
-    first.hold(4, new KeyVersion(1, held.version().version() + 1000), held.value());
+    FakeNode.Held stored = stored(first, 4);
+    first.hold(4, new KeyVersion(1, stored.version().version() + 1000), stored.value());
     assertFinds("with a value that no unconfirmed write had");
   }
 
@@ -103,7 +103,7 @@ final class ProofTest {
   }
 
   @Test
-  void proofFailsWhenAFollowerDoesNotAnswer() {
+  void proofFailsWhenAFollowerDoesNotRespond() {
     second.close();
     assertFinds(second.url() + ": cannot read key-0000");
   }
@@ -176,11 +176,11 @@ final class ProofTest {
   @Test
   void proofFailsWhenANodeDoesNotIdentifyItself() {
     second.status = "{}";
-    assertFinds(second.url() + ": cannot tell which node it is: status 200: {}");
+    assertFinds(second.url() + ": cannot identify the node: status 200: {}");
   }
 
   @Test
-  void proofFailsWhenTheLeadersAnswerIsInconclusive() {
+  void proofFailsWhenTheLeadersResponseIsInconclusive() {
     leader.convergence = "{\"converged\":null,\"reason\":\"f-2 is out of reach\",\"followers\":[]}";
     assertFinds("f-2 is out of reach");
   }
@@ -196,14 +196,14 @@ final class ProofTest {
   @Test
   void proofFailsWhenTheLeaderComparesTooFewFollowers() {
     leader.convergence = "{\"converged\":true,\"followers\":[{\"id\":\"f\",\"equal\":true}]}";
-    assertFinds("calls 1 of 2 followers equal");
+    assertFinds("reports 1 of 2 followers equal");
   }
 
   private void write(int writes) {
-    Traffic.Shape shape =
+    Traffic.Shape config =
         new Traffic.Shape(
             leader.url(), leader.followerUrls(), 4, Mix.WRITES, 2, Duration.ofSeconds(5));
-    try (Traffic traffic = new Traffic(client, shape, log)) {
+    try (Traffic traffic = new Traffic(client, config, log)) {
       traffic.closed(Quota.ofWrites(writes), new PassRecording()).join();
     }
   }
@@ -219,8 +219,8 @@ final class ProofTest {
     assertThat(proof.problems()).anyMatch(line -> line.contains(problem));
   }
 
-  private static FakeNode.Held held(FakeNode node, int key) {
-    FakeNode.Held held = Objects.requireNonNull(node.store.get(Workload.keyName(key)));
-    return new FakeNode.Held(held.version(), held.value().clone());
+  private static FakeNode.Held stored(FakeNode node, int key) {
+    FakeNode.Held stored = Objects.requireNonNull(node.store.get(Workload.keyName(key)));
+    return new FakeNode.Held(stored.version(), stored.value().clone());
   }
 }

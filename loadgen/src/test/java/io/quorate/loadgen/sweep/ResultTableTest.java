@@ -71,8 +71,8 @@ final class ResultTableTest {
   void tableShowsTheSpreadOfTheRoundsOnSeparateLines() {
     List<String> lines =
         lines(result(Sweep.Load.LIGHT, 1_000, 0, sameForAllFigures(2_000, 1_500.0), true));
-    assertThat(lines.get(2).strip()).startsWith("least").contains("1.500");
-    assertThat(lines.get(3).strip()).startsWith("most").contains("3.000");
+    assertThat(lines.get(2).strip()).startsWith("min").contains("1.500");
+    assertThat(lines.get(3).strip()).startsWith("max").contains("3.000");
   }
 
   @Test
@@ -98,7 +98,7 @@ final class ResultTableTest {
             "h",
             "t");
     assertThat(lines(open))
-        .anyMatch(line -> line.startsWith("RATE NOT REACHED: open w=2 write: asked for 5000/s"))
+        .anyMatch(line -> line.startsWith("RATE NOT REACHED: open w=2 write: requested 5000/s"))
         .anyMatch(line -> line.contains("late by 0.120 ms at p99 of its worst pass, 2.500 ms"));
   }
 
