@@ -1,9 +1,9 @@
-# Targets: node (the default), both roles of a node; loadgen, the load generator. BuildKit is not needed; the older
-# builder leaves images of the other stages behind: docker image prune --filter label=io.quorate.stage removes them.
+# Targets: node (the default), for leaders and followers; loadgen, the load generator. BuildKit is not needed.
+# The legacy builder leaves the other stages' images behind: docker image prune --filter label=io.quorate.stage
 
 FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /build
-# The poms and a file a module to compile: until one of them changes, a build fetches nothing again.
+# Caches the dependencies: this layer has only the poms and one source file per module.
 COPY .mvn .mvn/
 COPY pom.xml ./
 COPY it/pom.xml it/
@@ -24,8 +24,8 @@ RUN mvn -B -ntp --offline -Dmaven.test.skip=true -pl loadgen -am package
 LABEL io.quorate.stage=build
 
 
-# Files out of the jar: the options of Java, and Netty's libraries for epoll and TLS, for a node runs where nothing can be
-# unpacked and executed.
+# Extracts the JVM options and Netty's native libraries for epoll and TLS from the jar, because a running node has no
+# directory in which it can unpack and execute them.
 FROM eclipse-temurin:25-jdk AS natives
 WORKDIR /natives
 COPY --from=build /build/server/target/server.jar ./
@@ -62,7 +62,7 @@ ENTRYPOINT ["/opt/quorate/for-host-user", "java", "@/opt/quorate/java.options", 
 
 
 FROM base AS node
-# Where a volume is mounted for a node to keep its data on (DATA_DIR): a new one takes the owner from here.
+# The mount point for DATA_DIR. A new volume inherits its owner.
 RUN install --directory --owner quorate --group quorate /var/lib/quorate
 COPY docker/livez docker/train docker/certificates docker/credentials /opt/quorate/
 COPY --from=build /build/server/target/server.jar /opt/quorate/

@@ -1,9 +1,9 @@
-# Closes the cluster of docker-compose.yml: TLS on all ports, certificates for the nodes and tokens for clients.
+# Secures the cluster of docker-compose.yml: TLS on all ports, certificates for the nodes and tokens for clients.
 #
 #   docker compose -f docker-compose.yml -f docker-compose.closed.yml up --build -d
 #   curl --cacert out/access/ca.pem -H "Authorization: Bearer $(cat out/access/token)" https://127.0.0.1:8080/v1/status
 #
-# The service credentials makes the CA, the certificates and the first tokens at the first start. It runs before the
+# The service credentials creates the CA, the certificates and the first tokens at the first start. It runs before the
 # nodes, and renews certificates that expire soon. Another client gets its token from
 #
 #   docker compose -f docker-compose.yml -f docker-compose.closed.yml run --rm credentials token NAME ROLE
@@ -17,11 +17,11 @@ x-after-credentials: &after-credentials
 
 x-after-build: &after-build
   credentials: {condition: service_completed_successfully}
-  follower-1: {condition: service_started} # which builds their image
+  follower-1: {condition: service_started} # follower-1 builds the nodes' image
 
 services:
   credentials:
-    # The nodes' image. It has a name of its own because it is needed before the service that builds theirs.
+    # The nodes' image. It has its own name because it is needed before follower-1 builds that image.
     image: "quorate-credentials:${QUORATE_TAG:-latest}"
     pull_policy: never
     build:
@@ -31,7 +31,7 @@ services:
     entrypoint: [/opt/quorate/credentials]
     environment:
       QUORATE_PORTS: "${QUORATE_PORTS:-808}"
-    # Root gives each file to its reader, and what it writes to out/ to the owner of this checkout.
+    # Root is needed to chown each file to its reader, and the files in out/ to the owner of this checkout.
     user: root
     cap_drop: [ALL]
     cap_add: [CHOWN, DAC_OVERRIDE, FOWNER]

@@ -12,7 +12,7 @@
 # this one.
 #
 # Each node keeps its data on its own volume. Confirmed writes survive when any node, or all of them, are killed. The
-# others replace a leader that is lost, unless an earlier release made the volumes: then set FAILOVER=automatic once.
+# others replace a failed leader. If release b189245 created the volumes, set FAILOVER=automatic once to enable that.
 # docker compose down keeps the volumes, down --volumes removes them.
 #
 # Variables: WRITE_QUORUM, MIN_DELAY_MS, MAX_DELAY_MS; LOG_FORMAT, FAILOVER and FOLLOWER_WRITES of the nodes;
@@ -24,7 +24,7 @@ x-node: &node
   pull_policy: never # it is built here
   restart: unless-stopped
   read_only: true
-  tmpfs: [/tmp] # besides the volume, the only place to write to
+  tmpfs: [/tmp] # the only writable path besides the volume
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   # No CPU limit: a throttled node would distort every percentile.
@@ -38,7 +38,7 @@ x-node: &node
     start_period: 20s
     retries: 3
 
-# Monitoring, with as few rights as a node. The images contain copies of the settings, because the containers run as
+# Monitoring, with as few privileges as a node. The images contain copies of the settings, because the containers run as
 # users who may not be allowed to read the files of this folder.
 x-watcher: &watcher
   profiles: [metrics]
@@ -53,7 +53,7 @@ x-watcher: &watcher
 
 x-environment: &environment
   LOG_FORMAT: "${LOG_FORMAT:-text}"
-  FAILOVER: "${FAILOVER:-}" # empty: as the cluster was made
+  FAILOVER: "${FAILOVER:-}" # empty: the cluster's stored setting
   FOLLOWER_WRITES: "${FOLLOWER_WRITES:-redirect}"
   EVENT_LOOPS: 1 # the nodes share one machine
   DATA_DIR: /var/lib/quorate
@@ -128,7 +128,7 @@ services:
       WRITE_QUORUM: "${WRITE_QUORUM:-3}"
       MIN_DELAY_MS: "${MIN_DELAY_MS:-0.1}"
       MAX_DELAY_MS: "${MAX_DELAY_MS:-1.0}"
-      FOLLOWER_WRITES: "${FOLLOWER_WRITES:-forward}" # so that port 8080 takes all requests whoever leads
+      FOLLOWER_WRITES: "${FOLLOWER_WRITES:-forward}" # so that port 8080 accepts all requests, whichever node leads
     ports: ["127.0.0.1:${QUORATE_PORTS:-808}0:8080"]
     volumes: ["leader:/var/lib/quorate"]
 
@@ -142,7 +142,7 @@ services:
       args: {REVISION: "${REVISION:-unknown}"}
     environment:
       QUORATE_COMMAND: docker compose run --rm loadgen
-      # All nodes that may lead; it finds the one that does.
+      # All nodes; loadgen finds the current leader among them.
       LEADER_URL: "http://leader:8080,http://follower-1:8081,http://follower-2:8082,http://follower-3:8083,http://follower-4:8084,http://follower-5:8085"
     # Starts as root only to switch to the user who owns this file on the host, so that the report belongs to that user.
     user: root
@@ -175,7 +175,7 @@ services:
     ports: ["127.0.0.1:${QUORATE_PORTS:-808}9:9090"]
     volumes: ["prometheus:/prometheus"]
 
-  # Everybody may see the dashboard, and nobody may change it.
+  # Anonymous, read-only access to the dashboard.
   grafana:
     <<: *watcher
     image: "quorate-grafana:${QUORATE_TAG:-latest}"
@@ -184,7 +184,7 @@ services:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_DISABLE_LOGIN_FORM: "true"
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /var/lib/grafana-dashboards/quorate.json
-      # No requests to the outside.
+      # No outbound requests.
       GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
       GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES: "false"
       GF_ANALYTICS_REPORTING_ENABLED: "false"

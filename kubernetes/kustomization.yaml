@@ -1,14 +1,14 @@
-# Nodes of Quorate, each with a volume of its own:
+# Quorate nodes, each with its own volume:
 #
 #   kubectl apply -k kubernetes
 #
-# docs/operations.md says how to reach, scale, update and close them.
+# docs/operations.md says how to reach, scale, update and secure them.
 
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [nodes.yaml, services.yaml, disruption-budget.yaml]
-# TLS, certificates and tokens, once the secrets that closed/nodes.yaml names are there:
+# TLS, certificates and tokens, once the secrets named in closed/nodes.yaml exist:
 # components: [closed]
 images:
-  # newName takes a registry that the machines reach, such as registry.example/quorate.
+  # Set newName to an image in a registry that the machines reach, such as registry.example/quorate.
   - {name: quorate, newName: quorate, newTag: latest}

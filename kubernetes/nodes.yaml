@@ -5,7 +5,7 @@ metadata:
   labels: {app.kubernetes.io/name: quorate}
 spec:
   serviceName: quorate-nodes
-  # A node beyond those in CLUSTER_URLS waits until POST /v1/members adds it. Remove it there before its pod goes.
+  # A node not in CLUSTER_URLS waits until POST /v1/members adds it. Remove it the same way before scaling down.
   replicas: 3
   # A new cluster serves only once all of its nodes are up. Updates still go pod by pod.
   podManagementPolicy: Parallel
@@ -36,7 +36,7 @@ spec:
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
-      # For the handover of the leadership, and for requests in progress: together some 20 s at most.
+      # Time for a leadership transfer and for requests in progress: together some 20 s at most.
       terminationGracePeriodSeconds: 30
       containers:
         - name: node
@@ -48,20 +48,20 @@ spec:
             # Stays the same wherever the pod runs.
             - name: NODE_URL
               value: http://$(POD_NAME).quorate-nodes:8080
-            # Who begins a new cluster. It says nothing to a cluster that exists, so leave it as it is.
+            # The initial members. An existing cluster uses its stored membership, so leave this unchanged.
             - name: CLUSTER_URLS
               value: http://quorate-0.quorate-nodes:8080,http://quorate-1.quorate-nodes:8080,http://quorate-2.quorate-nodes:8080
             # Never change it. With 2 or more, more nodes of a larger cluster may be missing: see disruption-budget.yaml.
             - {name: MIN_WRITE_QUORUM, value: "1"}
             # The leader and one follower are two of three nodes. The default would need both followers.
             - {name: WRITE_QUORUM, value: "1"}
-            # Any node takes any request, so one service is enough.
+            # Any node accepts any request, so one service is enough.
             - {name: FOLLOWER_WRITES, value: forward}
             - {name: DATA_DIR, value: /var/lib/quorate}
           ports:
             - {name: http, containerPort: 8080}
-          # /livez answers 200 while a node still reads its disk or gets data from the leader, /readyz only afterwards. So
-          # a node that recovers gets no requests, and is not restarted.
+          # While a node recovers from disk or catches up, /livez returns 200 and /readyz does not. So a recovering node
+          # gets no requests and is not restarted.
           startupProbe:
             httpGet: {path: /livez, port: http}
             periodSeconds: 1
@@ -78,11 +78,11 @@ spec:
             timeoutSeconds: 3
             failureThreshold: 2
           lifecycle:
-            # The node serves on until no service sends it new connections.
+            # The node keeps serving until no service sends it new connections.
             preStop: {exec: {command: [sleep, "3"]}}
           resources:
             # 40 % of the memory is heap. A busy machine gives a node only the CPU that it requests: with too little, the
-            # others take it for dead. No CPU limit: a throttled node would distort every percentile.
+            # others consider it failed. No CPU limit: a throttled node would distort every percentile.
             requests: {cpu: "1", memory: 1Gi}
             limits: {memory: 1Gi}
           securityContext:

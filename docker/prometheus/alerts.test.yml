@@ -14,9 +14,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: no node takes writes
-              description: "Promote a follower, unless the leader is just coming back: POST /v1/promote."
-  - name: a follower that lags behind the leader, and what an earlier leader still says
+              summary: no node accepts writes
+              description: "Promote a follower, unless the leader is restarting: POST /v1/promote."
+  - name: a lagging follower, and stale metrics from a former leader
     interval: 5s
     input_series:
       - {series: 'quorate_serving{instance="a"}', values: "1x40"}
@@ -30,7 +30,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, follower: c}
             exp_annotations: {summary: "c is 1m 40s behind its leader"}
-  - name: writes that are refused, and such as the client got wrong
+  - name: refused writes, and client errors
     interval: 5s
     input_series:
       - {series: 'quorate_refusals_total{request="write", reason="disk_full"}', values: "0+5x40"}
@@ -47,7 +47,7 @@ tests:
         alertname: LogDiskFull
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
-            exp_annotations: {summary: "the log of a has no room: its disk is full"}
+            exp_annotations: {summary: "the log disk of a is full"}
   - name: one write in ten without its quorum, held back for long, over a slow disk
     interval: 5s
     input_series:
@@ -73,8 +73,8 @@ tests:
         alertname: DiskForceSlow
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: "one force in a hundred on a takes more than 0.1 s"}
-  - name: a certificate that expires, files that cannot be used, and somebody who tries tokens
+            exp_annotations: {summary: "one fsync in a hundred on a takes more than 0.1 s"}
+  - name: an expiring certificate, unusable credential files, and token guessing
     interval: 5s
     input_series:
       - {series: 'quorate_certificate_days_left{instance="a"}', values: "13x100"}
@@ -93,13 +93,13 @@ tests:
         alertname: CredentialsStale
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, files: AUTH_FILE}
-            exp_annotations: {summary: "a cannot use what is new in AUTH_FILE; its /v1/status says why"}
+            exp_annotations: {summary: "a cannot reload AUTH_FILE; its /v1/status says why"}
       - eval_time: 400s
         alertname: LoginsRefused
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: "a refuses 2 requests a second without a valid login"}
-  - name: a heap that is full of what lives, and one that is full of garbage
+            exp_annotations: {summary: "a refuses 2 requests a second without valid credentials"}
+  - name: a heap full of live objects, and one full of garbage
     interval: 5s
     input_series:
       - {series: 'jvm_memory_pool_collection_used_bytes{job="quorate", instance="a", pool="Tenured Gen"}', values: "95x100"}

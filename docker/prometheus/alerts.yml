@@ -7,20 +7,20 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not answer /metrics"
+          summary: "{{ $labels.instance }} does not respond to /metrics"
       - alert: LeaderMissing
         expr: sum(quorate_serving) == 0 or absent(quorate_serving)
         for: 15s
         labels: {severity: critical}
         annotations:
-          summary: no node takes writes
-          description: "Promote a follower, unless the leader is just coming back: POST /v1/promote."
+          summary: no node accepts writes
+          description: "Promote a follower, unless the leader is restarting: POST /v1/promote."
       - alert: SeveralLeaders
         expr: sum(quorate_serving) > 1
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} nodes say that they take writes; all but the newest are cut off from their followers"
+          summary: "{{ $value }} nodes claim to accept writes; all but the newest are cut off from their followers"
       - alert: LeadershipUnclean
         expr: quorate_unclean * on(instance) quorate_serving == 1 and on(instance) quorate_log_bytes
         labels: {severity: warning}
@@ -31,7 +31,7 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.follower }} counts for no write; the leader's /v1/status says why"
+          summary: "{{ $labels.follower }} is excluded from write quorums; the leader's /v1/status says why"
       - alert: FollowerLags
         expr: quorate_follower_lag_seconds > 10 and on(instance) quorate_serving == 1
         for: 1m
@@ -61,13 +61,13 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "one force in a hundred on {{ $labels.instance }} takes more than 0.1 s"
+          summary: "one fsync in a hundred on {{ $labels.instance }} takes more than 0.1 s"
       - alert: LogDiskFull
         expr: quorate_log_room_bytes == 0
         for: 15s
         labels: {severity: critical}
         annotations:
-          summary: "the log of {{ $labels.instance }} has no room: its disk is full"
+          summary: "the log disk of {{ $labels.instance }} is full"
       - alert: CertificateExpires
         expr: quorate_certificate_days_left < 14
         labels: {severity: warning}
@@ -78,13 +78,13 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} cannot use what is new in {{ $labels.files }}; its /v1/status says why"
+          summary: "{{ $labels.instance }} cannot reload {{ $labels.files }}; its /v1/status says why"
       - alert: LoginsRefused
         expr: sum by (instance) (rate(quorate_refusals_total{reason="unauthenticated"}[1m])) > 1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} refuses {{ $value | humanize }} requests a second without a valid login"
+          summary: "{{ $labels.instance }} refuses {{ $value | humanize }} requests a second without valid credentials"
       - alert: HeapNearlyFull
         expr: max by (instance) (jvm_memory_pool_collection_used_bytes{job="quorate", pool=~".*(Old|Tenured).*"} / jvm_memory_pool_collection_max_bytes) > 0.9
         for: 5m

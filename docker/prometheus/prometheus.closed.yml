@@ -1,4 +1,4 @@
-# The same for docker-compose.closed.yml, with TLS and a token.
+# prometheus.yml for docker-compose.closed.yml, with TLS and a token.
 global:
   scrape_interval: 5s
   evaluation_interval: 5s

@@ -22,7 +22,7 @@ import javax.net.ssl.TrustManagerFactory;
 /**
  * Run it as java Client.java URL, with the URL of any node, such as http://127.0.0.1:8081.
  *
- * <p>For a cluster that is closed: --ca FILE, --token-file FILE, and --cert FILE with --key FILE,
+ * <p>For a secured cluster: --ca FILE, --token-file FILE, and --cert FILE with --key FILE,
  * or the variables QUORATE_CA, QUORATE_TOKEN_FILE or QUORATE_TOKEN, QUORATE_CERT and QUORATE_KEY.
  */
 class Client {
@@ -34,7 +34,7 @@ class Client {
     String tokenFile = setting(args, "--token-file", "QUORATE_TOKEN_FILE");
     token =
         tokenFile == null ? System.getenv("QUORATE_TOKEN") : Files.readString(Path.of(tokenFile));
-    // A follower redirects (307) whatever only the leader can answer.
+    // A follower redirects (307) whatever only the leader can serve.
     http =
         HttpClient.newBuilder()
             .followRedirects(HttpClient.Redirect.NORMAL)
@@ -46,7 +46,7 @@ class Client {
             .build();
     String keys = args[0] + "/v1/kv/";
 
-    // Answered with 200 once two followers have it.
+    // Returns 200 once two followers have the write.
     HttpResponse<String> written =
         send(request(keys + "greeting?w=2").PUT(BodyPublishers.ofString("hello")));
     System.out.println(written.statusCode() + " " + written.body());
@@ -58,7 +58,7 @@ class Client {
     System.out.println("visits: " + increment(keys + "visits"));
   }
 
-  /** Adds one. No increment is lost, however many clients count at the same time. */
+  /** Adds one by compare-and-set, so concurrent clients lose no increment. */
   static int increment(String url) throws Exception {
     while (true) {
       HttpResponse<String> read = send(request(url + "?consistency=confirmed"));
@@ -85,13 +85,13 @@ class Client {
     return http.send(request.build(), BodyHandlers.ofString());
   }
 
-  /** What follows this flag, or else the variable; null without both. */
+  /** The flag's value, or else the variable's; null if neither is set. */
   static String setting(String[] args, String flag, String variable) {
     int at = Arrays.asList(args).indexOf(flag);
     return at < 0 ? System.getenv(variable) : args[at + 1];
   }
 
-  /** Trusts the CA in the first file, and shows a certificate, all in PEM. Each may be null. */
+  /** Trusts the CA and presents a client certificate. Each argument is a PEM file, or null. */
   static SSLContext tls(String ca, String cert, String key) throws Exception {
     if (ca == null && cert == null) {
       return SSLContext.getDefault();
@@ -99,7 +99,7 @@ class Client {
     char[] none = new char[0];
     TrustManagerFactory trusted =
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    KeyStore issuers = null; // those that Java trusts
+    KeyStore issuers = null; // null: Java's default trust store
     if (ca != null) {
       issuers = KeyStore.getInstance("PKCS12");
       issuers.load(null, none);
@@ -109,12 +109,12 @@ class Client {
     }
     trusted.init(issuers);
     KeyManagerFactory own = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    KeyStore shown = KeyStore.getInstance("PKCS12");
-    shown.load(null, none);
+    KeyStore identity = KeyStore.getInstance("PKCS12");
+    identity.load(null, none);
     if (cert != null) {
-      shown.setKeyEntry("own", key(key), none, certificates(cert));
+      identity.setKeyEntry("own", key(key), none, certificates(cert));
     }
-    own.init(shown, none);
+    own.init(identity, none);
     SSLContext tls = SSLContext.getInstance("TLS");
     tls.init(own.getKeyManagers(), trusted.getTrustManagers(), null);
     return tls;
@@ -128,7 +128,7 @@ class Client {
     }
   }
 
-  /** A key as openssl writes it today: PRIVATE KEY, for a certificate with EC or RSA. */
+  /** Reads an EC or RSA key in PKCS #8 (BEGIN PRIVATE KEY), as openssl writes it. */
   static PrivateKey key(String file) throws Exception {
     String pem = Files.readString(Path.of(file)).replaceAll("-----[^-]*-----", "");
     PKCS8EncodedKeySpec spec = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(pem));

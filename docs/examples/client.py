@@ -1,6 +1,6 @@
 """Run it as python3 client.py URL, with the URL of any node, such as http://127.0.0.1:8081.
 
-For a cluster that is closed: --ca FILE, --token-file FILE, and --cert FILE with --key FILE, or the variables QUORATE_CA,
+For a secured cluster: --ca FILE, --token-file FILE, and --cert FILE with --key FILE, or the variables QUORATE_CA,
 QUORATE_TOKEN_FILE or QUORATE_TOKEN, QUORATE_CERT and QUORATE_KEY.
 """
 
@@ -14,16 +14,16 @@ flags = argparse.ArgumentParser()
 flags.add_argument("url")
 for flag in ["ca", "cert", "key", "token-file"]:
     flags.add_argument("--" + flag, default=os.getenv("QUORATE_" + flag.upper().replace("-", "_")))
-given = flags.parse_args()
+args = flags.parse_args()
 
-tls = ssl.create_default_context(cafile=given.ca)
-if given.cert:
-    tls.load_cert_chain(given.cert, given.key)
+tls = ssl.create_default_context(cafile=args.ca)
+if args.cert:
+    tls.load_cert_chain(args.cert, args.key)
 token = os.getenv("QUORATE_TOKEN")
-if given.token_file:
-    with open(given.token_file, encoding="utf-8-sig") as file:
+if args.token_file:
+    with open(args.token_file, encoding="utf-8-sig") as file:
         token = file.read().strip()
-login = {"Authorization": "Bearer " + token} if token else {}
+authorization = {"Authorization": "Bearer " + token} if token else {}
 
 
 def connect(parts):
@@ -38,18 +38,18 @@ def send(method, url, body=None, headers={}):
         parts = urlsplit(url)
         connection = connect(parts)
         try:
-            connection.request(method, parts.path + "?" + parts.query, body, {**login, **headers})
-            answer = connection.getresponse()
-            text = answer.read().decode()
+            connection.request(method, parts.path + "?" + parts.query, body, {**authorization, **headers})
+            response = connection.getresponse()
+            text = response.read().decode()
         finally:
             connection.close()
-        if answer.status != 307:
-            return answer, text
-        url = answer.headers["Location"]
+        if response.status != 307:
+            return response, text
+        url = response.headers["Location"]
 
 
 def increment(url):
-    """Adds one. No increment is lost, however many clients count at the same time."""
+    """Adds one by compare-and-set, so concurrent clients lose no increment."""
     while True:
         read, text = send("GET", url + "?consistency=confirmed")
         following = int(text) + 1
@@ -62,14 +62,14 @@ def increment(url):
             raise RuntimeError(problem)
 
 
-keys = given.url + "/v1/kv/"
+keys = args.url + "/v1/kv/"
 
-# Answered with 200 once two followers have it.
-answer, text = send("PUT", keys + "greeting?w=2", "hello")
-print(answer.status, text)
+# Returns 200 once two followers have the write.
+response, text = send("PUT", keys + "greeting?w=2", "hello")
+print(response.status, text)
 
-answer, text = send("GET", keys + "greeting?consistency=confirmed")
-print(answer.status, text)
+response, text = send("GET", keys + "greeting?consistency=confirmed")
+print(response.status, text)
 
 send("PUT", keys + "visits", "0", {"If-None-Match": "*"})
 print("visits:", increment(keys + "visits"))
