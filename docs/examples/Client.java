@@ -22,8 +22,8 @@ import javax.net.ssl.TrustManagerFactory;
 /**
  * Run it as java Client.java URL, with the URL of any node, such as http://127.0.0.1:8081.
  *
- * <p>For a secured cluster: --ca FILE, --token-file FILE, and --cert FILE with --key FILE,
- * or the variables QUORATE_CA, QUORATE_TOKEN_FILE or QUORATE_TOKEN, QUORATE_CERT and QUORATE_KEY.
+ * <p>For a secured cluster: --ca FILE, --token-file FILE, and --cert FILE with --key FILE, or the
+ * variables QUORATE_CA, QUORATE_TOKEN_FILE or QUORATE_TOKEN, QUORATE_CERT and QUORATE_KEY.
  */
 class Client {
 

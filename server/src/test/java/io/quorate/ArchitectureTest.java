@@ -68,7 +68,12 @@ final class ArchitectureTest {
   private static final List<List<String>> LAYERS =
       List.of(
           List.of(
-              "io.quorate.core", "io.quorate.core.membership", "io.quorate.core.role", "io.quorate.core.election", "io.quorate.core.follower", "io.quorate.core.leader",
+              "io.quorate.core",
+              "io.quorate.core.membership",
+              "io.quorate.core.role",
+              "io.quorate.core.election",
+              "io.quorate.core.follower",
+              "io.quorate.core.leader",
               "io.quorate.core.state",
               "io.quorate.core.store",
               "io.quorate.core.identity",
@@ -92,8 +97,19 @@ final class ArchitectureTest {
               "io.quorate.http.access",
               "io.quorate.http.exchange",
               "io.quorate.http.text"),
-          List.of("io.quorate.node", "io.quorate.node.control", "io.quorate.node.logs", "io.quorate.node.config"),
-          List.of("io.quorate.log"),
+          List.of(
+              "io.quorate.node",
+              "io.quorate.node.control",
+              "io.quorate.node.logs",
+              "io.quorate.node.config"),
+          List.of(
+              "io.quorate.log",
+              "io.quorate.log.legacy",
+              "io.quorate.log.recovery",
+              "io.quorate.log.snapshot",
+              "io.quorate.log.segment",
+              "io.quorate.log.record",
+              "io.quorate.log.storage"),
           List.of("io.quorate.metrics"));
 
   @Test
@@ -170,7 +186,6 @@ final class ArchitectureTest {
             .filter(JavaClass::isTopLevelClass)
             .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
     assertThat(files).containsKey("io.quorate.core");
-    files.remove("io.quorate.log");
     assertThat(files)
         .allSatisfy((name, count) -> assertThat(count).as(name).isLessThanOrEqualTo(MAX_CLASSES));
   }
@@ -189,7 +204,7 @@ final class ArchitectureTest {
   void logDoesNotUseTheNetwork() {
     noClasses()
         .that()
-        .resideInAPackage("io.quorate.log")
+        .resideInAPackage("io.quorate.log..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.netty..", "java.net..")
@@ -206,7 +221,8 @@ final class ArchitectureTest {
     assertThat(SERVER.containPackage("io.quorate.core")).isTrue();
     JavaClasses violation = new ClassFileImporter().importClasses(Violation.class);
     assertThat(OUTSIDE_WORLD.test(new ClassFileImporter().importClass(Thread.class))).isTrue();
-    assertThatThrownBy(() -> noClasses().should().dependOnClassesThat(OUTSIDE_WORLD).check(violation))
+    assertThatThrownBy(
+            () -> noClasses().should().dependOnClassesThat(OUTSIDE_WORLD).check(violation))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("java.util.concurrent.ExecutorService")
         .hasMessageContaining("java.util.Random")

@@ -7,10 +7,10 @@ import io.quorate.bench.results.Versions;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
 import io.quorate.bench.tools.Scratch;
-import io.quorate.charts.WholeFile;
+import io.quorate.charts.AtomicFile;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.Refusal;
-import io.quorate.loadgen.client.Surroundings;
 import io.quorate.loadgen.load.Flags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
 final class BenchCommand implements Callable<Integer> {
   private static final int MAX_ROUNDS = 100;
 
-  private final Surroundings context;
+  private final CommandContext context;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -91,20 +91,21 @@ final class BenchCommand implements Callable<Integer> {
               + " end")
   private @Nullable String out;
 
-  BenchCommand(Surroundings context) {
+  BenchCommand(CommandContext context) {
     this.context = context;
   }
 
   @Override
-  public Integer call() throws Refusal {
+  public Integer call() throws CommandException {
     int defaultRounds = quick ? Plan.QUICK_ROUNDS : Plan.DEFAULT_ROUNDS;
-    int roundCount = rounds == null ? defaultRounds : Flags.whole("--rounds", rounds, 1, MAX_ROUNDS);
+    int roundCount =
+        rounds == null ? defaultRounds : Flags.integer("--rounds", rounds, 1, MAX_ROUNDS);
     Set<Row> requested = only == null ? EnumSet.allOf(Row.class) : rows(only);
     if (scaling && only != null) {
-      throw Refusal.flag("--only", only, "nothing together with --scaling");
+      throw CommandException.flag("--only", only, "nothing together with --scaling");
     }
     if (scaling && rounds != null) {
-      throw Refusal.badInput("--scaling takes one turn a point and no --rounds");
+      throw CommandException.badInput("--scaling takes one turn a point and no --rounds");
     }
     Plan plan = quick ? Plan.quick(roundCount) : Plan.full(roundCount);
     Path directory = out == null ? Flags.defaultOut("bench") : Path.of(out);
@@ -113,14 +114,15 @@ final class BenchCommand implements Callable<Integer> {
             .truncatedTo(ChronoUnit.SECONDS)
             .format(DateTimeFormatter.ISO_OFFSET_DATE_TIME);
     createDirectory(directory);
-    try (Scratch scratch = Scratch.make();
+    try (Scratch scratch = Scratch.create();
         HttpClient client = new HttpClient()) {
       Bench bench = new Bench(plan, client, context, scratch.directory(), directory);
       return scaling ? curves(bench, directory, date) : table(bench, requested, directory, date);
     }
   }
 
-  private int table(Bench bench, Set<Row> requested, Path directory, String date) throws Refusal {
+  private int table(Bench bench, Set<Row> requested, Path directory, String date)
+      throws CommandException {
     Map<String, String> tools = Versions.of(bench);
     Results results = new Results(context.out());
     Table.measure(Table.experiments(sources()), bench, requested, results);
@@ -141,11 +143,11 @@ final class BenchCommand implements Callable<Integer> {
     context.out().println();
     context.out().println("written to " + directory.resolve("bench.{json,md}"));
     boolean stopped = context.stop().isRequested();
-    return stopped || results.anyFailed() ? Refusal.FAILED : 0;
+    return stopped || results.anyFailed() ? CommandException.FAILED : 0;
   }
 
-  private int curves(Bench bench, Path directory, String date) throws Refusal {
-    List<Growth> measured = new Scaling(bench).measure();
+  private int curves(Bench bench, Path directory, String date) throws CommandException {
+    List<ScalingCurve> measured = new Scaling(bench).measure();
     String markdown =
         "`"
             + commandLine()
@@ -154,31 +156,28 @@ final class BenchCommand implements Callable<Integer> {
             + "\n\n"
             + Machine.here().described()
             + "\n\n"
-            + GrowthReport.markdown(measured);
-    write(directory.resolve("scaling.json"), GrowthReport.json(measured));
+            + ScalingReport.markdown(measured);
+    write(directory.resolve("scaling.json"), ScalingReport.json(measured));
     write(directory.resolve("scaling.md"), markdown);
-    GrowthReport.draw(measured, directory);
+    ScalingReport.draw(measured, directory);
     context.out().println();
     context.out().print(markdown);
     context.out().println("written to " + directory);
-    boolean broken = measured.stream().anyMatch(Growth::isBroken);
-    return context.stop().isRequested() || broken ? Refusal.FAILED : 0;
+    boolean broken = measured.stream().anyMatch(ScalingCurve::isBroken);
+    return context.stop().isRequested() || broken ? CommandException.FAILED : 0;
   }
 
-  static Set<Row> rows(String got) throws Refusal {
+  static Set<Row> rows(String got) throws CommandException {
     Set<Row> rows = EnumSet.noneOf(Row.class);
     for (String name : got.split(",", -1)) {
       Row named =
-          Arrays.stream(Row.values())
-              .filter(row -> row.word().equals(name))
-              .findFirst()
-              .orElse(null);
+          Arrays.stream(Row.values()).filter(row -> row.id().equals(name)).findFirst().orElse(null);
       if (named == null) {
-        throw Refusal.flag(
+        throw CommandException.flag(
             "--only",
             name,
             "one or more of "
-                + Arrays.stream(Row.values()).map(Row::word).collect(Collectors.joining(", ")));
+                + Arrays.stream(Row.values()).map(Row::id).collect(Collectors.joining(", ")));
       }
       rows.add(named);
     }
@@ -198,19 +197,20 @@ final class BenchCommand implements Callable<Integer> {
   }
 
   /** Runs first, so that no hours are spent on results that cannot be written. */
-  private static void createDirectory(Path directory) throws Refusal {
+  private static void createDirectory(Path directory) throws CommandException {
     try {
       Files.createDirectories(directory);
     } catch (IOException failed) {
-      throw Refusal.badInput("--out: cannot create the directory " + directory + ": " + failed);
+      throw CommandException.badInput(
+          "--out: cannot create the directory " + directory + ": " + failed);
     }
   }
 
-  static void write(Path file, String text) throws Refusal {
+  static void write(Path file, String text) throws CommandException {
     try {
-      WholeFile.write(file, text.getBytes(StandardCharsets.UTF_8));
+      AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8));
     } catch (IOException failed) {
-      throw Refusal.failed("cannot write " + file + ": " + failed);
+      throw CommandException.failed("cannot write " + file + ": " + failed);
     }
   }
 }

@@ -61,17 +61,17 @@ final class JsonReport {
     Target target = row.target();
     Samples figure = result.figure();
     json.writeStartObject();
-    json.writeStringField("row", row.word());
+    json.writeStringField("row", row.id());
     json.writeStringField("figure", row.title());
     json.writeStringField("unit", row.unit());
-    json.writeStringField("verdict", result.verdict().word());
+    json.writeStringField("verdict", result.verdict().label());
     json.writeStringField("behind", result.measured());
     if (figure == null) {
       json.writeNullField("median");
     } else {
       json.writeNumberField("median", figure.median());
-      json.writeNumberField("least", figure.least());
-      json.writeNumberField("most", figure.most());
+      json.writeNumberField("least", figure.min());
+      json.writeNumberField("most", figure.max());
       json.writeArrayFieldStart("samples");
       for (double sample : figure.values()) {
         json.writeNumber(sample);
@@ -88,7 +88,7 @@ final class JsonReport {
             case HIGHER -> "higher";
             case LOWER -> "lower";
           });
-      json.writeNumberField("least", target.least());
+      json.writeNumberField("least", target.required());
       json.writeNumberField("aim", target.aim());
       json.writeEndObject();
     }

@@ -45,9 +45,9 @@ final class MarkdownReport {
         List.of(
             row.title(),
             TableText.figure(result) + (spread.equals("-") ? "" : " (" + spread + ")"),
-            TableText.least(row),
+            TableText.required(row),
             TableText.aim(row),
-            result.verdict().word(),
+            result.verdict().label(),
             result.measured());
     return cells.stream().map(MarkdownReport::cell).collect(Collectors.joining(" | ", "| ", " |"));
   }

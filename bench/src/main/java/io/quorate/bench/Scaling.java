@@ -1,15 +1,15 @@
 package io.quorate.bench;
 
-import io.quorate.bench.peers.Filling;
+import io.quorate.bench.peers.KeyLoader;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
 import io.quorate.bench.tools.WarmUp;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.bench.tools.WrkReport;
 import io.quorate.loadgen.NodeCommand;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
-import io.quorate.loadgen.client.Surroundings;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,20 +53,20 @@ final class Scaling {
   }
 
   /**
-   * Measures all curves. A curve that fails ends with a point that holds the error, and the others continue.
-   * Once the user requests a stop, no further curve starts.
+   * Measures all curves. A curve that fails ends with a point that holds the error, and the others
+   * continue. Once the user requests a stop, no further curve starts.
    *
-   * @throws Refusal when wrk is missing
+   * @throws CommandException when wrk is missing
    */
-  List<Growth> measure() throws Refusal {
+  List<ScalingCurve> measure() throws CommandException {
     if (Tool.WRK.find() == null) {
-      throw Refusal.failed("--scaling: " + Tool.WRK.missing());
+      throw CommandException.failed("--scaling: " + Tool.WRK.missing());
     }
-    List<Growth> curves = new ArrayList<>();
-    for (Supplier<Growth> curve :
-        List.<Supplier<Growth>>of(
+    List<ScalingCurve> curves = new ArrayList<>();
+    for (Supplier<ScalingCurve> curve :
+        List.<Supplier<ScalingCurve>>of(
             this::connections, this::valueBytes, this::followers, this::loops, this::keys)) {
-      if (!bench.surroundings().stop().isRequested()) {
+      if (!bench.context().stop().isRequested()) {
         curves.add(curve.get());
       }
     }
@@ -74,24 +74,25 @@ final class Scaling {
   }
 
   /** Measures the points of a curve in their order, and adds each as soon as it is measured. */
-  interface Course {
-    void measure(List<Growth.Point> points) throws Refusal;
+  interface Measurement {
+    void measure(List<ScalingCurve.Point> points) throws CommandException;
   }
 
   /** Runs a measurement and returns its points. If it fails, the last point holds the error. */
-  static List<Growth.Point> points(String quantity, long[] all, Course measurement) {
-    List<Growth.Point> points = new ArrayList<>();
+  static List<ScalingCurve.Point> points(String quantity, long[] all, Measurement measurement) {
+    List<ScalingCurve.Point> points = new ArrayList<>();
     try {
       measurement.measure(points);
-    } catch (Refusal failure) {
+    } catch (CommandException failure) {
       long at = all[Math.min(points.size(), all.length - 1)];
-      points.add(new Growth.Point(at, null, null, quantity + " " + at + ": " + failure.line()));
+      points.add(
+          new ScalingCurve.Point(at, null, null, quantity + " " + at + ": " + failure.line()));
     }
     return points;
   }
 
-  private Growth connections() {
-    Course measurement =
+  private ScalingCurve connections() {
+    Measurement measurement =
         points -> {
           try (LocalCluster cluster = bench.cluster(Bench.FOLLOWERS)) {
             warm(cluster, 1);
@@ -101,15 +102,15 @@ final class Scaling {
             }
           }
         };
-    return new Growth(
+    return new ScalingCurve(
         "connections",
         "connections",
         "five followers, 64 bytes, 100 keys",
         points("connections", CONNECTIONS, measurement));
   }
 
-  private Growth valueBytes() {
-    Course measurement =
+  private ScalingCurve valueBytes() {
+    Measurement measurement =
         points -> {
           try (LocalCluster cluster = bench.cluster(Bench.FOLLOWERS)) {
             warm(cluster, 1);
@@ -120,15 +121,15 @@ final class Scaling {
             }
           }
         };
-    return new Growth(
+    return new ScalingCurve(
         "value-bytes",
         "value (bytes)",
         "five followers, 32 connections, 10 to 100 keys",
         points("value bytes", VALUE_BYTES, measurement));
   }
 
-  private Growth followers() {
-    Course measurement =
+  private ScalingCurve followers() {
+    Measurement measurement =
         points -> {
           for (long each : FOLLOWERS) {
             int quorum = each == 0 ? 0 : 1;
@@ -138,80 +139,84 @@ final class Scaling {
             }
           }
         };
-    return new Growth(
+    return new ScalingCurve(
         "followers",
         "followers",
         "32 connections, 64 bytes, 100 keys; w=0 without any",
         points("followers", FOLLOWERS, measurement));
   }
 
-  private Growth loops() {
-    Course measurement =
+  private ScalingCurve loops() {
+    Measurement measurement =
         points -> {
           for (long each : LOOPS) {
             Map<String, String> variables = Map.of("EVENT_LOOPS", Long.toString(each));
             try (LocalCluster cluster =
-                bench.cluster(Bench.FOLLOWERS, variables, bench.surroundings())) {
+                bench.cluster(Bench.FOLLOWERS, variables, bench.context())) {
               warm(cluster, 1);
               points.add(point("event loops", each, cluster, Load.DEFAULT, 1));
             }
           }
         };
-    return new Growth(
+    return new ScalingCurve(
         "event-loops",
         "event loops of every node",
         "five followers, 32 connections, 64 bytes, 100 keys",
         points("event loops", LOOPS, measurement));
   }
 
-  private Growth keys() {
-    Surroundings defaults = bench.surroundings();
-    Surroundings largeHeap =
-        new Surroundings(
+  private ScalingCurve keys() {
+    CommandContext defaults = bench.context();
+    CommandContext largeHeap =
+        new CommandContext(
             defaults.out(),
             defaults.terminal(),
             defaults.stop(),
             NodeCommand.withOptions(NodeCommand.NODE_MAIN, HEAP_OF_MANY_KEYS));
-    Course measurement =
+    Measurement measurement =
         points -> {
           try (LocalCluster cluster = bench.cluster(FOLLOWERS_OF_MANY_KEYS, Map.of(), largeHeap)) {
             warm(cluster, 1);
             for (long each : KEYS) {
-              bench.say("filling to " + each + " keys");
-              Filling.fill(bench, cluster.leader(), 1, each);
+              bench.printProgress("filling to " + each + " keys");
+              KeyLoader.fill(bench, cluster.leader(), 1, each);
               Load load = new Load(Wrk.CONNECTIONS, DEFAULT_BYTES, each);
               points.add(point("keys", each, cluster, load, 1));
             }
           }
         };
-    return new Growth(
-        "keys", "keys", "one follower, 32 connections, 64 bytes", points("keys", KEYS, measurement));
+    return new ScalingCurve(
+        "keys",
+        "keys",
+        "one follower, 32 connections, 64 bytes",
+        points("keys", KEYS, measurement));
   }
 
-  private void warm(LocalCluster cluster, int quorum) throws Refusal {
-    bench.say("warming up");
+  private void warm(LocalCluster cluster, int quorum) throws CommandException {
+    bench.printProgress("warming up");
     WarmUp.run(length -> wrk.puts(cluster.leader(), quorum, length));
     WarmUp.run(length -> wrk.gets(cluster.leader(), 1, length));
   }
 
-  private Growth.Point point(String quantity, long at, LocalCluster cluster, Load load, int quorum)
-      throws Refusal {
-    bench.say(quantity + ": " + at);
+  private ScalingCurve.Point point(
+      String quantity, long at, LocalCluster cluster, Load load, int quorum)
+      throws CommandException {
+    bench.printProgress(quantity + ": " + at);
     NodeUrl leader = cluster.leader();
     WrkReport put = null;
     try {
       put = puts(leader, load, quorum);
-      return new Growth.Point(at, gets(leader, load), put, null);
-    } catch (Refusal failure) {
-      String ended = cluster.ended();
-      if (bench.surroundings().stop().isRequested() || ended != null) {
-        throw ended == null ? failure : Refusal.failed(ended);
+      return new ScalingCurve.Point(at, gets(leader, load), put, null);
+    } catch (CommandException failure) {
+      String ended = cluster.exitMessage();
+      if (bench.context().stop().isRequested() || ended != null) {
+        throw ended == null ? failure : CommandException.failed(ended);
       }
-      return new Growth.Point(at, null, put, quantity + " " + at + ": " + failure.line());
+      return new ScalingCurve.Point(at, null, put, quantity + " " + at + ": " + failure.line());
     }
   }
 
-  private WrkReport puts(NodeUrl leader, Load load, int quorum) throws Refusal {
+  private WrkReport puts(NodeUrl leader, Load load, int quorum) throws CommandException {
     return wrk.run(
         leader,
         load.connections(),
@@ -222,7 +227,7 @@ final class Scaling {
         Long.toString(load.keys()));
   }
 
-  private WrkReport gets(NodeUrl leader, Load load) throws Refusal {
+  private WrkReport gets(NodeUrl leader, Load load) throws CommandException {
     return wrk.run(
         leader,
         load.connections(),

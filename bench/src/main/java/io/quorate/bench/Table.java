@@ -26,9 +26,9 @@ import io.quorate.bench.rows.RestartRows;
 import io.quorate.bench.rows.SystemCallRow;
 import io.quorate.bench.rows.WriteRows;
 import io.quorate.bench.tools.Bench;
-import io.quorate.bench.tools.Printed;
 import io.quorate.bench.tools.Tool;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.bench.tools.ToolOutput;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.StopSignal;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -71,9 +71,11 @@ public final class Table {
   }
 
   /**
-   * Measures the requested rows, as far as possible. A failed experiment fails only its own rows. Once the user stops the bench, all remaining rows are skipped.
+   * Measures the requested rows, as far as possible. A failed experiment fails only its own rows.
+   * Once the user stops the bench, all remaining rows are skipped.
    */
-  static void measure(List<Experiment> experiments, Bench bench, Set<Row> requested, Results results) {
+  static void measure(
+      List<Experiment> experiments, Bench bench, Set<Row> requested, Results results) {
     for (Experiment experiment : experiments) {
       Set<Row> wanted = EnumSet.noneOf(Row.class);
       for (Row row : experiment.rows()) {
@@ -96,16 +98,16 @@ public final class Table {
       Experiment experiment, Bench bench, Set<Row> wanted, Results results) {
     String reason = StopSignal.STOPPED;
     boolean broken = false;
-    if (!bench.surroundings().stop().isRequested()) {
+    if (!bench.context().stop().isRequested()) {
       try {
         experiment.measure(bench, wanted, results);
         return;
-      } catch (Refusal failure) {
-        broken = !bench.surroundings().stop().isRequested();
+      } catch (CommandException failure) {
+        broken = !bench.context().stop().isRequested();
         reason = broken ? failure.line() : StopSignal.STOPPED;
       } catch (RuntimeException defect) {
         broken = true;
-        reason = Printed.excerpt(defect.toString());
+        reason = ToolOutput.excerpt(defect.toString());
       }
     }
     for (Row row : wanted) {

@@ -11,10 +11,10 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
 import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.Tool;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.client.Surroundings;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -32,8 +32,8 @@ final class BenchCommandTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
   private final StopSignal stop = new StopSignal();
-  private final Surroundings context =
-      new Surroundings(
+  private final CommandContext context =
+      new CommandContext(
           new PrintStream(out, true, StandardCharsets.UTF_8), false, stop, List.of("false"));
 
   @TempDir private Path directory = Path.of("");
@@ -52,7 +52,7 @@ final class BenchCommandTest {
       })
   void errorNamesTheInvalidArgumentInOneLine(String flags) {
     String[] arguments = flags.split(" ");
-    assertThat(run(arguments)).isEqualTo(Refusal.BAD_INPUT);
+    assertThat(run(arguments)).isEqualTo(CommandException.BAD_INPUT);
     String error = err.toString(StandardCharsets.UTF_8);
     assertThat(error.lines()).hasSize(1);
     assertThat(error).contains(arguments[0]);
@@ -60,17 +60,18 @@ final class BenchCommandTest {
 
   @Test
   void errorForAnUnknownRowListsAllRows() {
-    assertThat(run("--only", "gets")).isEqualTo(Refusal.BAD_INPUT);
+    assertThat(run("--only", "gets")).isEqualTo(CommandException.BAD_INPUT);
     String error = err.toString(StandardCharsets.UTF_8);
     for (Row row : Row.values()) {
-      assertThat(error).contains(row.word());
+      assertThat(error).contains(row.id());
     }
   }
 
   @Test
   void benchRefusesAnUnusableOutputDirectoryBeforeMeasuring() throws Exception {
     Path file = Files.createFile(directory.resolve("file"));
-    assertThat(run("--out", file.resolve("below").toString())).isEqualTo(Refusal.BAD_INPUT);
+    assertThat(run("--out", file.resolve("below").toString()))
+        .isEqualTo(CommandException.BAD_INPUT);
     assertThat(err.toString(StandardCharsets.UTF_8)).startsWith("--out: cannot create");
   }
 
@@ -151,9 +152,9 @@ final class BenchCommandTest {
       }
 
       @Override
-      public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
+      public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
         if (!works) {
-          throw Refusal.failed("it broke");
+          throw CommandException.failed("it broke");
         }
         results.add(Result.measured(row, Samples.of(0), ""));
       }

@@ -3,7 +3,7 @@ package io.quorate.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.bench.peers.Filling;
+import io.quorate.bench.peers.KeyLoader;
 import io.quorate.bench.peers.PostgresAccount;
 import io.quorate.bench.peers.PostgresServers;
 import io.quorate.bench.peers.RealDisk;
@@ -12,8 +12,8 @@ import io.quorate.bench.rows.RestartRows;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.bench.tools.Tool;
 import io.quorate.charts.json.JsonValue;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,20 +30,21 @@ final class DurableRowsTest {
 
   @Test
   void messageForADirectoryInMemorySuggestsTheOutFlag() {
-    assertThat(RealDisk.whyNone(directory, "tmpfs")).contains(directory.toString(), "--out");
-    assertThat(RealDisk.whyNone(directory, "ext4")).isNull();
+    assertThat(RealDisk.unsuitableReason(directory, "tmpfs"))
+        .contains(directory.toString(), "--out");
+    assertThat(RealDisk.unsuitableReason(directory, "ext4")).isNull();
   }
 
   @Test
   void onlyAnExistingDirectoryHasAFileSystemType() throws Exception {
     assertThat(RealDisk.kind(directory)).isNotEmpty();
     assertThatThrownBy(() -> RealDisk.kind(directory.resolve("absent")))
-        .isInstanceOf(Refusal.class);
+        .isInstanceOf(CommandException.class);
   }
 
   @Test
   void fsyncTakesMeasurableTimeAndLeavesNoFiles() throws Exception {
-    assertThat(RealDisk.forceMillis(directory)).isPositive();
+    assertThat(RealDisk.fsyncMillis(directory)).isPositive();
     assertThat(directory).isEmptyDirectory();
   }
 
@@ -71,15 +72,16 @@ final class DurableRowsTest {
   @Test
   void restartThatLosesKeysIsNoMeasurement() throws Exception {
     RestartRows.requireKeys(7, 7);
-    assertThatThrownBy(() -> RestartRows.requireKeys(6, 7)).hasMessage("of 7 keys 6 were recovered");
+    assertThatThrownBy(() -> RestartRows.requireKeys(6, 7))
+        .hasMessage("of 7 keys 6 were recovered");
   }
 
   @Test
   void fillRunLastsAsLongAsTheRemainderNeedsUpToALimit() {
-    assertThat(Filling.nextStintSeconds(1_000, 10_000, 1)).isEqualTo(1);
-    assertThat(Filling.nextStintSeconds(25_000, 10_000, 1)).isEqualTo(2);
-    assertThat(Filling.nextStintSeconds(1_000_000, 10_000, 4)).isEqualTo(4);
-    assertThat(Filling.nextStintSeconds(0, 10_000, 4)).isEqualTo(1);
+    assertThat(KeyLoader.nextRunSeconds(1_000, 10_000, 1)).isEqualTo(1);
+    assertThat(KeyLoader.nextRunSeconds(25_000, 10_000, 1)).isEqualTo(2);
+    assertThat(KeyLoader.nextRunSeconds(1_000_000, 10_000, 4)).isEqualTo(4);
+    assertThat(KeyLoader.nextRunSeconds(0, 10_000, 4)).isEqualTo(1);
   }
 
   @Test
@@ -99,7 +101,7 @@ final class DurableRowsTest {
     assertThatThrownBy(() -> CatchUpRows.sentBytes(status, FOLLOWER))
         .hasMessageContaining("no sent_bytes of http://127.0.0.1:9001");
     assertThatThrownBy(() -> CatchUpRows.sentBytes(read("{}"), FOLLOWER))
-        .isInstanceOf(Refusal.class);
+        .isInstanceOf(CommandException.class);
   }
 
   @Test

@@ -4,42 +4,42 @@ import java.math.BigDecimal;
 import java.util.Locale;
 
 /** Formats numbers for people. */
-final class Numbers {
-  static final double US_PER_MS = 1000;
+public final class Numbers {
+  public static final double US_PER_MS = 1000;
 
   private Numbers() {}
 
   /** Microseconds as milliseconds with three decimals. */
-  static String ms(double us) {
+  public static String ms(double us) {
     return fixed(us / US_PER_MS, 3);
   }
 
   /** Microseconds as milliseconds with their sign. */
-  static String signedMs(double us) {
+  public static String signedMs(double us) {
     String text = ms(us);
     return text.startsWith("-") ? text : "+" + text;
   }
 
-  static String fixed(double number, int decimals) {
+  public static String fixed(double number, int decimals) {
     return String.format(Locale.ROOT, "%." + decimals + "f", number);
   }
 
   /** As few digits as possible, without an exponent. */
-  static String plain(double number) {
+  public static String plain(double number) {
     BigDecimal stripped = BigDecimal.valueOf(number).stripTrailingZeros();
     return (stripped.scale() < 0 ? stripped.setScale(0) : stripped).toPlainString();
   }
 
   /** Rounded to an integer, in groups of three digits. */
-  static String grouped(double number) {
+  public static String grouped(double number) {
     return String.format(Locale.ROOT, "%,.0f", number);
   }
 
-  static String percent(double share) {
+  public static String percent(double share) {
     return fixed(100 * share, 1) + " %";
   }
 
-  static double toMs(double us) {
+  public static double toMs(double us) {
     return us / US_PER_MS;
   }
 }

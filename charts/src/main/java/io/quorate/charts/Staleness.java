@@ -8,11 +8,12 @@ import java.util.List;
  *
  * @param reads how many writes were probed, each at one follower
  * @param stale how many of them an immediate read missed
- * @param shown microseconds from the acknowledgement until the write was visible at the follower; 0 if it was visible at once
+ * @param timeToVisible microseconds from the acknowledgement until the write was visible at the
+ *     follower; 0 if it was visible at once
  * @param spectrum enough of that distribution to draw it, by rising percentile below 100
  */
 public record Staleness(
-    int quorum, long reads, long stale, Sweep.Latency shown, List<Sweep.Point> spectrum) {
+    int quorum, long reads, long stale, Sweep.Latency timeToVisible, List<Sweep.Point> spectrum) {
 
   /** Refuses more stale reads than reads, and none at all. */
   public Staleness {
@@ -23,7 +24,7 @@ public record Staleness(
   }
 
   /** Share of the reads that were stale, 0 to 1. */
-  double staleShare() {
+  public double staleShare() {
     return (double) stale / reads;
   }
 }

@@ -3,7 +3,7 @@ package io.quorate.charts;
 import java.util.List;
 
 /** The figures that describe a latency distribution. */
-enum Statistic {
+public enum Statistic {
   MEAN("mean", Double.NaN),
   P50("p50", 0.5),
   P90("p90", 0.9),
@@ -12,7 +12,7 @@ enum Statistic {
   MAX("max", Double.NaN);
 
   /** Those that are drawn against the quorum, and have a prediction and a residual. */
-  static final List<Statistic> PREDICTED = List.of(MEAN, P50, P90, P99);
+  public static final List<Statistic> PREDICTED = List.of(MEAN, P50, P90, P99);
 
   /** More than the rounding error of doubles, at the counts where it matters. */
   private static final double ROUNDING = 1e-6;
@@ -26,21 +26,21 @@ enum Statistic {
   }
 
   /** The display name. */
-  String label() {
+  public String label() {
     return label;
   }
 
   /** 0 to 1; not a number if this is no percentile. */
-  double quantile() {
+  public double quantile() {
     return quantile;
   }
 
   /**
    * Whether fewer than 10 of {@code count} samples lie beyond this percentile, so it is unreliable.
    */
-  boolean isFewOf(long count) {
+  public boolean isUnreliableWith(long count) {
     return isPercentile()
-        && Math.floor(count * (1 - quantile) + ROUNDING) < Sweep.LEAST_SAMPLES_BEYOND;
+        && Math.floor(count * (1 - quantile) + ROUNDING) < Sweep.MIN_SAMPLES_BEYOND;
   }
 
   boolean isPercentile() {

@@ -35,7 +35,7 @@ public record Sweep(
   public static final int SCHEMA = 2;
 
   /** A percentile with fewer samples beyond it is shown, but marked as unreliable. */
-  public static final int LEAST_SAMPLES_BEYOND = 10;
+  public static final int MIN_SAMPLES_BEYOND = 10;
 
   /** Refuses two results of the same load, delay, quorum and operation. */
   public Sweep {
@@ -187,8 +187,8 @@ public record Sweep(
   /**
    * What was measured at one write quorum under one load.
    *
-   * @param rateAsked target requests per second, of all operations together; null
-   *     exactly when closed
+   * @param targetRate target requests per second, of all operations together; null exactly when
+   *     closed
    * @param count successful requests of this operation, in the measured part
    * @param errors requests of this operation that failed or got no response
    * @param seconds length of the measured part, all rounds together
@@ -205,7 +205,7 @@ public record Sweep(
       Load load,
       Mode mode,
       int connections,
-      @Nullable Double rateAsked,
+      @Nullable Double targetRate,
       Delay delay,
       int quorum,
       Operation operation,
@@ -227,7 +227,7 @@ public record Sweep(
       boolean open = mode == Mode.OPEN;
       require((latency == null) == (count == 0), count + " requests with latency " + latency);
       require(open == (load == Load.OPEN), "load " + load + " with mode " + mode);
-      require(open == (rateAsked != null), "mode " + mode + " with rate " + rateAsked);
+      require(open == (targetRate != null), "mode " + mode + " with rate " + targetRate);
       require(open == (rateReached != null), "mode " + mode + " with reached " + rateReached);
       require(open == (late != null), "mode " + mode + " with late " + late);
     }
@@ -241,16 +241,16 @@ public record Sweep(
      * Whether the minimum and maximum of the rounds' own figures are unreliable: of the samples
      * beyond, each round has about its share, {@code beyond / rounds}, and that is fewer than 10.
      */
-    boolean isSpreadFew(Statistic statistic) {
+    public boolean isSpreadUnreliable(Statistic statistic) {
       return latency != null
           && statistic.isPercentile()
-          && (double) latency.of(statistic).beyond() / rounds < LEAST_SAMPLES_BEYOND;
+          && (double) latency.of(statistic).beyond() / rounds < MIN_SAMPLES_BEYOND;
     }
 
     /** A name for messages that no other result of the sweep has. */
     public String name() {
       String baseline = delay == Delay.NONE ? " without delay" : "";
-      return Words.of(load) + " w=" + quorum + " " + Words.of(operation) + baseline;
+      return EnumNames.of(load) + " w=" + quorum + " " + EnumNames.of(operation) + baseline;
     }
   }
 
@@ -260,7 +260,7 @@ public record Sweep(
   /** Microseconds from sending (closed) or from the intended start (open) to the response. */
   public record Latency(Figure mean, Figure p50, Figure p90, Figure p99, Figure p999, Figure max) {
 
-    Figure of(Statistic statistic) {
+    public Figure of(Statistic statistic) {
       return switch (statistic) {
         case MEAN -> mean;
         case P50 -> p50;
@@ -272,8 +272,8 @@ public record Sweep(
     }
 
     /** Whether so few samples lie beyond the percentile that it is unreliable. */
-    boolean isFew(Statistic statistic) {
-      return statistic.isPercentile() && of(statistic).beyond() < LEAST_SAMPLES_BEYOND;
+    public boolean isUnreliable(Statistic statistic) {
+      return statistic.isPercentile() && of(statistic).beyond() < MIN_SAMPLES_BEYOND;
     }
   }
 
@@ -330,7 +330,7 @@ public record Sweep(
   }
 
   /** The results of one load, delay and operation, in the order of their quorums. */
-  List<Result> of(Load load, Delay delay, Operation operation) {
+  public List<Result> of(Load load, Delay delay, Operation operation) {
     List<Result> found = new ArrayList<>();
     for (Result result : results) {
       if (result.load() == load && result.delay() == delay && result.operation() == operation) {

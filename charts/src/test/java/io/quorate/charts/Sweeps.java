@@ -1,13 +1,15 @@
 package io.quorate.charts;
 
+import io.quorate.charts.model.Prediction;
+import io.quorate.charts.model.StalenessPrediction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Invented sweeps: the predicted latencies plus a cost that differs for each result. */
-final class Sweeps {
-  static final int FOLLOWERS = 5;
+public final class Sweeps {
+  public static final int FOLLOWERS = 5;
 
   private static final double[] PERCENTILES = {
     0, 1, 5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 97.5, 99, 99.5, 99.75, 99.9, 99.95, 99.99
@@ -18,7 +20,7 @@ final class Sweeps {
   /**
    * Closed loop, light with its baseline, and loaded, at quorums 1 to 5, in no particular order.
    */
-  static Sweep complete() {
+  public static Sweep complete() {
     List<Sweep.Result> results = new ArrayList<>();
     for (int quorum = FOLLOWERS; quorum >= 1; quorum--) {
       results.add(result(Sweep.Load.LOADED, Sweep.Delay.INJECTED, quorum));
@@ -29,7 +31,7 @@ final class Sweeps {
   }
 
   /** Open loop with reads, and a rate that was not reached at the greatest quorum. */
-  static Sweep open() {
+  public static Sweep open() {
     List<Sweep.Result> results = new ArrayList<>();
     for (int quorum = 1; quorum <= FOLLOWERS; quorum++) {
       results.add(result(Sweep.Load.OPEN, Sweep.Delay.INJECTED, quorum));
@@ -40,14 +42,14 @@ final class Sweeps {
   }
 
   /** A light result that waited for no follower. */
-  static Sweep.Result atQuorumZero() {
-    Draft draft = new Draft(result(Sweep.Load.LIGHT, Sweep.Delay.INJECTED, 1));
+  public static Sweep.Result atQuorumZero() {
+    ResultBuilder draft = new ResultBuilder(result(Sweep.Load.LIGHT, Sweep.Delay.INJECTED, 1));
     draft.quorum = 0;
     return draft.result();
   }
 
   /** The sweep with every latency of one quorum multiplied by the factor. */
-  static Sweep slower(Sweep sweep, int quorum, double factor) {
+  public static Sweep slower(Sweep sweep, int quorum, double factor) {
     return changed(
         sweep,
         draft -> {
@@ -63,7 +65,7 @@ final class Sweeps {
   }
 
   /** The sweep as it would be after one round. */
-  static Sweep withoutSpread(Sweep sweep) {
+  public static Sweep withoutSpread(Sweep sweep) {
     return changed(
         sweep,
         draft ->
@@ -71,14 +73,14 @@ final class Sweeps {
   }
 
   /** The open sweep with every rate reached. */
-  static Sweep allReached(Sweep sweep) {
+  public static Sweep allReached(Sweep sweep) {
     return changed(sweep, draft -> draft.rateReached = true);
   }
 
-  private static Sweep changed(Sweep sweep, Consumer<Draft> change) {
+  private static Sweep changed(Sweep sweep, Consumer<ResultBuilder> change) {
     List<Sweep.Result> results = new ArrayList<>();
     for (Sweep.Result result : sweep.results()) {
-      Draft draft = new Draft(result);
+      ResultBuilder draft = new ResultBuilder(result);
       change.accept(draft);
       results.add(draft.result());
     }
@@ -86,7 +88,7 @@ final class Sweeps {
   }
 
   /** Stopped in the middle of its second quorum, before the proof. */
-  static Sweep partial() {
+  public static Sweep partial() {
     List<Sweep.Result> results =
         List.of(
             result(Sweep.Load.LIGHT, Sweep.Delay.INJECTED, 1),
@@ -97,7 +99,7 @@ final class Sweeps {
   }
 
   /** Stopped before anything was measured. */
-  static Sweep empty() {
+  public static Sweep empty() {
     Sweep sweep = complete();
     return new Sweep(
         sweep.startedAt(),
@@ -111,7 +113,7 @@ final class Sweeps {
         null);
   }
 
-  static Sweep sweep(
+  public static Sweep sweep(
       Sweep.Settings settings,
       List<Sweep.Result> results,
       boolean complete,
@@ -129,7 +131,7 @@ final class Sweeps {
   }
 
   /** The complete sweep, with staleness a tenth below what is predicted. */
-  static Sweep withStaleness() {
+  public static Sweep withStaleness() {
     Sweep sweep = complete();
     List<Staleness> staleness = new ArrayList<>();
     for (int quorum = 1; quorum <= FOLLOWERS; quorum++) {
@@ -162,11 +164,11 @@ final class Sweeps {
         sweep.proof());
   }
 
-  static Sweep.Proof proof() {
+  public static Sweep.Proof proof() {
     return new Sweep.Proof(true, 6, 100, "9f86d081884c7d65", List.of());
   }
 
-  static Sweep.Settings settings(Sweep.Mode mode) {
+  public static Sweep.Settings settings(Sweep.Mode mode) {
     boolean open = mode == Sweep.Mode.OPEN;
     return new Sweep.Settings(
         "http://127.0.0.1:8080",
@@ -192,7 +194,7 @@ final class Sweeps {
         -7);
   }
 
-  static Sweep.Result result(Sweep.Load load, Sweep.Delay delay, int quorum) {
+  public static Sweep.Result result(Sweep.Load load, Sweep.Delay delay, int quorum) {
     boolean open = load == Sweep.Load.OPEN;
     long count = open ? 20_000 : 9_500;
     return new Sweep.Result(
@@ -218,8 +220,8 @@ final class Sweeps {
         file(load, delay, quorum));
   }
 
-  static Sweep.Result read(int quorum) {
-    Draft draft = new Draft(result(Sweep.Load.OPEN, Sweep.Delay.NONE, quorum));
+  public static Sweep.Result read(int quorum) {
+    ResultBuilder draft = new ResultBuilder(result(Sweep.Load.OPEN, Sweep.Delay.NONE, quorum));
     draft.delay = Sweep.Delay.INJECTED;
     draft.operation = Sweep.Operation.READ;
     draft.errors = 3;
@@ -228,8 +230,8 @@ final class Sweeps {
   }
 
   /** A result of a pass that ended after one round's seventh write. */
-  static Sweep.Result cutShort(Sweep.Load load, int quorum) {
-    Draft draft = new Draft(result(load, Sweep.Delay.INJECTED, quorum));
+  public static Sweep.Result cutShort(Sweep.Load load, int quorum) {
+    ResultBuilder draft = new ResultBuilder(result(load, Sweep.Delay.INJECTED, quorum));
     draft.count = 7;
     draft.latency = latency(load, Sweep.Delay.INJECTED, quorum, 7);
     draft.rounds = 1;
@@ -238,8 +240,8 @@ final class Sweeps {
   }
 
   /** A result of a pass in which every write failed. */
-  static Sweep.Result unconfirmed(Sweep.Load load, int quorum) {
-    Draft draft = new Draft(result(load, Sweep.Delay.INJECTED, quorum));
+  public static Sweep.Result unconfirmed(Sweep.Load load, int quorum) {
+    ResultBuilder draft = new ResultBuilder(result(load, Sweep.Delay.INJECTED, quorum));
     draft.count = 0;
     draft.errors = 10_000;
     draft.latency = null;
@@ -257,7 +259,7 @@ final class Sweeps {
         figure(micros(load, delay, quorum, 99.999), 0));
   }
 
-  static Sweep.Figure figure(double us, long beyond) {
+  public static Sweep.Figure figure(double us, long beyond) {
     return new Sweep.Figure(us, beyond, us * 0.95, us * 1.08);
   }
 
@@ -270,7 +272,7 @@ final class Sweeps {
   }
 
   /** The predicted latency plus a cost that grows with the quorum and towards the tail. */
-  static double micros(Sweep.Load load, Sweep.Delay delay, int quorum, double percentile) {
+  public static double micros(Sweep.Load load, Sweep.Delay delay, int quorum, double percentile) {
     double share = percentile / 100;
     double waited =
         delay == Sweep.Delay.NONE
@@ -286,7 +288,7 @@ final class Sweeps {
   }
 
   private static String file(Sweep.Load load, Sweep.Delay delay, int quorum) {
-    return Words.of(load) + (delay == Sweep.Delay.NONE ? "-baseline" : "") + "-w" + quorum;
+    return EnumNames.of(load) + (delay == Sweep.Delay.NONE ? "-baseline" : "") + "-w" + quorum;
   }
 
   private static List<Sweep.Completions> completions() {

@@ -1,5 +1,15 @@
 package io.quorate.it;
 
+import io.quorate.it.support.client.Access;
+import io.quorate.it.support.cluster.ClusterPlan;
+import io.quorate.it.support.cluster.FakeLeader;
+import io.quorate.it.support.cluster.NodeHandle;
+import io.quorate.it.support.container.ContainerCluster;
+import io.quorate.it.support.container.EngineNetwork;
+import io.quorate.it.support.container.EngineVolume;
+import io.quorate.it.support.process.DiskDirectory;
+import io.quorate.it.support.process.ProcessCluster;
+import io.quorate.it.support.process.ProcessNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,8 +25,12 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** A JUnit extension that starts nodes for one test, as processes or containers, and destroys them afterwards. Logs go to {@code target/nodes}, one directory per test. If the test fails, the tail of each log is printed, and the disks of processes are kept. */
-final class Nodes implements BeforeEachCallback, AfterEachCallback {
+/**
+ * A JUnit extension that starts nodes for one test, as processes or containers, and destroys them
+ * afterwards. Logs go to {@code target/nodes}, one directory per test. If the test fails, the tail
+ * of each log is printed, and the disks of processes are kept.
+ */
+public final class Nodes implements BeforeEachCallback, AfterEachCallback {
 
   private static final int TAIL_LINES = 40;
 
@@ -26,12 +40,12 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
   private Path logs = Path.of("target", "nodes");
 
   /** A cluster of processes whose leader streams to every follower that was started. */
-  ProcessCluster processes(ClusterPlan plan) {
+  public ProcessCluster processes(ClusterPlan plan) {
     return processesOn(logs, plan);
   }
 
   /** The same, with logs and disks in this directory, which may already hold some. */
-  ProcessCluster processesOn(Path directory, ClusterPlan plan) {
+  public ProcessCluster processesOn(Path directory, ClusterPlan plan) {
     ProcessCluster cluster = ProcessCluster.start(plan, directory, started::add);
     cluster.awaitStreaming();
     return cluster;
@@ -42,7 +56,7 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
    *
    * @param peerNetworks number of networks that the followers are spread over
    */
-  ContainerCluster containers(ClusterPlan plan, int peerNetworks) {
+  public ContainerCluster containers(ClusterPlan plan, int peerNetworks) {
     ContainerCluster cluster = unstarted(plan, peerNetworks);
     cluster.start();
     cluster.awaitStreaming();
@@ -50,15 +64,17 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
   }
 
   /** A cluster of containers that the test starts itself, in its own order. */
-  ContainerCluster unstarted(ClusterPlan plan, int peerNetworks) {
-    EngineNetwork clientNetwork = network(EngineNetwork::outside);
+  public ContainerCluster unstarted(ClusterPlan plan, int peerNetworks) {
+    EngineNetwork clientNetwork = network(EngineNetwork::forClients);
     List<EngineNetwork> created =
-        IntStream.range(0, peerNetworks).mapToObj(index -> network(EngineNetwork::inside)).toList();
-    return ContainerCluster.make(plan, clientNetwork, created, logs, this::volume, started::add);
+        IntStream.range(0, peerNetworks)
+            .mapToObj(index -> network(EngineNetwork::forPeers))
+            .toList();
+    return ContainerCluster.create(plan, clientNetwork, created, logs, this::volume, started::add);
   }
 
   private EngineVolume volume() {
-    EngineVolume volume = EngineVolume.make();
+    EngineVolume volume = EngineVolume.createNew();
     volumes.add(volume);
     return volume;
   }
@@ -69,21 +85,25 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
     return network;
   }
 
-  /** A running follower that has no leader yet, and authenticates leaders by {@link HandWrittenLink#TOKEN}. */
-  NodeHandle follower() {
-    ClusterPlan plan = ClusterPlan.of(1).everywhere("CLUSTER_TOKEN", HandWrittenLink.TOKEN);
+  /**
+   * A running follower that has no leader yet, and authenticates leaders by {@code
+   * FakeLeader#TOKEN}.
+   */
+  public NodeHandle follower() {
+    ClusterPlan plan = ClusterPlan.of(1).everywhere("CLUSTER_TOKEN", FakeLeader.TOKEN);
     return process("follower", plan.variablesOfFollower());
   }
 
   /** A single node in a running process, without a disk. */
-  ProcessNode process(String name, Map<String, String> variables) {
+  public ProcessNode process(String name, Map<String, String> variables) {
     ProcessNode node = unstarted(name, variables, null);
     node.start();
     return node;
   }
 
   /** A single node in a process that the test starts itself. */
-  ProcessNode unstarted(String name, Map<String, String> variables, @Nullable DiskDirectory disk) {
+  public ProcessNode unstarted(
+      String name, Map<String, String> variables, @Nullable DiskDirectory disk) {
     int heapMegabytes = ClusterPlan.of(0).heapMegabytes();
     ProcessNode node =
         new ProcessNode(name, variables, heapMegabytes, logs.resolve(name + ".log"), disk);
@@ -91,21 +111,27 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
     return node;
   }
 
-  /** The same, with a disk of its own. The node belongs to no cluster until another node makes contact. */
-  ProcessNode unstarted(String name, ClusterPlan plan) {
+  /**
+   * The same, with a disk of its own. The node belongs to no cluster until another node makes
+   * contact.
+   */
+  public ProcessNode unstarted(String name, ClusterPlan plan) {
     DiskDirectory disk = new DiskDirectory(logs.resolve(name + ".disk").toAbsolutePath());
     return unstarted(name, plan.nodeVariables(), disk);
   }
 
-  /** Starts one more node with a disk. The test's cluster can reach the node, which is not yet a member. */
-  NodeHandle newcomer(ClusterPlan plan) {
+  /**
+   * Starts one more node with a disk. The test's cluster can reach the node, which is not yet a
+   * member.
+   */
+  public NodeHandle joiningNode(ClusterPlan plan) {
     NodeHandle node = unstarted("follower-" + started.size(), plan);
     node.start();
     return node;
   }
 
   /** A directory for the files of this test. */
-  Path directory() {
+  public Path directory() {
     try {
       return Files.createDirectories(logs.toAbsolutePath());
     } catch (IOException failed) {
@@ -118,7 +144,7 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
     String test = context.getRequiredTestMethod().getName();
     String call = context.getDisplayName().replaceAll("[^A-Za-z0-9]+", "-");
     logs =
-        Path.of("target", "nodes", Access.isClosed() ? "tls" : "plain")
+        Path.of("target", "nodes", Access.isSecured() ? "tls" : "plain")
             .resolve(context.getRequiredTestClass().getSimpleName())
             .resolve(call.startsWith(test) ? test : test + "-" + call);
     new DiskDirectory(logs.toAbsolutePath()).wipe();
@@ -129,7 +155,7 @@ final class Nodes implements BeforeEachCallback, AfterEachCallback {
     try {
       CompletableFuture.allOf(
               started.stream()
-                  .map(node -> CompletableFuture.runAsync(node::discard))
+                  .map(node -> CompletableFuture.runAsync(node::destroy))
                   .toArray(CompletableFuture<?>[]::new))
           .join();
       networks.forEach(EngineNetwork::remove);

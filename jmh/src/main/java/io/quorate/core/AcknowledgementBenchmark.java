@@ -28,9 +28,10 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * A write's path through the leader's core: the write is assigned a version, queued for each follower,
- * acknowledged by all of them, and confirmed by a majority. Counted per write, including the
- * creation of the followers' replies; without batches, bytes and HTTP. 64-byte values, 100 keys.
+ * A write's path through the leader's core: the write is assigned a version, queued for each
+ * follower, acknowledged by all of them, and confirmed by a majority. Counted per write, including
+ * the creation of the followers' replies; without batches, bytes and HTTP. 64-byte values, 100
+ * keys.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -50,7 +51,7 @@ public class AcknowledgementBenchmark {
   private final List<Key> keys = new ArrayList<>();
   private final byte[] value = new byte[64];
   private final CountingWaiter waiter = new CountingWaiter();
-  private MetLeader fixture;
+  private LeaderFixture fixture;
   private Leader leader;
   private int required;
 
@@ -60,7 +61,7 @@ public class AcknowledgementBenchmark {
     for (int i = 0; i < KEYS; i++) {
       keys.add(Key.of("key-" + i));
     }
-    fixture = new MetLeader(followers, (follower, process, write) -> {});
+    fixture = new LeaderFixture(followers, (follower, process, write) -> {});
     leader = fixture.leader();
     required = followers / 2 + 1;
     append();

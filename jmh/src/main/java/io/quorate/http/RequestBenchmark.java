@@ -25,9 +25,9 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * From the bytes of a request to the bytes of its response, through a node's own pipeline and without
- * a socket. In place of a socket's read, the request is copied into one pooled buffer, which is
- * counted. 64-byte values, 100 keys in turn.
+ * From the bytes of a request to the bytes of its response, through a node's own pipeline and
+ * without a socket. In place of a socket's read, the request is copied into one pooled buffer,
+ * which is counted. 64-byte values, 100 keys in turn.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -85,10 +85,10 @@ public class RequestBenchmark {
       }
       connection.send(gets[0]);
       String found = connection.receiveText();
-      Expect.beginning("HTTP/1.1 200 OK\r\n", found);
-      Expect.end("\r\n\r\n" + VALUE, found);
+      Expect.startsWith("HTTP/1.1 200 OK\r\n", found);
+      Expect.endsWith("\r\n\r\n" + VALUE, found);
       connection.send(misses[0]);
-      Expect.beginning("HTTP/1.1 404 Not Found\r\n", connection.receiveText());
+      Expect.startsWith("HTTP/1.1 404 Not Found\r\n", connection.receiveText());
       connection.send(pipelinedGets[0]);
       Expect.equal(DEPTH, connection.receiveText().split("HTTP/1.1 200 OK", -1).length - 1);
       connection.send(pipelinedPuts[0]);
@@ -103,7 +103,7 @@ public class RequestBenchmark {
       }
       leader.turn();
       String response = connection.receiveText();
-      Expect.beginning("HTTP/1.1 200 OK\r\n", response);
+      Expect.startsWith("HTTP/1.1 200 OK\r\n", response);
       Expect.equal(true, response.contains("\"version\":" + version + ","));
       Expect.equal(true, response.contains("\"acks\":" + w + ","));
     }
@@ -158,11 +158,11 @@ public class RequestBenchmark {
     @Setup
     public void open() {
       connection.send(PeerMessages.heartbeat());
-      Expect.beginning("HTTP/1.1 200 OK\r\n", connection.receiveText());
+      Expect.startsWith("HTTP/1.1 200 OK\r\n", connection.receiveText());
       append = PeerMessages.append(PROCESS, mutations);
       connection.send(append.from(applied + 1));
       applied += mutations;
-      Expect.beginning("HTTP/1.1 200 OK\r\n", connection.receiveText());
+      Expect.startsWith("HTTP/1.1 200 OK\r\n", connection.receiveText());
       expectApplied();
     }
 

@@ -24,7 +24,7 @@ public final class Expect {
    *
    * @throws IllegalStateException when it does not
    */
-  public static void beginning(String expected, String found) {
+  public static void startsWith(String expected, String found) {
     equal(expected, found.substring(0, Math.min(expected.length(), found.length())));
   }
 
@@ -33,7 +33,7 @@ public final class Expect {
    *
    * @throws IllegalStateException when it does not
    */
-  public static void end(String expected, String found) {
+  public static void endsWith(String expected, String found) {
     equal(expected, found.substring(Math.max(0, found.length() - expected.length())));
   }
 }

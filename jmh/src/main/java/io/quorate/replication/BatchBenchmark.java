@@ -2,7 +2,7 @@ package io.quorate.replication;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.quorate.core.MetLeader;
+import io.quorate.core.LeaderFixture;
 import io.quorate.core.data.Append;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
@@ -62,7 +62,7 @@ public class BatchBenchmark {
   @Param({"1", "16", "256"})
   public int mutations;
 
-  private final Leader leader = new MetLeader(1, (follower, process, write) -> {}).leader();
+  private final Leader leader = new LeaderFixture(1, (follower, process, write) -> {}).leader();
   private final BatchEncoder encoder = new BatchEncoder(() -> leader);
   private List<Mutation> batch;
   private Reply reply;
@@ -76,7 +76,12 @@ public class BatchBenchmark {
     for (Mutation mutation : batch) {
       leader.put(
           new WriteRequest(
-              mutation.key(), mutation.value(), Condition.NONE, 0, Long.MAX_VALUE, new IgnoringWaiter()),
+              mutation.key(),
+              mutation.value(),
+              Condition.NONE,
+              0,
+              Long.MAX_VALUE,
+              new IgnoringWaiter()),
           0);
     }
     Expect.equal((long) mutations, leader.lastVersion());
@@ -90,11 +95,11 @@ public class BatchBenchmark {
             new VersionRanges().add(1, mutations));
     encodedAppend = ByteBufAllocator.DEFAULT.directBuffer();
     ReplicationFormat.writeAppendHead(
-        encodedAppend, Formats.OURS.newest(), new Append(LEADERSHIP, PROCESS, 0, 0, batch));
+        encodedAppend, Formats.SUPPORTED.newest(), new Append(LEADERSHIP, PROCESS, 0, 0, batch));
     Bytes.writeMutations(encodedAppend, batch);
     encodedReply = ByteBufAllocator.DEFAULT.directBuffer();
     ReplyFormat.write(
-        encodedReply, Formats.OURS.newest(), new ReplyFormat.SentReply(reply, "f0:8080"));
+        encodedReply, Formats.SUPPORTED.newest(), new ReplyFormat.SentReply(reply, "f0:8080"));
 
     List<Mutation> read = decode().mutations();
     Expect.equal(mutations, read.size());
@@ -136,7 +141,8 @@ public class BatchBenchmark {
   @Benchmark
   public int encodeReply() {
     ByteBuf encoded = ByteBufAllocator.DEFAULT.buffer();
-    ReplyFormat.write(encoded, Formats.OURS.newest(), new ReplyFormat.SentReply(reply, "f0:8080"));
+    ReplyFormat.write(
+        encoded, Formats.SUPPORTED.newest(), new ReplyFormat.SentReply(reply, "f0:8080"));
     int bytes = encoded.readableBytes();
     encoded.release();
     return bytes;

@@ -7,7 +7,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
-import io.quorate.jmh.Unreached;
+import io.quorate.jmh.BenchmarkLimits;
 import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.Identity;
@@ -26,7 +26,7 @@ public final class LoopbackFollower {
   public static FollowerReplica start(ProcessIdentity process) {
     EmbeddedChannel channel = new EmbeddedChannel();
     long second = TimeUnit.SECONDS.toNanos(1);
-    LeaderLimits limits = Unreached.limits(second, second);
+    LeaderLimits limits = BenchmarkLimits.limits(second, second);
     List<Replica> published = new ArrayList<>();
     new NodeDriver(
             new Identity(
@@ -41,7 +41,7 @@ public final class LoopbackFollower {
             NioSocketChannel.class,
             new NodeSettings(
                 process, null, 0, false, () -> false, 1, 0, 0, limits, now -> 0, () -> 1),
-            Credentials.OPEN,
+            Credentials.UNSECURED,
             Failover.configured(false),
             new NodeState(1 << 20),
             Persistence.NOTHING,

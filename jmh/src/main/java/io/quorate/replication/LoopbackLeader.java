@@ -3,7 +3,7 @@ package io.quorate.replication;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.quorate.core.MetLeader;
+import io.quorate.core.LeaderFixture;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Reply;
@@ -24,10 +24,10 @@ import io.quorate.replication.api.WriteReport;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.link.BatchEncoder;
 import io.quorate.replication.link.BatchLane;
+import io.quorate.replication.link.FlushScheduler;
+import io.quorate.replication.link.FormatNegotiator;
 import io.quorate.replication.link.InjectedDelay;
-import io.quorate.replication.link.LaneTurns;
-import io.quorate.replication.link.Precedence;
-import io.quorate.replication.link.SpokenFormat;
+import io.quorate.replication.link.LanePriority;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,13 +48,13 @@ public final class LoopbackLeader implements LeaderReplica {
   private static final Settings SETTINGS = new Settings(1, 0, 0, 5_000_000_000L);
 
   private final EmbeddedChannel loop = new EmbeddedChannel();
-  private final LaneTurns turns = new LaneTurns(loop.eventLoop());
+  private final FlushScheduler turns = new FlushScheduler(loop.eventLoop());
   private final List<Peer> peers = new ArrayList<>();
-  private final MetLeader fixture;
+  private final LeaderFixture fixture;
 
   public LoopbackLeader(int followers) {
     fixture =
-        new MetLeader(
+        new LeaderFixture(
             followers, (follower, process, write) -> peers.get(follower).append(process, write));
     BatchEncoder encoder = new BatchEncoder(fixture::leader);
     for (int follower = 0; follower < followers; follower++) {
@@ -85,7 +85,7 @@ public final class LoopbackLeader implements LeaderReplica {
   private final class Peer {
     private final int follower;
     private final BatchLane lane;
-    private final SpokenFormat format = new SpokenFormat();
+    private final FormatNegotiator format = new FormatNegotiator();
 
     /** By the number of mutations, less one. */
     private final List<VersionedBytes> replies = new ArrayList<>();
@@ -103,12 +103,12 @@ public final class LoopbackLeader implements LeaderReplica {
               encoder,
               new InjectedDelay(new SplittableRandom(follower), SETTINGS.delayOf(follower)),
               1,
-              Formats.OURS::newest,
+              Formats.SUPPORTED::newest,
               this::send,
               failure -> {
                 throw new IllegalStateException(failure);
               },
-              new Precedence());
+              new LanePriority());
       for (int mutations = 1; mutations <= MAX_BATCH; mutations++) {
         replies.add(PeerMessages.reply(fixture.reply(follower, 0, new VersionRanges()), mutations));
       }
@@ -136,7 +136,7 @@ public final class LoopbackLeader implements LeaderReplica {
       Reply reply = format.read(HttpResponseStatus.OK.code(), body).reply();
       long now = System.nanoTime();
       fixture.leader().onAppendReply(follower, reply, now);
-      batch.answered(now);
+      batch.onResponse(now);
     }
   }
 
@@ -176,7 +176,7 @@ public final class LoopbackLeader implements LeaderReplica {
   }
 
   @Override
-  public Optional<String> unready() {
+  public Optional<String> notReadyReason() {
     return Optional.empty();
   }
 

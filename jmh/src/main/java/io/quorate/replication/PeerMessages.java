@@ -41,7 +41,9 @@ public final class PeerMessages {
     Heartbeat heartbeat =
         new Heartbeat(LEADERSHIP, ProcessIdentity.NONE, 0, false, false, 0, 0, 0, 0, 1, 0);
     ReplicationFormat.writeHeartbeat(
-        body, Formats.OURS.newest(), new ReplicationFormat.HeartbeatMessage(heartbeat, leaderInfo, 0));
+        body,
+        Formats.SUPPORTED.newest(),
+        new ReplicationFormat.HeartbeatMessage(heartbeat, leaderInfo, 0));
     return request(ReplicationFormat.HEARTBEAT, body);
   }
 
@@ -50,7 +52,7 @@ public final class PeerMessages {
     List<Mutation> batch = puts(VersionedBytes.MARKER, mutations);
     ByteBuf body = Unpooled.buffer();
     ReplicationFormat.writeAppendHead(
-        body, Formats.OURS.newest(), new Append(LEADERSHIP, process, 0, 0, batch));
+        body, Formats.SUPPORTED.newest(), new Append(LEADERSHIP, process, 0, 0, batch));
     Bytes.writeMutations(body, batch);
     return new VersionedBytes(request(ReplicationFormat.APPEND, body), mutations, mutations);
   }
@@ -62,7 +64,8 @@ public final class PeerMessages {
     Reply reply =
         new Reply(like.verdict(), like.process(), like.leadership(), last, last, acknowledged);
     ByteBuf body = Unpooled.buffer();
-    ReplyFormat.write(body, Formats.OURS.newest(), new ReplyFormat.SentReply(reply, "f0:8080"));
+    ReplyFormat.write(
+        body, Formats.SUPPORTED.newest(), new ReplyFormat.SentReply(reply, "f0:8080"));
     return new VersionedBytes(body, mutations, 4);
   }
 

@@ -1,7 +1,7 @@
 package io.quorate.loadgen;
 
 import io.quorate.loadgen.client.ClientAccess;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ final class AccessFlags {
       description = "file with a bearer token (default: QUORATE_TOKEN, QUORATE_TOKEN_FILE)")
   private @Nullable String tokenFile;
 
-  ClientAccess read() throws Refusal {
+  ClientAccess read() throws CommandException {
     Map<String, String> given = new HashMap<>();
     put(given, "--ca", ca);
     put(given, "--cert", certificate);

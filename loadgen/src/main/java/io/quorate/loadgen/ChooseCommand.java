@@ -1,11 +1,11 @@
 package io.quorate.loadgen;
 
-import io.quorate.charts.Choice;
 import io.quorate.charts.Sweep;
-import io.quorate.charts.SweepFile;
-import io.quorate.charts.UnusableSweepException;
-import io.quorate.loadgen.client.Refusal;
-import io.quorate.loadgen.client.Surroundings;
+import io.quorate.charts.file.SweepFile;
+import io.quorate.charts.file.UnusableSweepException;
+import io.quorate.charts.summary.QuorumAdvisor;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.load.Flags;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,14 +20,14 @@ import picocli.CommandLine.Option;
     name = "choose",
     description = {
       "Recommends a write quorum, MIN_WRITE_QUORUM and read consistency for these requirements, or"
- + " reports which one cannot be met, with the supporting measurements.",
+          + " reports which one cannot be met, with the supporting measurements.",
       ""
     })
 final class ChooseCommand implements Callable<Integer> {
   private static final int MAX_NODES = 31;
   private static final double MICROS_PER_MILLI = 1e3;
 
-  private final Surroundings context;
+  private final CommandContext context;
 
   @Option(
       names = "--p99",
@@ -46,8 +46,7 @@ final class ChooseCommand implements Callable<Integer> {
   @Option(
       names = "--stale",
       paramLabel = "SHARE",
-      description =
-          "maximum share of reads that may miss a just-confirmed write, such as 1%%")
+      description = "maximum share of reads that may miss a just-confirmed write, such as 1%%")
   private @Nullable String stale;
 
   @Option(
@@ -57,48 +56,49 @@ final class ChooseCommand implements Callable<Integer> {
           "the directory of a sweep, ideally run with --staleness (default: run a short one now)")
   private @Nullable Path from;
 
-  ChooseCommand(Surroundings context) {
+  ChooseCommand(CommandContext context) {
     this.context = context;
   }
 
   @Override
-  public Integer call() throws Refusal {
-    Choice.Wishes requirements =
-        new Choice.Wishes(
+  public Integer call() throws CommandException {
+    QuorumAdvisor.Requirements requirements =
+        new QuorumAdvisor.Requirements(
             p99 == null
                 ? null
                 : (Double) (MICROS_PER_MILLI * Flags.duration("--p99", p99).toMillis()),
-            Flags.whole("--lose", lose, 0, MAX_NODES),
+            Flags.integer("--lose", lose, 0, MAX_NODES),
             stale == null ? null : (Double) share("--stale", stale));
     Path directory = from == null ? sweepNow() : from;
-    Choice.lines(read(directory), requirements).forEach(context.out()::println);
+    QuorumAdvisor.lines(read(directory), requirements).forEach(context.out()::println);
     return 0;
   }
 
   /** A share such as {@code 1%} or {@code 0.01}. */
-  private static double share(String flag, String got) throws Refusal {
+  private static double share(String flag, String got) throws CommandException {
     boolean percent = got.endsWith("%");
     String number = percent ? got.substring(0, got.length() - 1) : got;
     double value = Flags.number(flag, number, 0, percent ? 100 : 1);
     return percent ? value / 100 : value;
   }
 
-  private Path sweepNow() throws Refusal {
+  private Path sweepNow() throws CommandException {
     Path directory = Flags.defaultOut("choose");
     int status =
         new CommandLine(new SweepCommand(context))
             .execute("--writes=2000", "--no-baseline", "--staleness", "--out=" + directory);
     if (status != 0) {
-      throw Refusal.failed("the sweep failed, so there are no results to base a choice on");
+      throw CommandException.failed(
+          "the sweep failed, so there are no results to base a choice on");
     }
     return directory;
   }
 
-  private static Sweep read(Path given) throws Refusal {
+  private static Sweep read(Path given) throws CommandException {
     try {
       return SweepFile.read(Files.isDirectory(given) ? given.resolve(SweepFile.NAME) : given);
     } catch (UnusableSweepException unusable) {
-      throw Refusal.badInput(String.valueOf(unusable.getMessage()));
+      throw CommandException.badInput(String.valueOf(unusable.getMessage()));
     }
   }
 }

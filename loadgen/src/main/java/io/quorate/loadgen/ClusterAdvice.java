@@ -103,6 +103,8 @@ final class ClusterAdvice {
 
   /** Quotes an argument if a shell requires it. */
   private static String quoted(String argument) {
-    return argument.matches("[A-Za-z0-9_./:,%+@-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
+    return argument.matches("[A-Za-z0-9_./:,%+@-]+")
+        ? argument
+        : "'" + argument.replace("'", "'\\''") + "'";
   }
 }

@@ -1,13 +1,13 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.json.JsonValue;
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderSearch;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.Request;
-import io.quorate.loadgen.client.Surroundings;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
@@ -48,7 +48,7 @@ final class ClusterCommand implements Callable<Integer> {
 
   private static final int MAX_PORT = 65_535;
 
-  private final Surroundings context;
+  private final CommandContext context;
 
   @Option(
       names = "--followers",
@@ -67,13 +67,13 @@ final class ClusterCommand implements Callable<Integer> {
   @Option(
       names = "--min-delay-ms",
       paramLabel = "MS",
-      description = "lower bound of the injected delay " + DelayRange.LEAST_DEFAULT)
+      description = "lower bound of the injected delay " + DelayRange.MIN_DEFAULT_HELP)
   private @Nullable String minDelayMs;
 
   @Option(
       names = "--max-delay-ms",
       paramLabel = "MS",
-      description = "upper bound of the injected delay " + DelayRange.GREATEST_DEFAULT)
+      description = "upper bound of the injected delay " + DelayRange.MAX_DEFAULT_HELP)
   private @Nullable String maxDelayMs;
 
   @Option(
@@ -98,13 +98,13 @@ final class ClusterCommand implements Callable<Integer> {
               + " (default always)")
   private @Nullable String fsync;
 
-  ClusterCommand(Surroundings context) {
+  ClusterCommand(CommandContext context) {
     this.context = context;
   }
 
   @Override
-  public Integer call() throws Refusal {
-    LocalCluster.Shape config = config();
+  public Integer call() throws CommandException {
+    LocalCluster.Config config = config();
     requireFreePorts(config);
     try (HttpClient client = new HttpClient();
         LocalCluster cluster = LocalCluster.start(config, client, context)) {
@@ -113,48 +113,52 @@ final class ClusterCommand implements Callable<Integer> {
     }
   }
 
-  private LocalCluster.Shape config() throws Refusal {
-    int count = Flags.whole("--followers", followers, 1, SweepFlags.MOST_FOLLOWERS);
+  private LocalCluster.Config config() throws CommandException {
+    int count = Flags.integer("--followers", followers, 1, SweepFlags.MAX_FOLLOWERS);
     DelayRange delays = DelayRange.of(minDelayMs, maxDelayMs);
-    int leaderPort = Flags.whole("--port", port, 0, MAX_PORT - count);
+    int leaderPort = Flags.integer("--port", port, 0, MAX_PORT - count);
     if (writeQuorum != null && !writeQuorum.matches("majority|all")) {
-      Flags.whole("--write-quorum", writeQuorum, 0, count);
+      Flags.integer("--write-quorum", writeQuorum, 0, count);
     }
     Path data = data(leaderPort);
     Map<String, String> variables = fsync == null ? Map.of() : Map.of("FSYNC", fsync);
-    return new LocalCluster.Shape(count, writeQuorum, delays, leaderPort, logs(), variables, data);
+    return new LocalCluster.Config(count, writeQuorum, delays, leaderPort, logs(), variables, data);
   }
 
-  private @Nullable Path data(int leaderPort) throws Refusal {
+  private @Nullable Path data(int leaderPort) throws CommandException {
     if (fsync != null && !fsync.matches("always|never|interval:[0-9]{1,6}(ms|s)")) {
-      throw Refusal.flag("--fsync", fsync, "always, never or a time such as interval:50ms");
+      throw CommandException.flag(
+          "--fsync", fsync, "always, never or a time such as interval:50ms");
     }
     if (dataDir == null) {
       if (fsync != null) {
-        throw Refusal.flag("--fsync", fsync, "nothing without --data-dir");
+        throw CommandException.flag("--fsync", fsync, "nothing without --data-dir");
       }
       return null;
     }
     Path data = Path.of(dataDir).toAbsolutePath();
     if (Files.exists(data) && !Files.isDirectory(data)) {
-      throw Refusal.flag("--data-dir", dataDir, "a directory, which is created if missing");
+      throw CommandException.flag(
+          "--data-dir", dataDir, "a directory, which is created if missing");
     }
     if (leaderPort == LocalCluster.ANY_PORT) {
-      throw Refusal.flag(
-          "--data-dir", dataDir, "nothing together with --port 0: nodes must restart on the same ports");
+      throw CommandException.flag(
+          "--data-dir",
+          dataDir,
+          "nothing together with --port 0: nodes must restart on the same ports");
     }
     return data;
   }
 
-  private static Path logs() throws Refusal {
+  private static Path logs() throws CommandException {
     try {
       return Files.createTempDirectory("quorate-cluster-");
     } catch (IOException failed) {
-      throw Refusal.failed("cannot create a directory for the nodes' output: " + failed);
+      throw CommandException.failed("cannot create a directory for the nodes' output: " + failed);
     }
   }
 
-  private static void requireFreePorts(LocalCluster.Shape config) throws Refusal {
+  private static void requireFreePorts(LocalCluster.Config config) throws CommandException {
     if (config.leaderPort() == LocalCluster.ANY_PORT) {
       return;
     }
@@ -163,7 +167,7 @@ final class ClusterCommand implements Callable<Integer> {
       try (ServerSocket free = new ServerSocket(wanted, 1, InetAddress.getLoopbackAddress())) {
         assert free.isBound();
       } catch (IOException inUse) {
-        throw Refusal.failed(
+        throw CommandException.failed(
             "port "
                 + wanted
                 + " is in use; --port takes the first of "
@@ -175,12 +179,12 @@ final class ClusterCommand implements Callable<Integer> {
 
   /** Whether the nodes elect a new leader by themselves. */
   private static boolean isAutomatic(HttpClient client, NodeUrl node) {
-    Response response = client.ask(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
+    Response response = client.execute(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
     JsonValue status = JsonValue.parseObject(response.body());
     return status != null && "automatic".equals(status.getString("failover"));
   }
 
-  private void printSummary(LocalCluster cluster, LocalCluster.Shape config, boolean automatic) {
+  private void printSummary(LocalCluster cluster, LocalCluster.Config config, boolean automatic) {
     PrintStream out = context.out();
     out.println("leader      " + cluster.leader());
     for (int follower = 0; follower < cluster.followers().size(); follower++) {
@@ -200,24 +204,26 @@ final class ClusterCommand implements Callable<Integer> {
   }
 
   /**
-   * Reports each node that exits and keeps running while any is alive: users may kill one to see what happens.
+   * Reports each node that exits and keeps running while any is alive: users may kill one to see
+   * what happens.
    */
   private int runUntilStopped(LocalCluster cluster, HttpClient client) {
-    ClusterAdvice advice = new ClusterAdvice(TypedCommand.launcher(), cluster.nodes().size());
+    ClusterAdvice advice = new ClusterAdvice(Invocation.launcher(), cluster.nodes().size());
     Set<NodeProcess> ended = new HashSet<>();
     while (!context.stop().await(POLL)) {
       for (NodeProcess node : cluster.nodes()) {
-        String exitMessage = node.ended();
+        String exitMessage = node.exitMessage();
         if (exitMessage != null && ended.add(node)) {
           context.out().println(exitMessage);
-          // Ctrl-C on a terminal also stops the nodes, possibly before the stop signal arrives here.
+          // Ctrl-C on a terminal also stops the nodes, possibly before the stop signal arrives
+          // here.
           if (!context.stop().await(STOP_GRACE)) {
             advise(cluster, node, client, advice);
           }
         }
       }
       if (ended.size() == cluster.nodes().size()) {
-        return Refusal.FAILED;
+        return CommandException.FAILED;
       }
     }
     return 0;
@@ -226,28 +232,29 @@ final class ClusterCommand implements Callable<Integer> {
   /** Finds the leader among the remaining nodes, waiting a bounded time for an election. */
   private LeaderSearch.@Nullable Found findLeader(HttpClient client, List<NodeUrl> nodes) {
     LeaderSearch search = new LeaderSearch(client, context.stop());
-    LeaderSearch.Found leader = search.now(nodes);
+    LeaderSearch.Found leader = search.findOnce(nodes);
     if (leader != null || !isAutomatic(client, nodes.get(0))) {
       return leader;
     }
     context.out().println("  the other nodes are electing a new leader");
     long deadlineNanos = System.nanoTime() + ELECTION_TIMEOUT.toNanos();
-    while (leader == null
-        && System.nanoTime() < deadlineNanos
-        && !context.stop().await(POLL)) {
-      leader = search.now(nodes);
+    while (leader == null && System.nanoTime() < deadlineNanos && !context.stop().await(POLL)) {
+      leader = search.findOnce(nodes);
     }
     return leader;
   }
 
-  /** Prints advice. Probes every URL, because a node that the user restarted is not our child process. */
+  /**
+   * Prints advice. Probes every URL, because a node that the user restarted is not our child
+   * process.
+   */
   private void advise(
       LocalCluster cluster, NodeProcess exitedNode, HttpClient client, ClusterAdvice advice) {
     List<NodeUrl> reachable =
         cluster.nodes().stream()
             .map(NodeProcess::url)
             .filter(Objects::nonNull)
-            .filter(node -> client.ask(node, Request.get("/livez"), RESPONSE_TIMEOUT).arrived())
+            .filter(node -> client.execute(node, Request.get("/livez"), RESPONSE_TIMEOUT).arrived())
             .toList();
     if (reachable.isEmpty()) {
       return;
@@ -256,7 +263,7 @@ final class ClusterCommand implements Callable<Integer> {
     if (leader == null) {
       NodeProcess ended =
           cluster.nodes().stream()
-              .filter(node -> node.ended() != null)
+              .filter(node -> node.exitMessage() != null)
               .filter(node -> "leader".equals(cluster.variables(node).get("ROLE")))
               .findFirst()
               .orElse(exitedNode);

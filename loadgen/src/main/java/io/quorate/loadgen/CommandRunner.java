@@ -1,6 +1,6 @@
 package io.quorate.loadgen;
 
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +14,7 @@ public final class CommandRunner {
 
   /**
    * Runs the command that {@code args} name. Returns its own exit status, that of a {@link
-   * Refusal}, or {@link Refusal#BAD_INPUT} for unknown flags.
+   * CommandException}, or {@link CommandException#BAD_INPUT} for unknown flags.
    *
    * @param commands the commands; {@code --help} is added to all of them
    * @param out where help goes
@@ -30,7 +30,7 @@ public final class CommandRunner {
             (invalid, arguments) -> {
               String command = invalid.getCommandLine().getCommandSpec().qualifiedName();
               err.println(oneLine(invalid) + "; " + command + " --help lists all flags");
-              return Refusal.BAD_INPUT;
+              return CommandException.BAD_INPUT;
             });
     addHelp(commands);
     commands.getSubcommands().values().forEach(CommandRunner::addHelp);
@@ -61,7 +61,7 @@ public final class CommandRunner {
   }
 
   private static int reportFailure(Exception thrown, PrintStream err) throws Exception {
-    if (thrown instanceof Refusal failure) {
+    if (thrown instanceof CommandException failure) {
       err.println(failure.line());
       return failure.exitStatus();
     }

@@ -1,11 +1,11 @@
 package io.quorate.loadgen;
 
-import io.quorate.charts.Comparison;
 import io.quorate.charts.Sweep;
-import io.quorate.charts.SweepFile;
-import io.quorate.charts.UnusableSweepException;
-import io.quorate.loadgen.client.Refusal;
-import io.quorate.loadgen.client.Surroundings;
+import io.quorate.charts.compare.Comparison;
+import io.quorate.charts.file.SweepFile;
+import io.quorate.charts.file.UnusableSweepException;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.load.Flags;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -38,7 +38,7 @@ final class CompareCommand implements Callable<Integer> {
   private static final String SWEEP_PATH_HELP =
       "the directory that a sweep prints at the end, or the " + SweepFile.NAME + " in it";
 
-  private final Surroundings context;
+  private final CommandContext context;
 
   @Parameters(index = "0", paramLabel = "A", description = "the earlier sweep: " + SWEEP_PATH_HELP)
   private Path before = Path.of("");
@@ -60,12 +60,12 @@ final class CompareCommand implements Callable<Integer> {
       description = "where the charts go (default out/compare-<timestamp>)")
   private @Nullable Path out;
 
-  CompareCommand(Surroundings context) {
+  CompareCommand(CommandContext context) {
     this.context = context;
   }
 
   @Override
-  public Integer call() throws Refusal {
+  public Integer call() throws CommandException {
     Double factor =
         failOver == null
             ? null
@@ -73,7 +73,7 @@ final class CompareCommand implements Callable<Integer> {
     Sweep a = read(before);
     Sweep b = read(after);
     if (Collections.disjoint(names(a), names(b))) {
-      throw Refusal.badInput(
+      throw CommandException.badInput(
           after
               + ": has no result in common with "
               + before
@@ -98,20 +98,20 @@ final class CompareCommand implements Callable<Integer> {
     return sweep.results().stream().map(Sweep.Result::name).toList();
   }
 
-  private static Sweep read(Path given) throws Refusal {
+  private static Sweep read(Path given) throws CommandException {
     try {
       return SweepFile.read(Files.isDirectory(given) ? given.resolve(SweepFile.NAME) : given);
     } catch (UnusableSweepException unusable) {
-      throw Refusal.badInput(String.valueOf(unusable.getMessage()));
+      throw CommandException.badInput(String.valueOf(unusable.getMessage()));
     }
   }
 
-  private void draw(Comparison comparison, Path directory) throws Refusal {
+  private void draw(Comparison comparison, Path directory) throws CommandException {
     try {
       List<String> names = comparison.write(directory);
       context.out().println(names.size() + " charts in " + directory);
     } catch (IOException failed) {
-      throw Refusal.failed("cannot write " + directory + ": " + failed);
+      throw CommandException.failed("cannot write " + directory + ": " + failed);
     }
   }
 }

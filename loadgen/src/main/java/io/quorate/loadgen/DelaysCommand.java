@@ -1,13 +1,13 @@
 package io.quorate.loadgen;
 
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.Request;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.StatusReader;
-import io.quorate.loadgen.client.Surroundings;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.load.Flags;
@@ -45,9 +45,7 @@ final class DelaysCommand implements Callable<Integer> {
   private static final List<Double> DELAYS_MS = List.of(0.1, 0.3, 1.0);
   private static final int WARMUP_SHARE = 4;
 
-  /**
-   * The first warm-up has this many times the writes of a measurement, for JIT compilation.
-   */
+  /** The first warm-up has this many times the writes of a measurement, for JIT compilation. */
   private static final int OPENING_WARMUP_TIMES = 4;
 
   private static final int LOADED_CONNECTIONS = 20;
@@ -62,7 +60,7 @@ final class DelaysCommand implements Callable<Integer> {
 
   private record Load(String name, int connections) {}
 
-  private final Surroundings context;
+  private final CommandContext context;
 
   @Option(
       names = "--followers",
@@ -76,44 +74,42 @@ final class DelaysCommand implements Callable<Integer> {
       description = "writes of each measurement (default ${DEFAULT-VALUE})")
   private String writes = "10000";
 
-  DelaysCommand(Surroundings context) {
+  DelaysCommand(CommandContext context) {
     this.context = context;
   }
 
   @Override
-  public Integer call() throws Refusal {
-    int count = Flags.whole("--followers", followers, 1, SweepFlags.MOST_FOLLOWERS);
-    int writesEach = Flags.whole("--writes", writes, 1, 1_000_000);
+  public Integer call() throws CommandException {
+    int count = Flags.integer("--followers", followers, 1, SweepFlags.MAX_FOLLOWERS);
+    int writesEach = Flags.integer("--writes", writes, 1, 1_000_000);
     DelayRange first = new DelayRange(DELAYS_MS.get(0), DELAYS_MS.get(0));
-    LocalCluster.Shape config =
-        new LocalCluster.Shape(count, "all", first, LocalCluster.ANY_PORT, logs());
+    LocalCluster.Config config =
+        new LocalCluster.Config(count, "all", first, LocalCluster.ANY_PORT, logs());
     WriteLog log =
         new WriteLog(Workload.uniform(ThreadLocalRandom.current().nextLong(), KEYS, VALUE_BYTES));
     try (HttpClient client = new HttpClient();
         LocalCluster cluster = LocalCluster.start(config, client, context)) {
-      context
-          .out()
-          .println("microseconds from (version assigned + delay drawn) to the socket;");
+      context.out().println("microseconds from (version assigned + delay drawn) to the socket;");
       context.out().println("p50: median of the followers, p99 and max: worst of them");
       context
           .out()
           .printf(
               Locale.ROOT, ROW, "delay ms", "load", "sent", "links", "p50 us", "p99 us", "max us");
       measureAll(client, cluster, log, writesEach);
-      return log.unconfirmedWrites() == 0 ? 0 : Refusal.FAILED;
+      return log.unconfirmedWrites() == 0 ? 0 : CommandException.FAILED;
     }
   }
 
-  private static Path logs() throws Refusal {
+  private static Path logs() throws CommandException {
     try {
       return Files.createTempDirectory("quorate-delays-");
     } catch (IOException failed) {
-      throw Refusal.failed("cannot create a directory for the nodes' output: " + failed);
+      throw CommandException.failed("cannot create a directory for the nodes' output: " + failed);
     }
   }
 
   private void measureAll(HttpClient client, LocalCluster cluster, WriteLog log, int writesEach)
-      throws Refusal {
+      throws CommandException {
     List<Load> loads = List.of(new Load("idle", 1), new Load("loaded", LOADED_CONNECTIONS));
     try (Traffic traffic = traffic(client, cluster, LOADED_CONNECTIONS, log)) {
       await(traffic, OPENING_WARMUP_TIMES * writesEach, cluster);
@@ -126,7 +122,7 @@ final class DelaysCommand implements Callable<Integer> {
           setDelay(client, cluster.leader(), delayMs);
           await(traffic, writesEach, cluster);
         }
-        printRow(delayMs, load, new StatusReader(client).ownLeader(cluster.leader()));
+        printRow(delayMs, load, new StatusReader(client).leaderStatus(cluster.leader()));
       }
     }
   }
@@ -136,37 +132,41 @@ final class DelaysCommand implements Callable<Integer> {
     List<NodeUrl> followers = cluster.followers();
     return new Traffic(
         client,
-        new Traffic.Shape(
+        new Traffic.Config(
             cluster.leader(), followers, connections, Mix.WRITES, followers.size(), WRITE_TIMEOUT),
         log);
   }
 
   /** Sets the delay. The leader then discards what it has measured. */
-  private static void setDelay(HttpClient client, NodeUrl leader, double delayMs) throws Refusal {
+  private static void setDelay(HttpClient client, NodeUrl leader, double delayMs)
+      throws CommandException {
     String patch = "{\"min_delay_ms\":" + delayMs + ",\"max_delay_ms\":" + delayMs + "}";
-    Response response = client.ask(leader, Request.patchJson("/v1/config", patch), RESPONSE_TIMEOUT);
+    Response response =
+        client.execute(leader, Request.patchJson("/v1/config", patch), RESPONSE_TIMEOUT);
     if (response.status() != OK) {
-      throw Refusal.failed("PATCH /v1/config " + patch + ": " + response.describe());
+      throw CommandException.failed("PATCH /v1/config " + patch + ": " + response.describe());
     }
   }
 
-  private void await(Traffic traffic, int writesEach, LocalCluster cluster) throws Refusal {
-    var run = traffic.closed(Quota.ofWrites(writesEach), new PassRecording());
+  private void await(Traffic traffic, int writesEach, LocalCluster cluster)
+      throws CommandException {
+    var run = traffic.closedLoop(Quota.ofWrites(writesEach), new PassRecording());
     long deadlineNanos = System.nanoTime() + RUN_TIMEOUT.toNanos();
     while (true) {
       try {
         run.get(POLL.toMillis(), TimeUnit.MILLISECONDS);
         return;
       } catch (TimeoutException notYet) {
-        String ended = cluster.ended();
+        String ended = cluster.exitMessage();
         if (context.stop().isRequested()) {
-          throw Refusal.failed("stopped by the user");
+          throw CommandException.failed("stopped by the user");
         }
         if (ended != null) {
-          throw Refusal.failed(ended);
+          throw CommandException.failed(ended);
         }
         if (System.nanoTime() > deadlineNanos) {
-          throw Refusal.failed("the writes did not complete within " + RUN_TIMEOUT.toSeconds() + " s");
+          throw CommandException.failed(
+              "the writes did not complete within " + RUN_TIMEOUT.toSeconds() + " s");
         }
       } catch (InterruptedException | ExecutionException bug) {
         throw new IllegalStateException(bug);
@@ -174,11 +174,11 @@ final class DelaysCommand implements Callable<Integer> {
     }
   }
 
-  private void printRow(double delayMs, Load load, NodeStatus status) throws Refusal {
+  private void printRow(double delayMs, Load load, NodeStatus status) throws CommandException {
     List<NodeStatus.DelayError> errors = new ArrayList<>();
     for (NodeStatus.Follower follower : status.followers()) {
       if (follower.delayError() == null) {
-        throw Refusal.failed("the leader reports no delay error for " + follower.id());
+        throw CommandException.failed("the leader reports no delay error for " + follower.id());
       }
       errors.add(follower.delayError());
     }

@@ -1,19 +1,19 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.Sweep;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.client.LeaderChangeDetector;
 import io.quorate.loadgen.client.LeaderSearch;
-import io.quorate.loadgen.client.LeaderWatch;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
-import io.quorate.loadgen.client.Surroundings;
 import io.quorate.loadgen.load.Flags;
-import io.quorate.loadgen.load.KeyChoice;
+import io.quorate.loadgen.load.KeyChooser;
 import io.quorate.loadgen.load.Mix;
 import io.quorate.loadgen.load.PassRecording;
 import io.quorate.loadgen.load.ProgressLine;
 import io.quorate.loadgen.load.Quota;
-import io.quorate.loadgen.load.RunWatch;
+import io.quorate.loadgen.load.RunMonitor;
 import io.quorate.loadgen.load.Traffic;
 import io.quorate.loadgen.load.Workload;
 import io.quorate.loadgen.load.WriteLog;
@@ -31,7 +31,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Drives one operation against one node in a closed loop, for comparison with other load generators. */
+/**
+ * Drives one operation against one node in a closed loop, for comparison with other load
+ * generators.
+ */
 @Command(
     name = "drive",
     description = {
@@ -50,7 +53,7 @@ final class DriveCommand implements Callable<Integer> {
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
   private static final long SEED = 1;
 
-  private final Surroundings context;
+  private final CommandContext context;
 
   @Option(
       names = "--url",
@@ -102,26 +105,25 @@ final class DriveCommand implements Callable<Integer> {
 
   @Mixin private final AccessFlags access = new AccessFlags();
 
-  DriveCommand(Surroundings context) {
+  DriveCommand(CommandContext context) {
     this.context = context;
   }
 
   @Override
-  public Integer call() throws Refusal {
+  public Integer call() throws CommandException {
     List<NodeUrl> nodes = Flags.urls("--url", url);
-    int workers = Flags.whole("--connections", connections, 1, MAX_CONNECTIONS);
+    int workers = Flags.integer("--connections", connections, 1, MAX_CONNECTIONS);
     Duration measured = Flags.duration("--duration", duration, MAX_DURATION);
     Duration warmupDuration = Flags.durationOrNone("--warmup", warmup);
     Integer w =
-        quorum == null ? null : (Integer) Flags.whole("--quorum", quorum, 0, MAX_FOLLOWERS);
-    int keyCount = Flags.whole("--keys", keys, 1, MAX_KEYS);
+        quorum == null ? null : (Integer) Flags.integer("--quorum", quorum, 0, MAX_FOLLOWERS);
+    int keyCount = Flags.integer("--keys", keys, 1, MAX_KEYS);
     int length =
-        Flags.whole("--value-bytes", valueBytes, Workload.LEAST_VALUE_BYTES, MAX_VALUE_BYTES);
+        Flags.integer("--value-bytes", valueBytes, Workload.MIN_VALUE_BYTES, MAX_VALUE_BYTES);
     Workload workload =
-        new Workload(SEED, KeyChoice.uniform(keyCount), length, length, put ? 0 : keyCount);
+        new Workload(SEED, KeyChooser.uniform(keyCount), length, length, put ? 0 : keyCount);
     try (HttpClient client = new HttpClient(access.read())) {
-      LeaderSearch.Found leader =
-          new LeaderSearch(client, context.stop()).find("--url", nodes);
+      LeaderSearch.Found leader = new LeaderSearch(client, context.stop()).find("--url", nodes);
       context.out().println("leader " + leader.url());
       return drive(client, leader, workers, w, workload, warmupDuration, measured);
     }
@@ -135,19 +137,19 @@ final class DriveCommand implements Callable<Integer> {
       Workload workload,
       Duration warmupDuration,
       Duration length)
-      throws Refusal {
+      throws CommandException {
     WriteLog log = new WriteLog(workload);
     NodeUrl node = leader.url();
-    LeaderWatch leaderWatch =
-        new LeaderWatch(new LeaderSearch(client, context.stop()), leader);
+    LeaderChangeDetector leaderWatch =
+        new LeaderChangeDetector(new LeaderSearch(client, context.stop()), leader);
     if (!put) {
-      Traffic.Shape writing = new Traffic.Shape(node, List.of(), 1, Mix.WRITES, w, TIMEOUT);
+      Traffic.Config writing = new Traffic.Config(node, List.of(), 1, Mix.WRITES, w, TIMEOUT);
       try (Traffic traffic = new Traffic(client, writing, log)) {
         run(traffic, Quota.ofWrites(workload.keys().keys()), leaderWatch);
       }
     }
     Mix mix = put ? Mix.WRITES : new Mix(1, Sweep.ReadFrom.LEADER);
-    Traffic.Shape config = new Traffic.Shape(node, List.of(), workers, mix, w, TIMEOUT);
+    Traffic.Config config = new Traffic.Config(node, List.of(), workers, mix, w, TIMEOUT);
     try (Traffic traffic = new Traffic(client, config, log)) {
       if (!warmupDuration.isZero()) {
         run(traffic, Quota.lasting(warmupDuration), leaderWatch);
@@ -156,22 +158,23 @@ final class DriveCommand implements Callable<Integer> {
     }
   }
 
-  private PassRecording run(Traffic traffic, Quota quota, LeaderWatch leader) throws Refusal {
+  private PassRecording run(Traffic traffic, Quota quota, LeaderChangeDetector leader)
+      throws CommandException {
     PassRecording recording = new PassRecording();
     ProgressLine progress = new ProgressLine(context.out(), context.terminal());
-    RunWatch watch =
-        new RunWatch(context.stop(), progress, () -> null, leader::change, STALL_TIMEOUT);
+    RunMonitor watch =
+        new RunMonitor(context.stop(), progress, () -> null, leader::change, STALL_TIMEOUT);
     String label = put ? "PUT" : "GET";
     String cutShort =
         watch.await(
-            traffic.closed(quota, recording),
+            traffic.closedLoop(quota, recording),
             recording,
             label,
             seconds -> RunLine.ofUnmeasured(label, recording, seconds),
             () -> false,
             traffic::end);
     if (cutShort != null) {
-      throw Refusal.failed(cutShort);
+      throw CommandException.failed(cutShort);
     }
     return recording;
   }
@@ -179,20 +182,20 @@ final class DriveCommand implements Callable<Integer> {
   private int print(PassRecording recording, Duration length) {
     PrintStream out = context.out();
     Histogram nanos = (put ? recording.writes() : recording.reads()).histogram();
-    boolean few = Figures.isFew(nanos, 50) || Figures.isFew(nanos, 99);
+    boolean few = Figures.hasFewSamples(nanos, 50) || Figures.hasFewSamples(nanos, 99);
     out.printf(
         Locale.ROOT,
         "closed loop, %s: %.0f requests/s, p50 %s ms, p99 %s ms, max %.3f ms, %d failed%n",
         put ? "PUT" : "GET",
         recording.count() / (length.toNanos() / 1e9),
-        Figures.shown(nanos, 50),
-        Figures.shown(nanos, 99),
+        Figures.format(nanos, 50),
+        Figures.format(nanos, 99),
         nanos.getMaxValue() / 1e6,
         recording.failed());
     if (few) {
       out.println(ResultTable.FEW);
     }
     recording.failures().forEach(line -> out.println("failed: " + line));
-    return recording.failed() == 0 ? 0 : Refusal.FAILED;
+    return recording.failed() == 0 ? 0 : CommandException.FAILED;
   }
 }

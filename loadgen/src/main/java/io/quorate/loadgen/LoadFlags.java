@@ -1,9 +1,9 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.Sweep;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.load.Flags;
-import io.quorate.loadgen.load.KeyChoice;
+import io.quorate.loadgen.load.KeyChooser;
 import io.quorate.loadgen.load.Mix;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.load.Workload;
@@ -105,7 +105,7 @@ final class LoadFlags {
   @Option(
       names = "--theta",
       paramLabel = "SKEW",
-      description = "skew of zipfian keys (default " + KeyChoice.DEFAULT_THETA + ")")
+      description = "skew of zipfian keys (default " + KeyChooser.DEFAULT_THETA + ")")
   private @Nullable String theta;
 
   @Option(
@@ -130,56 +130,56 @@ final class LoadFlags {
   private String timeout = "5s";
 
   /** Requests per second; null for closed loops. */
-  @Nullable Double rate() throws Refusal {
+  @Nullable Double rate() throws CommandException {
     return rate == null ? null : (Double) Flags.rate("--rate", rate, MAX_RATE);
   }
 
   /** Null for closed loops. */
-  Sweep.@Nullable Arrivals arrivals() throws Refusal {
+  Sweep.@Nullable Arrivals arrivals() throws CommandException {
     if (rate == null) {
       if (arrivals != null) {
-        throw Refusal.flag("--arrivals", arrivals, "nothing without --rate");
+        throw CommandException.flag("--arrivals", arrivals, "nothing without --rate");
       }
       return null;
     }
     return arrivals == null
         ? Sweep.Arrivals.POISSON
-        : Flags.word("--arrivals", arrivals, Sweep.Arrivals.class);
+        : Flags.enumValue("--arrivals", arrivals, Sweep.Arrivals.class);
   }
 
-  Quota quota() throws Refusal {
+  Quota quota() throws CommandException {
     if (duration == null) {
       return Quota.ofWrites(
-          Flags.whole("--writes", writes == null ? DEFAULT_WRITES : writes, 1, MAX_WRITES));
+          Flags.integer("--writes", writes == null ? DEFAULT_WRITES : writes, 1, MAX_WRITES));
     }
     if (writes != null) {
-      throw Refusal.flag("--writes", writes, "nothing together with --duration");
+      throw CommandException.flag("--writes", writes, "nothing together with --duration");
     }
     return Quota.lasting(Flags.duration("--duration", duration, MAX_PASS_DURATION));
   }
 
-  Duration warmupLimit() throws Refusal {
+  Duration warmupLimit() throws CommandException {
     return Flags.durationOrNone("--warmup-limit", warmupLimit);
   }
 
-  int connections() throws Refusal {
+  int connections() throws CommandException {
     String preset = rate == null ? CLOSED_CONNECTIONS : OPEN_CONNECTIONS;
-    return Flags.whole(
+    return Flags.integer(
         "--connections", connections == null ? preset : connections, 1, MAX_CONNECTIONS);
   }
 
-  Mix mix() throws Refusal {
+  Mix mix() throws CommandException {
     double share = Flags.number("--reads", reads, 0, 1);
     if (share == 1 && duration == null) {
-      throw Refusal.flag("--reads", reads, "less than 1, or 1 together with --duration");
+      throw CommandException.flag("--reads", reads, "less than 1, or 1 together with --duration");
     }
-    return new Mix(share, Flags.word("--read-from", readFrom, Sweep.ReadFrom.class));
+    return new Mix(share, Flags.enumValue("--read-from", readFrom, Sweep.ReadFrom.class));
   }
 
-  Workload workload() throws Refusal {
-    int keyCount = Flags.whole("--keys", keys, 1, MAX_KEYS);
+  Workload workload() throws CommandException {
+    int keyCount = Flags.integer("--keys", keys, 1, MAX_KEYS);
     int[] lengths =
-        Flags.wholeRange("--value-bytes", valueBytes, Workload.LEAST_VALUE_BYTES, MAX_VALUE_BYTES);
+        Flags.integerRange("--value-bytes", valueBytes, Workload.MIN_VALUE_BYTES, MAX_VALUE_BYTES);
     return new Workload(
         seed == null ? ThreadLocalRandom.current().nextLong() : Flags.seed("--seed", seed),
         keyChoice(keyCount),
@@ -188,26 +188,27 @@ final class LoadFlags {
         mix().hasReads() ? keyCount : 0);
   }
 
-  private KeyChoice keyChoice(int keyCount) throws Refusal {
+  private KeyChooser keyChoice(int keyCount) throws CommandException {
     Sweep.KeyDistribution distribution =
-        Flags.word("--keys-distribution", keysDistribution, Sweep.KeyDistribution.class);
+        Flags.enumValue("--keys-distribution", keysDistribution, Sweep.KeyDistribution.class);
     return switch (distribution) {
       case UNIFORM -> {
         if (theta != null) {
-          throw Refusal.flag("--theta", theta, "nothing without --keys-distribution zipfian");
+          throw CommandException.flag(
+              "--theta", theta, "nothing without --keys-distribution zipfian");
         }
-        yield KeyChoice.uniform(keyCount);
+        yield KeyChooser.uniform(keyCount);
       }
       case ZIPFIAN ->
-          KeyChoice.zipfian(
+          KeyChooser.zipfian(
               keyCount,
               theta == null
-                  ? KeyChoice.DEFAULT_THETA
+                  ? KeyChooser.DEFAULT_THETA
                   : Flags.number("--theta", theta, MIN_THETA, MAX_THETA));
     };
   }
 
-  Duration timeout() throws Refusal {
+  Duration timeout() throws CommandException {
     return Flags.duration("--timeout", timeout);
   }
 }

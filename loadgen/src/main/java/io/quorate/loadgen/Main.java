@@ -2,9 +2,9 @@ package io.quorate.loadgen;
 
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.client.Surroundings;
 import io.quorate.loadgen.load.ProgressLine;
 import java.io.PrintStream;
 import picocli.CommandLine;
@@ -18,24 +18,24 @@ public final class Main {
     // The logging backend on the class path is the server's, and may be set to log everything.
     InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
     StopSignal stop = StopSignal.onShutdown();
-    Surroundings context =
-        new Surroundings(
+    CommandContext context =
+        new CommandContext(
             System.out, ProgressLine.onTerminal(), stop, NodeCommand.of(NodeCommand.NODE_MAIN));
-    int status = Refusal.FAILED;
+    int status = CommandException.FAILED;
     try {
       status = run(args, context, System.err);
     } finally {
       System.out.flush();
-      stop.ended();
+      stop.finished();
     }
     System.exit(status);
   }
 
   /** Runs a command and returns its exit status. Prints an error as one line on {@code err}. */
-  static int run(String[] args, Surroundings context, PrintStream err) {
+  static int run(String[] args, CommandContext context, PrintStream err) {
     CommandLine commands =
         new CommandLine(new SweepCommand(context))
-            .setCommandName(TypedCommand.of("loadgen.jar"))
+            .setCommandName(Invocation.of("loadgen.jar"))
             .addSubcommand("sweep", new SweepCommand(context))
             .addSubcommand("compare", new CompareCommand(context))
             .addSubcommand("choose", new ChooseCommand(context))

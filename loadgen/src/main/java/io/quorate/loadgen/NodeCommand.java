@@ -23,7 +23,10 @@ public final class NodeCommand {
   /** The resource with the JVM options of every node, also referenced by name only. */
   private static final String OPTIONS = "/io/quorate/node/java.options";
 
-  /** Suffix of the file next to the jar in which {@code ./quorate} stores options for a faster start. */
+  /**
+   * Suffix of the file next to the jar in which {@code ./quorate} stores options for a faster
+   * start.
+   */
   private static final String START_OPTIONS = ".options";
 
   /** Six nodes share a machine. */

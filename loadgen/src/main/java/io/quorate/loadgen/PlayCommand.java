@@ -1,7 +1,7 @@
 package io.quorate.loadgen;
 
-import io.quorate.loadgen.client.Refusal;
-import io.quorate.loadgen.client.Surroundings;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.load.Flags;
 import io.quorate.loadgen.play.Play;
 import java.util.concurrent.Callable;
@@ -14,14 +14,14 @@ import picocli.CommandLine.Option;
     description = {
       "Runs a cluster with a little traffic, and opens its page. There you can pause, kill and"
           + " restart nodes, cut links and wipe disks, while a checker verifies every response."
- + " The data is deleted when you stop it with Ctrl-C.",
+          + " The data is deleted when you stop it with Ctrl-C.",
       ""
     })
 final class PlayCommand implements Callable<Integer> {
 
   private static final int MAX_PORT = 65_535;
 
-  private final Surroundings context;
+  private final CommandContext context;
 
   @Option(
       names = "--followers",
@@ -38,13 +38,13 @@ final class PlayCommand implements Callable<Integer> {
   @Option(names = "--no-browser", description = "only print the page's URL")
   private boolean noBrowser;
 
-  PlayCommand(Surroundings context) {
+  PlayCommand(CommandContext context) {
     this.context = context;
   }
 
   @Override
-  public Integer call() throws Refusal {
-    int count = Flags.whole("--followers", followers, 1, SweepFlags.MOST_FOLLOWERS);
-    return Play.run(count, Flags.whole("--port", port, 0, MAX_PORT), !noBrowser, context);
+  public Integer call() throws CommandException {
+    int count = Flags.integer("--followers", followers, 1, SweepFlags.MAX_FOLLOWERS);
+    return Play.run(count, Flags.integer("--port", port, 0, MAX_PORT), !noBrowser, context);
   }
 }

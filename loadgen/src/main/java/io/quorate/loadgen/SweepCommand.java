@@ -1,19 +1,19 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.Sweep;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderSearch;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.StatusReader;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.client.Surroundings;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.load.Flags;
 import io.quorate.loadgen.load.Pass;
 import io.quorate.loadgen.load.WriteLog;
-import io.quorate.loadgen.sweep.Proof;
+import io.quorate.loadgen.sweep.ReplicaVerifier;
 import io.quorate.loadgen.sweep.SettingsText;
 import io.quorate.loadgen.sweep.SweepDirectory;
 import io.quorate.loadgen.sweep.SweepReport;
@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
           + " of each, and proves that every follower holds exactly what the leader holds.",
       "Each quorum has two passes, both closed loops, in which a connection sends its next request"
           + " when the last one completes: 'light', one connection (the quorum's latency), and"
- + " 'loaded', many (the cluster's throughput). With --rate it has one, an open loop."
+          + " 'loaded', many (the cluster's throughput). With --rate it has one, an open loop."
           + " The light or open ones are repeated without injected delay, as a baseline.",
       "Exit status: 0 if every pass was completed, every write was confirmed and every"
           + " follower converged, 1 if not,"
@@ -46,18 +46,18 @@ import picocli.CommandLine.Spec;
       ""
     })
 final class SweepCommand implements Callable<Integer> {
-  private final Surroundings context;
+  private final CommandContext context;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Mixin private final SweepFlags flags = new SweepFlags();
 
-  SweepCommand(Surroundings context) {
+  SweepCommand(CommandContext context) {
     this.context = context;
   }
 
   @Override
-  public Integer call() throws Refusal {
+  public Integer call() throws CommandException {
     SweepSettings settings = flags.settings();
     SweepDirectory directory = SweepDirectory.at(settings.out());
     try (HttpClient client = new HttpClient(flags.access());
@@ -68,19 +68,19 @@ final class SweepCommand implements Callable<Integer> {
         LeaderSearch.Found leader = search.find(SweepFlags.LEADER, nodes);
         return sweep(settings, directory, client, leader, null);
       }
-      directory.make();
+      directory.create();
       context
           .out()
           .println("starting a leader and " + settings.followers() + " followers on loopback");
-      LocalCluster.Shape config =
-          new LocalCluster.Shape(
+      LocalCluster.Config config =
+          new LocalCluster.Config(
               settings.followers(),
               null,
               settings.delays(),
               LocalCluster.ANY_PORT,
               directory.nodeLogs());
       try (LocalCluster cluster = LocalCluster.start(config, client, context)) {
-        NodeStatus status = new StatusReader(client).ownLeader(cluster.leader());
+        NodeStatus status = new StatusReader(client).leaderStatus(cluster.leader());
         LeaderSearch.Found leader = new LeaderSearch.Found(cluster.leader(), status);
         return sweep(settings, directory, client, leader, cluster);
       }
@@ -93,11 +93,11 @@ final class SweepCommand implements Callable<Integer> {
       HttpClient client,
       LeaderSearch.Found found,
       @Nullable LocalCluster ownCluster)
-      throws Refusal {
+      throws CommandException {
     NodeUrl leader = found.url();
     NodeStatus status = found.status();
     Set<Integer> quorums = quorums(settings, leader, status.followers().size());
-    directory.make();
+    directory.create();
     WriteLog log = new WriteLog(settings.workload());
     SweepRun run = new SweepRun(client, found, settings, log, context, ownCluster);
     boolean baseline = settings.hasBaseline(status.maxDelayMs() > 0);
@@ -119,12 +119,12 @@ final class SweepCommand implements Callable<Integer> {
     Sweep.Proof proof = null;
     if (cutShort == null) {
       List<NodeUrl> followers = status.followers().stream().map(NodeStatus.Follower::url).toList();
-      proof = new Proof(client, log).check(leader, followers, context.stop());
+      proof = new ReplicaVerifier(client, log).check(leader, followers, context.stop());
     }
     String incomplete = incomplete(cutShort, run);
     report.end(incomplete, proof, run.staleness(), run.failures());
     boolean proven = proof != null && proof.converged() && log.unconfirmedWrites() == 0;
-    return proven && incomplete == null && run.isDelaySetBack() ? 0 : Refusal.FAILED;
+    return proven && incomplete == null && run.isDelayRestored() ? 0 : CommandException.FAILED;
   }
 
   private @Nullable String incomplete(@Nullable String cutShort, SweepRun run) {
@@ -144,9 +144,9 @@ final class SweepCommand implements Callable<Integer> {
   }
 
   private static Set<Integer> quorums(SweepSettings settings, NodeUrl leader, int followers)
-      throws Refusal {
+      throws CommandException {
     if (followers == 0) {
-      throw Refusal.badInput(
+      throw CommandException.badInput(
           SweepFlags.LEADER + ": " + leader + " has no followers: a sweep needs at least one");
     }
     String requested = settings.quorums();

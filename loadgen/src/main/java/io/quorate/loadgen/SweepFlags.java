@@ -1,8 +1,8 @@
 package io.quorate.loadgen;
 
 import io.quorate.loadgen.client.ClientAccess;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.load.Flags;
 import io.quorate.loadgen.sweep.SweepSettings;
@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /** The flags of a sweep. */
 final class SweepFlags {
-  static final int MOST_FOLLOWERS = 50;
+  static final int MAX_FOLLOWERS = 50;
 
   /** Names a running cluster. */
   static final String LEADER = "--leader";
@@ -68,7 +68,7 @@ final class SweepFlags {
       names = "--staleness",
       description =
           "also measure how long a confirmed write is missing on a random follower, compared with"
- + " what the injected delay predicts")
+              + " what the injected delay predicts")
   private boolean staleness;
 
   @Mixin private final LoadFlags load = new LoadFlags();
@@ -80,7 +80,7 @@ final class SweepFlags {
       paramLabel = "MS",
       description =
           "lower bound of the injected delay of the sweep's own cluster "
-              + DelayRange.LEAST_DEFAULT)
+              + DelayRange.MIN_DEFAULT_HELP)
   private @Nullable String minDelayMs;
 
   @Option(
@@ -88,7 +88,7 @@ final class SweepFlags {
       paramLabel = "MS",
       description =
           "upper bound of the injected delay of the sweep's own cluster "
-              + DelayRange.GREATEST_DEFAULT)
+              + DelayRange.MAX_DEFAULT_HELP)
   private @Nullable String maxDelayMs;
 
   @Option(
@@ -98,20 +98,20 @@ final class SweepFlags {
   private @Nullable String out;
 
   /** Builds the settings from the flags, checking the range of each. */
-  SweepSettings settings() throws Refusal {
+  SweepSettings settings() throws CommandException {
     List<NodeUrl> nodes = leader == null ? null : Flags.urls(LEADER, leader);
     if (nodes != null) {
       rejectOwnClusterFlags();
     }
     if (baseline && noBaseline) {
-      throw Refusal.badInput(
+      throw CommandException.badInput(
           "--baseline: got it together with --no-baseline, takes one of the two");
     }
     DelayRange delays = DelayRange.of(minDelayMs, maxDelayMs);
     int followerCount =
         followers == null
             ? DEFAULT_FOLLOWERS
-            : Flags.whole("--followers", followers, 1, MOST_FOLLOWERS);
+            : Flags.integer("--followers", followers, 1, MAX_FOLLOWERS);
     if (quorums != null && nodes == null) {
       Flags.quorums("--quorums", quorums, followerCount);
     }
@@ -126,7 +126,7 @@ final class SweepFlags {
         load.connections(),
         load.mix(),
         load.workload(),
-        Flags.whole("--rounds", rounds, 1, MAX_ROUNDS),
+        Flags.integer("--rounds", rounds, 1, MAX_ROUNDS),
         (baseline || noBaseline) ? (Boolean) baseline : null,
         staleness,
         delays,
@@ -135,19 +135,19 @@ final class SweepFlags {
   }
 
   /** The credentials for an external cluster; none for the sweep's own. */
-  ClientAccess access() throws Refusal {
+  ClientAccess access() throws CommandException {
     return leader == null ? ClientAccess.NONE : access.read();
   }
 
-  private void rejectOwnClusterFlags() throws Refusal {
+  private void rejectOwnClusterFlags() throws CommandException {
     rejectWithLeader("--followers", followers);
     rejectWithLeader("--min-delay-ms", minDelayMs);
     rejectWithLeader("--max-delay-ms", maxDelayMs);
   }
 
-  private static void rejectWithLeader(String flag, @Nullable String got) throws Refusal {
+  private static void rejectWithLeader(String flag, @Nullable String got) throws CommandException {
     if (got != null) {
-      throw Refusal.flag(
+      throw CommandException.flag(
           flag, got, "nothing together with --leader: it configures the sweep's own cluster");
     }
   }

@@ -127,7 +127,7 @@ final class BadInputTest {
 
   @Test
   void silentLeaderIsBadInput() {
-    leader.status = FakeNode.NO_ANSWER;
+    leader.status = FakeNode.NO_RESPONSE;
     assertThat(sweep()).isEqualTo(2);
     assertError("--leader: " + leader.url() + " does not respond");
   }
@@ -137,7 +137,7 @@ final class BadInputTest {
     assertThat(sweep("--quorums", "1-60")).isEqualTo(2);
     assertError(
         "--quorums: got '1-60', takes write quorums from 1 to the number of followers, here 2");
-    commands.forgetComplaints();
+    commands.clearErrors();
     assertThat(sweep("--quorums", "x")).isEqualTo(2);
     assertError(
         "--quorums: got 'x', takes write quorums from 1 to the number of followers, here 2");
@@ -147,7 +147,7 @@ final class BadInputTest {
       List<String> arguments =
           new ArrayList<>(List.of("--leader", "" + leaderOfMany.url(), "--out", "" + directory));
       arguments.addAll(flags);
-      assertThat(run(arguments)).as(commands.complaints()).isZero();
+      assertThat(run(arguments)).as(commands.errors()).isZero();
     } finally {
       List.of(many).forEach(FakeNode::close);
     }
@@ -233,7 +233,7 @@ final class BadInputTest {
   }
 
   private void assertError(String line) {
-    assertThat(commands.complaints()).contains(line);
-    assertThat(commands.complaints().lines()).hasSize(1);
+    assertThat(commands.errors()).contains(line);
+    assertThat(commands.errors().lines()).hasSize(1);
   }
 }

@@ -1,7 +1,7 @@
 package io.quorate.loadgen;
 
+import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.client.Surroundings;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +40,7 @@ public final class Commands implements AutoCloseable {
   /** Runs a command, and returns its exit status. */
   public int run(List<String> arguments) {
     PrintStream printing = new PrintStream(out, true, StandardCharsets.UTF_8);
-    Surroundings context = new Surroundings(printing, false, stop, List.of("false"));
+    CommandContext context = new CommandContext(printing, false, stop, List.of("false"));
     return Main.run(
         arguments.toArray(String[]::new),
         context,
@@ -53,11 +53,11 @@ public final class Commands implements AutoCloseable {
   }
 
   /** What the commands printed on standard error. */
-  public String complaints() {
+  public String errors() {
     return err.toString(StandardCharsets.UTF_8);
   }
 
-  void forgetComplaints() {
+  void clearErrors() {
     err.reset();
   }
 

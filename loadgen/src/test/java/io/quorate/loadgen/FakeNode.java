@@ -23,19 +23,17 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
-/**
- * A scriptable fake node. A write reaches all nodes at once.
- */
+/** A scriptable fake node. A write reaches all nodes at once. */
 public final class FakeNode implements AutoCloseable {
   /** A value on a node. Not to be compared with {@code equals}. */
   @SuppressWarnings("ArrayRecordComponent")
-  public record Held(KeyVersion version, byte[] value) {}
+  public record StoredValue(KeyVersion version, byte[] value) {}
 
   static {
     System.setProperty("sun.net.httpserver.nodelay", "true");
   }
 
-  public final Map<String, Held> store = new ConcurrentHashMap<>();
+  public final Map<String, StoredValue> store = new ConcurrentHashMap<>();
   final List<FakeNode> followers;
   public final AtomicLong writes = new AtomicLong();
 
@@ -55,7 +53,7 @@ public final class FakeNode implements AutoCloseable {
   public volatile LongUnaryOperator writeStatus = number -> 200;
 
   /** A value for {@link #status}: close the connection without a response. */
-  static final String NO_ANSWER = "no response";
+  static final String NO_RESPONSE = "no response";
 
   /** The status body; if empty, a normal node status. */
   public volatile String status = "";
@@ -107,7 +105,7 @@ public final class FakeNode implements AutoCloseable {
 
   /** Puts a value on this node only. */
   public void hold(int key, KeyVersion version, byte[] value) {
-    store.put(Workload.keyName(key), new Held(version, value));
+    store.put(Workload.keyName(key), new StoredValue(version, value));
   }
 
   @Override
@@ -133,7 +131,7 @@ public final class FakeNode implements AutoCloseable {
       return;
     }
     reads.incrementAndGet();
-    Held stored = store.get(key);
+    StoredValue stored = store.get(key);
     if (stored == null) {
       notFound.incrementAndGet();
       reply(exchange, 404, "{}");
@@ -148,7 +146,7 @@ public final class FakeNode implements AutoCloseable {
     long number = writes.incrementAndGet();
     lastWriteTarget = exchange.getRequestURI().toString();
     int statusCode = (int) writeStatus.applyAsLong(number);
-    Held stored = new Held(new KeyVersion(1, number), value);
+    StoredValue stored = new StoredValue(new KeyVersion(1, number), value);
     if (statusCode == 200 || statusCode == 504) {
       apply(key, stored);
       followers.forEach(follower -> follower.apply(key, stored));
@@ -157,13 +155,13 @@ public final class FakeNode implements AutoCloseable {
     reply(exchange, statusCode, "{}");
   }
 
-  private void apply(String key, Held stored) {
+  private void apply(String key, StoredValue stored) {
     store.merge(
         key, stored, (old, given) -> given.version().compareTo(old.version()) > 0 ? given : old);
   }
 
   private void status(HttpExchange exchange) throws IOException {
-    if (status.equals(NO_ANSWER)) {
+    if (status.equals(NO_RESPONSE)) {
       return;
     }
     if (!status.isEmpty()) {

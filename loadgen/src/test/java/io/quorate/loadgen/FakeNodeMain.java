@@ -38,7 +38,7 @@ public final class FakeNodeMain {
           Arrays.stream(urls.split(",")).map(url -> FakeNode.follower()).toArray(FakeNode[]::new);
       node = FakeNode.leader(followers);
       if (SILENT.equals(System.getenv("WRITE_QUORUM"))) {
-        node.status = FakeNode.NO_ANSWER;
+        node.status = FakeNode.NO_RESPONSE;
       }
     }
     System.out.println("it is listening on " + node.url());

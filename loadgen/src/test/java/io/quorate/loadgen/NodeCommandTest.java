@@ -35,6 +35,6 @@ final class NodeCommandTest {
         Map.of("LC_CTYPE", "de_DE.UTF-8", "LANG", "C", "LC_ALL", "", "LOCPATH", "/locales");
     Map<String, String> environment = new HashMap<>(locale);
     environment.put("DATA_DIR", "/data");
-    assertThat(NodeProcess.passedOn(environment)).isEqualTo(locale);
+    assertThat(NodeProcess.inheritedVariables(environment)).isEqualTo(locale);
   }
 }

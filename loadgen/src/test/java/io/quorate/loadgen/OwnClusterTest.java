@@ -3,8 +3,8 @@ package io.quorate.loadgen;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.client.Surroundings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -138,7 +138,7 @@ final class OwnClusterTest {
     PrintStream printing = new PrintStream(out, true, StandardCharsets.UTF_8);
     return Main.run(
         arguments,
-        new Surroundings(printing, false, stop, NodeCommand.of(FakeNodeMain.class.getName())),
+        new CommandContext(printing, false, stop, NodeCommand.of(FakeNodeMain.class.getName())),
         printing);
   }
 

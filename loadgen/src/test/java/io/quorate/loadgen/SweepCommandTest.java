@@ -40,7 +40,7 @@ final class SweepCommandTest {
             "loaded           2 write",
             "proof: converged; 3 nodes, 20 keys")
         .doesNotContain("\u001b");
-    assertThat(commands.complaints()).isEmpty();
+    assertThat(commands.errors()).isEmpty();
     assertThat(leader.writes.get()).isEqualTo(4 * 30);
     assertThat(Files.readString(directory.resolve("out/sweep.json")))
         .contains("\"timeout_ms\" : 5000,", "\"schema\" : 2,");

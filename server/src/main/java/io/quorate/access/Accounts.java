@@ -36,7 +36,8 @@ public final class Accounts {
       if (!stripped.isEmpty() && !stripped.startsWith("#")) {
         String error = accounts.add(stripped.split("\\s+"));
         if (error != null) {
-          throw new UnusableFileException("AUTH_FILE: line " + number + ": " + error + EXPECTED_FORMAT);
+          throw new UnusableFileException(
+              "AUTH_FILE: line " + number + ": " + error + EXPECTED_FORMAT);
         }
       }
     }
@@ -52,7 +53,8 @@ public final class Accounts {
   }
 
   /**
-   * Adds an account, and returns the error or null. The error never quotes the second field, which may be a token pasted instead of its hash.
+   * Adds an account, and returns the error or null. The error never quotes the second field, which
+   * may be a token pasted instead of its hash.
    */
   private @Nullable String add(String[] fields) {
     if (fields.length < 3 || fields.length > 4) {
@@ -76,7 +78,7 @@ public final class Accounts {
     }
     boolean usesKeys = role.get() == Role.READ || role.get() == Role.WRITE;
     if (!prefix.isEmpty() && !usesKeys) {
-      return role.get().word() + " cannot be restricted to a key prefix";
+      return role.get().label() + " cannot be restricted to a key prefix";
     }
     Login login = new Login(name, role.get(), false, Key.of(prefix), fields[1]);
     return logins.putIfAbsent(hash.get(), login) == null ? null : "an earlier line has this hash";

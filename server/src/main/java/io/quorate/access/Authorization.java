@@ -70,7 +70,7 @@ record Authorization(@Nullable String name, Hash hash) {
   }
 
   /** Whether the user name, if there is one, matches this account. */
-  boolean isOf(String account) {
+  boolean matchesAccount(String account) {
     return name == null || name.isEmpty() || name.equals(account);
   }
 }

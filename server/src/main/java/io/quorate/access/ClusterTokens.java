@@ -6,11 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The tokens that authenticate nodes to each other. A node sends the first and accepts all. For rolling out a cluster's first token, a line {@code optional} also admits nodes that send none.
+ * The tokens that authenticate nodes to each other. A node sends the first and accepts all. For
+ * rolling out a cluster's first token, a line {@code optional} also admits nodes that send none.
  *
- * @param shown the Authorization header that a node sends; empty if there is none
+ * @param header the Authorization header that a node sends; empty if there is none
  */
-record ClusterTokens(String shown, List<Hash> taken, boolean optional) {
+record ClusterTokens(String header, List<Hash> accepted, boolean optional) {
 
   static final ClusterTokens NONE = new ClusterTokens("", List.of(), false);
 

@@ -44,13 +44,13 @@ public record CommandCredentials(SSLSocketFactory sockets, String authorization)
             .endpointIdentificationAlgorithm("HTTPS");
     Optional<Path> trusted = file(ca, CA, variables);
     if (trusted.isPresent()) {
-      builder.trustManager(KeyPair.certificates("--ca", FileText.read("--ca", trusted.get())));
+      builder.trustManager(CertifiedKey.certificates("--ca", FileText.read("--ca", trusted.get())));
     }
     Optional<Path> own = file(certificate, CERTIFICATE, variables);
     if (own.isPresent()) {
       Path ownKey = file(key, KEY, variables).orElse(own.get()); // one file may have both
-      KeyPair pair =
-          KeyPair.read(
+      CertifiedKey pair =
+          CertifiedKey.read(
               "--cert",
               FileText.read("--cert", own.get()),
               "--key",

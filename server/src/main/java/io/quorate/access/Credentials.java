@@ -26,7 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The credentials that a node presents and accepts: certificates, cluster tokens and client tokens. All are reloaded when their files change. Thread-safe.
+ * The credentials that a node presents and accepts: certificates, cluster tokens and client tokens.
+ * All are reloaded when their files change. Thread-safe.
  */
 public final class Credentials {
 
@@ -65,15 +66,16 @@ public final class Credentials {
   /**
    * The security state, as reported to operators.
    *
-   * @param nodesAreKnown whether other nodes need a certificate or a token
-   * @param clientsAreKnown whether clients need a token
+   * @param authenticatesNodes whether other nodes need a certificate or a token
+   * @param authenticatesClients whether clients need a token
    * @param expires when the certificate expires; null without one
-   * @param problems why changed files could not be loaded, keyed by the variables that name the files
+   * @param problems why changed files could not be loaded, keyed by the variables that name the
+   *     files
    */
-  public record Standing(
+  public record SecurityStatus(
       Tls tls,
-      boolean nodesAreKnown,
-      boolean clientsAreKnown,
+      boolean authenticatesNodes,
+      boolean authenticatesClients,
       @Nullable Instant expires,
       Map<String, Optional<String>> problems) {
 
@@ -93,7 +95,7 @@ public final class Credentials {
   private static final long POLL_INTERVAL_MILLIS = 1_000;
 
   /** No authentication and no TLS. */
-  public static final Credentials OPEN = unsecured();
+  public static final Credentials UNSECURED = unsecured();
 
   private final Settings settings;
   private final @Nullable WatchedFiles<TlsContexts> tls;
@@ -141,7 +143,7 @@ public final class Credentials {
   /** Loads all files, and starts polling them for changes. */
   public static Credentials read(Settings settings) throws UnusableFileException {
     if (settings.equals(Settings.NONE)) {
-      return OPEN;
+      return UNSECURED;
     }
     Credentials credentials = new Credentials(settings);
     ScheduledExecutorService poller =
@@ -172,10 +174,10 @@ public final class Credentials {
     return TlsContexts.of(
         settings.certificate() == null
             ? null
-            : KeyPair.read("TLS_CERT", texts.get(0), "TLS_KEY", texts.get(1)),
+            : CertifiedKey.read("TLS_CERT", texts.get(0), "TLS_KEY", texts.get(1)),
         settings.authority() == null
             ? List.of()
-            : KeyPair.certificates("TLS_CA", texts.get(texts.size() - 1)));
+            : CertifiedKey.certificates("TLS_CA", texts.get(texts.size() - 1)));
   }
 
   /** Catches exceptions, which would otherwise cancel the periodic task. */
@@ -189,43 +191,45 @@ public final class Credentials {
 
   private void poll() {
     if (tls != null) {
-      tls.look();
+      tls.poll();
     }
-    boolean changed = clusterFile != null && clusterFile.look();
-    changed |= accounts != null && accounts.look();
+    boolean changed = clusterFile != null && clusterFile.poll();
+    changed |= accounts != null && accounts.poll();
     if (changed) {
       anonymous = newAnonymous();
       generation.incrementAndGet();
-      revocationListeners.stream().filter(listener -> !isValid(listener.login())).forEach(listener -> listener.onRevoked().run());
+      revocationListeners.stream()
+          .filter(listener -> !isValid(listener.login()))
+          .forEach(listener -> listener.onRevoked().run());
     }
   }
 
   private Login newAnonymous() {
-    boolean byToken = !clusterTokens().shown().isEmpty();
+    boolean byToken = !clusterTokens().header().isEmpty();
     boolean optional = byToken ? clusterTokens().optional() : settings.tls() == Tls.OPTIONAL;
-    return Login.stranger(accounts != null, authenticatesNodes() && !optional);
+    return Login.anonymous(accounts != null, authenticatesNodes() && !optional);
   }
 
   private boolean isValid(Login login) {
-    return login.node() || accounts == null || accounts.present().has(login);
+    return login.node() || accounts == null || accounts.current().has(login);
   }
 
   private ClusterTokens clusterTokens() {
-    return clusterFile == null ? inlineClusterTokens : clusterFile.present();
+    return clusterFile == null ? inlineClusterTokens : clusterFile.current();
   }
 
   private boolean authenticatesNodes() {
     boolean byCertificate = settings.tls() != Tls.OFF && settings.authority() != null;
-    return byCertificate || !clusterTokens().shown().isEmpty();
+    return byCertificate || !clusterTokens().header().isEmpty();
   }
 
   /** The name of the TLS provider: BoringSSL or Java. */
-  public static String madeBy() {
+  public static String tlsProvider() {
     return TlsContexts.provider() == SslProvider.JDK ? "Java" : "BoringSSL";
   }
 
   /** Whether neither authentication nor TLS is configured. */
-  public boolean areNone() {
+  public boolean isUnsecured() {
     return settings.equals(Settings.NONE);
   }
 
@@ -239,7 +243,7 @@ public final class Credentials {
   }
 
   /** The login of a caller that presents neither a token nor a certificate. */
-  public Login stranger() {
+  public Login anonymous() {
     return anonymous;
   }
 
@@ -256,17 +260,18 @@ public final class Credentials {
 
   private @Nullable Login find(Authorization presented) {
     Hash hash = presented.hash();
-    if (clusterTokens().taken().contains(hash)) {
+    if (clusterTokens().accepted().contains(hash)) {
       return Login.NODE;
     }
-    Login client = accounts == null ? null : accounts.present().find(hash);
-    return client != null && presented.isOf(client.name()) ? client : null;
+    Login client = accounts == null ? null : accounts.current().find(hash);
+    return client != null && presented.matchesAccount(client.name()) ? client : null;
   }
 
   /**
-   * Runs {@code onRevoked}, on any thread, if this login is revoked. The returned action unregisters the callback.
+   * Runs {@code onRevoked}, on any thread, if this login is revoked. The returned action
+   * unregisters the callback.
    */
-  public Runnable whileInForce(Login login, Runnable onRevoked) {
+  public Runnable onRevocation(Login login, Runnable onRevoked) {
     RevocationListener listener = new RevocationListener(login, onRevoked);
     revocationListeners.add(listener);
     if (!isValid(login)) { // revoked since the request arrived
@@ -277,7 +282,7 @@ public final class Credentials {
 
   /** The Authorization header that this node sends to other nodes; empty if there is none. */
   public String authorization() {
-    return clusterTokens().shown();
+    return clusterTokens().header();
   }
 
   /** Whether this node encrypts all its connections to others, regardless of their URL schemes. */
@@ -292,12 +297,13 @@ public final class Credentials {
 
   /** Creates the TLS handler for an accepted connection. */
   public SslHandler server(ByteBufAllocator allocator) {
-    SslContext context = Objects.requireNonNull(tls).present().server();
+    SslContext context = Objects.requireNonNull(tls).current().server();
     return Objects.requireNonNull(context).newHandler(allocator);
   }
 
   /**
-   * Creates the TLS handler for a connection to another node, whose certificate must match the host.
+   * Creates the TLS handler for a connection to another node, whose certificate must match the
+   * host.
    *
    * @param host a name or an address, with or without brackets for IPv6
    * @param timeoutNanos for the handshake
@@ -311,7 +317,7 @@ public final class Credentials {
   }
 
   private SslContext clientContext() {
-    return tls == null ? DefaultClient.CONTEXT : tls.present().client();
+    return tls == null ? DefaultClient.CONTEXT : tls.current().client();
   }
 
   /** For nodes without TLS of their own that reach others by https. */
@@ -327,16 +333,16 @@ public final class Credentials {
     }
   }
 
-  public Standing standing() {
+  public SecurityStatus status() {
     Map<String, Optional<String>> problems = new LinkedHashMap<>();
     Stream.of(tls, clusterFile, accounts)
         .filter(Objects::nonNull)
         .forEach(files -> problems.put(files.names(), Optional.ofNullable(files.problem())));
-    return new Standing(
+    return new SecurityStatus(
         settings.tls(),
         !anonymous.node(),
         accounts != null,
-        tls == null ? null : tls.present().expires(),
+        tls == null ? null : tls.current().expires(),
         problems);
   }
 }

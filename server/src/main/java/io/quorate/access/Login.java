@@ -20,17 +20,18 @@ public record Login(String name, Role role, boolean node, Key prefix, String has
   /** A caller with a token that this node does not know. */
   public static final Login UNKNOWN = new Login("an unknown token", Role.NONE, false, NO_KEY, "");
 
-  static Login stranger(boolean authenticatesClients, boolean authenticatesNodes) {
-    return new Login("", authenticatesClients ? Role.NONE : Role.ADMIN, !authenticatesNodes, NO_KEY, "");
+  static Login anonymous(boolean authenticatesClients, boolean authenticatesNodes) {
+    return new Login(
+        "", authenticatesClients ? Role.NONE : Role.ADMIN, !authenticatesNodes, NO_KEY, "");
   }
 
   /** Whether the caller presented a token or a certificate that this node accepts. */
-  public boolean isKnown() {
+  public boolean isAuthenticated() {
     return !name.isEmpty() && !equals(UNKNOWN);
   }
 
   /** Whether the caller is restricted to a key prefix. */
-  public boolean isBound() {
+  public boolean isRestrictedToPrefix() {
     return prefix.bytes().length > 0;
   }
 

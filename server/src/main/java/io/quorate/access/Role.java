@@ -14,14 +14,14 @@ public enum Role {
   /** Settings, leadership, snapshots. */
   ADMIN;
 
-  public String word() {
+  public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 
   /** Parses a role name from a file or a command line; empty if there is no such role. */
   public static Optional<Role> parse(String text) {
     for (Role role : values()) {
-      if (role != NONE && role.word().equals(text.toLowerCase(Locale.ROOT))) {
+      if (role != NONE && role.label().equals(text.toLowerCase(Locale.ROOT))) {
         return Optional.of(role);
       }
     }

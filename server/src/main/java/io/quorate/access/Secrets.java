@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Tokens and their hashes. A token has 256 random bits, so an unsalted SHA-256 reveals nothing, and is cheap enough to compute for every new connection.
+ * Tokens and their hashes. A token has 256 random bits, so an unsalted SHA-256 reveals nothing, and
+ * is cheap enough to compute for every new connection.
  *
  * <pre>
  *  token   "quorate_" 43 letters, digits, "-" or "_"

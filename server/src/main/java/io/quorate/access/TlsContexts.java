@@ -24,7 +24,8 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's contexts for TLS 1.2 and 1.3. They use BoringSSL if its native library loads, and the JDK otherwise.
+ * A node's contexts for TLS 1.2 and 1.3. They use BoringSSL if its native library loads, and the
+ * JDK otherwise.
  *
  * @param server null if the node has no certificate
  * @param client for connections to other nodes
@@ -50,7 +51,7 @@ record TlsContexts(@Nullable SslContext server, SslContext client, @Nullable Ins
    * @param own the node's certificate and key; null if there are none
    * @param authorities issuers of the nodes' certificates; empty for the JDK's trust store
    */
-  static TlsContexts of(@Nullable KeyPair own, List<X509Certificate> authorities)
+  static TlsContexts of(@Nullable CertifiedKey own, List<X509Certificate> authorities)
       throws UnusableFileException {
     if (own != null && !authorities.isEmpty()) {
       requireIssued(own, authorities);
@@ -81,7 +82,7 @@ record TlsContexts(@Nullable SslContext server, SslContext client, @Nullable Ins
   }
 
   /** Fails early on a certificate that other nodes would reject in the handshake. */
-  private static void requireIssued(KeyPair own, List<X509Certificate> authorities)
+  private static void requireIssued(CertifiedKey own, List<X509Certificate> authorities)
       throws UnusableFileException {
     X509Certificate[] chain = own.chain().toArray(X509Certificate[]::new);
     try {
@@ -91,7 +92,7 @@ record TlsContexts(@Nullable SslContext server, SslContext client, @Nullable Ins
     } catch (CertificateException refused) {
       throw new UnusableFileException(
           "TLS_CERT: other nodes would refuse "
-              + KeyPair.name(chain[0])
+              + CertifiedKey.name(chain[0])
               + ": "
               + refused.getMessage()
               + "; takes one that a CA of TLS_CA issued for servers and clients");

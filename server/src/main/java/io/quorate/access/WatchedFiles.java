@@ -9,19 +9,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A value parsed from files and reloaded when they change. While the files are invalid, the last valid value stays in effect. Any thread may read the value; only one may poll.
+ * A value parsed from files and reloaded when they change. While the files are invalid, the last
+ * valid value stays in effect. Any thread may read the value; only one may poll.
  */
 final class WatchedFiles<T> {
 
   private static final Logger LOG = LoggerFactory.getLogger(WatchedFiles.class);
 
   /** Parses the files' contents, which are given in the order of the files. */
-  interface Maker<T> {
-    T make(List<String> texts) throws UnusableFileException;
+  interface Parser<T> {
+    T parse(List<String> texts) throws UnusableFileException;
   }
 
   private final Map<String, Path> files;
-  private final Maker<T> parser;
+  private final Parser<T> parser;
   private List<String> texts;
   private volatile T current;
 
@@ -31,19 +32,20 @@ final class WatchedFiles<T> {
   private boolean problemLogged;
 
   /**
-   * The content at the last poll. Content is loaded only once two polls agree, because a file may be half written.
+   * The content at the last poll. Content is loaded only once two polls agree, because a file may
+   * be half written.
    */
   private List<String> lastPolled;
 
   /**
    * @param files keyed by the variables that name them
    */
-  WatchedFiles(Map<String, Path> files, Maker<T> parser) throws UnusableFileException {
+  WatchedFiles(Map<String, Path> files, Parser<T> parser) throws UnusableFileException {
     this.files = files;
     this.parser = parser;
     this.texts = read();
     this.lastPolled = texts;
-    this.current = parser.make(texts);
+    this.current = parser.parse(texts);
   }
 
   private List<String> read() throws UnusableFileException {
@@ -59,7 +61,7 @@ final class WatchedFiles<T> {
     return String.join(", ", files.keySet());
   }
 
-  T present() {
+  T current() {
     return current;
   }
 
@@ -68,7 +70,7 @@ final class WatchedFiles<T> {
   }
 
   /** Rereads the files, and returns whether a new value was loaded. */
-  boolean look() {
+  boolean poll() {
     try {
       List<String> before = lastPolled;
       lastPolled = read();
@@ -77,7 +79,7 @@ final class WatchedFiles<T> {
       }
       boolean changed = !lastPolled.equals(texts);
       if (changed) {
-        current = parser.make(lastPolled);
+        current = parser.parse(lastPolled);
         texts = lastPolled;
         LOG.info("{}: reloaded; the new content is in effect", names());
       }

@@ -1,5 +1,6 @@
 /**
- * Authentication and authorization: certificates, keys and tokens, loaded from files and reloaded when those change.
+ * Authentication and authorization: certificates, keys and tokens, loaded from files and reloaded
+ * when those change.
  */
 @NullMarked
 package io.quorate.access;

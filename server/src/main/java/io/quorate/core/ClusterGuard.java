@@ -1,18 +1,18 @@
 package io.quorate.core;
-import io.quorate.core.role.RoleManager;
 
-import io.quorate.core.role.RoleState.CandidateRole;
-import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.Revision;
-import io.quorate.core.data.JointConfig;
 import io.quorate.core.identity.ClusterConflict;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.identity.StoredIdentity;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.role.RoleManager;
+import io.quorate.core.role.RoleState.CandidateRole;
+import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
@@ -41,7 +41,8 @@ public final class ClusterGuard {
 
   private ClusterIdentity echoed = ClusterIdentity.NONE;
 
-  ClusterGuard(NodeSettings settings, NodeState state, RoleManager roles, PersistenceWaits persistence) {
+  ClusterGuard(
+      NodeSettings settings, NodeState state, RoleManager roles, PersistenceWaits persistence) {
     this.settings = settings;
     this.state = state;
     this.stored = state.cluster();
@@ -60,7 +61,8 @@ public final class ClusterGuard {
             entered.id(), new Revision(entered.epoch(), state.applied().through()));
     ClusterIdentity own = stored.get();
     if (own.isFreshlyRestored() && !contents.equals(own.backup())) {
-      stored.derive(ClusterIdentity.NONE); // the data was discarded, or a release without IDs ran on it
+      stored.derive(
+          ClusterIdentity.NONE); // the data was discarded, or a release without IDs ran on it
     } else if (own.id() == 0 && !state.isUninitialised() && state.membership() == null) {
       stored.derive(ClusterIdentity.restoredFrom(contents));
     }
@@ -134,7 +136,7 @@ public final class ClusterGuard {
    *
    * @return why the heartbeat is refused, worded to follow this node's name; null if it is accepted
    */
-  public @Nullable String checkList(@Nullable ClusterHeader sender, Membership theirs) {
+  public @Nullable String checkMembership(@Nullable ClusterHeader sender, Membership theirs) {
     Membership ours = state.membership();
     if (sender == null
         || sender.enteredEpoch() > 0
@@ -146,7 +148,7 @@ public final class ClusterGuard {
     List<String> urls = theirs.urls();
     boolean same =
         urls.size() == ours.urls().size()
-            && urls.stream().skip(1).allMatch(url -> ours.find(url) != JointConfig.NOBODY);
+            && urls.stream().skip(1).allMatch(url -> ours.find(url) != JointConfig.NO_NODE);
     return same
         ? null
         : "belongs to a cluster of "
@@ -155,7 +157,7 @@ public final class ClusterGuard {
   }
 
   /** A request to the peer failed. The peer's identity matters only if it may have voted. */
-  void onLost(int peer) {
+  void onRequestFailed(int peer) {
     if (!(roles.current() instanceof CandidateRole candidate) || candidate.election().isPreVote()) {
       stored.observe(peer, ClusterIdentity.NONE);
     }
@@ -168,13 +170,13 @@ public final class ClusterGuard {
   private void discardRestored() {
     if (!state.isUninitialised()) {
       state.discard();
-      persistence.then(() -> stored.derive(ClusterIdentity.NONE));
+      persistence.afterPersisted(() -> stored.derive(ClusterIdentity.NONE));
     }
   }
 
   private @Nullable String addressConflict(String url) {
     Membership members = state.membership();
-    return members != null && hasOwnDisk() ? members.misplacedAt(url) : null;
+    return members != null && hasOwnDisk() ? members.addressConflict(url) : null;
   }
 
   private boolean hasOwnDisk() {
@@ -184,7 +186,9 @@ public final class ClusterGuard {
   /** Called after the core has handled a heartbeat: a follower adopts its leader's identity. */
   public void onHeartbeat(@Nullable ClusterHeader sender, Leadership leadership) {
     boolean follows =
-        leadership.epoch() > 0 && !roles.current().isLeader() && state.votedFor().equals(leadership);
+        leadership.epoch() > 0
+            && !roles.current().isLeader()
+            && state.votedFor().equals(leadership);
     if (follows
         && sender != null
         && sender.identity().id() != 0
@@ -213,7 +217,7 @@ public final class ClusterGuard {
       stored.observe(peer, theirs.identity());
     } else if (roles.current() instanceof LeaderRole leading
         && !stored.get().isBinding()
-        && reply.counts()
+        && reply.isEligible()
         && reply.votedFor().equals(leading.leader().leadership())) {
       recordEcho(peer, theirs.identity());
     }
@@ -226,7 +230,7 @@ public final class ClusterGuard {
       stored.set(theirs);
     } else if (theirs.equals(stored.get())
         && members != null
-        && JointConfig.has(members.config().incoming(), members.nodeOf(follower))) {
+        && JointConfig.contains(members.config().incoming(), members.nodeOf(follower))) {
       echoes = (theirs.equals(echoed) ? echoes : 0) | 1L << follower;
       echoed = theirs;
     }
@@ -247,7 +251,8 @@ public final class ClusterGuard {
     ClusterIdentity own = stored.get();
     int holders = own.equals(echoed) ? Long.bitCount(echoes) : 0;
     if (own.proposedEpoch() != leadership.epoch()) {
-      stored.propose(leadership.epoch(), leadership.id()); // storing the proposal failed at the election
+      stored.propose(
+          leadership.epoch(), leadership.id()); // storing the proposal failed at the election
     } else if (!settings.durable()
         || holders >= Math.min(settings.minWriteQuorum(), serving.followers().size())) {
       stored.set(own.bound());

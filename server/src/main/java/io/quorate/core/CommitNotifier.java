@@ -1,19 +1,19 @@
 package io.quorate.core;
-import io.quorate.core.role.RoleManager;
-import io.quorate.core.follower.Follower;
 
-import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.data.Revision;
+import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.role.RoleManager;
+import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.Feed;
 import io.quorate.core.state.NodeState;
-import io.quorate.core.state.Reached;
+import io.quorate.core.state.VersionWaitOutcome;
 import io.quorate.core.state.VersionWaits;
 import java.util.function.Consumer;
 
 /**
- * Reports this node's progress to watches and to readers that wait for a version. Owned by
- * {@link Node}.
+ * Reports this node's progress to watches and to readers that wait for a version. Owned by {@link
+ * Node}.
  */
 final class CommitNotifier {
 
@@ -37,15 +37,16 @@ final class CommitNotifier {
   }
 
   /** As {@link Node#awaitVersion}. */
-  Runnable await(Revision revision, long deadlineNanos, Consumer<Reached> callback, long nowNanos) {
+  Runnable await(
+      Revision revision, long deadlineNanos, Consumer<VersionWaitOutcome> callback, long nowNanos) {
     if (state.cluster().get().hasLost(revision)) {
-      callback.accept(Reached.LOST);
+      callback.accept(VersionWaitOutcome.LOST);
     } else if (has(revision)) {
-      callback.accept(Reached.YES);
+      callback.accept(VersionWaitOutcome.REACHED);
     } else if (roles.isStopped() || deadlineNanos <= nowNanos) {
-      callback.accept(Reached.NOT_IN_TIME);
+      callback.accept(VersionWaitOutcome.TIMED_OUT);
     } else if (waits.isFull()) {
-      callback.accept(Reached.TOO_MANY_WAIT);
+      callback.accept(VersionWaitOutcome.TOO_MANY_WAITERS);
     } else {
       return waits.add(revision, deadlineNanos, callback)::cancel;
     }
@@ -79,9 +80,9 @@ final class CommitNotifier {
   private void publishConfirmed() {
     if (roles.current() instanceof LeaderRole leading && leading.isServing()) {
       Leader leader = leading.leader();
-      feed.show(leader.confirmedVersion());
+      feed.publish(leader.confirmedVersion());
     } else if (!roles.current().isLeader() && follower.hasEntered()) {
-      feed.show(Math.min(follower.confirmedVersion(), state.applied().through()));
+      feed.publish(Math.min(follower.confirmedVersion(), state.applied().through()));
     }
   }
 

@@ -1,24 +1,6 @@
 package io.quorate.core;
-import io.quorate.core.role.WriteGate;
-import io.quorate.core.role.TransitionSlot;
-import io.quorate.core.role.RoleState;
-import io.quorate.core.role.RoleManager;
-import io.quorate.core.role.RoleFactory;
-import io.quorate.core.role.PromotionOutcome;
-import io.quorate.core.membership.TransitionOutcome;
-import io.quorate.core.membership.Switchover;
-import io.quorate.core.membership.MembershipRules;
-import io.quorate.core.membership.MembershipChangeRequest;
-import io.quorate.core.membership.MembershipChange;
-import io.quorate.core.follower.PullServer;
-import io.quorate.core.follower.LeaderAddress;
-import io.quorate.core.follower.Follower;
-import io.quorate.core.election.ElectionSettings;
 
-import io.quorate.core.role.RoleState.CandidateRole;
-import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.data.Append;
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
@@ -26,17 +8,35 @@ import io.quorate.core.data.Outbox;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Pull;
 import io.quorate.core.data.Reply;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.data.VoteRequest;
+import io.quorate.core.election.ElectionSettings;
+import io.quorate.core.follower.Follower;
+import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.follower.PullServer;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.membership.MembershipChange;
+import io.quorate.core.membership.MembershipChangeRequest;
+import io.quorate.core.membership.MembershipRules;
+import io.quorate.core.membership.Switchover;
+import io.quorate.core.membership.TransitionOutcome;
+import io.quorate.core.role.PromotionOutcome;
+import io.quorate.core.role.RoleFactory;
+import io.quorate.core.role.RoleManager;
+import io.quorate.core.role.RoleState;
+import io.quorate.core.role.RoleState.CandidateRole;
+import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.role.TransitionSlot;
+import io.quorate.core.role.WriteGate;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.Feed;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
-import io.quorate.core.state.Reached;
 import io.quorate.core.state.ServingState;
+import io.quorate.core.state.VersionWaitOutcome;
 import io.quorate.core.state.VersionWaits;
 import io.quorate.core.store.Store;
 import java.util.Optional;
@@ -86,10 +86,11 @@ public final class Node {
             state,
             settings.minWriteQuorum(),
             settings.leaseNanos(),
-            settings.owedNanos(),
+            settings.priorLeaseNanos(),
             nowNanos);
     VersionWaits waits = new VersionWaits(settings.limits().waitingWrites());
-    RoleFactory factory = new RoleFactory(settings, state, follower, persistence, outbox, clock, waits);
+    RoleFactory factory =
+        new RoleFactory(settings, state, follower, persistence, outbox, clock, waits);
     this.roles = new RoleManager(settings, state, factory, persistence, outbox, roleChanged);
     this.notifier = new CommitNotifier(state, follower, roles, waits);
     this.guard = new ClusterGuard(settings, state, roles, persistence);
@@ -98,7 +99,8 @@ public final class Node {
     MembershipRules rules = new MembershipRules(settings.durable(), settings.minWriteQuorum());
     this.change = new MembershipChange(state, roles, slot, switchover, rules, settings.limits());
     PullServer pulls = new PullServer(state, settings.process(), settings.limits().chunkBytes());
-    this.peerRequests = new PeerRequestHandler(state, follower, roles, switchover, change, persistence, pulls);
+    this.peerRequests =
+        new PeerRequestHandler(state, follower, roles, switchover, change, persistence, pulls);
   }
 
   /** Assumes the initial role. A stored role takes precedence over the configured one. */
@@ -124,7 +126,7 @@ public final class Node {
    * @return cancels the wait if run on this node's thread; has no effect after the callback
    */
   public Runnable awaitVersion(
-      Revision revision, long deadlineNanos, Consumer<Reached> callback, long nowNanos) {
+      Revision revision, long deadlineNanos, Consumer<VersionWaitOutcome> callback, long nowNanos) {
     return notifier.await(revision, deadlineNanos, callback, nowNanos);
   }
 
@@ -146,11 +148,11 @@ public final class Node {
   /** Runs the timers. Call it every few milliseconds to tens of milliseconds. */
   public void tick(long nowNanos) {
     if (!roles.isStopped()) {
-      clock.look(nowNanos);
+      clock.poll(nowNanos);
       gate.expire(nowNanos);
       roles.tick(nowNanos);
       if (!roles.current().isLeader()) {
-        state.collect();
+        state.collectTombstones();
       }
       switchover.tick(nowNanos);
       change.tick(nowNanos);
@@ -192,7 +194,10 @@ public final class Node {
    * @param callback called once, with the outcome
    */
   public void changeMembers(
-      MembershipChangeRequest request, long deadlineNanos, Consumer<TransitionOutcome> callback, long nowNanos) {
+      MembershipChangeRequest request,
+      long deadlineNanos,
+      Consumer<TransitionOutcome> callback,
+      long nowNanos) {
     change.begin(request, deadlineNanos, callback, nowNanos);
     advance(nowNanos);
   }
@@ -229,9 +234,9 @@ public final class Node {
    *
    * @param clusterMillis 0 if the heartbeat had none
    */
-  public void onTime(Leadership leadership, long clusterMillis, long nowNanos) {
+  public void onClusterTime(Leadership leadership, long clusterMillis, long nowNanos) {
     if (clusterMillis != 0 && !roles.current().isLeader() && follower.follows(leadership)) {
-      clock.follow(clusterMillis, nowNanos);
+      clock.syncToLeader(clusterMillis, nowNanos);
     }
   }
 
@@ -240,9 +245,9 @@ public final class Node {
    *
    * @param clusterMillis 0 if the reply had none
    */
-  public void onTime(Reply reply, long clusterMillis, long nowNanos) {
-    if (clusterMillis != 0 && reply.counts()) {
-      clock.learn(clusterMillis, nowNanos);
+  public void onClusterTime(Reply reply, long clusterMillis, long nowNanos) {
+    if (clusterMillis != 0 && reply.isEligible()) {
+      clock.syncIfUncertain(clusterMillis, nowNanos);
     }
   }
 
@@ -308,8 +313,8 @@ public final class Node {
   }
 
   /** Handles the reply to a pull. */
-  public void onPulled(int peer, long number, @Nullable SnapshotChunk chunk, long nowNanos) {
-    roles.current().onPulled(peer, number, chunk, nowNanos);
+  public void onPullReply(int peer, long number, @Nullable SnapshotChunk chunk, long nowNanos) {
+    roles.current().onPullReply(peer, number, chunk, nowNanos);
     advance(nowNanos);
   }
 
@@ -326,9 +331,9 @@ public final class Node {
   }
 
   /** A request of this session failed or timed out. */
-  public void onLost(int peer, long session, long nowNanos) {
-    guard.onLost(peer);
-    roles.current().onLost(peer, session, nowNanos);
+  public void onRequestFailed(int peer, long session, long nowNanos) {
+    guard.onRequestFailed(peer);
+    roles.current().onRequestFailed(peer, session, nowNanos);
     advance(nowNanos);
   }
 
@@ -401,16 +406,17 @@ public final class Node {
   }
 
   /** Whether this node follows a leader that has made contact within the last lease. */
-  public boolean hearsLeader(long nowNanos) {
+  public boolean hasLiveLeader(long nowNanos) {
     return gate.leaderAddress() != null && !roles.isLeaderSilent(nowNanos);
   }
 
   /**
    * Whether this node has a complete state, possibly an old one, and knows of no serving leader.
    */
-  public boolean isLastResort(long nowNanos) {
+  public boolean isLeaderlessWithData(long nowNanos) {
     // Without disks there are no leases, so a follower does not notice that its leader is gone.
-    boolean noLiveLeader = settings.durable() ? !hearsLeader(nowNanos) : roles.current().isCandidate();
+    boolean noLiveLeader =
+        settings.durable() ? !hasLiveLeader(nowNanos) : roles.current().isCandidate();
     boolean leaderless = roles.current().isLeader() ? !roles.current().isServing() : noLiveLeader;
     return leaderless
         && !roles.isStopped()

@@ -1,19 +1,19 @@
 package io.quorate.core;
-import io.quorate.core.role.RoleManager;
-import io.quorate.core.membership.Switchover;
-import io.quorate.core.membership.MembershipChange;
-import io.quorate.core.follower.PullServer;
-import io.quorate.core.follower.LeaderAddress;
-import io.quorate.core.follower.Follower;
 
 import io.quorate.core.data.Append;
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Pull;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.data.VoteRequest;
+import io.quorate.core.follower.Follower;
+import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.follower.PullServer;
+import io.quorate.core.membership.MembershipChange;
+import io.quorate.core.membership.Switchover;
+import io.quorate.core.role.RoleManager;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
 import java.util.function.Consumer;
@@ -66,18 +66,19 @@ final class PeerRequestHandler {
     }
     if (isPreVote) {
       Reply progress = withRole(follower.onHeartbeat(heartbeat, nowNanos), nowNanos);
-      Reply reply = withNewerMembers(roles.isRemoved() ? progress.ofRemoved() : progress, address, members);
-      persistence.then(() -> respond.accept(reply));
+      Reply reply =
+          withNewerMembers(roles.isRemoved() ? progress.asRemoved() : progress, address, members);
+      persistence.afterPersisted(() -> respond.accept(reply));
       return;
     }
     if (roles.current().isLeader()) {
       Reply reply = reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
-      persistence.then(() -> respond.accept(reply));
+      persistence.afterPersisted(() -> respond.accept(reply));
       return;
     }
     Reply reply = withCandidacy(follower.onHeartbeat(heartbeat, nowNanos));
     if (reply.votedFor().equals(heartbeat.leadership())) {
-      follower.leaderIsAt(address);
+      follower.setLeaderAddress(address);
       if (members != null) {
         state.storeMembership(members);
       }
@@ -85,16 +86,16 @@ final class PeerRequestHandler {
       switchover.onFollowing(heartbeat.leadership(), address, nowNanos);
       change.onFollowing(nowNanos);
     }
-    persistence.then(() -> respond.accept(reply));
+    persistence.afterPersisted(() -> respond.accept(reply));
   }
 
   /** Adds this node's membership to a pre-vote reply if the candidate's is out of date. */
   private Reply withNewerMembers(Reply reply, LeaderAddress sender, @Nullable Membership theirs) {
     Membership ours = state.membership();
     long known = theirs == null ? 0 : theirs.config().epoch();
-    return ours == null || ours.config().epoch() <= known || sender.forNodes() == null
+    return ours == null || ours.config().epoch() <= known || sender.peerUrl() == null
         ? reply
-        : reply.with(ours.seenBy(sender.forNodes()));
+        : reply.with(ours.seenBy(sender.peerUrl()));
   }
 
   /**
@@ -104,10 +105,10 @@ final class PeerRequestHandler {
    */
   private boolean refuseOnMismatch(
       int minWriteQuorum, long leaseNanos, Consumer<Reply> respond, long nowNanos) {
-    Reply.Verdict mismatch = follower.difference(minWriteQuorum, leaseNanos);
+    Reply.Verdict mismatch = follower.settingsMismatch(minWriteQuorum, leaseNanos);
     if (mismatch != null) {
       Reply reply = reply(mismatch, nowNanos);
-      persistence.then(() -> respond.accept(reply));
+      persistence.afterPersisted(() -> respond.accept(reply));
     }
     return mismatch != null;
   }
@@ -117,7 +118,7 @@ final class PeerRequestHandler {
         roles.current().isLeader()
             ? reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos)
             : follower.onAppend(append, nowNanos);
-    persistence.then(() -> respond.accept(reply));
+    persistence.afterPersisted(() -> respond.accept(reply));
   }
 
   void onSnapshot(SnapshotChunk chunk, Consumer<Reply> respond, long nowNanos) {
@@ -125,7 +126,7 @@ final class PeerRequestHandler {
         roles.current().isLeader()
             ? reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos)
             : follower.onSnapshot(chunk, nowNanos);
-    persistence.then(() -> respond.accept(reply));
+    persistence.afterPersisted(() -> respond.accept(reply));
   }
 
   void onVoteRequest(VoteRequest request, Consumer<Reply> respond, long nowNanos) {
@@ -135,7 +136,7 @@ final class PeerRequestHandler {
     Membership members = state.membership();
     if (members != null && members.config().epoch() > request.membersEpoch()) {
       Reply outdated = reply(Reply.Verdict.OTHER_MEMBERS, nowNanos);
-      persistence.then(() -> respond.accept(outdated));
+      persistence.afterPersisted(() -> respond.accept(outdated));
       return;
     }
     boolean newer = request.candidate().epoch() > state.votedFor().epoch();
@@ -147,15 +148,15 @@ final class PeerRequestHandler {
       roles.onCandidate(nowNanos);
     }
     roles.onVoted();
-    persistence.then(() -> respond.accept(reply));
+    persistence.afterPersisted(() -> respond.accept(reply));
   }
 
   void onPull(Pull pull, Consumer<@Nullable SnapshotChunk> respond, long nowNanos) {
-    SnapshotChunk chunk = !roles.current().isLeader() ? pulls.answer(pull) : null;
+    SnapshotChunk chunk = !roles.current().isLeader() ? pulls.serve(pull) : null;
     if (chunk != null) {
       roles.onCandidate(nowNanos);
     }
-    persistence.then(() -> respond.accept(chunk));
+    persistence.afterPersisted(() -> respond.accept(chunk));
   }
 
   void onInvite(Leadership from, Consumer<Reply> respond, long nowNanos) {
@@ -169,7 +170,7 @@ final class PeerRequestHandler {
 
   /** Marks the reply if this node is a candidate. */
   private Reply withCandidacy(Reply reply) {
-    return roles.current().isCandidate() ? reply.ofCandidate() : reply;
+    return roles.current().isCandidate() ? reply.asCandidate() : reply;
   }
 
   private Reply reply(Reply.Verdict verdict, long nowNanos) {
@@ -177,6 +178,6 @@ final class PeerRequestHandler {
   }
 
   private Reply withRole(Reply reply, long nowNanos) {
-    return roles.assertsLeadership(nowNanos) ? reply.ofLeader() : withCandidacy(reply);
+    return roles.assertsLeadership(nowNanos) ? reply.asLeader() : withCandidacy(reply);
   }
 }

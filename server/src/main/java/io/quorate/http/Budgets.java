@@ -1,10 +1,10 @@
 package io.quorate.http;
 
 import io.quorate.http.admin.SnapshotAction;
+import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.http.exchange.ReceivedBytes;
-import io.quorate.http.watch.EventText;
+import io.quorate.http.watch.EventEncoder;
 import io.quorate.http.watch.WatchLimiter;
 import io.quorate.replication.api.EventTexts;
 import java.util.concurrent.Semaphore;
@@ -21,8 +21,8 @@ import java.util.concurrent.Semaphore;
  * @param counts response counters
  */
 record Budgets(
-    ReceivedBytes clientBodies,
-    ReceivedBytes replicationBodies,
+    BodyBudget clientBodies,
+    BodyBudget replicationBodies,
     Semaphore snapshots,
     WatchLimiter watches,
     EventTexts events,
@@ -36,16 +36,16 @@ record Budgets(
     long replication = Math.max(options.maxReceivedBytes(), 2L * options.maxReplicationBytes());
     return new Budgets(
         bodies(options),
-        new ReceivedBytes(replication),
-        new Semaphore(SnapshotAction.MOST_AT_A_TIME),
-        new WatchLimiter(options.watching().most()),
-        new EventTexts(EventText.FORMAT, Runtime.getRuntime().maxMemory() / EVENTS_HEAP_SHARE),
+        new BodyBudget(replication),
+        new Semaphore(SnapshotAction.MAX_CONCURRENT),
+        new WatchLimiter(options.watching().maxWatches()),
+        new EventTexts(EventEncoder.FORMAT, Runtime.getRuntime().maxMemory() / EVENTS_HEAP_SHARE),
         new HttpCounts());
   }
 
   /** Creates a budget for client request bodies that fits at least one body of maximum size. */
-  static ReceivedBytes bodies(HttpOptions options) {
+  static BodyBudget bodies(HttpOptions options) {
     int largest = Math.max(options.maxValueBytes(), RouteTable.MAX_PATCH_BYTES);
-    return new ReceivedBytes(Math.max(options.maxReceivedBytes(), largest));
+    return new BodyBudget(Math.max(options.maxReceivedBytes(), largest));
   }
 }

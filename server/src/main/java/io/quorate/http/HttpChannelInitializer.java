@@ -6,28 +6,28 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.group.ChannelGroup;
 import io.quorate.access.Credentials;
 import io.quorate.http.access.AccessCheckHandler;
-import io.quorate.http.access.Guard;
+import io.quorate.http.access.AccessControl;
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.exchange.Traffic;
-import io.quorate.http.request.BodyLimitHandler;
 import io.quorate.http.request.BodyAggregationHandler;
+import io.quorate.http.request.BodyLimitHandler;
+import io.quorate.http.request.CurrentRoutes;
 import io.quorate.http.request.ExpectContinueHandler;
 import io.quorate.http.request.HeadValidationHandler;
 import io.quorate.http.request.RequestDecoder;
-import io.quorate.http.request.Serving;
-import io.quorate.http.wire.HttpPipeliningHandler;
 import io.quorate.http.wire.ConnectionLimitHandler;
-import io.quorate.http.wire.TlsDetectionHandler;
 import io.quorate.http.wire.DispatchHandler;
 import io.quorate.http.wire.Framing;
+import io.quorate.http.wire.HttpPipeliningHandler;
 import io.quorate.http.wire.IdleCloseHandler;
 import io.quorate.http.wire.LingeringCloseHandler;
 import io.quorate.http.wire.LoadLimitHandler;
 import io.quorate.http.wire.NodeLoad;
 import io.quorate.http.wire.RoutingHandler;
+import io.quorate.http.wire.TlsDetectionHandler;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -38,7 +38,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
 
   private final HttpOptions options;
   private final Credentials credentials;
-  private final Guard guard;
+  private final AccessControl guard;
   private final AccessCheckHandler accessCheck;
   private final ConnectionLimitHandler connectionLimit;
   private final HeadValidationHandler headValidation = new HeadValidationHandler();
@@ -52,15 +52,15 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
   private final ChannelGroup connections;
   private final BooleanSupplier stopping;
   private final HttpCounts counts;
-  private final Serving currentRoutes;
+  private final CurrentRoutes currentRoutes;
 
   /** Serves a fixed set of routes without authentication. */
   HttpChannelInitializer(
       Routes routes, HttpOptions options, ChannelGroup connections, BooleanSupplier stopping) {
     this(
-        new Serving(Serving.Part.of(routes, options)),
+        new CurrentRoutes(CurrentRoutes.RoleRoutes.of(routes, options)),
         options,
-        Credentials.OPEN,
+        Credentials.UNSECURED,
         connections,
         stopping,
         routes.counts());
@@ -72,7 +72,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
    * @param counts response counters
    */
   HttpChannelInitializer(
-      Serving currentRoutes,
+      CurrentRoutes currentRoutes,
       HttpOptions options,
       Credentials credentials,
       ChannelGroup connections,
@@ -85,7 +85,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     this.options = options;
     this.framing = new Framing(options);
     this.credentials = credentials;
-    this.guard = new Guard(credentials, options.origins());
+    this.guard = new AccessControl(credentials, options.origins());
     this.accessCheck = new AccessCheckHandler(guard);
     this.connectionLimit =
         new ConnectionLimitHandler(
@@ -112,7 +112,8 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     ChannelPipeline pipeline = channel.pipeline();
     pipeline.addLast(new LingeringCloseHandler());
     if (isTlsEnabled()) {
-      pipeline.addLast(new TlsDetectionHandler(credentials, caller, options.timeouts().headNanos(), counts));
+      pipeline.addLast(
+          new TlsDetectionHandler(credentials, caller, options.timeouts().headNanos(), counts));
     }
     pipeline.addLast(connectionLimit);
     pipeline.addLast(decoder);
@@ -121,7 +122,8 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     pipeline.addLast(routing);
     pipeline.addLast(accessCheck);
     pipeline.addLast(loadLimit);
-    pipeline.addLast(new IdleCloseHandler(decoder, pipelining, traffic, options.timeouts().idleNanos()));
+    pipeline.addLast(
+        new IdleCloseHandler(decoder, pipelining, traffic, options.timeouts().idleNanos()));
     pipeline.addLast(bodyLimit);
     pipeline.addLast(expectContinue);
     pipeline.addLast(new BodyAggregationHandler());

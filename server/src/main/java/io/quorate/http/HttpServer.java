@@ -17,8 +17,8 @@ import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Routes;
 import io.quorate.http.forward.Forwarding;
 import io.quorate.http.forward.LeaderConnections;
-import io.quorate.http.request.Serving;
-import io.quorate.log.ReadProgress;
+import io.quorate.http.request.CurrentRoutes;
+import io.quorate.log.recovery.ReadProgress;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Replica;
@@ -49,7 +49,7 @@ public final class HttpServer {
   private volatile boolean stopping;
 
   private final Budgets budgets;
-  private final Serving currentRoutes = new Serving();
+  private final CurrentRoutes currentRoutes = new CurrentRoutes();
   private final HttpChannelInitializer pipeline;
 
   /** Null if clients are always redirected to the leader. */
@@ -57,7 +57,7 @@ public final class HttpServer {
 
   /** Creates an unauthenticated server that redirects and never forwards. */
   public HttpServer(HttpOptions options) {
-    this(options, Credentials.OPEN, null, false);
+    this(options, Credentials.UNSECURED, null, false);
   }
 
   /**
@@ -85,7 +85,7 @@ public final class HttpServer {
 
   /** Returns the routes of an unauthenticated node that redirects clients to the leader. */
   public static Routes routes(Replica replica, HttpOptions options) {
-    return routes(replica, options, Credentials.OPEN, Budgets.of(options), null);
+    return routes(replica, options, Credentials.UNSECURED, Budgets.of(options), null);
   }
 
   private static Routes routes(
@@ -95,17 +95,17 @@ public final class HttpServer {
       Budgets budgets,
       @Nullable Forwarding forwarding) {
     if (replica instanceof LeaderReplica leader) {
-      return RouteTable.byLeader(leader, options, credentials, budgets, forwarding);
+      return RouteTable.forLeader(leader, options, credentials, budgets, forwarding);
     }
     if (replica instanceof FollowerReplica follower) {
-      return RouteTable.byFollower(follower, options, credentials, budgets, forwarding);
+      return RouteTable.forFollower(follower, options, credentials, budgets, forwarding);
     }
     throw new IllegalArgumentException("neither leader nor follower: " + replica);
   }
 
   /**
    * Binds the port. Connections wait in the accept backlog until {@link #serve} or {@link
-   * #serveReading} is called.
+   * #serveRecovering} is called.
    *
    * @param port 0 for any free port
    * @return the bind future, whose channel has the actual port
@@ -150,13 +150,13 @@ public final class HttpServer {
    */
   public void serve(Replica replica) {
     Routes routes = routes(replica, options, credentials, budgets, forwarding);
-    currentRoutes.become(Serving.Part.of(routes, options));
+    currentRoutes.set(CurrentRoutes.RoleRoutes.of(routes, options));
     accept();
   }
 
   private void dispatchToCurrentRole(Exchange exchange) {
     String path = exchange.target().path();
-    currentRoutes.now().routes().find(exchange.method(), path).action().handle(exchange);
+    currentRoutes.get().routes().find(exchange.method(), path).action().handle(exchange);
   }
 
   /**
@@ -164,9 +164,9 @@ public final class HttpServer {
    * is called, the node reports only liveness and recovery progress. Has no effect after {@link
    * #serve}. May be called from any thread.
    */
-  public void serveReading(ReadProgress progress) {
+  public void serveRecovering(ReadProgress progress) {
     Routes routes = StartingNode.routes(progress, options, budgets.counts());
-    currentRoutes.begin(Serving.Part.of(routes, options));
+    currentRoutes.setIfAbsent(CurrentRoutes.RoleRoutes.of(routes, options));
     accept();
   }
 

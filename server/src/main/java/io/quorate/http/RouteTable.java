@@ -13,21 +13,21 @@ import io.quorate.http.admin.ReplicationAction;
 import io.quorate.http.admin.SnapshotAction;
 import io.quorate.http.admin.SwitchoverAction;
 import io.quorate.http.exchange.Action;
+import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.http.exchange.Needs;
 import io.quorate.http.exchange.Paths;
-import io.quorate.http.exchange.ReceivedBytes;
+import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Routes;
-import io.quorate.http.forward.AsAsked;
+import io.quorate.http.forward.ForwardOrRedirect;
 import io.quorate.http.forward.ForwardToLeader;
 import io.quorate.http.forward.Forwarding;
 import io.quorate.http.keys.BatchWrite;
+import io.quorate.http.keys.FollowerKeyList;
 import io.quorate.http.keys.FollowerRead;
-import io.quorate.http.keys.KeyListOfFollower;
-import io.quorate.http.keys.KeyListOfLeader;
+import io.quorate.http.keys.LeaderKeyList;
 import io.quorate.http.keys.LeaderRead;
 import io.quorate.http.keys.LeaderWrite;
-import io.quorate.http.keys.ToLeader;
+import io.quorate.http.keys.RedirectToLeader;
 import io.quorate.http.keys.WriteReports;
 import io.quorate.http.page.FiguresAction;
 import io.quorate.http.page.Page;
@@ -47,86 +47,107 @@ final class RouteTable {
   /**
    * @param forwarding null if clients are always redirected to the leader
    */
-  static Routes byLeader(
+  static Routes forLeader(
       LeaderReplica leader,
       HttpOptions options,
       Credentials credentials,
       Budgets budgets,
       @Nullable Forwarding forwarding) {
     Action currentRole =
-        forwarding == null || !forwarding.always() ? null : forwarding.presentRole();
+        forwarding == null || !forwarding.always() ? null : forwarding.currentRole();
     ConfigActions config = new ConfigActions(leader);
     MembersActions members = new MembersActions(leader);
     LeaderWrite write = new LeaderWrite(leader, budgets.counts(), currentRole);
     BatchWrite batch =
         new BatchWrite(leader, budgets.counts(), options.maxValueBytes(), currentRole);
-    ReceivedBytes bodies = budgets.clientBodies();
+    BodyBudget bodies = budgets.clientBodies();
     return commonRoutes(leader, options, credentials, budgets)
-        .get(Paths.KEYS, Needs.READ_KEY, new LeaderRead(leader))
-        .get(Paths.KEY_LIST, Needs.READ_KEYS, new KeyListOfLeader(leader))
-        .taking(HttpMethod.PUT, Paths.KEYS, Needs.WRITE_KEY, write, options.maxValueBytes(), bodies)
-        .on(HttpMethod.DELETE, Paths.KEYS, Needs.WRITE_KEY, write)
-        .taking(
+        .get(Paths.KEYS, Permission.READ_KEY, new LeaderRead(leader))
+        .get(Paths.KEY_LIST, Permission.READ_KEYS, new LeaderKeyList(leader))
+        .withBody(
+            HttpMethod.PUT,
+            Paths.KEYS,
+            Permission.WRITE_KEY,
+            write,
+            options.maxValueBytes(),
+            bodies)
+        .on(HttpMethod.DELETE, Paths.KEYS, Permission.WRITE_KEY, write)
+        .withBody(
             HttpMethod.POST,
             Paths.BATCH,
-            Needs.WRITE_FOUND_KEYS,
+            Permission.WRITE_FOUND_KEYS,
             batch,
             options.maxValueBytes(),
             bodies)
-        .get(Paths.WRITES, Needs.READ_FOUND_KEY, new WriteReports(leader))
-        .get(Paths.CONVERGENCE, Needs.READ_ALL, new ConvergenceAction(leader))
-        .get(Paths.CONFIG, Needs.METRICS, config::show)
-        .taking(
-            HttpMethod.PATCH, Paths.CONFIG, Needs.ADMIN, config::change, MAX_PATCH_BYTES, bodies)
-        .on(HttpMethod.POST, Paths.SWITCHOVER, Needs.ADMIN, new SwitchoverAction(leader))
-        .get(Paths.MEMBERS, Needs.METRICS, members::show)
-        .on(HttpMethod.POST, Paths.MEMBERS, Needs.ADMIN, members::change)
+        .get(Paths.WRITES, Permission.READ_FOUND_KEY, new WriteReports(leader))
+        .get(Paths.CONVERGENCE, Permission.READ_ALL, new ConvergenceAction(leader))
+        .get(Paths.CONFIG, Permission.METRICS, config::get)
+        .withBody(
+            HttpMethod.PATCH,
+            Paths.CONFIG,
+            Permission.ADMIN,
+            config::change,
+            MAX_PATCH_BYTES,
+            bodies)
+        .on(HttpMethod.POST, Paths.SWITCHOVER, Permission.ADMIN, new SwitchoverAction(leader))
+        .get(Paths.MEMBERS, Permission.METRICS, members::list)
+        .on(HttpMethod.POST, Paths.MEMBERS, Permission.ADMIN, members::change)
         .get(
             Paths.FIGURES,
-            Needs.METRICS,
+            Permission.METRICS,
             new FiguresAction(leader, credentials, budgets.watches()));
   }
 
   /**
    * @param forwarding null if clients are always redirected to the leader
    */
-  static Routes byFollower(
+  static Routes forFollower(
       FollowerReplica follower,
       HttpOptions options,
       Credentials credentials,
       Budgets budgets,
       @Nullable Forwarding forwarding) {
-    ToLeader redirect = new ToLeader(follower);
+    RedirectToLeader redirect = new RedirectToLeader(follower);
     Action toLeader = redirect;
     Action figures = redirect;
     // During a membership change this node remains the effective leader, so requests wait for its
     // next epoch instead of being redirected.
-    boolean reconfiguring = follower.leadsOn();
+    boolean reconfiguring = follower.isReconfiguring();
     if (forwarding != null) {
       ForwardToLeader forward =
           new ForwardToLeader(follower, forwarding.connections(), forwarding.bodies());
-      toLeader = forwarding.always() || reconfiguring ? forward : new AsAsked(redirect, forward);
+      toLeader =
+          forwarding.always() || reconfiguring ? forward : new ForwardOrRedirect(redirect, forward);
       figures = forward; // EventSource cannot set the opt-in header or follow the redirect
     }
     int maxBodyBytes = options.maxValueBytes();
-    ReceivedBytes bodies = forwarding == null ? null : budgets.clientBodies();
+    BodyBudget bodies = forwarding == null ? null : budgets.clientBodies();
     return commonRoutes(follower, options, credentials, budgets)
-        .get(Paths.KEYS, Needs.READ_KEY, reconfiguring ? toLeader : new FollowerRead(follower, toLeader))
+        .get(
+            Paths.KEYS,
+            Permission.READ_KEY,
+            reconfiguring ? toLeader : new FollowerRead(follower, toLeader))
         .get(
             Paths.KEY_LIST,
-            Needs.READ_KEYS,
-            reconfiguring ? toLeader : new KeyListOfFollower(follower, toLeader))
-        .taking(HttpMethod.PUT, Paths.KEYS, Needs.WRITE_KEY, toLeader, maxBodyBytes, bodies)
-        .on(HttpMethod.DELETE, Paths.KEYS, Needs.WRITE_KEY, toLeader)
-        .taking(HttpMethod.POST, Paths.BATCH, Needs.WRITE_FOUND_KEYS, toLeader, maxBodyBytes, bodies)
-        .get(Paths.WRITES, Needs.READ_FOUND_KEY, toLeader)
-        .get(Paths.CONVERGENCE, Needs.READ_ALL, toLeader)
-        .get(Paths.CONFIG, Needs.METRICS, toLeader)
-        .taking(HttpMethod.PATCH, Paths.CONFIG, Needs.ADMIN, toLeader, maxBodyBytes, bodies)
-        .on(HttpMethod.POST, Paths.SWITCHOVER, Needs.ADMIN, toLeader)
-        .get(Paths.MEMBERS, Needs.METRICS, toLeader)
-        .on(HttpMethod.POST, Paths.MEMBERS, Needs.ADMIN, toLeader)
-        .get(Paths.FIGURES, Needs.METRICS, figures);
+            Permission.READ_KEYS,
+            reconfiguring ? toLeader : new FollowerKeyList(follower, toLeader))
+        .withBody(HttpMethod.PUT, Paths.KEYS, Permission.WRITE_KEY, toLeader, maxBodyBytes, bodies)
+        .on(HttpMethod.DELETE, Paths.KEYS, Permission.WRITE_KEY, toLeader)
+        .withBody(
+            HttpMethod.POST,
+            Paths.BATCH,
+            Permission.WRITE_FOUND_KEYS,
+            toLeader,
+            maxBodyBytes,
+            bodies)
+        .get(Paths.WRITES, Permission.READ_FOUND_KEY, toLeader)
+        .get(Paths.CONVERGENCE, Permission.READ_ALL, toLeader)
+        .get(Paths.CONFIG, Permission.METRICS, toLeader)
+        .withBody(HttpMethod.PATCH, Paths.CONFIG, Permission.ADMIN, toLeader, maxBodyBytes, bodies)
+        .on(HttpMethod.POST, Paths.SWITCHOVER, Permission.ADMIN, toLeader)
+        .get(Paths.MEMBERS, Permission.METRICS, toLeader)
+        .on(HttpMethod.POST, Paths.MEMBERS, Permission.ADMIN, toLeader)
+        .get(Paths.FIGURES, Permission.METRICS, figures);
   }
 
   private static Routes commonRoutes(
@@ -134,35 +155,35 @@ final class RouteTable {
     NodeActions node = new NodeActions(replica, credentials);
     Routes routes =
         new Routes(options.maxValueBytes(), budgets.counts())
-            .taking(
+            .withBody(
                 HttpMethod.POST,
                 Paths.REPLICATION,
-                Needs.NODE,
+                Permission.NODE,
                 new ReplicationAction(replica),
                 options.maxReplicationBytes(),
                 budgets.replicationBodies())
-            .get(Paths.STATUS, Needs.METRICS, node::status)
-            .get("/v1/digest", Needs.READ_ALL, node::digest)
-            .get(Paths.LIVE, Needs.NOTHING, NodeActions::live)
-            .get(Paths.READY, Needs.NOTHING, node::ready)
+            .get(Paths.STATUS, Permission.METRICS, node::status)
+            .get("/v1/digest", Permission.READ_ALL, node::digest)
+            .get(Paths.LIVE, Permission.NOTHING, NodeActions::live)
+            .get(Paths.READY, Permission.NOTHING, node::ready)
             .get(
                 "/metrics",
-                Needs.METRICS,
+                Permission.METRICS,
                 new MetricsAction(replica, credentials, budgets.counts()))
-            .get("/openapi.yaml", Needs.NOTHING, ApiDescription::show)
-            .at("/", Needs.METRICS, Page::show)
-            .get(Page.FILES, Needs.NOTHING, Page::showFile)
-            .on(HttpMethod.POST, Paths.PROMOTE, Needs.ADMIN, new PromoteAction(replica))
-            .get(Paths.SNAPSHOT, Needs.ADMIN, new SnapshotAction(replica, budgets.snapshots()))
+            .get("/openapi.yaml", Permission.NOTHING, ApiDescription::serve)
+            .at("/", Permission.METRICS, Page::serve)
+            .get(Page.FILES, Permission.NOTHING, Page::serveFile)
+            .on(HttpMethod.POST, Paths.PROMOTE, Permission.ADMIN, new PromoteAction(replica))
+            .get(Paths.SNAPSHOT, Permission.ADMIN, new SnapshotAction(replica, budgets.snapshots()))
             .get(
                 Paths.WATCH,
-                Needs.READ_KEYS,
+                Permission.READ_KEYS,
                 new WatchAction(
                     replica, options.watching(), credentials, budgets.watches(), budgets.events()));
-    return options.testDoor()
+    return options.faultInjection()
         ? routes
-            .on(HttpMethod.POST, "/v1/test/alter", Needs.ADMIN, node::alter)
-            .on(HttpMethod.POST, "/v1/test/link", Needs.ADMIN, node::cut)
+            .on(HttpMethod.POST, "/v1/test/alter", Permission.ADMIN, node::alter)
+            .on(HttpMethod.POST, "/v1/test/link", Permission.ADMIN, node::cut)
         : routes;
   }
 }

@@ -1,18 +1,18 @@
 package io.quorate.http;
 
 import io.netty.handler.codec.http.HttpMethod;
-import io.quorate.http.access.Guard;
+import io.quorate.http.access.AccessControl;
 import io.quorate.http.admin.NodeActions;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.http.exchange.Needs;
 import io.quorate.http.exchange.Paths;
+import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Problem;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Routes;
-import io.quorate.log.ReadProgress;
+import io.quorate.log.recovery.ReadProgress;
 import java.util.Locale;
 
 /**
@@ -31,8 +31,8 @@ final class StartingNode implements Action.Refusing {
 
   static Routes routes(ReadProgress progress, HttpOptions options, HttpCounts counts) {
     return new Routes(options.maxValueBytes(), counts)
-        .get(Paths.LIVE, Needs.NOTHING, NodeActions::live)
-        .on(HttpMethod.POST, Paths.REPLICATION, Needs.NOTHING, Exchange::hangUp)
+        .get(Paths.LIVE, Permission.NOTHING, NodeActions::live)
+        .on(HttpMethod.POST, Paths.REPLICATION, Permission.NOTHING, Exchange::hangUp)
         .otherwise(new StartingNode(progress));
   }
 
@@ -41,7 +41,7 @@ final class StartingNode implements Action.Refusing {
     long read = progress.readBytes();
     long total = progress.totalBytes();
     Problem starting =
-        total == 0 || !Guard.mayKnow(exchange)
+        total == 0 || !AccessControl.maySeeStatus(exchange)
             ? Problem.unavailable("this node is starting")
             : Problem.unavailable(
                 String.format(
@@ -50,7 +50,7 @@ final class StartingNode implements Action.Refusing {
                     100 * read / total,
                     (total + MEBIBYTE - 1) / MEBIBYTE));
     return exchange.refusal(
-        Guard.mayKnow(exchange)
+        AccessControl.maySeeStatus(exchange)
             ? starting.number("read_bytes", read).number("total_bytes", total)
             : starting);
   }

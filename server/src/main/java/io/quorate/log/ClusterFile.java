@@ -4,6 +4,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.identity.ClusterIdentity;
+import io.quorate.log.storage.Checksum;
+import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.Storage;
+import io.quorate.log.storage.StorageFile;
+import io.quorate.log.storage.StoredFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Locale;

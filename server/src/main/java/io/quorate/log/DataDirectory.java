@@ -1,6 +1,16 @@
 package io.quorate.log;
 
 import io.quorate.core.identity.ClusterIdentity;
+import io.quorate.log.legacy.LocalizedNames;
+import io.quorate.log.legacy.LogMerger;
+import io.quorate.log.storage.Checksum;
+import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.DirectoryIdentity;
+import io.quorate.log.storage.FileSystemStorage;
+import io.quorate.log.storage.RefusedException;
+import io.quorate.log.storage.Storage;
+import io.quorate.log.storage.StorageFile;
+import io.quorate.log.storage.StoredFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -10,8 +20,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data directory of one node. Only one process can have it open. Besides segments,
- * snapshots ({@link SnapshotFile}), the {@link ClockNote}, the {@link FailoverNote} and the {@link
+ * The data directory of one node. Only one process can have it open. Besides segments, snapshots
+ * ({@code SnapshotFile}), the {@link ClockRecord}, the {@link FailoverFile} and the {@link
  * ClusterFile} it has the file {@code identity}, big-endian:
  *
  * <pre>
@@ -22,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  *  +------------+------------+---------------+------------+------------+------------+
  * </pre>
  *
- * That is format 3. Format 4 is used if the cluster time, by which values expire, differs from the machine's wall clock: it adds that offset, ms i64, before the checksum. Format 5 has the same fields and is used after the first membership change, when the log defines the voters. Releases without membership changes refuse to open it.
+ * That is format 3. Format 4 is used if the cluster time, by which values expire, differs from the
+ * machine's wall clock: it adds that offset, ms i64, before the checksum. Format 5 has the same
+ * fields and is used after the first membership change, when the log defines the voters. Releases
+ * without membership changes refuse to open it.
  */
 public final class DataDirectory implements AutoCloseable {
 
@@ -51,7 +64,7 @@ public final class DataDirectory implements AutoCloseable {
   /** Opens a directory of the machine's file system as {@link #open(Storage, int, long)} does. */
   public static DataDirectory open(Path path, int minWriteQuorum, long newIncarnation)
       throws RefusedException, CorruptionException, IOException {
-    return open(RealStorage.make(path), minWriteQuorum, newIncarnation);
+    return open(FileSystemStorage.createDirectory(path), minWriteQuorum, newIncarnation);
   }
 
   /**
@@ -59,8 +72,8 @@ public final class DataDirectory implements AutoCloseable {
    *
    * @param minWriteQuorum {@code MIN_WRITE_QUORUM}
    * @param newIncarnation the incarnation, if the directory is initialised now
-   * @throws RefusedException when another process has it open, when it was created with another minimum write quorum,
-   *     or when it has files but is not a data directory
+   * @throws RefusedException when another process has it open, when it was created with another
+   *     minimum write quorum, or when it has files but is not a data directory
    * @throws CorruptionException when its identity cannot be read
    */
   public static DataDirectory open(Storage storage, int minWriteQuorum, long newIncarnation)
@@ -71,21 +84,22 @@ public final class DataDirectory implements AutoCloseable {
     boolean opened = false;
     try {
       DirectoryIdentity found = identity(storage);
-      DirectoryIdentity identity = found == null ? new DirectoryIdentity(newIncarnation, minWriteQuorum) : found;
+      DirectoryIdentity identity =
+          found == null ? new DirectoryIdentity(newIncarnation, minWriteQuorum) : found;
       if (found == null) {
-        make(storage, identity);
-      } else if (found.floor() != minWriteQuorum) {
+        writeIdentity(storage, identity);
+      } else if (found.minWriteQuorum() != minWriteQuorum) {
         throw new RefusedException(
             String.format(
                 Locale.ROOT,
                 "%s was created with MIN_WRITE_QUORUM=%d, not %d; the value is fixed for the life of"
                     + " a cluster, so start with the original one",
                 storage.name(),
-                found.floor(),
+                found.minWriteQuorum(),
                 minWriteQuorum));
       }
-      SeveralLogs.join(storage, identity);
-      ForeignDigits.rename(storage);
+      LogMerger.merge(storage, identity);
+      LocalizedNames.rename(storage);
       opened = true;
       return new DataDirectory(storage, identity, found == null);
     } finally {
@@ -101,8 +115,8 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** {@code MIN_WRITE_QUORUM} of the cluster. */
-  public int floor() {
-    return identity.floor();
+  public int minWriteQuorum() {
+    return identity.minWriteQuorum();
   }
 
   /** How long a leader may rely on a response from the latest process; 0 if there was none. */
@@ -114,57 +128,64 @@ public final class DataDirectory implements AutoCloseable {
    * Stores how long a leader may rely on a response from this process. Has no effect after {@link
    * #close}. Any thread.
    */
-  public synchronized void noteLease(long leaseNanos) throws IOException {
-    updateIdentity(leaseNanos, identity.aheadMillis(), identity.votes());
+  public synchronized void storeLease(long leaseNanos) throws IOException {
+    updateIdentity(leaseNanos, identity.clockOffsetMillis(), identity.reconfigured());
   }
 
   /**
    * Records that the membership has changed, so that releases without membership changes refuse the
    * directory. Has no effect after {@link #close}. Any thread.
    */
-  synchronized void noteVotes() throws IOException {
-    updateIdentity(identity.leaseNanos(), identity.aheadMillis(), true);
+  synchronized void markReconfigured() throws IOException {
+    updateIdentity(identity.leaseNanos(), identity.clockOffsetMillis(), true);
   }
 
-  private void updateIdentity(long leaseNanos, long clockOffsetMillis, boolean reconfigured) throws IOException {
+  private void updateIdentity(long leaseNanos, long clockOffsetMillis, boolean reconfigured)
+      throws IOException {
     DirectoryIdentity updated =
-        new DirectoryIdentity(identity.incarnation(), identity.floor(), leaseNanos, clockOffsetMillis, reconfigured);
+        new DirectoryIdentity(
+            identity.incarnation(),
+            identity.minWriteQuorum(),
+            leaseNanos,
+            clockOffsetMillis,
+            reconfigured);
     if (!closed && !updated.equals(identity)) {
-      make(storage, updated);
+      writeIdentity(storage, updated);
       identity = updated;
     }
   }
 
   /** The last stored offset of the cluster time from the machine's wall clock. */
-  public long aheadMillis() {
-    return identity.aheadMillis();
+  public long clockOffsetMillis() {
+    return identity.clockOffsetMillis();
   }
 
   /** The last stored time; null where there is none or it is damaged. */
-  public @Nullable ClockNote clockNote() throws IOException {
-    return ClockNote.read(storage);
+  public @Nullable ClockRecord clockRecord() throws IOException {
+    return ClockRecord.read(storage);
   }
 
   /**
    * Stores the clock record and the offset of the cluster time from the machine's wall clock. Has
    * no effect after {@link #close}. Any thread.
    */
-  public synchronized void noteTime(ClockNote clock, long clockOffsetMillis) throws IOException {
+  public synchronized void storeClock(ClockRecord clock, long clockOffsetMillis)
+      throws IOException {
     if (!closed) {
-      updateIdentity(identity.leaseNanos(), clockOffsetMillis, identity.votes());
+      updateIdentity(identity.leaseNanos(), clockOffsetMillis, identity.reconfigured());
       clock.write(storage);
     }
   }
 
   /** Whether the cluster uses automatic failover; null if the mode was never stored. */
   public @Nullable Boolean automaticFailover() throws IOException {
-    return FailoverNote.read(storage);
+    return FailoverFile.read(storage);
   }
 
   /** Stores the cluster's failover mode. Has no effect after {@link #close}. */
-  public synchronized void noteFailover(boolean automatic) throws IOException {
+  public synchronized void storeFailover(boolean automatic) throws IOException {
     if (!closed) {
-      FailoverNote.write(storage, automatic);
+      FailoverFile.write(storage, automatic);
     }
   }
 
@@ -248,15 +269,21 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** Writes the identity file, which makes the directory a data directory. */
-  static void make(Storage storage, DirectoryIdentity identity) throws IOException {
-    boolean hasClockOffset = identity.aheadMillis() != 0 || identity.votes();
+  static void writeIdentity(Storage storage, DirectoryIdentity identity) throws IOException {
+    boolean hasClockOffset = identity.clockOffsetMillis() != 0 || identity.reconfigured();
     ByteBuffer bytes = ByteBuffer.allocate(MAX_IDENTITY_BYTES);
     bytes
         .putLong(MAGIC)
-        .putInt(identity.votes() ? FORMAT_WITH_MEMBERSHIP : hasClockOffset ? FORMAT_WITH_TIME : FORMAT);
-    bytes.putLong(identity.incarnation()).putInt(identity.floor()).putLong(identity.leaseNanos());
+        .putInt(
+            identity.reconfigured()
+                ? FORMAT_WITH_MEMBERSHIP
+                : hasClockOffset ? FORMAT_WITH_TIME : FORMAT);
+    bytes
+        .putLong(identity.incarnation())
+        .putInt(identity.minWriteQuorum())
+        .putLong(identity.leaseNanos());
     if (hasClockOffset) {
-      bytes.putLong(identity.aheadMillis());
+      bytes.putLong(identity.clockOffsetMillis());
     }
     bytes.putInt(Checksum.of(bytes, 0, bytes.position())).flip();
     replace(storage, IDENTITY, bytes);

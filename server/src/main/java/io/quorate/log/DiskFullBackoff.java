@@ -17,16 +17,16 @@ final class DiskFullBackoff {
     this.nanoTime = nanoTime;
   }
 
-  boolean isNow() {
+  boolean isActive() {
     return active;
   }
 
-  void begins() {
+  void start() {
     active = true;
     retryAtNanos = nanoTime.getAsLong() + RETRY_NANOS;
   }
 
-  void ends() {
+  void reset() {
     active = false;
   }
 

@@ -1,5 +1,7 @@
 package io.quorate.log;
 
+import io.quorate.log.recovery.TailRepair;
+import io.quorate.log.storage.NoSpaceException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReference;
@@ -87,7 +89,7 @@ final class GroupCommit {
       return true;
     }
     try {
-      segments.resume(repair.mend(), repair.position());
+      segments.resume(repair.repair(), repair.position());
       pendingRepair = null;
       return true;
     } catch (NoSpaceException full) {
@@ -122,11 +124,12 @@ final class GroupCommit {
       }
       long now = nanoTime.getAsLong();
       if (isFsyncDue(now)) {
-        segments.force();
+        segments.fsync();
       }
       reportPersisted();
-      segments.prepareSpare(Math.max(MIN_PREALLOCATION_BYTES, 2 * (segments.written() - before)), now);
-      segments.publishRoom();
+      segments.prepareSpare(
+          Math.max(MIN_PREALLOCATION_BYTES, 2 * (segments.written() - before)), now);
+      segments.publishCapacity();
       return awaitsFormat ? DISK_FULL_RETRY_NANOS : nextNanos(now);
     } catch (IOException error) {
       fail(error);
@@ -138,24 +141,27 @@ final class GroupCommit {
    * Whether the last {@link #drain} ran out of disk space. If so, new records are no reason to
    * drain earlier.
    */
-  boolean lacksRoom() {
-    return awaitsFormat || pendingRepair != null || unwritten.hasRemaining() || segments.shortageNanos() > 0;
+  boolean isDiskFull() {
+    return awaitsFormat
+        || pendingRepair != null
+        || unwritten.hasRemaining()
+        || segments.backoffNanos() > 0;
   }
 
   private boolean isFsyncDue(long now) {
-    if (segments.forced() < Math.max(wanted, promised)) {
+    if (segments.fsynced() < Math.max(wanted, promised)) {
       return true;
     }
     return switch (fsync.kind()) {
       case ALWAYS -> true;
-      case INTERVAL -> now - segments.unforcedSinceNanos() >= fsync.intervalNanos();
+      case INTERVAL -> now - segments.unsyncedSinceNanos() >= fsync.intervalNanos();
       case NEVER -> false;
     };
   }
 
   private void reportPersisted() {
-    boolean onDisk = fsync.kind() == Fsync.Kind.ALWAYS || segments.isDoubtful();
-    long through = onDisk ? segments.forced() : segments.written();
+    boolean onDisk = fsync.kind() == Fsync.Kind.ALWAYS || segments.hasFailedFsync();
+    long through = onDisk ? segments.fsynced() : segments.written();
     if (through > persisted && failure.get() == null) {
       persisted = through;
       listener.persisted(through);
@@ -163,17 +169,18 @@ final class GroupCommit {
   }
 
   private long nextNanos(long now) {
-    long backoffNanos = segments.shortageNanos();
+    long backoffNanos = segments.backoffNanos();
     if (backoffNanos > 0) {
       return backoffNanos;
     }
     boolean canContinue = unwritten.hasRemaining() && segments.hasSpare();
-    if (canContinue || segments.forced() < Math.min(Math.max(wanted, promised), segments.written())) {
+    if (canContinue
+        || segments.fsynced() < Math.min(Math.max(wanted, promised), segments.written())) {
       return 0;
     }
     long next = segments.hasSpare() ? NOTHING_TO_DO : segments.spareWaitNanos(now);
-    if (fsync.kind() == Fsync.Kind.INTERVAL && segments.written() > segments.forced()) {
-      long due = segments.unforcedSinceNanos() + fsync.intervalNanos() - now;
+    if (fsync.kind() == Fsync.Kind.INTERVAL && segments.written() > segments.fsynced()) {
+      long due = segments.unsyncedSinceNanos() + fsync.intervalNanos() - now;
       next = Math.min(next, Math.max(0, due));
     }
     return next;
@@ -191,7 +198,7 @@ final class GroupCommit {
   }
 
   /** Makes the next drain fsync the log through the position, whatever the fsync policy. */
-  void want(long position) {
+  void requestFsync(long position) {
     wanted = position;
   }
 
@@ -205,8 +212,8 @@ final class GroupCommit {
 
   /** Writes and fsyncs as much as the free disk space allows. */
   void close() {
-    want(Long.MAX_VALUE);
-    segments.tryAgain();
+    requestFsync(Long.MAX_VALUE);
+    segments.resetBackoff();
     drain();
   }
 

@@ -10,6 +10,17 @@ import io.quorate.core.state.CheckpointEntries;
 import io.quorate.core.state.Replay;
 import io.quorate.core.state.StateHead;
 import io.quorate.core.store.Store;
+import io.quorate.log.record.RecordQueue;
+import io.quorate.log.recovery.ReadProgress;
+import io.quorate.log.recovery.Recovery;
+import io.quorate.log.recovery.RecoverySummary;
+import io.quorate.log.recovery.TailRepair;
+import io.quorate.log.snapshot.SnapshotFile;
+import io.quorate.log.snapshot.SnapshotScheduler;
+import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.NoSpaceException;
+import io.quorate.log.storage.Storage;
+import io.quorate.log.storage.StoredFiles;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
@@ -52,7 +63,7 @@ public final class Log implements Disk {
   private final RecordQueue queue;
   private final SegmentWriter segments;
   private final GroupCommit commit;
-  private final SnapshotPlan plan;
+  private final SnapshotScheduler plan;
 
   /** Whether the log has a membership change that the directory's format does not yet reflect. */
   private volatile boolean needsFormatUpgrade;
@@ -68,7 +79,7 @@ public final class Log implements Disk {
     this.commit =
         new GroupCommit(
             segments, settings.fsync(), nanoTime, listener, queue::take, this::upgradeFormat);
-    this.plan = new SnapshotPlan(settings.snapshotBytes());
+    this.plan = new SnapshotScheduler(settings.snapshotBytes());
   }
 
   /**
@@ -77,25 +88,26 @@ public final class Log implements Disk {
    * replayed log, all of which is fsynced and persisted; on a full disk, that happens once space is
    * free.
    *
-   * @throws CorruptionException when data that was on the disk is lost or damaged. No file is changed in that case
+   * @throws CorruptionException when data that was on the disk is lost or damaged. No file is
+   *     changed in that case
    */
-  public Recovered replay(Replay replay) throws CorruptionException, IOException {
+  public RecoverySummary replay(Replay replay) throws CorruptionException, IOException {
     return replay(replay, new ReadProgress());
   }
 
   /** Does the same as {@link #replay(Replay)}, and counts the bytes read. */
-  public Recovered replay(Replay replay, ReadProgress progress)
+  public RecoverySummary replay(Replay replay, ReadProgress progress)
       throws CorruptionException, IOException {
     StoredFiles files = progress.counting(storage());
-    Recovery.Found found = new Recovery(files, directory.incarnation(), replay).run();
+    Recovery.Result found = new Recovery(files, directory.incarnation(), replay).run();
     queue.resume(found.position());
     found.full().forEach(segments.segments()::add);
     SnapshotFile.Summary snapshot = found.snapshot();
     if (snapshot != null) {
-      plan.isThere(snapshot);
+      plan.completed(snapshot);
     }
     commit.resume(new TailRepair(storage(), found));
-    return Recovered.of(found);
+    return RecoverySummary.of(found);
   }
 
   /**
@@ -113,7 +125,7 @@ public final class Log implements Disk {
   private boolean upgradeFormat() {
     try {
       if (needsFormatUpgrade) {
-        directory.noteVotes();
+        directory.markReconfigured();
         needsFormatUpgrade = false;
       }
       return true;
@@ -135,15 +147,16 @@ public final class Log implements Disk {
    * when no other snapshot is in progress and no leader's snapshot is being installed. The snapshot
    * may also include entries that are stored while it is written.
    */
-  public SnapshotRun beginSnapshot(StateHead head, Store store) {
+  public SnapshotTask beginSnapshot(StateHead head, Store store) {
     return beginSnapshot(head, new CheckpointEntries(head, store));
   }
 
-  SnapshotRun beginSnapshot(StateHead state, Iterator<Mutation> entries) {
+  SnapshotTask beginSnapshot(StateHead state, Iterator<Mutation> entries) {
     var head =
-        new SnapshotFile.Head(directory.incarnation(), directory.floor(), queue.position(), state);
+        new SnapshotFile.Head(
+            directory.incarnation(), directory.minWriteQuorum(), queue.position(), state);
     plan.begun();
-    return new SnapshotRun(this, head, entries);
+    return new SnapshotTask(this, head, entries);
   }
 
   long nanoTime() {
@@ -166,7 +179,7 @@ public final class Log implements Disk {
     return commit;
   }
 
-  SnapshotPlan plan() {
+  SnapshotScheduler scheduler() {
     return plan;
   }
 
@@ -178,8 +191,8 @@ public final class Log implements Disk {
         plan.bytes(),
         queue.position(),
         commit.persisted(),
-        segments.forced(),
-        segments.forces());
+        segments.fsynced(),
+        segments.fsyncs());
   }
 
   /**
@@ -210,7 +223,7 @@ public final class Log implements Disk {
     if (commit.hasFailed()) {
       return 0;
     }
-    SegmentWriter.Room capacity = segments.room();
+    SegmentWriter.Capacity capacity = segments.capacity();
     long reserve = Math.min(RESERVE_BYTES, settings.segmentBytes() / 8);
     return Math.max(0, capacity.bytes() - (queue.position() - capacity.written()) - reserve);
   }
@@ -218,59 +231,59 @@ public final class Log implements Disk {
   /** Appends a mutation, which must fit in {@link #freeBytes}. */
   @Override
   public void stored(Mutation mutation) {
-    queue.tell(records -> records.stored(mutation));
+    queue.append(records -> records.stored(mutation));
   }
 
   @Override
-  public void storedTogether(List<Mutation> write) {
-    queue.tell(records -> records.storedTogether(write));
+  public void storedBatch(List<Mutation> write) {
+    queue.append(records -> records.storedBatch(write));
   }
 
   @Override
   public void skipped(long version) {
-    queue.tell(records -> records.skipped(version));
+    queue.append(records -> records.skipped(version));
   }
 
   @Override
   public void voted(Leadership leadership) {
     commit.promise(queue.position());
-    queue.tell(records -> records.voted(leadership));
+    queue.append(records -> records.voted(leadership));
   }
 
   @Override
-  public void collected(long tombstoneFloor) {
-    queue.tell(records -> records.collected(tombstoneFloor));
+  public void tombstonesCollected(long tombstoneFloor) {
+    queue.append(records -> records.tombstonesCollected(tombstoneFloor));
   }
 
   @Override
-  public void installBegun(SnapshotHead head) {
-    queue.tell(records -> records.installBegun(head));
+  public void installStarted(SnapshotHead head) {
+    queue.append(records -> records.installStarted(head));
   }
 
   @Override
-  public void shown(Mutation mutation) {
-    queue.tell(records -> records.shown(mutation));
+  public void snapshotMutation(Mutation mutation) {
+    queue.append(records -> records.snapshotMutation(mutation));
   }
 
   @Override
-  public void wentInPlace() {
-    queue.tell(records -> records.wentInPlace());
+  public void switchedToInPlace() {
+    queue.append(records -> records.switchedToInPlace());
   }
 
   @Override
-  public void chunkTaken(int number) {
-    queue.tell(records -> records.chunkTaken(number));
+  public void chunkReceived(int number) {
+    queue.append(records -> records.chunkReceived(number));
   }
 
   @Override
   public void installed() {
-    queue.tell(records -> records.installed());
+    queue.append(records -> records.installed());
   }
 
   @Override
   public void entered(EpochState entered) {
     commit.promise(queue.position());
-    queue.tell(records -> records.entered(entered));
+    queue.append(records -> records.entered(entered));
   }
 
   @Override
@@ -279,6 +292,6 @@ public final class Log implements Disk {
       needsFormatUpgrade = true;
       commit.promise(queue.position());
     }
-    queue.tell(records -> records.membership(membership));
+    queue.append(records -> records.membership(membership));
   }
 }

@@ -10,8 +10,8 @@ import io.quorate.metrics.DurationCounts;
  * @param snapshotBytes size of that snapshot
  * @param position end of all appended records
  * @param persisted position through which they are persisted, as {@link Fsync} defines it
- * @param forced position through which they were fsynced
- * @param forces number and durations of the fsyncs
+ * @param fsynced position through which they were fsynced
+ * @param fsyncs number and durations of the fsyncs
  */
 public record LogCounts(
     long logBytes,
@@ -19,8 +19,8 @@ public record LogCounts(
     long snapshotBytes,
     long position,
     long persisted,
-    long forced,
-    DurationCounts forces) {
+    long fsynced,
+    DurationCounts fsyncs) {
 
   /** Bytes that are appended but not persisted yet. */
   public long queueBytes() {

@@ -4,19 +4,20 @@ package io.quorate.log;
  * Settings of a log.
  *
  * @param fsync when the log is fsynced
- * @param segmentBytes size of a segment file, at least {@link #LEAST_SEGMENT_BYTES}; a mutation is
+ * @param segmentBytes size of a segment file, at least {@link #MIN_SEGMENT_BYTES}; a mutation is
  *     accepted only if it fits in seven eighths of a segment
- * @param snapshotBytes a new snapshot is due when the log after the last one is larger than both this size and that snapshot
+ * @param snapshotBytes a new snapshot is due when the log after the last one is larger than both
+ *     this size and that snapshot
  */
 public record LogSettings(Fsync fsync, int segmentBytes, long snapshotBytes) {
 
-  public static final int LEAST_SEGMENT_BYTES = 1024;
+  public static final int MIN_SEGMENT_BYTES = 1024;
 
   /** Fsync always, segments of 64 MiB, a snapshot after 256 MiB. */
   public static final LogSettings DEFAULT = new LogSettings(Fsync.ALWAYS, 64 << 20, 256L << 20);
 
   public LogSettings {
-    if (segmentBytes < LEAST_SEGMENT_BYTES) {
+    if (segmentBytes < MIN_SEGMENT_BYTES) {
       throw new IllegalArgumentException("segments of " + segmentBytes + " bytes are too small");
     }
   }

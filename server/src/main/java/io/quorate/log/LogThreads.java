@@ -32,7 +32,7 @@ public final class LogThreads implements AutoCloseable {
     this.log = log;
     this.loop = loop;
     this.writer = new Thread(this::write, "log");
-    log.queue().takenBy(writer);
+    log.queue().setConsumer(writer);
   }
 
   /** Starts the writer thread. Called once, after {@link Log#replay}. */
@@ -62,7 +62,7 @@ public final class LogThreads implements AutoCloseable {
   }
 
   private void await(long nanos) {
-    if (log.commit().lacksRoom()) {
+    if (log.commit().isDiskFull()) {
       log.queue().pause(nanos);
     } else {
       log.queue().await(nanos);
@@ -79,42 +79,42 @@ public final class LogThreads implements AutoCloseable {
     if (closing || (snapshot != null && snapshot.isAlive())) {
       return false;
     }
-    SnapshotRun task = log.beginSnapshot(head, store);
+    SnapshotTask task = log.beginSnapshot(head, store);
     Thread thread = new Thread(() -> write(task), "snapshot");
     snapshot = thread;
     thread.start();
     return true;
   }
 
-  private void write(SnapshotRun task) {
+  private void write(SnapshotTask task) {
     try {
       runToCompletion(task);
     } catch (Throwable bug) {
       try {
-        task.abandon();
+        task.abort();
       } finally {
         LOG.error("{} aborted; another will be attempted later", task.text(), bug);
       }
     }
   }
 
-  private void runToCompletion(SnapshotRun task) {
+  private void runToCompletion(SnapshotTask task) {
     boolean logEndRequested = false;
-    SnapshotRun.Step step = task.step();
-    while (step != SnapshotRun.Step.DONE && step != SnapshotRun.Step.GIVEN_UP) {
+    SnapshotTask.Step step = task.step();
+    while (step != SnapshotTask.Step.DONE && step != SnapshotTask.Step.ABORTED) {
       if (closing) {
-        task.abandon();
+        task.abort();
         return;
       }
-      if (step == SnapshotRun.Step.WAITS_FOR_END_OF_LOG && !logEndRequested) {
+      if (step == SnapshotTask.Step.WAITS_FOR_END_OF_LOG && !logEndRequested) {
         logEndRequested = true;
-        loop.execute(task::noteEndOfLog);
-      } else if (step != SnapshotRun.Step.MORE) {
+        loop.execute(task::captureLogEnd);
+      } else if (step != SnapshotTask.Step.MORE) {
         pause();
       }
       step = task.step();
     }
-    if (step == SnapshotRun.Step.DONE) {
+    if (step == SnapshotTask.Step.DONE) {
       LOG.info("{} written", task.text());
     } else {
       LOG.warn("{} aborted: {}", task.text(), String.valueOf(task.cause()));

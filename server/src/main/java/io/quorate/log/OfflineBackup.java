@@ -3,6 +3,13 @@ package io.quorate.log;
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.state.NodeState;
+import io.quorate.log.recovery.Recovery;
+import io.quorate.log.snapshot.SnapshotFile;
+import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.DirectoryIdentity;
+import io.quorate.log.storage.FileSystemStorage;
+import io.quorate.log.storage.RefusedException;
+import io.quorate.log.storage.Storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
@@ -33,7 +40,7 @@ public final class OfflineBackup {
    */
   public static OfflineBackup read(Path directory)
       throws RefusedException, CorruptionException, IOException {
-    Storage storage = RealStorage.of(directory);
+    Storage storage = FileSystemStorage.of(directory);
     try {
       DirectoryIdentity identity = DataDirectory.identity(storage);
       if (identity == null) {
@@ -50,10 +57,10 @@ public final class OfflineBackup {
         throw new RefusedException(
             directory + " has not received all data from its leader; use another node's DATA_DIR");
       }
-      state.store().endsAreAhead(identity.aheadMillis());
+      state.store().setClockOffset(identity.clockOffsetMillis());
       return new OfflineBackup(
           new SnapshotFile.Head(
-              identity.incarnation(), identity.floor(), 0, state.head().ofBackup()),
+              identity.incarnation(), identity.minWriteQuorum(), 0, state.head().ofBackup()),
           state);
     } finally {
       storage.close();

@@ -1,6 +1,15 @@
 package io.quorate.log;
 
 import io.quorate.core.data.Mutation;
+import io.quorate.log.segment.SegmentFormat;
+import io.quorate.log.snapshot.SnapshotFile;
+import io.quorate.log.snapshot.Snapshots;
+import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.DirectoryIdentity;
+import io.quorate.log.storage.FileSystemStorage;
+import io.quorate.log.storage.RefusedException;
+import io.quorate.log.storage.Storage;
+import io.quorate.log.storage.StorageFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -42,14 +51,14 @@ public final class Restore {
       throws RefusedException, CorruptionException, IOException {
     SnapshotFile.Summary summary;
     try (FileChannel in = FileChannel.open(snapshot)) {
-      summary = SnapshotFile.read(snapshot.toString(), in, Snapshots.NOBODY);
+      summary = SnapshotFile.read(snapshot.toString(), in, Snapshots.VERIFY_ONLY);
     }
     checkStandalone(snapshot.toString(), summary);
     checkDirectory(directory);
     if (Files.exists(directory) && snapshot.toRealPath().startsWith(directory.toRealPath())) {
       throw new RefusedException(snapshot + " is in the directory that is to be made");
     }
-    into(RealStorage.make(directory), snapshot, newIncarnation);
+    into(FileSystemStorage.createDirectory(directory), snapshot, newIncarnation);
     return summary;
   }
 
@@ -61,7 +70,7 @@ public final class Restore {
       String name, ReadableByteChannel snapshot, Path directory, long newIncarnation)
       throws RefusedException, CorruptionException, IOException {
     checkDirectory(directory);
-    return into(RealStorage.make(directory), name, snapshot, newIncarnation);
+    return into(FileSystemStorage.createDirectory(directory), name, snapshot, newIncarnation);
   }
 
   private static void checkStandalone(String name, SnapshotFile.Summary summary)
@@ -98,8 +107,9 @@ public final class Restore {
       begin(storage);
       SnapshotFile.Summary summary = writeSnapshot(storage, name, snapshot, incarnation);
       writeLog(storage, incarnation);
-      FailoverNote.write(storage, true); // the default for new clusters
-      DataDirectory.make(storage, new DirectoryIdentity(incarnation, summary.head().floor()));
+      FailoverFile.write(storage, true); // the default for new clusters
+      DataDirectory.writeIdentity(
+          storage, new DirectoryIdentity(incarnation, summary.head().minWriteQuorum()));
       storage.delete(ATTEMPT);
       return summary;
     } finally {
@@ -110,8 +120,7 @@ public final class Restore {
   private static void checkEmpty(Storage storage) throws RefusedException, IOException {
     List<String> files = storage.list();
     boolean wasInterrupted = files.contains(ATTEMPT) && !files.contains(DataDirectory.IDENTITY);
-    if (!wasInterrupted
-        && !files.stream().allMatch(file -> file.endsWith(Storage.UNFINISHED))) {
+    if (!wasInterrupted && !files.stream().allMatch(file -> file.endsWith(Storage.UNFINISHED))) {
       throw new RefusedException(storage.name() + " is not empty");
     }
   }
@@ -154,7 +163,7 @@ public final class Restore {
       storage.delete(ATTEMPT);
       throw unusable;
     }
-    Snapshots.read(storage, unfinished, incarnation, Snapshots.NOBODY);
+    Snapshots.read(storage, unfinished, incarnation, Snapshots.VERIFY_ONLY);
     storage.rename(unfinished, file);
     return summary;
   }
@@ -179,12 +188,12 @@ public final class Restore {
     public void head(SnapshotFile.Head head) {
       writer =
           new SnapshotFile.Writer(
-              new SnapshotFile.Head(incarnation, head.floor(), POSITION, head.state()));
+              new SnapshotFile.Head(incarnation, head.minWriteQuorum(), POSITION, head.state()));
       append(writer.bytes());
     }
 
     @Override
-    public void held(Mutation mutation) {
+    public void entry(Mutation mutation) {
       SnapshotFile.Writer started = requireWriter();
       if (started.add(mutation)) {
         append(started.bytes());

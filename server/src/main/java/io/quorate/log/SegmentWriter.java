@@ -1,5 +1,15 @@
 package io.quorate.log;
 
+import io.quorate.log.record.RecordFormat;
+import io.quorate.log.recovery.TailRepair;
+import io.quorate.log.segment.ActiveSegment;
+import io.quorate.log.segment.GroupFormat;
+import io.quorate.log.segment.PreallocatedSegment;
+import io.quorate.log.segment.SealedSegments;
+import io.quorate.log.segment.SegmentFormat;
+import io.quorate.log.segment.SegmentReader;
+import io.quorate.log.storage.NoSpaceException;
+import io.quorate.log.storage.StorageFile;
 import io.quorate.metrics.DurationCounts;
 import io.quorate.metrics.Durations;
 import java.io.IOException;
@@ -11,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Writes records to segments, and fsyncs them on request. One thread; others may read volatile
  * fields. Every exception is fatal to the log.
  *
- * <p>On a copy-on-write file system, overwriting a preallocated segment allocates new space. If the disk is full, the spare segment is deleted to free space, and the write is retried until it succeeds.
+ * <p>On a copy-on-write file system, overwriting a preallocated segment allocates new space. If the
+ * disk is full, the spare segment is deleted to free space, and the write is retried until it
+ * succeeds.
  */
 final class SegmentWriter {
 
@@ -21,18 +33,18 @@ final class SegmentWriter {
    * @param written position through which records were written at that time
    * @param bytes capacity for groups after that position
    */
-  record Room(long written, long bytes) {}
+  record Capacity(long written, long bytes) {}
 
   private final int segmentBytes;
   private final LongSupplier nanoTime;
-  private final Segments segments;
+  private final SealedSegments segments;
   private final PreallocatedSegment spare;
   private final GroupFormat groups;
   private final long incarnation;
   private final Durations fsyncs = new Durations();
   private final ByteBuffer output;
 
-  private volatile @Nullable Current current;
+  private volatile @Nullable ActiveSegment current;
 
   /** When the oldest bytes that still await an fsync were written. */
   private long unsyncedSinceNanos;
@@ -43,7 +55,7 @@ final class SegmentWriter {
   /** Position through which records are fsynced. Invariant: fsynced <= written. */
   private volatile long fsynced;
 
-  private volatile Room capacity = new Room(0, 0);
+  private volatile Capacity capacity = new Capacity(0, 0);
 
   /** Offset in the current segment after the last fsynced byte. */
   private long fsyncedOffset;
@@ -58,10 +70,10 @@ final class SegmentWriter {
     this.nanoTime = nanoTime;
     this.incarnation = directory.incarnation();
     this.backoff = new DiskFullBackoff(nanoTime);
-    this.segments = new Segments(directory.storage());
+    this.segments = new SealedSegments(directory.storage());
     this.spare = new PreallocatedSegment(directory.storage());
     this.groups = new GroupFormat(incarnation);
-    int maxGroupBytes = Math.min(GroupFormat.FULL_BYTES, segmentBytes);
+    int maxGroupBytes = Math.min(GroupFormat.TARGET_BYTES, segmentBytes);
     this.output = ByteBuffer.allocateDirect(GroupFormat.HEADER_BYTES + maxGroupBytes);
   }
 
@@ -70,29 +82,30 @@ final class SegmentWriter {
    *
    * @param last null when the log has no segment yet; then the first is created
    */
-  void resume(@Nullable Current last, long position) throws IOException {
+  void resume(@Nullable ActiveSegment last, long position) throws IOException {
     written = position;
     fsynced = position;
     current = last;
-    fsyncedOffset = last == null ? 0 : last.place();
+    fsyncedOffset = last == null ? 0 : last.offset();
     if (last == null && !roll(0, 0)) {
-      throw new NoSpaceException("not enough free space for a segment of " + segmentBytes + " bytes");
+      throw new NoSpaceException(
+          "not enough free space for a segment of " + segmentBytes + " bytes");
     }
-    if (segment().roomBytes() < segmentBytes / 2) {
+    if (segment().freeBytes() < segmentBytes / 2) {
       spare.finish(segment().number() + 1, segmentBytes, nanoTime.getAsLong());
     }
-    publishRoom();
+    publishCapacity();
   }
 
   /** Writes as many of the records as the free disk space allows. */
   void write(ByteBuffer records) throws IOException {
     if (backoff.waitNanos() == 0 && tryUnlessDiskFull(() -> writeGroups(records))) {
-      backoff.ends();
+      backoff.reset();
     }
   }
 
   /** Fsyncs all written records, unless the disk is too full for that. */
-  void force() throws IOException {
+  void fsync() throws IOException {
     tryUnlessDiskFull(this::fsyncWritten);
   }
 
@@ -106,8 +119,8 @@ final class SegmentWriter {
         operation.run();
         return true;
       } catch (NoSpaceException full) {
-        backoff.begins();
-        if (retried || !spare.giveBack(nanoTime.getAsLong())) {
+        backoff.start();
+        if (retried || !spare.release(nanoTime.getAsLong())) {
           return false;
         }
       }
@@ -116,8 +129,8 @@ final class SegmentWriter {
 
   private void writeGroups(ByteBuffer records) throws IOException {
     while (records.hasRemaining()) {
-      Current segment = segment();
-      int bytes = fittingBytes(records, segment.roomBytes() - GroupFormat.HEADER_BYTES);
+      ActiveSegment segment = segment();
+      int bytes = fittingBytes(records, segment.freeBytes() - GroupFormat.HEADER_BYTES);
       if (bytes > 0) {
         writeGroup(segment, records, bytes);
       } else if (!roll(segment.number(), RecordFormat.sizeBytes(records, records.position()))) {
@@ -131,7 +144,7 @@ final class SegmentWriter {
     int bytes = 0;
     while (records.position() + bytes < records.limit()) {
       int next = bytes + RecordFormat.sizeBytes(records, records.position() + bytes);
-      if (next > maxBytes || (bytes > 0 && next > GroupFormat.FULL_BYTES)) {
+      if (next > maxBytes || (bytes > 0 && next > GroupFormat.TARGET_BYTES)) {
         break;
       }
       bytes = next;
@@ -140,16 +153,16 @@ final class SegmentWriter {
   }
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
-  private void writeGroup(Current segment, ByteBuffer records, int bytes) throws IOException {
+  private void writeGroup(ActiveSegment segment, ByteBuffer records, int bytes) throws IOException {
     int size = GroupFormat.HEADER_BYTES + bytes;
     ByteBuffer group = size <= output.capacity() ? output.clear() : ByteBuffer.allocate(size);
     group.position(GroupFormat.HEADER_BYTES).limit(size);
     group.put(records.slice(records.position(), bytes)).flip();
-    groups.seal(group, segment.number(), segment.place(), written, fsynced);
+    groups.seal(group, segment.number(), segment.offset(), written, fsynced);
     if (written == fsynced) {
       unsyncedSinceNanos = nanoTime.getAsLong();
     }
-    segment.file().write(group, segment.place());
+    segment.file().write(group, segment.offset());
     records.position(records.position() + bytes);
     current = segment.after(size);
     written += bytes;
@@ -169,12 +182,12 @@ final class SegmentWriter {
     file.write(SegmentFormat.header(next, written, incarnation), 0);
     file.fsync();
     spare.markTaken();
-    Current full = current;
+    ActiveSegment full = current;
     if (full != null) {
-      segments.add(new Segments.Full(full.number(), written, full.sizeBytes()));
+      segments.add(new SealedSegments.Sealed(full.number(), written, full.sizeBytes()));
       full.file().close();
     }
-    current = new Current(next, file, sizeBytes, SegmentFormat.HEADER_BYTES);
+    current = new ActiveSegment(next, file, sizeBytes, SegmentFormat.HEADER_BYTES);
     fsyncedOffset = SegmentFormat.HEADER_BYTES;
     return true;
   }
@@ -191,7 +204,7 @@ final class SegmentWriter {
     segment().file().fsync();
     fsyncs.add(nanoTime.getAsLong() - startNanos);
     fsyncFailed = false;
-    fsyncedOffset = segment().place();
+    fsyncedOffset = segment().offset();
     fsynced = written;
   }
 
@@ -199,17 +212,18 @@ final class SegmentWriter {
    * Rewrites the groups that are not yet fsynced. After a failed fsync, the kernel may mark their
    * pages clean and skip them in the next one.
    */
-  private void rewriteUnsynced(Current segment) throws IOException {
-    var reader = new SegmentReader(segment.number(), segment.file(), groups, fsynced, fsyncedOffset);
-    if (reader.skip() < segment.place()) {
+  private void rewriteUnsynced(ActiveSegment segment) throws IOException {
+    var reader =
+        new SegmentReader(segment.number(), segment.file(), groups, fsynced, fsyncedOffset);
+    if (reader.skip() < segment.offset()) {
       throw new IOException("an fsync failed, and the pending data is no longer readable");
     }
-    TailRepair.rewrite(segment.file(), fsyncedOffset, segment.place());
+    TailRepair.rewrite(segment.file(), fsyncedOffset, segment.offset());
   }
 
   /** Prepares more of the next segment. */
   void prepareSpare(long maxBytes, long nowNanos) throws IOException {
-    if (!backoff.isNow()) {
+    if (!backoff.isActive()) {
       spare.prepare(segment().number() + 1, segmentBytes, maxBytes, nowNanos);
     }
   }
@@ -225,37 +239,37 @@ final class SegmentWriter {
   }
 
   /** Nanoseconds until a write that found the disk full is retried; 0 if there is no such write. */
-  long shortageNanos() {
+  long backoffNanos() {
     return backoff.waitNanos();
   }
 
   /** Ends the backoff, so that the next write is attempted at once. */
-  void tryAgain() {
-    backoff.ends();
+  void resetBackoff() {
+    backoff.reset();
   }
 
   /** Whether an fsync has failed, so that written records may not be on the disk. */
-  boolean isDoubtful() {
+  boolean hasFailedFsync() {
     return fsyncFailed;
   }
 
   /** Updates {@link #capacity}. */
-  void publishRoom() throws IOException {
+  void publishCapacity() throws IOException {
     long inSpare = spare.readyBytes() - SegmentFormat.HEADER_BYTES - GroupFormat.HEADER_BYTES;
-    long inCurrent = segment().roomBytes() - GroupFormat.HEADER_BYTES;
-    boolean writable = !backoff.isNow() && spare.canBeWritten(segmentBytes);
-    capacity = new Room(written, writable ? Math.max(0, Math.max(inCurrent, inSpare)) : 0);
+    long inCurrent = segment().freeBytes() - GroupFormat.HEADER_BYTES;
+    boolean writable = !backoff.isActive() && spare.canBeWritten(segmentBytes);
+    capacity = new Capacity(written, writable ? Math.max(0, Math.max(inCurrent, inSpare)) : 0);
   }
 
   void close() throws IOException {
     spare.close();
-    Current segment = current;
+    ActiveSegment segment = current;
     if (segment != null) {
       segment.file().close();
     }
   }
 
-  Room room() {
+  Capacity capacity() {
     return capacity;
   }
 
@@ -263,30 +277,30 @@ final class SegmentWriter {
     return written;
   }
 
-  long forced() {
+  long fsynced() {
     return fsynced;
   }
 
-  long unforcedSinceNanos() {
+  long unsyncedSinceNanos() {
     return unsyncedSinceNanos;
   }
 
-  Segments segments() {
+  SealedSegments segments() {
     return segments;
   }
 
   /** Total size of the segments in use. */
   long logBytes() {
-    Current segment = current;
+    ActiveSegment segment = current;
     return segments.bytes() + (segment == null ? 0 : segment.sizeBytes());
   }
 
-  DurationCounts forces() {
+  DurationCounts fsyncs() {
     return fsyncs.counts();
   }
 
-  private Current segment() {
-    Current segment = current;
+  private ActiveSegment segment() {
+    ActiveSegment segment = current;
     if (segment == null) {
       throw new IllegalStateException("the log was not replayed yet");
     }

@@ -1,6 +1,19 @@
 package io.quorate.log;
 
 import io.quorate.core.identity.ClusterIdentity;
+import io.quorate.log.legacy.LocalizedNames;
+import io.quorate.log.legacy.LogsByStart;
+import io.quorate.log.recovery.LatestRevisionFinder;
+import io.quorate.log.recovery.Recovery;
+import io.quorate.log.segment.SegmentFormat;
+import io.quorate.log.snapshot.SnapshotFile;
+import io.quorate.log.snapshot.Snapshots;
+import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.DirectoryIdentity;
+import io.quorate.log.storage.FileSystemStorage;
+import io.quorate.log.storage.RefusedException;
+import io.quorate.log.storage.Storage;
+import io.quorate.log.storage.StoredFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -17,21 +30,21 @@ public final class Verify {
   /**
    * Result of a check.
    *
-   * @param fine whether a node could use the data
+   * @param valid whether a node could use the data
    * @param text one line: a summary of the data, or what is wrong and where
    */
-  public record Finding(boolean fine, String text) {}
+  public record Finding(boolean valid, String text) {}
 
   /**
-   * Reads and checks a complete data directory or snapshot file. The result is meaningless if a node
-   * writes to the directory meanwhile.
+   * Reads and checks a complete data directory or snapshot file. The result is meaningless if a
+   * node writes to the directory meanwhile.
    *
    * @throws IOException if the path cannot be read
    */
   public static Finding of(Path path) throws IOException {
     try {
       return new Finding(
-          true, Files.isDirectory(path) ? directory(RealStorage.of(path)) : snapshot(path));
+          true, Files.isDirectory(path) ? directory(FileSystemStorage.of(path)) : snapshot(path));
     } catch (CorruptionException | RefusedException error) {
       return new Finding(false, path + ": " + error.getMessage());
     }
@@ -40,14 +53,14 @@ public final class Verify {
   private static String snapshot(Path path) throws CorruptionException, IOException {
     try (FileChannel in = FileChannel.open(path)) {
       SnapshotFile.Summary summary =
-          SnapshotFile.read(String.valueOf(path.getFileName()), in, Snapshots.NOBODY);
+          SnapshotFile.read(String.valueOf(path.getFileName()), in, Snapshots.VERIFY_ONLY);
       SnapshotFile.Head head = summary.head();
       return String.format(
           Locale.ROOT,
           "%s: a snapshot: incarnation %016x, floor %d, epoch %d, version %d, %d entries, %d bytes",
           path,
           head.incarnation(),
-          head.floor(),
+          head.minWriteQuorum(),
           head.state().epochState().leadership().epoch(),
           head.state().lastVersion(),
           summary.entries(),
@@ -56,14 +69,14 @@ public final class Verify {
   }
 
   /** Checks a data directory on any storage. */
-  static String directory(Storage storage)
+  public static String directory(Storage storage)
       throws CorruptionException, RefusedException, IOException {
     DirectoryIdentity identity = DataDirectory.identity(storage);
     if (identity == null) {
       throw new RefusedException("not a data directory");
     }
     List<String> logs = new ArrayList<>();
-    for (ForeignDigits.Named log : ForeignDigits.logs(storage)) {
+    for (LocalizedNames.LogView log : LocalizedNames.logs(storage)) {
       LogsByStart starts = LogsByStart.of(log, identity.incarnation());
       boolean alone = starts.earlier().isEmpty() && starts.broken().isEmpty();
       logs.add(log(starts.newest(), identity) + (alone ? "" : ", and files of earlier starts"));
@@ -75,9 +88,9 @@ public final class Verify {
 
   private static String log(StoredFiles log, DirectoryIdentity identity)
       throws CorruptionException, IOException {
-    NewestSeen newest = new NewestSeen();
-    Recovery.Found found = new Recovery(log, identity.incarnation(), newest).run();
-    Recovery.Last last = found.last();
+    LatestRevisionFinder newest = new LatestRevisionFinder();
+    Recovery.Result found = new Recovery(log, identity.incarnation(), newest).run();
+    Recovery.LastSegment last = found.last();
     String torn =
         last == null || last.droppedBytes() == 0
             ? "a clean end"
@@ -86,14 +99,14 @@ public final class Verify {
                 "a torn end of %d bytes at %s, byte %d, which the next start truncates",
                 last.droppedBytes(),
                 SegmentFormat.name(last.number()),
-                last.place());
+                last.offset());
     return String.format(
         Locale.ROOT,
         ("%s: a data directory: incarnation %016x, floor %d, epoch %d, version %d,"
             + " snapshot of %d entries, then %d records, log of %d bytes, %s"),
         log.name(),
         identity.incarnation(),
-        identity.floor(),
+        identity.minWriteQuorum(),
         newest.epoch(),
         newest.version(),
         found.entries(),

@@ -3,7 +3,8 @@ package io.quorate.metrics;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * A histogram of durations with fixed buckets. There is one writer at a time, so adding needs no atomic read-modify-write. Any thread may read.
+ * A histogram of durations with fixed buckets. There is one writer at a time, so adding needs no
+ * atomic read-modify-write. Any thread may read.
  */
 public final class Durations {
 

@@ -4,10 +4,10 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.quorate.log.CorruptionException;
 import io.quorate.log.OfflineBackup;
-import io.quorate.log.RefusedException;
-import io.quorate.log.SnapshotFile;
+import io.quorate.log.snapshot.SnapshotFile;
+import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.RefusedException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -47,16 +47,16 @@ final class BackupCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     CommandLine line = spec.commandLine();
-    Path from = directory != null ? directory : RestoreCommand.configured();
+    Path from = directory != null ? directory : RestoreCommand.configuredDataDirectory();
     if (from == null || !Files.isDirectory(from)) {
       String got = from == null ? "nothing, and DATA_DIR is not set" : "\"" + from + "\"";
       line.getErr().println("--data-dir: got " + got + "; takes a node's data directory");
-      return NodeRun.EXIT_BAD_INPUT;
+      return NodeLauncher.EXIT_BAD_INPUT;
     }
     boolean piped = file.equals(RestoreCommand.STANDARD_STREAM);
     if (!piped && Files.exists(file)) {
       line.getErr().println("FILE: \"" + file + "\" exists; takes a file that does not exist yet");
-      return NodeRun.EXIT_BAD_INPUT;
+      return NodeLauncher.EXIT_BAD_INPUT;
     }
     try {
       OfflineBackup backup = OfflineBackup.read(from);
@@ -65,14 +65,14 @@ final class BackupCommand implements Callable<Integer> {
               ? backup.writeTo(new FileOutputStream(FileDescriptor.out).getChannel())
               : save(backup);
       (piped ? line.getErr() : line.getOut())
-          .println("saved " + RestoreCommand.described(summary) + (piped ? "" : " to " + file));
+          .println("saved " + RestoreCommand.describe(summary) + (piped ? "" : " to " + file));
       return 0;
     } catch (RefusedException | CorruptionException refused) {
       line.getErr().println("no backup was made: " + refused.getMessage());
     } catch (IOException failed) {
-      line.getErr().println("no backup was made: " + FileFailure.inWords(failed));
+      line.getErr().println("no backup was made: " + FileFailure.describe(failed));
     }
-    return NodeRun.EXIT_CANNOT;
+    return NodeLauncher.EXIT_FAILED;
   }
 
   /** Writes a temporary file, fsyncs it and renames it, so that the target is never partial. */

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>At shutdown, Netty 4.2.21 cancels its read of the wake-up eventfd and frees the read's buffer
  * without waiting for the completion. The kernel may still write there, which corrupts the native
- * heap and aborts the JVM. Netty does wait for the read if a wake-up is pending, so {@link #destroy}
- * causes one.
+ * heap and aborts the JVM. Netty does wait for the read if a wake-up is pending, so {@link
+ * #destroy} causes one.
  */
 record DrainingIoHandler(IoHandler delegate) implements IoHandler {
 

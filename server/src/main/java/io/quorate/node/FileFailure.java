@@ -12,7 +12,7 @@ final class FileFailure {
   private FileFailure() {}
 
   /** Describes the failure in one line, without the exception's class name where possible. */
-  static String inWords(IOException failure) {
+  static String describe(IOException failure) {
     if (!(failure instanceof FileSystemException fileFailure)) {
       String message = failure.getMessage();
       return message == null || message.isBlank() ? failure.toString() : message;

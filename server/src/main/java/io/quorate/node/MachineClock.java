@@ -1,7 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.core.state.WallClock;
-import io.quorate.log.ClockNote;
+import io.quorate.log.ClockRecord;
 import io.quorate.log.DataDirectory;
 import io.quorate.replication.api.Background;
 import java.io.IOException;
@@ -15,7 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This machine's wall clock. Also persists the cluster time in the data directory, on a background thread: soon after the wall clock is stepped, and otherwise every minute.
+ * This machine's wall clock. Also persists the cluster time in the data directory, on a background
+ * thread: soon after the wall clock is stepped, and otherwise every minute.
  */
 final class MachineClock implements WallClock {
 
@@ -29,7 +30,7 @@ final class MachineClock implements WallClock {
   private static final long STORE_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final @Nullable DataDirectory directory;
-  private final MachineRun boot;
+  private final MachineBoot boot;
   private final LongSupplier wallMillis;
   private final Executor writer;
 
@@ -47,19 +48,22 @@ final class MachineClock implements WallClock {
    * @param writer runs the writes to the directory
    */
   MachineClock(
-      @Nullable DataDirectory directory, MachineRun boot, LongSupplier wallMillis, Executor writer) {
+      @Nullable DataDirectory directory,
+      MachineBoot boot,
+      LongSupplier wallMillis,
+      Executor writer) {
     this.directory = directory;
     this.boot = boot;
     this.wallMillis = wallMillis;
     this.writer = writer;
-    this.storedAheadMillis = directory == null ? 0 : directory.aheadMillis();
+    this.storedAheadMillis = directory == null ? 0 : directory.clockOffsetMillis();
   }
 
   static MachineClock of(@Nullable DataDirectory directory) {
     Background background = new Background("clock");
     return new MachineClock(
         directory,
-        MachineRun.present(),
+        MachineBoot.current(),
         System::currentTimeMillis,
         task -> background.call(Executors.callable(task)));
   }
@@ -69,7 +73,9 @@ final class MachineClock implements WallClock {
   public long millis(long nowNanos) {
     long before = System.nanoTime();
     long millis = wallMillis.getAsLong();
-    for (int attempts = 1; attempts < MAX_ATTEMPTS && System.nanoTime() - before > SIMULTANEOUS_NANOS; attempts++) {
+    for (int attempts = 1;
+        attempts < MAX_ATTEMPTS && System.nanoTime() - before > SIMULTANEOUS_NANOS;
+        attempts++) {
       before = System.nanoTime();
       millis = wallMillis.getAsLong();
     }
@@ -83,23 +89,26 @@ final class MachineClock implements WallClock {
   }
 
   /**
-   * Resumes from the stored time if the machine has not rebooted. After a reboot, the wall clock either has the same offset from the cluster time as before, or has been corrected. This method picks the earlier of those two times, which expires fewer values, but never goes back before the stored time.
+   * Resumes from the stored time if the machine has not rebooted. After a reboot, the wall clock
+   * either has the same offset from the cluster time as before, or has been corrected. This method
+   * picks the earlier of those two times, which expires fewer values, but never goes back before
+   * the stored time.
    */
   @Override
-  public Known known(long nowNanos) {
+  public Estimate estimate(long nowNanos) {
     if (directory == null) {
-      return new Known(0, false);
+      return new Estimate(0, false);
     }
-    long aheadMillis = directory.aheadMillis();
-    ClockNote last = lastCheckpoint(directory);
+    long aheadMillis = directory.clockOffsetMillis();
+    ClockRecord last = lastCheckpoint(directory);
     if (last == null) {
-      return new Known(aheadMillis, false);
+      return new Estimate(aheadMillis, false);
     }
-    ClockNote now = checkpoint(0);
+    ClockRecord now = checkpoint(0);
     long lastAheadMillis = last.clusterMillis() - millis(nowNanos);
-    return last.isOfSameRun(now)
-        ? new Known(lastAheadMillis + now.upMillis() - last.upMillis(), true)
-        : new Known(
+    return last.isFromSameBoot(now)
+        ? new Estimate(lastAheadMillis + now.uptimeMillis() - last.uptimeMillis(), true)
+        : new Estimate(
             LongStream.of(0, aheadMillis)
                 .filter(ahead -> ahead >= lastAheadMillis)
                 .min()
@@ -107,17 +116,17 @@ final class MachineClock implements WallClock {
             false);
   }
 
-  private static @Nullable ClockNote lastCheckpoint(DataDirectory directory) {
+  private static @Nullable ClockRecord lastCheckpoint(DataDirectory directory) {
     try {
-      return directory.clockNote();
+      return directory.clockRecord();
     } catch (IOException unreadable) {
-      LOG.warn("cannot read the stored cluster time: {}", FileFailure.inWords(unreadable));
+      LOG.warn("cannot read the stored cluster time: {}", FileFailure.describe(unreadable));
       return null;
     }
   }
 
-  private ClockNote checkpoint(long clusterMillis) {
-    return new ClockNote(
+  private ClockRecord checkpoint(long clusterMillis) {
+    return new ClockRecord(
         boot.id().getMostSignificantBits(),
         boot.id().getLeastSignificantBits(),
         boot.upMillis(),
@@ -125,13 +134,16 @@ final class MachineClock implements WallClock {
   }
 
   @Override
-  public void note(long clusterMillis, long measuredAheadMillis, boolean hasExpiringValues) {
+  public void save(long clusterMillis, long measuredAheadMillis, boolean hasExpiringValues) {
     long now = System.nanoTime();
     hasHadExpiringValues |= hasExpiringValues;
     long aheadMillis =
-        hasHadExpiringValues ? measuredAheadMillis : 0; // with 0, earlier releases can open the directory
-    boolean wasStepped = Math.abs(aheadMillis - storedAheadMillis) >= NOTICED_MILLIS;
-    if (directory == null || (hasStored && !wasStepped && now - storedAtNanos < STORE_INTERVAL_NANOS)) {
+        hasHadExpiringValues
+            ? measuredAheadMillis
+            : 0; // with 0, earlier releases can open the directory
+    boolean wasStepped = Math.abs(aheadMillis - storedAheadMillis) >= MIN_STEP_MILLIS;
+    if (directory == null
+        || (hasStored && !wasStepped && now - storedAtNanos < STORE_INTERVAL_NANOS)) {
       return;
     }
     if (wasStepped) {
@@ -158,9 +170,9 @@ final class MachineClock implements WallClock {
 
   private void store(DataDirectory to, long clusterMillis, long aheadMillis) {
     try {
-      to.noteTime(checkpoint(clusterMillis), aheadMillis);
+      to.storeClock(checkpoint(clusterMillis), aheadMillis);
     } catch (IOException failed) {
-      LOG.warn("cannot store the cluster time: {}", FileFailure.inWords(failed));
+      LOG.warn("cannot store the cluster time: {}", FileFailure.describe(failed));
     }
   }
 }

@@ -3,7 +3,9 @@ package io.quorate.node;
 import io.quorate.replication.api.Fatal;
 import org.slf4j.LoggerFactory;
 
-/** The entry point. Runs a node, configured by environment variables, or an administrative command. */
+/**
+ * The entry point. Runs a node, configured by environment variables, or an administrative command.
+ */
 public final class Main {
 
   private static final int EXIT_FAILED = 1;
@@ -18,7 +20,8 @@ public final class Main {
     int status = EXIT_FAILED;
     try {
       // Without arguments, skip picocli, which takes a tenth of a second to load.
-      status = arguments.length == 0 ? NodeRun.untilStopped() : Arguments.execute(arguments);
+      status =
+          arguments.length == 0 ? NodeLauncher.runUntilStopped() : RootCommand.execute(arguments);
     } catch (Throwable bug) {
       Fatal.check(bug);
       LoggerFactory.getLogger(Main.class).error("the node failed", bug);

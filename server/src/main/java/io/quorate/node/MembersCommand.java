@@ -33,10 +33,7 @@ final class MembersCommand implements Callable<Integer> {
       description = "URL at which the other nodes reach the new node, which must be running")
   private @Nullable String add;
 
-  @Option(
-      names = "--remove",
-      paramLabel = "NODE",
-      description = "id or URL of the node to remove")
+  @Option(names = "--remove", paramLabel = "NODE", description = "id or URL of the node to remove")
   private @Nullable String remove;
 
   @Option(
@@ -45,12 +42,12 @@ final class MembersCommand implements Callable<Integer> {
       description = "how long the change may take, such as 300s (default 60s)")
   private @Nullable String timeout;
 
-  @Mixin private NodeAccess access = new NodeAccess();
+  @Mixin private ConnectionOptions access = new ConnectionOptions();
 
   @Override
   public Integer call() {
     CommandLine line = spec.commandLine();
-    NodeRequest request = new NodeRequest(url, "/v1/members");
+    AdminRequest request = new AdminRequest(url, "/v1/members");
     if (add == null && remove == null && timeout != null) {
       throw new ParameterException(line, "--timeout is for --add and --remove");
     }

@@ -34,12 +34,12 @@ final class PromoteCommand implements Callable<Integer> {
       description = "how long the promotion may take, such as 5s (default 30s)")
   private @Nullable String timeout;
 
-  @Mixin private NodeAccess access = new NodeAccess();
+  @Mixin private ConnectionOptions access = new ConnectionOptions();
 
   @Override
   public Integer call() {
     CommandLine line = spec.commandLine();
-    NodeRequest request = new NodeRequest(url, "/v1/promote");
+    AdminRequest request = new AdminRequest(url, "/v1/promote");
     if (force) {
       request.with("force", "true");
     }

@@ -1,10 +1,10 @@
 package io.quorate.node;
 
 import io.quorate.core.state.StateHead;
-import io.quorate.log.CorruptionException;
-import io.quorate.log.RefusedException;
 import io.quorate.log.Restore;
-import io.quorate.log.SnapshotFile;
+import io.quorate.log.snapshot.SnapshotFile;
+import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.RefusedException;
 import io.quorate.node.config.Environment;
 import io.quorate.node.config.Variable;
 import java.io.IOException;
@@ -52,25 +52,25 @@ final class RestoreCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     CommandLine line = spec.commandLine();
-    Path to = directory != null ? directory : configured();
+    Path to = directory != null ? directory : configuredDataDirectory();
     if (!file.equals(STANDARD_STREAM) && (!Files.isReadable(file) || Files.isDirectory(file))) {
       line.getErr().println("FILE: got \"" + file + "\"; takes a snapshot file that can be read");
-      return NodeRun.EXIT_BAD_INPUT;
+      return NodeLauncher.EXIT_BAD_INPUT;
     }
     if (to == null) {
       line.getErr().println("--data-dir: got nothing, and DATA_DIR is not set; takes a directory");
-      return NodeRun.EXIT_BAD_INPUT;
+      return NodeLauncher.EXIT_BAD_INPUT;
     }
     try {
       SnapshotFile.Summary summary = restore(to, new SecureRandom().nextLong());
-      line.getOut().println("restored " + described(summary) + " to " + to);
+      line.getOut().println("restored " + describe(summary) + " to " + to);
       return 0;
     } catch (RefusedException | CorruptionException refused) {
       line.getErr().println("nothing was restored: " + refused.getMessage());
-      return NodeRun.EXIT_CANNOT;
+      return NodeLauncher.EXIT_FAILED;
     } catch (IOException failed) {
-      line.getErr().println("nothing was restored: " + FileFailure.inWords(failed));
-      return NodeRun.EXIT_CANNOT;
+      line.getErr().println("nothing was restored: " + FileFailure.describe(failed));
+      return NodeLauncher.EXIT_FAILED;
     }
   }
 
@@ -87,11 +87,11 @@ final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  static @Nullable Path configured() {
-    return new Environment(System.getenv()).given(Variable.DATA_DIR).map(Path::of).orElse(null);
+  static @Nullable Path configuredDataDirectory() {
+    return new Environment(System.getenv()).get(Variable.DATA_DIR).map(Path::of).orElse(null);
   }
 
-  static String described(SnapshotFile.Summary summary) {
+  static String describe(SnapshotFile.Summary summary) {
     StateHead state = summary.head().state();
     return summary.entries()
         + " entries, through version "

@@ -13,12 +13,12 @@ final class SecurityWarnings {
   private SecurityWarnings() {}
 
   /** A one-line warning if the node listens beyond loopback and is not fully secured. */
-  static Optional<String> warning(String bindAddress, Credentials.Standing status) {
+  static Optional<String> warning(String bindAddress, Credentials.SecurityStatus status) {
     List<String> risks = new ArrayList<>();
-    if (!status.clientsAreKnown()) {
+    if (!status.authenticatesClients()) {
       risks.add("can read, write and promote");
     }
-    if (!status.nodesAreKnown()) {
+    if (!status.authenticatesNodes()) {
       risks.add("can impersonate a node");
     }
     if (status.tls() != Credentials.Tls.REQUIRED) {

@@ -34,7 +34,7 @@ final class SwitchoverCommand implements Callable<Integer> {
       description = "how long the switchover may take, such as 5s (default 10s)")
   private @Nullable String timeout;
 
-  @Mixin private NodeAccess access = new NodeAccess();
+  @Mixin private ConnectionOptions access = new ConnectionOptions();
 
   @Override
   public Integer call() {
@@ -42,7 +42,7 @@ final class SwitchoverCommand implements Callable<Integer> {
     if (to.isEmpty()) {
       throw new ParameterException(line, "TO: got \"\"; takes the id or the URL of a follower");
     }
-    return new NodeRequest(url, "/v1/switchover")
+    return new AdminRequest(url, "/v1/switchover")
         .with("to", to)
         .timeout(timeout, line)
         .post("LEADER_URL", access, line);

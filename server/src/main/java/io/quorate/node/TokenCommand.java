@@ -65,7 +65,7 @@ final class TokenCommand implements Callable<Integer> {
     }
     if (role == null) {
       line.getErr().println("ROLE: got nothing, takes " + roles());
-      return NodeRun.EXIT_BAD_INPUT;
+      return NodeLauncher.EXIT_BAD_INPUT;
     }
     String account = (name + " " + Secrets.hashed(token) + " " + role + " " + prefix).strip();
     try {
@@ -80,17 +80,17 @@ final class TokenCommand implements Callable<Integer> {
       return 0;
     } catch (UnusableFileException invalid) {
       line.getErr().println(invalid.getMessage());
-      return NodeRun.EXIT_BAD_INPUT;
+      return NodeLauncher.EXIT_BAD_INPUT;
     } catch (IOException failed) {
-      line.getErr().println("--file: " + FileFailure.inWords(failed));
-      return NodeRun.EXIT_CANNOT;
+      line.getErr().println("--file: " + FileFailure.describe(failed));
+      return NodeLauncher.EXIT_FAILED;
     }
   }
 
   private static String roles() {
     return Arrays.stream(Role.values())
         .filter(role -> role != Role.NONE)
-        .map(Role::word)
+        .map(Role::label)
         .collect(Collectors.joining(", "));
   }
 

@@ -20,8 +20,8 @@ import io.netty.util.concurrent.EventExecutor;
 import java.util.Optional;
 
 /**
- * The Netty transport: epoll if its native library loads, otherwise NIO. io_uring needs fewer system calls, but containers and hardened systems often
- * forbid it, so it is used only on request.
+ * The Netty transport: epoll if its native library loads, otherwise NIO. io_uring needs fewer
+ * system calls, but containers and hardened systems often forbid it, so it is used only on request.
  */
 record Transport(
     String name,

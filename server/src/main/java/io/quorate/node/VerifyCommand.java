@@ -35,15 +35,15 @@ final class VerifyCommand implements Callable<Integer> {
                   + path
                   + "\"; takes a data directory or a snapshot file that can be"
                   + " read");
-      return NodeRun.EXIT_BAD_INPUT;
+      return NodeLauncher.EXIT_BAD_INPUT;
     }
     try {
       Verify.Finding finding = Verify.of(path);
-      (finding.fine() ? line.getOut() : line.getErr()).println(finding.text());
-      return finding.fine() ? 0 : NodeRun.EXIT_CANNOT;
+      (finding.valid() ? line.getOut() : line.getErr()).println(finding.text());
+      return finding.valid() ? 0 : NodeLauncher.EXIT_FAILED;
     } catch (IOException failed) {
       line.getErr().println(path + " cannot be read: " + failed);
-      return NodeRun.EXIT_CANNOT;
+      return NodeLauncher.EXIT_FAILED;
     }
   }
 }

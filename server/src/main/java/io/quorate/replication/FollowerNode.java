@@ -33,7 +33,7 @@ final class FollowerNode implements FollowerReplica, PublishedRole {
   }
 
   @Override
-  public void note(long nowNanos) {
+  public void refresh(long nowNanos) {
     Node core = driver.core();
     caughtUp = core.isCaughtUp();
     removed = core.view().removed();
@@ -52,7 +52,7 @@ final class FollowerNode implements FollowerReplica, PublishedRole {
   }
 
   /** Updates only {@link #caughtUp}, which readers must not see late. Runs on the loop. */
-  void noteCaughtUp() {
+  void refreshCaughtUp() {
     boolean now = driver.core().isCaughtUp();
     if (now != caughtUp) {
       caughtUp = now;
@@ -75,7 +75,7 @@ final class FollowerNode implements FollowerReplica, PublishedRole {
   }
 
   @Override
-  public boolean leadsOn() {
+  public boolean isReconfiguring() {
     return reconfiguring;
   }
 
@@ -85,7 +85,7 @@ final class FollowerNode implements FollowerReplica, PublishedRole {
   }
 
   @Override
-  public Optional<String> unready() {
+  public Optional<String> notReadyReason() {
     String reason = noLeaderReason;
     if (reason != null) {
       return Optional.of(reason);
@@ -104,7 +104,8 @@ final class FollowerNode implements FollowerReplica, PublishedRole {
 
   @Override
   public CompletionStage<Measures> measures() {
-    return driver.onLoop(() -> new Measures(currentStatus(), driver.persistence().measures(), null));
+    return driver.onLoop(
+        () -> new Measures(currentStatus(), driver.persistence().measures(), null));
   }
 
   private NodeStatus currentStatus() {
@@ -134,7 +135,7 @@ final class FollowerNode implements FollowerReplica, PublishedRole {
         null,
         null,
         driver.persistence().status(),
-        driver.standing(null, null, null));
+        driver.electionStatus(null, null, null));
   }
 
   @Override

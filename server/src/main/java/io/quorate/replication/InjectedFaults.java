@@ -2,8 +2,8 @@ package io.quorate.replication;
 
 import io.netty.channel.EventLoop;
 import io.quorate.core.data.Key;
-import io.quorate.core.store.Store;
 import io.quorate.core.store.FaultInjector;
+import io.quorate.core.store.Store;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.link.Links;

@@ -1,10 +1,10 @@
 package io.quorate.replication;
 
 import io.netty.channel.EventLoop;
-import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.Background;
@@ -30,7 +30,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The role that is published to the HTTP layer while this node is the leader. Passes writes to the core's loop. */
+/**
+ * The role that is published to the HTTP layer while this node is the leader. Passes writes to the
+ * core's loop.
+ */
 final class LeaderNode implements LeaderReplica, PublishedRole {
 
   private final NodeDriver driver;
@@ -66,23 +69,26 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
     this.loop = driver.loop();
     this.leader = leader;
     this.settings = settings;
-    this.links = driver.links().present().subList(0, leader.followers().known());
+    this.links = driver.links().current().subList(0, leader.followers().sizeWithLearner());
     this.followerIds = links.stream().map(FollowerLink::nodeId).toList();
     this.reports = new LeaderReports(driver, leader, links);
     this.membershipRequests = new MembershipRequests(driver, leader, reports);
     this.samples = new WriteSamples(leader, links.size());
     for (int follower = 0; follower < links.size(); follower++) {
       int index = follower;
-      links.get(follower).onAnswer(nowNanos -> samples.answered(index, nowNanos));
+      links.get(follower).setResponseListener(nowNanos -> samples.onResponse(index, nowNanos));
     }
   }
 
-  /** The settings for this node's next leadership after a membership change. Keeps the write timeout and the per-follower delays, which are not replicated. */
-  Settings passOn(Settings next, List<FollowerLink> nextLinks) {
+  /**
+   * The settings for this node's next leadership after a membership change. Keeps the write timeout
+   * and the per-follower delays, which are not replicated.
+   */
+  Settings settingsForNextEpoch(Settings next, List<FollowerLink> nextLinks) {
     List<HttpUrl> urls = nextLinks.stream().map(FollowerLink::url).toList();
     Map<Integer, Settings.Delay> delays = new HashMap<>();
     settings
-        .ownDelays()
+        .delayOverrides()
         .forEach((follower, delay) -> delays.put(urls.indexOf(links.get(follower).url()), delay));
     delays.remove(-1); // the delay of a removed node
     return new Settings(
@@ -94,20 +100,21 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
   }
 
   /**
-   * Refuses all reads of this leadership from now on. Call this on the loop, before the store stops returning confirmed values and before any other node learns that the leadership is over.
+   * Refuses all reads of this leadership from now on. Call this on the loop, before the store stops
+   * returning confirmed values and before any other node learns that the leadership is over.
    *
    * <p>Other threads read the store first and {@link #servingState} second, both volatile. A thread
    * that read the store after this call, or after another leader confirmed something newer,
    * therefore sees the final state. A thread that does not see it read the store while this node
    * led.
    */
-  void end(ServingState last) {
+  void stopServing(ServingState last) {
     servingState = last;
     readableUntilNanos = Long.MIN_VALUE;
   }
 
   @Override
-  public void note(long nowNanos) {
+  public void refresh(long nowNanos) {
     servingState = leader.servingState();
     connected = leader.followers().connected(nowNanos);
     readableUntilNanos = leader.readableUntilNanos();
@@ -116,7 +123,7 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
   /** Call this on the loop, every few to tens of milliseconds. */
   void tick(long nowNanos) {
     refreshFollowerIds();
-    reports.noteVersions(nowNanos);
+    reports.sampleVersions(nowNanos);
     samples.tick(nowNanos);
   }
 
@@ -146,7 +153,7 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
   }
 
   private void put(WriteRequest request, long nowNanos) {
-    if (!samples.wants(nowNanos)) {
+    if (!samples.shouldSample(nowNanos)) {
       driver.core().put(request, nowNanos);
       return;
     }
@@ -154,7 +161,8 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
     driver.core().put(request, nowNanos);
     long version = leader.lastVersion();
     if (version > before) {
-      samples.appended(new Revision(leader.leadership().epoch(), version), request.required(), nowNanos);
+      samples.onAppended(
+          new Revision(leader.leadership().epoch(), version), request.required(), nowNanos);
     }
   }
 
@@ -190,7 +198,7 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
 
   @Override
   public boolean isBetweenLeaders() {
-    return !servingState.isServing() && driver.services().leaderSearch().isPromising();
+    return !servingState.isServing() && driver.services().leaderSearch().expectsLeader();
   }
 
   @Override
@@ -207,7 +215,7 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
 
   /** The node is ready only when it serves and could confirm a write with the default quorum. */
   @Override
-  public Optional<String> unready() {
+  public Optional<String> notReadyReason() {
     ServingState state = servingState;
     if (!state.isServing()) {
       return Optional.of(state.describe());
@@ -233,12 +241,12 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
             return Change.NOT_LEADING;
           }
           if (!settings.equals(from)) {
-            return Change.OTHERS_IN_FORCE;
+            return Change.CONFLICT;
           }
           settings = to;
           driver.links().change(to);
           driver.core().changeSettings(to.writeQuorum(), to.minDelayNanos(), to.maxDelayNanos());
-          return Change.MADE;
+          return Change.APPLIED;
         });
   }
 
@@ -265,8 +273,8 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
   @Override
   public CompletionStage<Convergence> convergence(long timeoutNanos) {
     long deadline = System.nanoTime() + timeoutNanos;
-    Supplier<ConvergenceCheck.Standing> standing =
-        () -> reports.standing(isCurrent(), System.nanoTime());
+    Supplier<ConvergenceCheck.ClusterState> standing =
+        () -> reports.clusterState(isCurrent(), System.nanoTime());
     ConvergenceCheck check =
         new ConvergenceCheck(new ComparedNodes(loop, leader, links, standing, deadline));
     return new ConvergenceWait(loop, standing, () -> comparisons.call(check::compare), deadline)
@@ -283,17 +291,18 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
   private void switchOver(String to, long timeoutNanos, CompletableFuture<Transition> result) {
     int follower = reports.isAmbiguous(to) ? -1 : followerOf(to);
     if (follower < 0) {
-      result.complete(new Transition.UnknownTarget(reports.noFollower(to)));
+      result.complete(new Transition.UnknownTarget(reports.unknownFollowerMessage(to)));
       return;
     }
     String id = links.get(follower).nodeId();
     long now = System.nanoTime();
-    driver.core()
+    driver
+        .core()
         .switchOver(
             follower,
             now + timeoutNanos,
             outcome -> {
-              driver.note();
+              driver.refreshRole();
               result.complete(toTransition(outcome, follower, id));
             },
             now);
@@ -302,15 +311,18 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
   private Transition toTransition(TransitionOutcome outcome, int follower, String id) {
     return switch (outcome.kind()) {
       case DONE ->
-          new Transition.Moved(driver.identity().id(), id, outcome.epoch(), outcome.pausedNanos());
-      case REFUSED -> new Transition.Refused(id + ": " + outcome.reason() + describeFollower(follower));
-      case UNKNOWN -> new Transition.TimedOut(id + ": " + outcome.reason() + describeFollower(follower));
+          new Transition.Transferred(
+              driver.identity().id(), id, outcome.epoch(), outcome.pausedNanos());
+      case REFUSED ->
+          new Transition.Refused(id + ": " + outcome.reason() + describeFollower(follower));
+      case UNKNOWN ->
+          new Transition.TimedOut(id + ": " + outcome.reason() + describeFollower(follower));
     };
   }
 
   /** A message suffix that describes a follower; empty once the leadership has ended. */
   private String describeFollower(int follower) {
-    return isCurrent() ? "; it " + reports.condition(follower, System.nanoTime()) : "";
+    return isCurrent() ? "; it " + reports.describeFollower(follower, System.nanoTime()) : "";
   }
 
   @Override
@@ -322,14 +334,14 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
   public CompletionStage<Transition> changeMembers(
       @Nullable HttpUrl add, @Nullable String remove, long timeoutNanos) {
     CompletableFuture<Transition> result = new CompletableFuture<>();
-    loop.execute(() -> membershipRequests.take(add, remove, timeoutNanos, result));
+    loop.execute(() -> membershipRequests.submit(add, remove, timeoutNanos, result));
     return result;
   }
 
   private int followerOf(String to) {
     for (int follower = 0; follower < links.size(); follower++) {
       FollowerLink link = links.get(follower);
-      if (to.equals(link.nodeId()) || link.url().isSpelled(to)) {
+      if (to.equals(link.nodeId()) || link.url().matches(to)) {
         return follower;
       }
     }

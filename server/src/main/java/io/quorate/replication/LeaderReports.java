@@ -27,7 +27,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a leader's reports about itself, its followers and its writes. Reads the core, so only the leader's loop may call.
+ * Builds a leader's reports about itself, its followers and its writes. Reads the core, so only the
+ * leader's loop may call.
  */
 final class LeaderReports {
 
@@ -72,7 +73,7 @@ final class LeaderReports {
         completions(),
         followers(nowNanos),
         driver.persistence().status(),
-        driver.standing(
+        driver.electionStatus(
             leaseLeftNanos(nowNanos),
             leader.servingState().isServing(),
             Math.max(0, leader.followers().spareNodes(nowNanos))));
@@ -104,9 +105,9 @@ final class LeaderReports {
   }
 
   /** Samples the newest version, for the lag metrics. Call this at every tick. */
-  void noteVersions(long nowNanos) {
-    long through = Math.min(leader.confirmedVersion(), leader.status().leastAcknowledged());
-    versionTimes.note(leader.lastVersion(), through, nowNanos);
+  void sampleVersions(long nowNanos) {
+    long through = Math.min(leader.confirmedVersion(), leader.status().minAcknowledged());
+    versionTimes.sample(leader.lastVersion(), through, nowNanos);
   }
 
   Measures measures(Settings settings, long nowNanos) {
@@ -117,13 +118,13 @@ final class LeaderReports {
           new Measures.OfFollower(
               link.url().authority(),
               view.connected(),
-              versionTimes.behindNanos(view.acknowledgedVersion(), nowNanos),
+              versionTimes.lagNanos(view.acknowledgedVersion(), nowNanos),
               link.roundTrips()));
     }
     Measures.OfLeader ofLeader =
         new Measures.OfLeader(
             leader.status().load(),
-            versionTimes.behindNanos(leader.confirmedVersion(), nowNanos),
+            versionTimes.lagNanos(leader.confirmedVersion(), nowNanos),
             followers);
     return new Measures(status(settings, nowNanos), driver.persistence().measures(), ofLeader);
   }
@@ -154,13 +155,13 @@ final class LeaderReports {
               link.roundTrip(),
               link.sentBytes(),
               contactNanos == null ? null : (Integer) link.format(),
-              view.learns()));
+              view.learner()));
     }
     return followers;
   }
 
   private @Nullable String problem(FollowerView view, FollowerLink link) {
-    String problem = view.problem() == null ? link.loss() : view.problem();
+    String problem = view.problem() == null ? link.failure() : view.problem();
     return problem == null && isAmbiguous(link.nodeId())
         ? "shares its NODE_ID with another node: give each its own"
         : problem;
@@ -175,10 +176,11 @@ final class LeaderReports {
   /** The cluster's members. */
   Members members(long nowNanos) {
     List<Members.Member> nodes = new ArrayList<>();
-    nodes.add(new Members.Member(identity.id(), ownUrl(), Members.Part.LEADER));
+    nodes.add(new Members.Member(identity.id(), ownUrl(), Members.MemberRole.LEADER));
     for (FollowerView view : leader.followers().views(nowNanos)) {
       FollowerLink link = links.get(nodes.size() - 1);
-      Members.Part role = view.learns() ? Members.Part.LEARNER : Members.Part.FOLLOWER;
+      Members.MemberRole role =
+          view.learner() ? Members.MemberRole.LEARNER : Members.MemberRole.FOLLOWER;
       nodes.add(new Members.Member(link.nodeId(), link.url().toString(), role));
     }
     return new Members(leader.leadership().epoch(), nodes);
@@ -200,7 +202,7 @@ final class LeaderReports {
       return ownUrl();
     }
     for (FollowerLink link : links) {
-      if (name.equals(link.nodeId()) || link.url().isSpelled(name)) {
+      if (name.equals(link.nodeId()) || link.url().matches(name)) {
         return link.url().toString();
       }
     }
@@ -208,18 +210,21 @@ final class LeaderReports {
   }
 
   /** The error message for a name that identifies no single member. */
-  String noMember(String name) {
+  String unknownMemberMessage(String name) {
     if (isAmbiguous(name)) {
       return "several nodes have this NODE_ID; name the node by its URL";
     }
     return withValidNames("no node of this cluster has this id or URL");
   }
 
-  /** An error message that names a connected follower whose release does not support membership changes; null if there is none. */
-  @Nullable String tooOldForChanges(long nowNanos) {
+  /**
+   * An error message that names a connected follower whose release does not support membership
+   * changes; null if there is none.
+   */
+  @Nullable String outdatedFollowerMessage(long nowNanos) {
     for (int follower = 0; follower < links.size(); follower++) {
       FollowerLink link = links.get(follower);
-      if (leader.followers().isConnected(follower, nowNanos) && !link.knowsThatNodesChange()) {
+      if (leader.followers().isConnected(follower, nowNanos) && !link.supportsMembershipChanges()) {
         return link.nodeId() + " is of an earlier release: upgrade all nodes first";
       }
     }
@@ -227,7 +232,7 @@ final class LeaderReports {
   }
 
   /** The error message for a name that identifies no single follower. */
-  String noFollower(String name) {
+  String unknownFollowerMessage(String name) {
     boolean itself =
         name.equals(identity.id())
             || HttpUrl.areSame(name, identity.advertiseUrl())
@@ -247,7 +252,7 @@ final class LeaderReports {
   }
 
   /** Why a follower cannot take over, worded to follow the follower's name. */
-  String condition(int follower, long nowNanos) {
+  String describeFollower(int follower, long nowNanos) {
     FollowerView view = leader.followers().views(nowNanos).get(follower);
     String problem = problem(view, links.get(follower));
     if (!view.connected()) {
@@ -281,15 +286,15 @@ final class LeaderReports {
         holders);
   }
 
-  ConvergenceCheck.Standing standing(boolean leading, long nowNanos) {
-    List<ConvergenceCheck.Standing.Follower> followers = new ArrayList<>();
+  ConvergenceCheck.ClusterState clusterState(boolean leading, long nowNanos) {
+    List<ConvergenceCheck.ClusterState.Follower> followers = new ArrayList<>();
     for (FollowerView view : leader.followers().views(nowNanos)) {
       FollowerLink link = links.get(followers.size());
       followers.add(
-          new ConvergenceCheck.Standing.Follower(
+          new ConvergenceCheck.ClusterState.Follower(
               link.nodeId(), view.connected(), view.lag() == 0, problem(view, link)));
     }
-    return new ConvergenceCheck.Standing(
+    return new ConvergenceCheck.ClusterState(
         identity.id(), leading, leader.leadership().epoch(), leader.lastVersion(), followers);
   }
 }

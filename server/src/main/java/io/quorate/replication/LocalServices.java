@@ -3,10 +3,10 @@ package io.quorate.replication;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
-import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
-import io.quorate.core.state.Reached;
+import io.quorate.core.role.PromotionOutcome;
+import io.quorate.core.state.VersionWaitOutcome;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.HttpUrl;
@@ -41,7 +41,7 @@ final class LocalServices implements NodeServices {
   @Override
   public CompletionStage<ReplicationResponse> onReplication(
       String path, @Nullable String formats, @Nullable String cluster, ByteBuf body) {
-    return driver.requests().answer(path, formats, cluster, body);
+    return driver.requests().dispatch(path, formats, cluster, body);
   }
 
   @Override
@@ -54,11 +54,11 @@ final class LocalServices implements NodeServices {
               force,
               now + timeoutNanos,
               outcome -> {
-                driver.note();
+                driver.refreshRole();
                 result.complete(transition(outcome));
               },
               now);
-          driver.note();
+          driver.refreshRole();
         });
     return result;
   }
@@ -66,29 +66,31 @@ final class LocalServices implements NodeServices {
   private Transition transition(PromotionOutcome outcome) {
     return switch (outcome.kind()) {
       case DONE ->
-          new Transition.Done(
+          new Transition.Promoted(
               driver.identity().id(),
               outcome.epochState().leadership().epoch(),
               outcome.epochState().base(),
               outcome.epochState().unclean());
-      case REFUSED -> new Transition.Refused(outcome.reason(), outcome.grants(), outcome.needed());
+      case REFUSED -> new Transition.Refused(outcome.reason(), outcome.votes(), outcome.needed());
       case TIMED_OUT -> new Transition.TimedOut(outcome.reason());
     };
   }
 
   @Override
-  public CompletableFuture<Reached> awaitVersion(Revision revision, long timeoutNanos) {
-    CompletableFuture<Reached> result = new CompletableFuture<>();
+  public CompletableFuture<VersionWaitOutcome> awaitVersion(Revision revision, long timeoutNanos) {
+    CompletableFuture<VersionWaitOutcome> result = new CompletableFuture<>();
     long deadline = System.nanoTime() + timeoutNanos;
     loop.execute(() -> awaitVersion(revision, deadline, result));
     return result;
   }
 
-  private void awaitVersion(Revision revision, long deadlineNanos, CompletableFuture<Reached> result) {
+  private void awaitVersion(
+      Revision revision, long deadlineNanos, CompletableFuture<VersionWaitOutcome> result) {
     if (result.isCancelled()) {
       return;
     }
-    Runnable cancel = core.awaitVersion(revision, deadlineNanos, result::complete, System.nanoTime());
+    Runnable cancel =
+        core.awaitVersion(revision, deadlineNanos, result::complete, System.nanoTime());
     result.whenComplete(
         (reached, failure) -> {
           if (result.isCancelled()) {

@@ -1,8 +1,8 @@
 package io.quorate.replication;
 
-import io.quorate.core.membership.TransitionOutcome;
-import io.quorate.core.membership.MembershipChangeRequest;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.membership.MembershipChangeRequest;
+import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Transition;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +16,10 @@ final class MembershipRequests {
   /** How long a joining node has to respond. Its process may have only just started. */
   private static final long JOIN_PROBE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** How long followers have to enter a new epoch before a request is rejected because they are missing. */
+  /**
+   * How long followers have to enter a new epoch before a request is rejected because they are
+   * missing.
+   */
   private static final long RECONNECT_GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private static final long RETRY_MILLIS = 20;
@@ -33,7 +36,7 @@ final class MembershipRequests {
   }
 
   /** Executes or rejects a request, and completes the future with the outcome. */
-  void take(
+  void submit(
       @Nullable HttpUrl add,
       @Nullable String remove,
       long timeoutNanos,
@@ -41,23 +44,26 @@ final class MembershipRequests {
     String removedUrl = remove == null ? null : reports.urlOf(remove);
     long now = System.nanoTime();
     if (remove != null && removedUrl == null) {
-      result.complete(new Transition.UnknownTarget(reports.noMember(remove)));
+      result.complete(new Transition.UnknownTarget(reports.unknownMemberMessage(remove)));
       return;
     }
-    MembershipChangeRequest request = new MembershipChangeRequest(add == null ? null : add.toString(), removedUrl);
-    String outdated = reports.tooOldForChanges(now);
+    MembershipChangeRequest request =
+        new MembershipChangeRequest(add == null ? null : add.toString(), removedUrl);
+    String outdated = reports.outdatedFollowerMessage(now);
     String rejection = outdated == null ? driver.core().rejection(request, now) : outdated;
     if (rejection != null && areFollowersReconnecting(now)) {
-      driver.loop()
+      driver
+          .loop()
           .schedule(
-              () -> take(add, remove, timeoutNanos, result), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+              () -> submit(add, remove, timeoutNanos, result), RETRY_MILLIS, TimeUnit.MILLISECONDS);
     } else if (rejection != null) {
       result.complete(new Transition.Refused(rejection));
     } else if (add == null) {
       changeMembers(request, now + timeoutNanos, result);
     } else {
       // The change briefly pauses all writes, so first check that the new node is reachable.
-      driver.arrival(add, now + Math.min(timeoutNanos, JOIN_PROBE_NANOS))
+      driver
+          .probeJoiningNode(add, now + Math.min(timeoutNanos, JOIN_PROBE_NANOS))
           .thenAccept(
               problem -> {
                 if (problem.isEmpty()) {
@@ -72,18 +78,19 @@ final class MembershipRequests {
   /** Whether followers may only seem to be missing, as they do right after the previous change. */
   private boolean areFollowersReconnecting(long nowNanos) {
     return nowNanos - startedNanos < RECONNECT_GRACE_NANOS
-        && !IntStream.range(0, leader.followers().known())
+        && !IntStream.range(0, leader.followers().sizeWithLearner())
             .allMatch(follower -> leader.followers().isStreaming(follower, nowNanos));
   }
 
   private void changeMembers(
       MembershipChangeRequest request, long deadlineNanos, CompletableFuture<Transition> result) {
-    driver.core()
+    driver
+        .core()
         .changeMembers(
             request,
             deadlineNanos,
             outcome -> {
-              driver.note();
+              driver.refreshRole();
               result.complete(toTransition(outcome));
             },
             System.nanoTime());
@@ -91,7 +98,7 @@ final class MembershipRequests {
 
   private static Transition toTransition(TransitionOutcome outcome) {
     return switch (outcome.kind()) {
-      case DONE -> new Transition.Reformed(outcome.epoch(), outcome.pausedNanos());
+      case DONE -> new Transition.Reconfigured(outcome.epoch(), outcome.pausedNanos());
       case REFUSED -> new Transition.Refused(outcome.reason());
       case UNKNOWN -> new Transition.TimedOut(outcome.reason());
     };

@@ -5,8 +5,8 @@ import io.netty.channel.EventLoop;
 import io.quorate.access.Credentials;
 import io.quorate.core.Node;
 import io.quorate.core.data.Heartbeat;
-import io.quorate.core.data.Membership;
 import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Membership;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.NodeSettings;
@@ -123,7 +123,14 @@ public final class NodeDriver {
     this.problems = new PeerProblems(identity);
     this.requests =
         new PeerRequestDispatcher(
-            loop, core, identity, digests, this::logNewLeader, this::afterPeerRequest, failover, problems);
+            loop,
+            core,
+            identity,
+            digests,
+            this::logNewLeader,
+            this::afterPeerRequest,
+            failover,
+            problems);
     this.publisher = new RolePublisher(this, failover, subscriber);
     this.services = new LocalServices(this, export);
     links.serve(core);
@@ -145,7 +152,7 @@ public final class NodeDriver {
   }
 
   /** Updates what other threads read of the core. Runs on the loop. */
-  void note() {
+  void refreshRole() {
     publisher.refresh();
   }
 
@@ -177,11 +184,11 @@ public final class NodeDriver {
       if (core.state().isUninitialised()) {
         problems.checkOwnList(now);
       }
-      note();
+      refreshRole();
       if (publisher.published() instanceof LeaderNode leading) {
         leading.tick(now);
       }
-      export.look(now);
+      export.poll(now);
     } catch (Throwable bug) {
       // A periodic task that throws never runs again, and then no deadline would ever expire.
       Fatal.check(bug);
@@ -189,20 +196,22 @@ public final class NodeDriver {
     }
   }
 
-  /** Whether this node leads, or is in contact with a leader that has no learner. Runs on the loop. */
+  /**
+   * Whether this node leads, or is in contact with a leader that has no learner. Runs on the loop.
+   */
   public boolean isSettled() {
     Membership members = core.state().membership();
-    boolean hasLearner = members != null && members.config().learner() != JointConfig.NOBODY;
-    return core.leader() != null || (core.hearsLeader(System.nanoTime()) && !hasLearner);
+    boolean hasLearner = members != null && members.config().learner() != JointConfig.NO_NODE;
+    return core.leader() != null || (core.hasLiveLeader(System.nanoTime()) && !hasLearner);
   }
 
   /**
-   * The URL that this node's data belongs to, if the node neither serves nor is in contact with a leader; else null. Runs on the
-   * loop.
+   * The URL that this node's data belongs to, if the node neither serves nor is in contact with a
+   * leader; else null. Runs on the loop.
    */
   public @Nullable String unreachedUrl() {
     Membership members = core.state().membership();
-    return members != null && core.isLastResort(System.nanoTime()) && !members.isRemoved()
+    return members != null && core.isLeaderlessWithData(System.nanoTime()) && !members.isRemoved()
         ? members.urls().get(members.self())
         : null;
   }
@@ -217,16 +226,16 @@ public final class NodeDriver {
         () -> {
           core.onPersisted(position, System.nanoTime());
           if (publisher.published() instanceof LeaderNode leading) {
-            leading.note(System.nanoTime());
+            leading.refresh(System.nanoTime());
           }
         });
   }
 
   /**
-   * Transfers the leadership to a follower that has caught up, if automatic failover is on. Completes
-   * when another node leads, or when none can take over now.
+   * Transfers the leadership to a follower that has caught up, if automatic failover is on.
+   * Completes when another node leads, or when none can take over now.
    */
-  public CompletionStage<Void> handOver() {
+  public CompletionStage<Void> transferLeadership() {
     CompletableFuture<Void> result = new CompletableFuture<>();
     loop.execute(
         () -> {
@@ -234,9 +243,9 @@ public final class NodeDriver {
           Leader leading = core.leader();
           int transferTarget =
               leading == null || !core.view().automaticFailover()
-                  ? JointConfig.NOBODY
+                  ? JointConfig.NO_NODE
                   : leading.followers().transferTarget(now);
-          if (transferTarget == JointConfig.NOBODY) {
+          if (transferTarget == JointConfig.NO_NODE) {
             result.complete(null);
           } else {
             long deadline = now + nodeSettings.limits().linkTimeoutNanos();
@@ -251,11 +260,11 @@ public final class NodeDriver {
     return CompletableFuture.runAsync(
         () -> {
           if (publisher.published() instanceof LeaderNode leading) {
-            leading.end(ServingState.Basic.STOPPING);
+            leading.stopServing(ServingState.Basic.STOPPING);
           }
           core.stop();
           watches.stop();
-          note();
+          refreshRole();
           export.stop(System.nanoTime());
           if (tickTask != null) {
             tickTask.cancel(false);
@@ -267,17 +276,19 @@ public final class NodeDriver {
   /** Called after the core has handled another node's request. */
   private void afterPeerRequest() {
     if (publisher.published() instanceof FollowerNode following) {
-      following.noteCaughtUp();
+      following.refreshCaughtUp();
     }
-    export.look(System.nanoTime());
+    export.poll(System.nanoTime());
   }
 
-  /** The latest conflict between this node and its peers; null if none is known. Runs on the loop. */
+  /**
+   * The latest conflict between this node and its peers; null if none is known. Runs on the loop.
+   */
   @Nullable String peerProblem() {
     String problem = problems.latest(System.nanoTime());
     return problem != null
         ? problem
-        : links.present().stream()
+        : links.current().stream()
             .map(FollowerLink::conflict)
             .filter(Objects::nonNull)
             .findFirst()
@@ -294,10 +305,10 @@ public final class NodeDriver {
     return writeTimeoutNanos;
   }
 
-  NodeStatus.Standing standing(
+  NodeStatus.ElectionStatus electionStatus(
       @Nullable Long leaseLeftNanos, @Nullable Boolean serving, @Nullable Integer spareNodes) {
     NodeState state = core.state();
-    return new NodeStatus.Standing(
+    return new NodeStatus.ElectionStatus(
         state.epochState().unclean(),
         state.votedFor().epoch(),
         nodeSettings.minWriteQuorum(),
@@ -317,10 +328,13 @@ public final class NodeDriver {
     return nodeSettings.minWriteQuorum();
   }
 
-  /** Polls a joining node. Completes empty once the node has responded, or with the reason why it cannot join. Runs on the loop. */
-  CompletionStage<Optional<String>> arrival(HttpUrl joiningUrl, long deadlineNanos) {
+  /**
+   * Polls a joining node. Completes empty once the node has responded, or with the reason why it
+   * cannot join. Runs on the loop.
+   */
+  CompletionStage<Optional<String>> probeJoiningNode(HttpUrl joiningUrl, long deadlineNanos) {
     Heartbeat preVote = Heartbeat.preVote(nodeSettings.minWriteQuorum(), nodeSettings.leaseNanos());
-    return links.arrival(joiningUrl, preVote, deadlineNanos);
+    return links.probeJoiningNode(joiningUrl, preVote, deadlineNanos);
   }
 
   Store store() {

@@ -20,9 +20,7 @@ final class PeerProblems {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerProblems.class);
 
-  /**
-   * A problem is logged at most once per period, and forgotten if it does not recur within one.
-   */
+  /** A problem is logged at most once per period, and forgotten if it does not recur within one. */
   private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private static final int MAX_LOGGED_PER_PERIOD = 16;
@@ -51,10 +49,13 @@ final class PeerProblems {
     return nowNanos - latestNanos > PERIOD_NANOS ? null : latest;
   }
 
-  /** Reports that this node, which is in no cluster yet, is missing from its own {@code CLUSTER_URLS}. */
+  /**
+   * Reports that this node, which is in no cluster yet, is missing from its own {@code
+   * CLUSTER_URLS}.
+   */
   void checkOwnList(long nowNanos) {
     List<HttpUrl> urls = identity.clusterUrls();
-    boolean listed = urls.stream().anyMatch(url -> url.isSpelled(identity.nodeUrl()));
+    boolean listed = urls.stream().anyMatch(url -> url.matches(identity.nodeUrl()));
     if (!urls.isEmpty() && !listed && latest(nowNanos) == null) {
       report(
           "NODE_URL "
@@ -64,7 +65,10 @@ final class PeerProblems {
     }
   }
 
-  /** Reports that a candidate for a new cluster's first epoch has a different {@code CLUSTER_URLS} from this node. */
+  /**
+   * Reports that a candidate for a new cluster's first epoch has a different {@code CLUSTER_URLS}
+   * from this node.
+   */
   void checkCandidate(String candidate, Membership theirs, long nowNanos) {
     List<HttpUrl> urls = identity.clusterUrls();
     boolean same =

@@ -77,7 +77,7 @@ final class PeerRequestDispatcher {
     this.failover = failover;
   }
 
-  CompletionStage<ReplicationResponse> answer(
+  CompletionStage<ReplicationResponse> dispatch(
       String path, @Nullable String formats, @Nullable String cluster, ByteBuf body) {
     if (loop.inEventLoop()) {
       return dispatchOnLoop(path, formats, cluster, body);
@@ -97,11 +97,11 @@ final class PeerRequestDispatcher {
         return misdirected(conflict, now);
       }
       Responder responder =
-          new Responder(responseFormat(formats, body), ReplicationFormat.isOfElection(path));
+          new Responder(responseFormat(formats, body), ReplicationFormat.isElectionRequest(path));
       switch (path) {
         case ReplicationFormat.HEARTBEAT -> {
           HeartbeatMessage message = ReplicationFormat.readHeartbeat(body);
-          String wrongList = core.guard().checkList(sender, message.card().members());
+          String wrongList = core.guard().checkMembership(sender, message.leaderInfo().members());
           if (wrongList != null) {
             return misdirected(wrongList, now);
           }
@@ -118,10 +118,10 @@ final class PeerRequestDispatcher {
         case ReplicationFormat.INVITE ->
             core.onInvite(ReplicationFormat.readInvite(body), responder, now);
         case DigestFormat.DIGESTS -> {
-          return digests.answerSums();
+          return digests.serveSums();
         }
         case DigestFormat.BUCKET -> {
-          return digests.answerBucket(Bytes.need(body, 1).readUnsignedByte());
+          return digests.serveBucket(Bytes.need(body, 1).readUnsignedByte());
         }
         default -> {
           return empty(404);
@@ -129,14 +129,16 @@ final class PeerRequestDispatcher {
       }
       afterRequest.run();
       return responder.response;
-    } catch (Formats.NotSpokenException otherRelease) {
+    } catch (Formats.UnsupportedFormatException otherRelease) {
       if (formats == null) {
         return refused(otherRelease);
       }
-      problems.report("a peer that contacted this node " + Formats.nothingInCommon(formats), now);
+      problems.report(
+          "a peer that contacted this node " + Formats.incompatibilityMessage(formats), now);
       ByteBuf ours = Unpooled.buffer();
-      Formats.OURS.write(ours);
-      return CompletableFuture.completedStage(new ReplicationResponse(Formats.NOT_SPOKEN, ours));
+      Formats.SUPPORTED.write(ours);
+      return CompletableFuture.completedStage(
+          new ReplicationResponse(Formats.UNSUPPORTED_STATUS, ours));
     } catch (CorruptedFrameException malformed) {
       return refused(malformed);
     } finally {
@@ -144,9 +146,13 @@ final class PeerRequestDispatcher {
     }
   }
 
-  /** The newest format that both nodes support if the sender lists its formats, else the request's own. */
+  /**
+   * The newest format that both nodes support if the sender lists its formats, else the request's
+   * own.
+   */
   private static int responseFormat(@Nullable String formats, ByteBuf body) {
-    int common = formats == null ? Formats.NONE : Formats.OURS.newestCommon(Formats.parse(formats));
+    int common =
+        formats == null ? Formats.NONE : Formats.SUPPORTED.newestCommon(Formats.parse(formats));
     return common == Formats.NONE && body.isReadable()
         ? body.getUnsignedByte(body.readerIndex())
         : common;
@@ -181,10 +187,10 @@ final class PeerRequestDispatcher {
 
   private void heartbeat(
       HeartbeatMessage message, @Nullable ClusterHeader sender, Consumer<Reply> onReply, long now) {
-    LeaderInfo leaderInfo = message.card().with(leader);
+    LeaderInfo leaderInfo = message.leaderInfo().with(leader);
     Leadership leadership = message.heartbeat().leadership();
     core.onHeartbeat(message.heartbeat(), leaderInfo.address(), leaderInfo.members(), onReply, now);
-    core.onTime(leadership, message.sentMillis(), now);
+    core.onClusterTime(leadership, message.sentMillis(), now);
     core.guard().onHeartbeat(sender, leadership);
     if (sender != null && sender.isBlank() && core.state().isUninitialised()) {
       problems.checkCandidate(leaderInfo.id(), leaderInfo.members(), now);
@@ -196,7 +202,7 @@ final class PeerRequestDispatcher {
   }
 
   private void recordLeader(LeaderInfo leaderInfo) {
-    failover.learn(leaderInfo.automaticFailover());
+    failover.adoptFromLeader(leaderInfo.automaticFailover());
     LeaderInfo before = leader;
     leader = leaderInfo;
     if (before == null || !before.id().equals(leaderInfo.id())) {

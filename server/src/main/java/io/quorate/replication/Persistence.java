@@ -11,8 +11,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's durable storage: its log, or nothing. The node's loop owns the state, so snapshots
- * begin there.
+ * A node's durable storage: its log, or nothing. The node's loop owns the state, so snapshots begin
+ * there.
  *
  * @param log null where everything is in memory
  * @param threads the log's threads
@@ -25,7 +25,7 @@ public record Persistence(@Nullable Log log, @Nullable LogThreads threads, @Null
 
   /** Begins a snapshot if the log has grown long, unless another node's snapshot is arriving. */
   void tick(NodeState state) {
-    if (log != null && threads != null && log.snapshotDue() && !state.incoming().isArriving()) {
+    if (log != null && threads != null && log.snapshotDue() && !state.incoming().isInProgress()) {
       threads.beginSnapshot(state.head(), state.store());
     }
   }

@@ -6,5 +6,5 @@ import io.quorate.replication.api.Replica;
 sealed interface PublishedRole extends Replica permits LeaderNode, FollowerNode {
 
   /** Copies the core's state into the fields that other threads read. */
-  void note(long nowNanos);
+  void refresh(long nowNanos);
 }

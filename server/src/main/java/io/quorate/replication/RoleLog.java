@@ -43,12 +43,17 @@ final class RoleLog {
         + " nodes may be lost before none can be "
         + (core.view().automaticFailover() ? "elected" : "promoted")
         + (canTolerateMore
-            ? "; a higher MIN_WRITE_QUORUM than " + minWriteQuorum + " tolerates more failures, but rejects writes with a lower quorum"
+            ? "; a higher MIN_WRITE_QUORUM than "
+                + minWriteQuorum
+                + " tolerates more failures, but rejects writes with a lower quorum"
             : "");
   }
 
-  /** Logs what has changed; a reason for not serving at most once a second. Call this after each change. */
-  void note(Node core, @Nullable String clusterId, long nowNanos) {
+  /**
+   * Logs what has changed; a reason for not serving at most once a second. Call this after each
+   * change.
+   */
+  void logChanges(Node core, @Nullable String clusterId, long nowNanos) {
     if (clusterId != null && !clusterId.equals(loggedClusterId)) {
       loggedClusterId = clusterId;
       LOG.info("this node belongs to cluster {}", clusterId);
@@ -62,7 +67,9 @@ final class RoleLog {
     }
     boolean leaderOrCandidate = core.leader() != null || core.role().isCandidate();
     String state =
-        !leaderOrCandidate ? "" : core.servingState().isServing() ? SERVING : core.servingState().describe();
+        !leaderOrCandidate
+            ? ""
+            : core.servingState().isServing() ? SERVING : core.servingState().describe();
     if (state.equals(last)) {
       return;
     }

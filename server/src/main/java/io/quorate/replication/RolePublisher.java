@@ -1,9 +1,9 @@
 package io.quorate.replication;
 
 import io.quorate.core.Node;
-import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.data.Membership;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.ServingState;
 import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.LeaderSearch;
@@ -19,7 +19,7 @@ final class RolePublisher {
   private final Node core;
   private final Failover failover;
   private final Consumer<Replica> subscriber;
-  private final LeaderKnowledge leaderTracker;
+  private final LeaderTracker leaderTracker;
   private final RoleLog log = new RoleLog();
 
   private PublishedRole published;
@@ -41,7 +41,7 @@ final class RolePublisher {
     this.core = driver.core();
     this.failover = failover;
     this.subscriber = subscriber;
-    this.leaderTracker = new LeaderKnowledge(driver.loop(), driver.identity());
+    this.leaderTracker = new LeaderTracker(driver.loop(), driver.identity());
     this.published = new FollowerNode(driver);
   }
 
@@ -63,7 +63,7 @@ final class RolePublisher {
     if (core.role() instanceof LeaderRole leading) {
       publishLeader(leading.leader());
     } else if (published instanceof LeaderNode former) {
-      former.end(ServingState.Basic.STEPPED_DOWN);
+      former.stopServing(ServingState.Basic.STEPPED_DOWN);
       predecessor = core.view().reconfiguring() ? former : null;
       publish(new FollowerNode(driver));
     }
@@ -74,13 +74,13 @@ final class RolePublisher {
     Settings settings = storedSettings();
     if (predecessor != null) {
       settings =
-          predecessor.passOn(
-              settings, driver.links().present().subList(0, leader.followers().known()));
+          predecessor.settingsForNextEpoch(
+              settings, driver.links().current().subList(0, leader.followers().sizeWithLearner()));
       predecessor = null;
     }
     driver.links().change(settings);
     if (driver.isDurable() && core.state().epochState().ancestors().isEmpty()) {
-      failover.learnFirst(true); // the first leadership of a new cluster
+      failover.adoptIfUnset(true); // the first leadership of a new cluster
     }
     publish(new LeaderNode(driver, leader, settings));
   }
@@ -104,20 +104,22 @@ final class RolePublisher {
         quorum, members.minDelayNanos(), members.maxDelayNanos(), driver.writeTimeoutNanos());
   }
 
-  /** Updates what other threads read of the core. Call this before reporting a new leader to anyone. */
+  /**
+   * Updates what other threads read of the core. Call this before reporting a new leader to anyone.
+   */
   void refresh() {
     long now = System.nanoTime();
     if (published instanceof FollowerNode follower
-        && follower.leadsOn()
+        && follower.isReconfiguring()
         && !core.view().reconfiguring()) {
       predecessor = null; // another node was elected
       publish(new FollowerNode(driver));
     }
-    published.note(now);
-    leaderTracker.note(core, now);
+    published.refresh(now);
+    leaderTracker.refresh(core, now);
     epoch = core.state().epochState().leadership().epoch();
-    lastResort = core.isLastResort(now);
-    log.note(core, driver.clusterId(), now);
+    lastResort = core.isLeaderlessWithData(now);
+    log.logChanges(core, driver.clusterId(), now);
   }
 
   /** Any thread may call this and the following methods. */

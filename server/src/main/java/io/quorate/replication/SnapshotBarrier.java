@@ -20,7 +20,8 @@ import java.util.function.BooleanSupplier;
  */
 final class SnapshotBarrier {
 
-  private record PendingAction(Runnable action, long deadlineNanos, CompletableFuture<Boolean> done) {}
+  private record PendingAction(
+      Runnable action, long deadlineNanos, CompletableFuture<Boolean> done) {}
 
   private final EventLoop loop;
   private final BooleanSupplier atOneVersion;
@@ -48,13 +49,13 @@ final class SnapshotBarrier {
         () -> {
           long now = System.nanoTime();
           waiting.add(new PendingAction(action, now + timeoutNanos, done));
-          look(now);
+          poll(now);
         });
     return done;
   }
 
   /** Call this whenever the state may have changed, and every few milliseconds. */
-  void look(long nowNanos) {
+  void poll(long nowNanos) {
     assert loop.inEventLoop();
     if (waiting.isEmpty()) {
       return;
@@ -83,6 +84,6 @@ final class SnapshotBarrier {
   /** Completes all waits: their actions run now or never. */
   void stop(long nowNanos) {
     stopped = true;
-    look(nowNanos);
+    poll(nowNanos);
   }
 }

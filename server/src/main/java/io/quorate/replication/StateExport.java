@@ -4,7 +4,7 @@ import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.NodeState;
-import io.quorate.log.SnapshotFile;
+import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.replication.api.Background;
 import io.quorate.replication.api.SnapshotStream;
 
@@ -37,8 +37,8 @@ final class StateExport {
   }
 
   /** Call this whenever the state may have changed, and every few milliseconds. */
-  void look(long nowNanos) {
-    barrier.look(nowNanos);
+  void poll(long nowNanos) {
+    barrier.poll(nowNanos);
   }
 
   /** Ends all waits for a snapshot to begin. */
@@ -55,7 +55,7 @@ final class StateExport {
    */
   private boolean isAtOneVersion() {
     NodeState state = core.state();
-    if (core.isLastResort(System.nanoTime())) {
+    if (core.isLeaderlessWithData(System.nanoTime())) {
       return true;
     }
     Leader leader = core.leader();

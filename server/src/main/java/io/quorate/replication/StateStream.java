@@ -5,21 +5,22 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.quorate.core.store.Store;
 import io.quorate.core.store.StoreCopy;
-import io.quorate.log.SnapshotFile;
+import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.replication.api.Background;
-import io.quorate.replication.api.BrokenOffException;
 import io.quorate.replication.api.SnapshotStream;
+import io.quorate.replication.api.StreamAbortedException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's complete state at one version, as a snapshot file. A separate thread encodes the file part by part while writes continue.
+ * A node's complete state at one version, as a snapshot file. A separate thread encodes the file
+ * part by part while writes continue.
  */
 final class StateStream implements SnapshotStream {
 
   /** The state at the start of the stream. */
-  record Begun(SnapshotFile.Head head, StoreCopy copy) {}
+  record Capture(SnapshotFile.Head head, StoreCopy copy) {}
 
   private final EventLoop loop;
   private final Background background;
@@ -29,7 +30,7 @@ final class StateStream implements SnapshotStream {
   private final long limitBytes;
 
   /** Written on the loop, before {@link #begin} completes. */
-  private @Nullable Begun capture;
+  private @Nullable Capture capture;
 
   private SnapshotFile.@Nullable Writer writer;
   private boolean ended;
@@ -61,31 +62,32 @@ final class StateStream implements SnapshotStream {
   }
 
   private void captureState() {
-    capture = new Begun(head.get(), store.copy(limitBytes));
+    capture = new Capture(head.get(), store.copy(limitBytes));
   }
 
   @Override
   public CompletionStage<@Nullable ByteBuf> next() {
-    Begun state = capture;
+    Capture state = capture;
     if (state == null) {
       throw new IllegalStateException("the stream has not begun");
     }
     return background.call(() -> part(state));
   }
 
-  private @Nullable ByteBuf part(Begun state) {
+  private @Nullable ByteBuf part(Capture state) {
     if (ended) {
       return null;
     }
     ByteBuf part = encodeNext(state);
-    if (state.copy().isOverfull()) {
+    if (state.copy().hasOverflowed()) {
       part.release();
-      throw new BrokenOffException("more was overwritten during the snapshot than fits in memory");
+      throw new StreamAbortedException(
+          "more was overwritten during the snapshot than fits in memory");
     }
     return part;
   }
 
-  private ByteBuf encodeNext(Begun state) {
+  private ByteBuf encodeNext(Capture state) {
     SnapshotFile.Writer current = writer;
     if (current == null) {
       current = new SnapshotFile.Writer(state.head());
@@ -103,9 +105,9 @@ final class StateStream implements SnapshotStream {
 
   @Override
   public void close() {
-    Begun state = capture;
+    Capture state = capture;
     if (state != null) {
-      loop.execute(() -> store.end(state.copy()));
+      loop.execute(() -> store.releaseCopy(state.copy()));
     }
   }
 }

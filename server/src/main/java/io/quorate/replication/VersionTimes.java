@@ -3,7 +3,9 @@ package io.quorate.replication;
 import java.util.ArrayDeque;
 
 /**
- * Records when versions were assigned, to measure for how long a follower or the confirmed version has lagged. Samples the newest version at every tick while anything lags. When there are too many samples, every second one is dropped, and later ones are spaced as widely. A result is therefore
+ * Records when versions were assigned, to measure for how long a follower or the confirmed version
+ * has lagged. Samples the newest version at every tick while anything lags. When there are too many
+ * samples, every second one is dropped, and later ones are spaced as widely. A result is therefore
  * too short by at most a tick, or a five-hundredth of the longest time.
  *
  * <p>Owned by the leader's loop.
@@ -16,7 +18,8 @@ final class VersionTimes {
   private record Sample(long version, long nanos) {}
 
   /**
-   * Oldest first; version and time both grow. Invariant: fewer than {@link #MAX_SAMPLES} between calls.
+   * Oldest first; version and time both grow. Invariant: fewer than {@link #MAX_SAMPLES} between
+   * calls.
    */
   private final ArrayDeque<Sample> samples = new ArrayDeque<>();
 
@@ -27,7 +30,7 @@ final class VersionTimes {
    * @param last newest version assigned
    * @param through the followers and the confirmed version have all reached this version
    */
-  void note(long last, long through, long nowNanos) {
+  void sample(long last, long through, long nowNanos) {
     while (!samples.isEmpty() && samples.getFirst().version() <= through) {
       samples.removeFirst();
     }
@@ -59,7 +62,7 @@ final class VersionTimes {
   }
 
   /** How long ago the oldest version above {@code through} was assigned; 0 when there is none. */
-  long behindNanos(long through, long nowNanos) {
+  long lagNanos(long through, long nowNanos) {
     for (Sample sample : samples) {
       if (sample.version() > through) {
         return Math.max(0, nowNanos - sample.nanos());

@@ -6,10 +6,10 @@ import io.netty.channel.EventLoop;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.state.Feed;
-import io.quorate.core.state.FeedPart;
+import io.quorate.core.state.FeedBatch;
 import io.quorate.core.state.FeedWaits;
-import io.quorate.replication.api.BrokenOffException;
 import io.quorate.replication.api.EventTexts;
+import io.quorate.replication.api.StreamAbortedException;
 import io.quorate.replication.api.WatchPart;
 import io.quorate.replication.api.WatchStream;
 import java.util.ArrayList;
@@ -70,7 +70,9 @@ final class Watch implements WatchStream {
 
   private long sentNanos = System.nanoTime();
 
-  /** Whether the reader was notified that the feed is held back, and has received no event since. */
+  /**
+   * Whether the reader was notified that the feed is held back, and has received no event since.
+   */
   private boolean sentHeldBack;
 
   Watch(
@@ -135,7 +137,9 @@ final class Watch implements WatchStream {
     }
   }
 
-  /** Runs one step: sends a part or scans some of the history, if the reader has requested a part. */
+  /**
+   * Runs one step: sends a part or scans some of the history, if the reader has requested a part.
+   */
   void step() {
     if (requested == null || waiting != null) {
       return;
@@ -148,7 +152,7 @@ final class Watch implements WatchStream {
       sendNextPiece(partial);
     } else if (endReason != null) {
       send(new WatchPart.Cut(after, endReason));
-    } else if (feed.isLate(after, bestMargin)) {
+    } else if (feed.isFallingBehind(after, bestMargin)) {
       send(new WatchPart.Cut(after, "the client reads more slowly than writes arrive"));
     } else {
       poll();
@@ -156,7 +160,7 @@ final class Watch implements WatchStream {
   }
 
   private void poll() {
-    FeedPart found = feed.next(after, prefix, EventTexts.PART_BYTES);
+    FeedBatch found = feed.next(after, prefix, EventTexts.PART_BYTES);
     if (!found.events().isEmpty()) {
       sendFound(found);
       return;
@@ -170,7 +174,7 @@ final class Watch implements WatchStream {
   }
 
   /** Sends as many events as fit into one part, or a piece of the first. */
-  private void sendFound(FeedPart found) {
+  private void sendFound(FeedBatch found) {
     List<byte[]> part = new ArrayList<>();
     int freeBytes = EventTexts.PART_BYTES;
     Revision last = after;
@@ -207,8 +211,8 @@ final class Watch implements WatchStream {
 
   /** Sends the next piece of the event in progress. */
   private void sendNextPiece(EventTexts.Text text) {
-    if (text.isGone()) {
-      fail(new BrokenOffException("this node no longer has the rest of an event"));
+    if (text.isEvicted()) {
+      fail(new StreamAbortedException("this node no longer has the rest of an event"));
       return;
     }
     Iterator<byte[]> rest = pieces;
@@ -243,7 +247,7 @@ final class Watch implements WatchStream {
 
   private void moveTo(Revision reached) {
     after = reached;
-    bestMargin = Math.max(bestMargin, feed.margin(after));
+    bestMargin = Math.max(bestMargin, feed.headroomBytes(after));
   }
 
   private void onNewEvent(Revision reached) {

@@ -72,7 +72,7 @@ final class Watches {
   private WatchStart beginNow(
       @Nullable Revision requested, Key prefix, long heartbeatNanos, EventTexts shared) {
     Feed feed = core.feed();
-    Revision after = requested == null ? feed.now() : requested;
+    Revision after = requested == null ? feed.latest() : requested;
     if (!feed.reachesBackTo(after) || core.state().cluster().get().hasLost(after)) {
       return new WatchStart.Gone(feed.oldest());
     }
@@ -84,7 +84,7 @@ final class Watches {
     } else if (core.view().removed()) {
       watch.end(REMOVED);
     }
-    return new WatchStart.Begun(watch, after);
+    return new WatchStart.Started(watch, after);
   }
 
   void closed(Watch watch) {
@@ -149,7 +149,7 @@ final class Watches {
       List.copyOf(open).forEach(watch -> watch.end(REMOVED));
       return;
     }
-    Revision now = core.feed().now();
+    Revision now = core.feed().latest();
     if (!now.equals(lastFeedEnd) || core.state().lastVersion() <= now.version()) {
       lastFeedEnd = now;
       heldSinceNanos = nowNanos;

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /**
- * Samples writes and records when each follower acknowledged them, as long as a client keeps requesting samples. Owned by the
- * leader's loop.
+ * Samples writes and records when each follower acknowledged them, as long as a client keeps
+ * requesting samples. Owned by the leader's loop.
  */
 final class WriteSamples {
 
@@ -50,12 +50,12 @@ final class WriteSamples {
   }
 
   /** Whether the next write should be sampled. */
-  boolean wants(long nowNanos) {
+  boolean shouldSample(long nowNanos) {
     return enabled && nowNanos - lastNanos >= INTERVAL_NANOS;
   }
 
   /** Starts the sample of a write that was just assigned its version. */
-  void appended(Revision revision, int required, long nowNanos) {
+  void onAppended(Revision revision, int required, long nowNanos) {
     long[] ackNanos = new long[followers];
     Arrays.fill(ackNanos, SampledWrite.NOT_YET);
     pending.add(new PendingSample(revision, required, nowNanos, ackNanos));
@@ -63,7 +63,7 @@ final class WriteSamples {
   }
 
   /** Records the acknowledgements in a follower's latest response. */
-  void answered(int follower, long nowNanos) {
+  void onResponse(int follower, long nowNanos) {
     for (PendingSample write : pending) {
       if (write.ackNanos[follower] == SampledWrite.NOT_YET
           && leader.followers().hasAcknowledged(follower, write.revision.version())) {

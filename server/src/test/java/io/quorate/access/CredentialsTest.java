@@ -35,7 +35,7 @@ final class CredentialsTest {
   }
 
   private static Optional<String> problem(Credentials credentials, String files) {
-    return credentials.standing().problems().getOrDefault(files, Optional.empty());
+    return credentials.status().problems().getOrDefault(files, Optional.empty());
   }
 
   private static String line(String name, String token, String rest) {
@@ -76,16 +76,16 @@ final class CredentialsTest {
         }) {
       assertThat(login(credentials, wrong)).as(wrong).isEqualTo(Login.UNKNOWN);
     }
-    assertThat(credentials.stranger().role()).isEqualTo(Role.NONE);
+    assertThat(credentials.anonymous().role()).isEqualTo(Role.NONE);
   }
 
   @Test
   void clientTokensAreIgnoredWithoutAnAuthFile() throws Exception {
     Credentials credentials = Credentials.read(settings("a-token-of-the-nodes", null));
-    assertThat(login(credentials, "Bearer whatever")).isEqualTo(credentials.stranger());
-    assertThat(credentials.stranger().role()).isEqualTo(Role.ADMIN);
-    assertThat(credentials.stranger().node()).isFalse();
-    assertThat(Credentials.OPEN.stranger().node()).isTrue();
+    assertThat(login(credentials, "Bearer whatever")).isEqualTo(credentials.anonymous());
+    assertThat(credentials.anonymous().role()).isEqualTo(Role.ADMIN);
+    assertThat(credentials.anonymous().node()).isFalse();
+    assertThat(Credentials.UNSECURED.anonymous().node()).isTrue();
   }
 
   @Test
@@ -115,8 +115,8 @@ final class CredentialsTest {
     int generation = credentials.generation();
     AtomicBoolean revokedA = new AtomicBoolean();
     AtomicBoolean revokedB = new AtomicBoolean();
-    credentials.whileInForce(login(credentials, "Bearer " + TOKEN), () -> revokedA.set(true));
-    credentials.whileInForce(login(credentials, "Bearer other"), () -> revokedB.set(true));
+    credentials.onRevocation(login(credentials, "Bearer " + TOKEN), () -> revokedA.set(true));
+    credentials.onRevocation(login(credentials, "Bearer other"), () -> revokedB.set(true));
 
     Files.writeString(file, "a half-written");
     await().until(() -> problem(credentials, "AUTH_FILE").isPresent());
@@ -127,7 +127,7 @@ final class CredentialsTest {
     await().untilTrue(revokedA);
     assertThat(revokedB).isFalse();
     assertThat(credentials.generation()).isGreaterThan(generation);
-    assertThat(credentials.standing().problems()).containsEntry("AUTH_FILE", Optional.empty());
+    assertThat(credentials.status().problems()).containsEntry("AUTH_FILE", Optional.empty());
   }
 
   @Test
@@ -138,9 +138,9 @@ final class CredentialsTest {
         Credentials.read(new Settings(Tls.OFF, null, null, null, "", file, null));
     assertThat(credentials.authorization()).isEqualTo("Bearer new-token-0123456");
     assertThat(login(credentials, "Bearer old-token-0123456")).isEqualTo(Login.NODE);
-    assertThat(credentials.stranger().node()).isFalse();
+    assertThat(credentials.anonymous().node()).isFalse();
     Files.writeString(file, "optional\nnew-token-0123456\n");
-    await().until(() -> credentials.stranger().node());
+    await().until(() -> credentials.anonymous().node());
     assertThat(credentials.authorization()).isEqualTo("Bearer new-token-0123456");
   }
 
@@ -150,9 +150,9 @@ final class CredentialsTest {
     ca.write(directory, "n0");
     Credentials credentials =
         Credentials.read(TestAuthority.settings(Tls.REQUIRED, directory, null));
-    assertThat(credentials.standing().daysLeft()).isZero();
+    assertThat(credentials.status().daysLeft()).isZero();
     String names = "TLS_CERT, TLS_KEY, TLS_CA";
-    assertThat(credentials.standing().problems()).containsEntry(names, Optional.empty());
+    assertThat(credentials.status().problems()).containsEntry(names, Optional.empty());
 
     TestAuthority otherCa = new TestAuthority("stranger");
     Files.writeString(directory.resolve("cert.pem"), otherCa.certificate("x").getCertificatePEM());

@@ -79,7 +79,7 @@ final class PemTest {
     TestAuthority ca = new TestAuthority("ca");
     X509Bundle node = ca.certificate("n");
     String both = "# n\n" + ca.pem() + node.getPrivateKeyPEM() + node.getCertificatePEM();
-    KeyPair pair = KeyPair.read("A", both, "B", both);
+    CertifiedKey pair = CertifiedKey.read("A", both, "B", both);
     assertThat(pair.key()).isEqualTo(node.getKeyPair().getPrivate());
     assertThat(pair.chain().get(0)).isEqualTo(node.getCertificate());
     assertThat(pair.chain()).hasSize(2);
@@ -107,7 +107,7 @@ final class PemTest {
   }
 
   private static void assertRefused(String certificate, String key, String... expectedParts) {
-    assertThatThrownBy(() -> KeyPair.read("C", certificate, "K", key))
+    assertThatThrownBy(() -> CertifiedKey.read("C", certificate, "K", key))
         .isInstanceOf(UnusableFileException.class)
         .hasMessageContainingAll(expectedParts)
         .message()

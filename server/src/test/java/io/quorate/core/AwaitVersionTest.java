@@ -8,7 +8,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
-import io.quorate.core.state.Reached;
+import io.quorate.core.state.VersionWaitOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,16 +21,16 @@ final class AwaitVersionTest {
   private static final ProcessIdentity PROCESS = new ProcessIdentity(1, 1);
 
   private final Node node = Cores.follower(PROCESS);
-  private final List<Reached> results = new ArrayList<>();
+  private final List<VersionWaitOutcome> results = new ArrayList<>();
 
   @BeforeEach
   void follow() {
-    Cores.answer(node, Cores.heartbeat(FIRST, PROCESS), 0);
+    Cores.send(node, Cores.heartbeat(FIRST, PROCESS), 0);
   }
 
   private void append(long version) {
     Mutation mutation = new Mutation(Key.of("k"), new byte[1], 1, version);
-    Cores.answer(node, new Append(FIRST, PROCESS, 0, 0, List.of(mutation)), 0);
+    Cores.send(node, new Append(FIRST, PROCESS, 0, 0, List.of(mutation)), 0);
   }
 
   private Runnable await(long version, long deadlineNanos) {
@@ -43,7 +43,7 @@ final class AwaitVersionTest {
     append(2);
     assertThat(results).as("1 is not applied").isEmpty();
     append(1);
-    assertThat(results).containsExactly(Reached.YES);
+    assertThat(results).containsExactly(VersionWaitOutcome.REACHED);
   }
 
   @Test
@@ -51,9 +51,9 @@ final class AwaitVersionTest {
     append(1);
     await(9, 10);
     await(9, 10);
-    assertThat(results).as("one may wait").containsExactly(Reached.TOO_MANY_WAIT);
+    assertThat(results).as("one may wait").containsExactly(VersionWaitOutcome.TOO_MANY_WAITERS);
     await(1, 10);
-    assertThat(results).last().isEqualTo(Reached.YES);
+    assertThat(results).last().isEqualTo(VersionWaitOutcome.REACHED);
   }
 
   @Test
@@ -62,7 +62,7 @@ final class AwaitVersionTest {
     node.tick(9);
     assertThat(results).isEmpty();
     node.tick(10);
-    assertThat(results).containsExactly(Reached.NOT_IN_TIME);
+    assertThat(results).containsExactly(VersionWaitOutcome.TIMED_OUT);
   }
 
   @Test
@@ -70,7 +70,7 @@ final class AwaitVersionTest {
     await(9, 10);
     node.stop();
     await(9, 10);
-    assertThat(results).containsExactly(Reached.NOT_IN_TIME, Reached.NOT_IN_TIME);
+    assertThat(results).containsExactly(VersionWaitOutcome.TIMED_OUT, VersionWaitOutcome.TIMED_OUT);
   }
 
   @Test
@@ -78,6 +78,6 @@ final class AwaitVersionTest {
     await(9, 10).run();
     await(1, 10);
     append(1);
-    assertThat(results).containsExactly(Reached.YES);
+    assertThat(results).containsExactly(VersionWaitOutcome.REACHED);
   }
 }

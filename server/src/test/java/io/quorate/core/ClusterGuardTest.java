@@ -37,7 +37,7 @@ final class ClusterGuardTest {
             new TestLimits().make(),
             Cores.WALL,
             () -> 99);
-    Node node = new Node(settings, state, new Nowhere(), () -> {}, 0);
+    Node node = new Node(settings, state, new NoOpOutbox(), () -> {}, 0);
     node.start(0);
     node.tick(0);
     return node;
@@ -59,7 +59,7 @@ final class ClusterGuardTest {
     assertThat(node.guard().checkResponse(0, foreign, reply)).isNull();
     assertThat(state.cluster().preferred().id()).isEqualTo(7);
 
-    node.onLost(0, 1, 0);
+    node.onRequestFailed(0, 1, 0);
 
     assertThat(state.cluster().preferred()).isEqualTo(ClusterIdentity.NONE);
   }

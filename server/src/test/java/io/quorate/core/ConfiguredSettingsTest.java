@@ -44,7 +44,7 @@ final class ConfiguredSettingsTest {
             LIMITS,
             Cores.WALL,
             () -> 22);
-    new Node(settings, state, new Nowhere(), () -> {}, 0).start(0);
+    new Node(settings, state, new NoOpOutbox(), () -> {}, 0).start(0);
     return state.membership();
   }
 

@@ -1,5 +1,4 @@
 package io.quorate.core;
-import io.quorate.core.follower.LeaderAddress;
 
 import io.quorate.core.data.Append;
 import io.quorate.core.data.Heartbeat;
@@ -9,6 +8,7 @@ import io.quorate.core.data.Outbox;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
@@ -39,7 +39,7 @@ public final class Cores {
   private Cores() {}
 
   /** The clock of a cluster that began at 0 ns. */
-   public static ClusterClock clock() {
+  public static ClusterClock clock() {
     return new ClusterClock(WALL, new Store(), 0);
   }
 
@@ -59,7 +59,7 @@ public final class Cores {
         new Node(
             settings(process, null, 0, limits),
             new NodeState(limits.backlogBytes()),
-            new Nowhere(),
+            new NoOpOutbox(),
             () -> {},
             0);
     follower.start(0);
@@ -90,10 +90,10 @@ public final class Cores {
   }
 
   /** A leader without followers, which leads already. */
-  public static Leader alone(LeaderLimits limits) {
-    Node leader = leader(List.of(), 1, limits, new Nowhere());
+  public static Leader singleNodeLeader(LeaderLimits limits) {
+    Node leader = leader(List.of(), 1, limits, new NoOpOutbox());
     leader.tick(0);
-    return leading(leader);
+    return leaderOf(leader);
   }
 
   private static NodeSettings settings(
@@ -113,7 +113,7 @@ public final class Cores {
   }
 
   /** The node's leader role; throws if the node does not lead. */
-  public static Leader leading(Node node) {
+  public static Leader leaderOf(Node node) {
     Leader leader = node.leader();
     if (leader == null) {
       throw new AssertionError("the node does not lead");
@@ -127,7 +127,7 @@ public final class Cores {
   }
 
   /** Sends a heartbeat to the node and returns the reply. */
-  public static Reply answer(Node node, Heartbeat heartbeat, long nowNanos) {
+  public static Reply send(Node node, Heartbeat heartbeat, long nowNanos) {
     return singleReply(
         respond ->
             node.onHeartbeat(
@@ -135,12 +135,12 @@ public final class Cores {
   }
 
   /** Sends an append to the node and returns the reply. */
-  public static Reply answer(Node node, Append append, long nowNanos) {
+  public static Reply send(Node node, Append append, long nowNanos) {
     return singleReply(respond -> node.onAppend(append, respond, nowNanos));
   }
 
   /** Sends a snapshot chunk to the node and returns the reply. */
-  public static Reply answer(Node node, SnapshotChunk chunk, long nowNanos) {
+  public static Reply send(Node node, SnapshotChunk chunk, long nowNanos) {
     return singleReply(respond -> node.onSnapshot(chunk, respond, nowNanos));
   }
 

@@ -1,5 +1,4 @@
 package io.quorate.core;
-import io.quorate.core.follower.Follower;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +11,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.follower.Follower;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
 import java.util.ArrayList;
@@ -99,11 +99,11 @@ final class FullFollowerTest {
     for (int version = 1; version <= KEYS; version++) {
       replay.stored(put("old" + version, 1, version));
     }
-    replay.installBegun(ofOtherKeys(FIRST));
-    replay.wentInPlace();
+    replay.installStarted(ofOtherKeys(FIRST));
+    replay.switchedToInPlace();
     for (int number = 0; number < KEYS; number++) {
-      replay.shown(put("new" + number, 1, 101 + number));
-      replay.chunkTaken(number);
+      replay.snapshotMutation(put("new" + number, 1, 101 + number));
+      replay.chunkReceived(number);
       assertThat(state.store().sizeBytes()).isLessThan(STORE_BYTES + CHUNK_BYTES);
     }
     replay.installed();
@@ -135,16 +135,17 @@ final class FullFollowerTest {
     for (int version = 1; version <= 2 * STORE_BYTES / 100; version++) {
       writes.add(put("same", 1, version));
     }
-    assertThat(state.capacity().isFor(writes)).isTrue();
+    assertThat(state.capacity().fits(writes)).isTrue();
   }
 
   @Test
   void overfullStoreAcceptsDeletesAndOverwritesOfEqualSize() {
     state.apply(new Mutation(Key.of("a"), new byte[STORE_BYTES], 1, 1));
     assertThat(state.store().sizeBytes()).isGreaterThan(STORE_BYTES);
-    assertThat(state.capacity().isFor(List.of(put("b", 1, 2)))).isFalse();
-    assertThat(state.capacity().isFor(List.of(new Mutation(Key.of("a"), new byte[STORE_BYTES], 1, 2))))
+    assertThat(state.capacity().fits(List.of(put("b", 1, 2)))).isFalse();
+    assertThat(
+            state.capacity().fits(List.of(new Mutation(Key.of("a"), new byte[STORE_BYTES], 1, 2))))
         .isTrue();
-    assertThat(state.capacity().isFor(List.of(new Mutation(Key.of("a"), null, 1, 2)))).isTrue();
+    assertThat(state.capacity().fits(List.of(new Mutation(Key.of("a"), null, 1, 2)))).isTrue();
   }
 }

@@ -1,5 +1,4 @@
 package io.quorate.core;
-import io.quorate.core.follower.Follower;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +13,7 @@ import io.quorate.core.data.Outbox;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Reply;
+import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
@@ -50,7 +50,7 @@ final class FullStoreTest {
   /** A leader with two followers, of which only the first has ever responded. */
   private Leader leader(LeaderLimits limits) {
     Outbox outbox =
-        new Nowhere() {
+        new NoOpOutbox() {
           @Override
           public void heartbeat(int follower, long heartbeatNumber, Heartbeat heartbeat) {
             if (follower == 0) {
@@ -132,7 +132,9 @@ final class FullStoreTest {
     }
     state.attach(Disk.NONE);
     assertThat(state.appliedVersion()).isEqualTo(100);
-    assertThat(state.collected()).as("a follower behind this version needs a full snapshot").isGreaterThan(90);
+    assertThat(state.tombstoneFloor())
+        .as("a follower behind this version needs a full snapshot")
+        .isGreaterThan(90);
   }
 
   @Test

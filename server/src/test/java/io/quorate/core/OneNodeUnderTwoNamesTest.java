@@ -1,5 +1,4 @@
 package io.quorate.core;
-import io.quorate.core.follower.Follower;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +6,7 @@ import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
+import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.FollowerView;
 import io.quorate.core.leader.Leader;
@@ -65,7 +65,8 @@ class OneNodeUnderTwoNamesTest {
     assertThat(views.stream().map(FollowerView::problem))
         .containsExactlyInAnyOrder(null, "is the same node as one");
     leader.put(
-        new WriteRequest(Key.of("k"), new byte[1], Condition.NONE, 2, now + SECOND, new RecordingWaiter()),
+        new WriteRequest(
+            Key.of("k"), new byte[1], Condition.NONE, 2, now + SECOND, new RecordingWaiter()),
         now);
     assertThat(outcomes).containsExactly("TOO_FEW_CONNECTED");
   }
@@ -86,7 +87,7 @@ class OneNodeUnderTwoNamesTest {
         .as("one real follower has responded, which is the start quorum")
         .isTrue();
     assertThat(leader.followers().views(1).stream().map(FollowerView::problem))
-        .containsExactly("is this leader itself, which is none of its followers", null);
+        .containsExactly("is this leader itself, which cannot be its own follower", null);
   }
 
   @Test
@@ -129,7 +130,7 @@ class OneNodeUnderTwoNamesTest {
     assertThat(wantsTwo.servingState().isServing()).isFalse();
   }
 
-  private final class RecordingOutbox extends Nowhere {
+  private final class RecordingOutbox extends NoOpOutbox {
     @Override
     public void heartbeat(int follower, long heartbeatNumber, Heartbeat heartbeat) {
       sent.add(new Sent(follower, heartbeatNumber, heartbeat));

@@ -1,5 +1,4 @@
 package io.quorate.core;
-import io.quorate.core.follower.Follower;
 
 import static io.quorate.core.Writes.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,9 +12,10 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Reply;
+import io.quorate.core.data.Revision;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
-import io.quorate.core.data.Revision;
+import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.FollowerProgress;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
@@ -68,12 +68,12 @@ final class SnapshotAtomicityTest {
   void incrementalSnapshotTakesEffectWithItsLastChunk() {
     applyFirstWrite();
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
-    state.incoming().show(mutation("a", "after", 1, 2));
-    state.incoming().takeChunk(0);
+    state.incoming().receiveMutation(mutation("a", "after", 1, 2));
+    state.incoming().endChunk(0);
     assertThat(versionOf(A)).isEqualTo(1);
     assertThat(state.head().lastVersion()).isEqualTo(1);
     assertThat(state.store().isPartial()).isFalse();
-    state.incoming().show(mutation("b", "after", 1, 3));
+    state.incoming().receiveMutation(mutation("b", "after", 1, 3));
     state.incoming().complete();
     assertThat(versionOf(A)).isEqualTo(2);
     assertThat(versionOf(B)).isEqualTo(3);
@@ -84,9 +84,9 @@ final class SnapshotAtomicityTest {
   void incompleteIncrementalSnapshotLeavesNoTrace() {
     applyFirstWrite();
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
-    state.incoming().show(mutation("a", "after", 1, 2));
+    state.incoming().receiveMutation(mutation("a", "after", 1, 2));
     state.voteFor(LATER);
-    assertThat(state.incoming().isArriving()).isFalse();
+    assertThat(state.incoming().isInProgress()).isFalse();
     assertThat(versionOf(A)).isEqualTo(1);
     assertThat(state.head().lastVersion()).isEqualTo(1);
     assertThat(state.isComplete()).isTrue();
@@ -96,7 +96,7 @@ final class SnapshotAtomicityTest {
   void newerAppendSurvivesAnIncrementalSnapshot() {
     applyFirstWrite();
     state.incoming().begin(new SnapshotHead(FIRST, 1, 2, 1, 0, LED));
-    state.incoming().show(mutation("a", "shown", 1, 2));
+    state.incoming().receiveMutation(mutation("a", "shown", 1, 2));
     state.apply(mutation("a", "beside", 1, 3));
     state.incoming().complete();
     assertThat(versionOf(A)).isEqualTo(3);
@@ -106,7 +106,7 @@ final class SnapshotAtomicityTest {
   void fullSnapshotKeepsAnEntryThatIsAlsoAppended() {
     applyFirstWrite();
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 0, 0, LED));
-    state.incoming().show(mutation("b", "shown", 1, 3));
+    state.incoming().receiveMutation(mutation("b", "shown", 1, 3));
     state.apply(mutation("b", "shown", 1, 3));
     state.incoming().complete();
     assertThat(versionOf(B)).isEqualTo(3);
@@ -117,7 +117,7 @@ final class SnapshotAtomicityTest {
   void incompleteFullSnapshotLeavesAnEmptyNodeEmpty() {
     state.voteFor(FIRST);
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 0, 0, LED));
-    state.incoming().show(mutation("a", "shown", 1, 2));
+    state.incoming().receiveMutation(mutation("a", "shown", 1, 2));
     assertThat(state.store().isPartial()).isTrue();
     assertThat(state.isComplete()).isFalse();
     state.voteFor(LATER);
@@ -133,7 +133,7 @@ final class SnapshotAtomicityTest {
     state.voteFor(FIRST);
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 0, 0, LED));
     state.enter(LED);
-    assertThat(state.incoming().isArriving()).isFalse();
+    assertThat(state.incoming().isInProgress()).isFalse();
     assertThat(state.store().isPartial()).isFalse();
     assertThat(state.isComplete()).isTrue();
   }
@@ -144,13 +144,13 @@ final class SnapshotAtomicityTest {
     Follower follower = new Follower(process, state, 1, 0, 0, 0);
     applyFirstWrite();
     state.apply(mutation("a", null, 1, 2));
-    state.mayCollect(2);
-    state.collect();
+    state.allowCollection(2);
+    state.collectTombstones();
     var old = new SnapshotHead(FIRST, 1, 1, 0, 0, LED);
     var chunk = new SnapshotChunk(old, process, 0, true, List.of(mutation("a", "before", 1, 1)));
     assertThat(follower.onSnapshot(chunk, 0).verdict()).isEqualTo(Reply.Verdict.OTHER_SNAPSHOT);
     assertThat(state.store().newest(A)).as("deleted, and its tombstone collected").isNull();
-    assertThat(state.incoming().isArriving()).isFalse();
+    assertThat(state.incoming().isInProgress()).isFalse();
   }
 
   @Test
@@ -219,11 +219,11 @@ final class SnapshotAtomicityTest {
     NodeState small = new NodeState(1);
     applyFirstWrite(small);
     small.incoming().begin(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
-    small.incoming().show(mutation("a", "after", 1, 2));
+    small.incoming().receiveMutation(mutation("a", "after", 1, 2));
     assertThat(small.store().isPartial()).isTrue();
     assertThat(small.isComplete()).isFalse();
     assertThat(small.head().lastVersion()).isEqualTo(2);
-    small.incoming().show(mutation("b", "after", 1, 3));
+    small.incoming().receiveMutation(mutation("b", "after", 1, 3));
     small.incoming().complete();
     assertThat(small.store().isPartial()).isFalse();
     assertThat(small.isComplete()).isTrue();
@@ -235,14 +235,14 @@ final class SnapshotAtomicityTest {
     NodeState small = new NodeState(1);
     applyFirstWrite(small);
     small.incoming().begin(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
-    small.incoming().show(mutation("a", "after", 1, 4));
+    small.incoming().receiveMutation(mutation("a", "after", 1, 4));
     small.apply(mutation("b", "beside", 1, 2));
     small.apply(mutation("b", "beside", 1, 3));
-    assertThat(small.incoming().isArriving())
+    assertThat(small.incoming().isInProgress())
         .as("the rest of a batch may still be missing")
         .isTrue();
     small.apply(mutation("a", "after", 1, 4));
-    assertThat(small.incoming().isArriving()).isFalse();
+    assertThat(small.incoming().isInProgress()).isFalse();
     assertThat(small.isComplete()).isTrue();
     assertThat(small.store().isPartial()).isFalse();
   }
@@ -253,17 +253,17 @@ final class SnapshotAtomicityTest {
     state.voteFor(FIRST);
     state.enter(LED);
     state.incoming().begin(new SnapshotHead(FIRST, 1, 1, 0, 0, LED));
-    state.incoming().show(withReceipt(B, 5));
+    state.incoming().receiveMutation(withReceipt(B, 5));
     state.apply(mutation("a", "cut", 1, 4));
     state.voteFor(LATER);
     assertThat(versionOf(B)).as("kept in case no other node has more").isEqualTo(5);
     assertThat(state.isComplete()).isFalse();
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 0, 0, LED));
-    state.incoming().show(mutation("a", "of another", 1, 3));
+    state.incoming().receiveMutation(mutation("a", "of another", 1, 3));
     state.incoming().complete();
     assertThat(versionOf(A)).isEqualTo(3);
     assertThat(versionOf(B)).isZero();
-    assertThat(state.store().receiptsNow()).isEmpty();
+    assertThat(state.store().copyOfReceipts()).isEmpty();
     assertThat(state.appliedVersion()).isEqualTo(3);
     assertThat(state.head().appliedAbove().size()).isZero();
     assertThat(state.head().lastVersion()).isEqualTo(3);
@@ -281,7 +281,7 @@ final class SnapshotAtomicityTest {
     small.enter(entered);
     small.apply(mutation("a", "before", 1, 1));
     small.incoming().begin(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
-    small.incoming().show(mutation("b", "cut", 1, 3));
+    small.incoming().receiveMutation(mutation("b", "cut", 1, 3));
     small.voteFor(LATER);
     return small;
   }
@@ -290,7 +290,7 @@ final class SnapshotAtomicityTest {
   void pulledStateReplacesRemainsOfAnInPlaceIncrementalSnapshot() {
     NodeState small = nodeWithLostState(LED);
     small.incoming().begin(new SnapshotHead(FIRST, 1, 1, 0, 0, LED));
-    small.incoming().show(mutation("a", "before", 1, 1));
+    small.incoming().receiveMutation(mutation("a", "before", 1, 1));
     small.incoming().complete();
     assertThat(small.store().newest(B)).isNull();
     assertThat(small.appliedVersion()).isEqualTo(1);
@@ -304,10 +304,10 @@ final class SnapshotAtomicityTest {
   void laterMergeAddsToThePulledState() {
     NodeState small = nodeWithLostState(LED);
     small.incoming().begin(new SnapshotHead(FIRST, 1, 0, 0, 0, LED));
-    small.incoming().show(mutation("a", "furthest", 1, 2));
+    small.incoming().receiveMutation(mutation("a", "furthest", 1, 2));
     small.incoming().complete();
     small.incoming().begin(new SnapshotHead(FIRST, 2, 0, 0, 0, LED));
-    small.incoming().show(mutation("b", "merged", 1, 3));
+    small.incoming().receiveMutation(mutation("b", "merged", 1, 3));
     small.incoming().complete();
     assertThat(small.store().keys()).isEqualTo(2);
   }
@@ -327,7 +327,7 @@ final class SnapshotAtomicityTest {
   void historyContinuesAfterAnAbandonedSnapshotIntoAnEmptyNode() {
     state.voteFor(FIRST);
     state.incoming().begin(new SnapshotHead(FIRST, 1, 1_000, 0, 0, LED));
-    state.incoming().show(mutation("a", "shown", 1, 1_000));
+    state.incoming().receiveMutation(mutation("a", "shown", 1, 1_000));
     state.voteFor(LATER);
     state.enter(new EpochState(LATER, 990, false, false, List.of()));
     state.apply(mutation("a", "later", 3, 991));
@@ -338,10 +338,10 @@ final class SnapshotAtomicityTest {
   @Test
   void recoveryDiscardsAnAbandonedIncrementalSnapshot() {
     Replay replay = replayOfPartialSnapshot(state);
-    replay.chunkTaken(0);
+    replay.chunkReceived(0);
     replay.voted(LATER);
     state.attach(Disk.NONE);
-    assertThat(state.incoming().isArriving()).isFalse();
+    assertThat(state.incoming().isInProgress()).isFalse();
     assertThat(versionOf(A)).isEqualTo(1);
     assertThat(state.head().lastVersion()).isEqualTo(1);
   }
@@ -353,7 +353,7 @@ final class SnapshotAtomicityTest {
     assertThat(small.isComplete()).isTrue();
     assertThat(small.epochState()).isEqualTo(LED);
     Replay replay = replayOfPartialSnapshot(state);
-    replay.wentInPlace();
+    replay.switchedToInPlace();
     replay.voted(LATER);
     assertThat(state.isComplete()).isFalse();
     assertThat(state.epochState().isAbandoned()).isTrue();
@@ -365,8 +365,8 @@ final class SnapshotAtomicityTest {
     replay.voted(FIRST);
     replay.entered(LED);
     replay.stored(mutation("a", "before", 1, 1));
-    replay.installBegun(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
-    replay.shown(mutation("a", "after", 1, 2));
+    replay.installStarted(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
+    replay.snapshotMutation(mutation("a", "after", 1, 2));
     return replay;
   }
 
@@ -374,7 +374,7 @@ final class SnapshotAtomicityTest {
   @Test
   void nodeThatLostItsStateRemembersThatItLed() {
     NodeState small = nodeWithLostState(new EpochState(FIRST, 0, true, false, List.of()));
-    assertThat(small.epochState().own()).isTrue();
+    assertThat(small.epochState().ledBySelf()).isTrue();
     small.incoming().begin(new SnapshotHead(FIRST, 1, 3, 0, 0, LED));
     small.incoming().complete();
     assertThat(small.epochState()).isEqualTo(new EpochState(FIRST, 0, true, false, List.of()));
@@ -386,12 +386,12 @@ final class SnapshotAtomicityTest {
     NodeState small = new NodeState(100);
     applyFirstWrite(small);
     small.incoming().begin(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
-    small.incoming().show(mutation("b", "x".repeat(200), 1, 2));
+    small.incoming().receiveMutation(mutation("b", "x".repeat(200), 1, 2));
     small.incoming().begin(new SnapshotHead(FIRST, 2, 3, 1, 0, LED));
     assertThat(small.isComplete()).isFalse();
     small.apply(mutation("b", "x".repeat(200), 1, 2));
     small.apply(mutation("a", "after", 1, 3));
-    assertThat(small.incoming().isArriving()).isFalse();
+    assertThat(small.incoming().isInProgress()).isFalse();
     assertThat(small.isComplete()).isTrue();
   }
 
@@ -402,7 +402,7 @@ final class SnapshotAtomicityTest {
     Leadership second = new Leadership(2, 20);
     small.voteFor(second);
     small.incoming().begin(new SnapshotHead(second, 1, 9, 0, 0, LED));
-    small.incoming().show(mutation("b", "cut", 2, 8));
+    small.incoming().receiveMutation(mutation("b", "cut", 2, 8));
     small.voteFor(LATER);
     small.enter(new EpochState(LATER, 9, true, true, List.of()));
     assertThat(small.history().reachesBackTo(new Revision(2, 7))).isFalse();

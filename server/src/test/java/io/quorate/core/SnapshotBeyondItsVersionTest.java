@@ -31,7 +31,7 @@ final class SnapshotBeyondItsVersionTest {
     state.enter(LED);
     state.apply(mutation("a", "first", 1, 1));
     state.incoming().begin(new SnapshotHead(FIRST, 1, 2, 1, 0, LED));
-    state.incoming().show(mutation("b", "beyond", 1, 5));
+    state.incoming().receiveMutation(mutation("b", "beyond", 1, 5));
     state.incoming().complete();
   }
 
@@ -57,7 +57,7 @@ final class SnapshotBeyondItsVersionTest {
   void historyHasAGapAfterPullingOlderWritesFromAVoter() {
     state.voteFor(SECOND);
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 2, 0, LED));
-    state.incoming().show(mutation("a", "pulled", 1, 3));
+    state.incoming().receiveMutation(mutation("a", "pulled", 1, 3));
     state.incoming().complete();
     assertHistoryHasAGapAsLeader(state);
   }

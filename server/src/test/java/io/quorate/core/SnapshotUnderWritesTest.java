@@ -1,5 +1,4 @@
 package io.quorate.core;
-import io.quorate.core.follower.Follower;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +8,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.FollowerState;
 import io.quorate.core.leader.Leader;
@@ -22,7 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A leader and one follower that exchange messages without delay, one at a time. */
-final class SnapshotUnderWritesTest extends Nowhere {
+final class SnapshotUnderWritesTest extends NoOpOutbox {
 
   private static final int KEYS = 400;
 
@@ -37,7 +37,8 @@ final class SnapshotUnderWritesTest extends Nowhere {
           .make();
   private final ArrayDeque<Runnable> messages = new ArrayDeque<>();
   private final NodeState followerState = new NodeState(1 << 20);
-  private final Follower follower = new Follower(new ProcessIdentity(1, 1), followerState, 1, 0, 0, 0);
+  private final Follower follower =
+      new Follower(new ProcessIdentity(1, 1), followerState, 1, 0, 0, 0);
   private final Leader leader =
       Leader.inMemory(
           new NodeState(limits.backlogBytes()),

@@ -59,7 +59,7 @@ final class StartOnAFullDiskTest {
       node.tick(now);
       assertThat(node.leader()).isNull();
       assertThat(node.isCaughtUp()).isTrue();
-      assertThat(node.servingState().describe()).contains("no room on this node's disk");
+      assertThat(node.servingState().describe()).contains("this node's disk is full");
     }
     assertThat(node.store().newest(KEY)).isNotNull();
 
@@ -70,7 +70,7 @@ final class StartOnAFullDiskTest {
     }
 
     assertThat(node.servingState().isServing()).isTrue();
-    assertThat(Cores.leading(node).leadership()).isEqualTo(new Leadership(2, 22));
+    assertThat(Cores.leaderOf(node).leadership()).isEqualTo(new Leadership(2, 22));
   }
 
   @Test
@@ -81,7 +81,7 @@ final class StartOnAFullDiskTest {
     node.tick(2);
     assertThat(node.state().votedFor()).isEqualTo(new Leadership(2, 22));
     assertThat(node.isCaughtUp()).isFalse();
-    assertThat(node.servingState().describe()).contains("no room on this node's disk");
+    assertThat(node.servingState().describe()).contains("this node's disk is full");
   }
 
   /** The reply of a follower that has everything. */
@@ -126,7 +126,7 @@ final class StartOnAFullDiskTest {
     }
   }
 
-  private static final class LatestHeartbeat extends Nowhere {
+  private static final class LatestHeartbeat extends NoOpOutbox {
     private long number;
 
     @Override

@@ -15,12 +15,12 @@ public final class Writes {
 
   /** Records the outcomes of its writes. */
   public static final class RecordingWaiter implements Waiter {
-    public final List<Outcome> answers = new ArrayList<>();
+    public final List<Outcome> outcomes = new ArrayList<>();
     final List<Refusal> refusals = new ArrayList<>();
 
     @Override
     public void completed(Write write, Outcome outcome) {
-      answers.add(outcome);
+      outcomes.add(outcome);
     }
 
     @Override
@@ -32,10 +32,10 @@ public final class Writes {
   private Writes() {}
 
   public static Write put(String key, int valueBytes, long version) {
-    return waited(key, valueBytes, version, 1, Long.MAX_VALUE, new RecordingWaiter());
+    return withWaiter(key, valueBytes, version, 1, Long.MAX_VALUE, new RecordingWaiter());
   }
 
-  public static Write waited(
+  public static Write withWaiter(
       String key, int valueBytes, long version, int required, long deadlineNanos, Waiter waiter) {
     Mutation mutation = new Mutation(Key.of(key), new byte[valueBytes], 1, version);
     return new Write(List.of(mutation), required, deadlineNanos, waiter);

@@ -18,9 +18,9 @@ final class FollowerPipelineTest {
 
   @Test
   void followerServesLocalReadsAndRedirectsConfirmedOnes() {
-    assertThat(wire.ask("GET", "/v1/kv/k").text()).isEqualTo("v");
-    assertThat(wire.ask("GET", "/v1/kv/k?consistency=local").header("ETag")).isEqualTo("\"1.1\"");
-    ReceivedResponse confirmed = wire.ask("GET", "/v1/kv/k?consistency=confirmed");
+    assertThat(wire.call("GET", "/v1/kv/k").text()).isEqualTo("v");
+    assertThat(wire.call("GET", "/v1/kv/k?consistency=local").header("ETag")).isEqualTo("\"1.1\"");
+    ReceivedResponse confirmed = wire.call("GET", "/v1/kv/k?consistency=confirmed");
     assertThat(confirmed.status()).isEqualTo(307);
     assertThat(confirmed.header("Location"))
         .isEqualTo("http://leader:8080/v1/kv/k?consistency=confirmed");
@@ -29,7 +29,7 @@ final class FollowerPipelineTest {
   @Test
   void followerRefusesReadsUntilItHasCaughtUp() {
     follower.caughtUp = false;
-    ReceivedResponse get = wire.ask("GET", "/v1/kv/k");
+    ReceivedResponse get = wire.call("GET", "/v1/kv/k");
     assertThat(get.status()).isEqualTo(503);
     assertThat(get.header("Retry-After")).isEqualTo("1");
   }
@@ -45,28 +45,28 @@ final class FollowerPipelineTest {
     "POST, /v1/switchover?to=f1"
   })
   void followerRedirectsRequestsThatOnlyTheLeaderCanServe(String method, String target) {
-    ReceivedResponse sent = wire.ask(method, target);
+    ReceivedResponse sent = wire.call(method, target);
     assertThat(sent.status()).isEqualTo(307);
     assertThat(sent.header("Location")).isEqualTo("http://leader:8080" + target);
     assertThat(sent.header("Content-Type")).isEqualTo("application/problem+json");
     assertThat(sent.text().contains("\"outcome\":\"not_applied\""))
         .isEqualTo(!method.equals("GET"));
     follower.node.leaderSearch.found = Optional.empty();
-    ReceivedResponse nowhere = wire.ask(method, target);
+    ReceivedResponse nowhere = wire.call(method, target);
     assertThat(nowhere.status()).isEqualTo(503);
     assertThat(nowhere.header("Retry-After")).isEqualTo("1");
   }
 
   @Test
   void followerRedirectsClientsToTheLeadersProxy() {
-    follower.node.leaderSearch.isAt("https://kv.example/quorate");
-    assertThat(wire.ask("PUT", "/v1/kv/a%20b?w=2&timeout=1s").header("Location"))
+    follower.node.leaderSearch.setLeader("https://kv.example/quorate");
+    assertThat(wire.call("PUT", "/v1/kv/a%20b?w=2&timeout=1s").header("Location"))
         .isEqualTo("https://kv.example/quorate/v1/kv/a%20b?w=2&timeout=1s");
   }
 
   @Test
   void rawBytesOfATargetAreEncodedInTheLocation() {
-    assertThat(wire.ask("DELETE", "/v1/kv/\u00c3\u00a9").header("Location"))
+    assertThat(wire.call("DELETE", "/v1/kv/\u00c3\u00a9").header("Location"))
         .isEqualTo("http://leader:8080/v1/kv/%C3%A9");
   }
 
@@ -81,23 +81,24 @@ final class FollowerPipelineTest {
   @Test
   void redirectOfACompletePutKeepsTheConnectionOpen() {
     assertThat(wire.put("/v1/kv/k", "value").status()).isEqualTo(307);
-    assertThat(wire.ask("GET", "/v1/kv/k").text()).isEqualTo("v");
+    assertThat(wire.call("GET", "/v1/kv/k").text()).isEqualTo("v");
   }
 
   @Test
   void replicationReceivesItsPathAndWholeBody() {
     HttpOptions small = TestOptions.withMaxValueBytes(10);
     Wire link = new Wire(follower, small);
-    ReceivedResponse response = link.askWith("POST", "/v1/replication/append", "x".repeat(100_000));
+    ReceivedResponse response =
+        link.callWithBody("POST", "/v1/replication/append", "x".repeat(100_000));
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.text()).isEqualTo("append 100000");
     assertThat(response.header("Content-Type")).isEqualTo("application/octet-stream");
-    assertThat(wire.ask("GET", "/v1/replication/append").status()).isEqualTo(405);
+    assertThat(wire.call("GET", "/v1/replication/append").status()).isEqualTo(405);
   }
 
   @Test
   void statusOfAFollowerListsNoFollowers() {
-    assertThat(wire.ask("GET", "/v1/status").text())
+    assertThat(wire.call("GET", "/v1/status").text())
         .isEqualTo(
             "{\"id\":\"f0\",\"role\":\"follower\",\"epoch\":0,\"leader\":null,"
                 + "\"leader_url\":null,\"incarnation\":\"01\",\"transport\":\"nio\","
@@ -116,16 +117,16 @@ final class FollowerPipelineTest {
 
   @Test
   void readinessAcceptsALimitOnTheLag() {
-    assertThat(wire.ask("GET", "/readyz").status()).isEqualTo(200);
-    assertThat(wire.ask("GET", "/readyz?max_lag=5").status()).isEqualTo(200);
-    assertThat(wire.ask("GET", "/readyz?max_lag=4").status()).isEqualTo(503);
-    assertThat(wire.ask("GET", "/readyz?max_lag=x").status()).isEqualTo(400);
+    assertThat(wire.call("GET", "/readyz").status()).isEqualTo(200);
+    assertThat(wire.call("GET", "/readyz?max_lag=5").status()).isEqualTo(200);
+    assertThat(wire.call("GET", "/readyz?max_lag=4").status()).isEqualTo(503);
+    assertThat(wire.call("GET", "/readyz?max_lag=x").status()).isEqualTo(400);
   }
 
   @Test
   void failureReturnsAnInternalErrorWithoutItsTrace() {
     follower.node.digest = CompletableFuture.failedFuture(new IllegalStateException("planted"));
-    ReceivedResponse failed = wire.ask("GET", "/v1/digest");
+    ReceivedResponse failed = wire.call("GET", "/v1/digest");
     assertThat(failed.status()).isEqualTo(500);
     assertThat(failed.text()).doesNotContain("planted").doesNotContain("Exception");
     assertThat(wire.isOpen()).isFalse();
@@ -135,7 +136,7 @@ final class FollowerPipelineTest {
   void digestIsRefusedTemporarilyWhenTooManyRun() {
     follower.node.digest =
         CompletableFuture.failedFuture(new RejectedExecutionException("planted"));
-    ReceivedResponse refused = wire.ask("GET", "/v1/digest");
+    ReceivedResponse refused = wire.call("GET", "/v1/digest");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isNotNull();
     assertThat(wire.isOpen()).isTrue();
@@ -145,7 +146,7 @@ final class FollowerPipelineTest {
   @CsvSource({"404, nope", "400, not a valid request"})
   void unreadableReplicationRequestGetsAProblem(int status, String detail) {
     follower.node.replicationStatus = status;
-    ReceivedResponse refused = wire.askWith("POST", "/v1/replication/nope", "x");
+    ReceivedResponse refused = wire.callWithBody("POST", "/v1/replication/nope", "x");
     refused.assertNotApplied(status);
     assertThat(refused.text()).contains(detail);
     assertThat(wire.isOpen()).isTrue();
@@ -154,7 +155,7 @@ final class FollowerPipelineTest {
   @Test
   void refusalOfALeadershipUsesTheReplicationFormat() {
     follower.node.replicationStatus = 409;
-    ReceivedResponse refused = wire.askWith("POST", "/v1/replication/append", "x");
+    ReceivedResponse refused = wire.callWithBody("POST", "/v1/replication/append", "x");
     assertThat(refused.status()).isEqualTo(409);
     assertThat(refused.header("Content-Type")).isEqualTo("application/octet-stream");
     assertThat(refused.text()).isEqualTo("append 1");

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.replication.api.BrokenOffException;
+import io.quorate.replication.api.StreamAbortedException;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
@@ -64,7 +64,7 @@ final class LoopbackTest {
     int port = loopback.serve(new HttpServer(HttpOptions.DEFAULT), follower);
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(socket, "GET /v1/snapshot HTTP/1.0\r\n\r\n");
-      rest.completeExceptionally(new BrokenOffException("planted"));
+      rest.completeExceptionally(new StreamAbortedException("planted"));
       assertThatThrownBy(() -> socket.getInputStream().readAllBytes())
           .isInstanceOf(SocketException.class)
           .hasMessageContaining("reset");
@@ -76,7 +76,9 @@ final class LoopbackTest {
     int port = loopback.serve(new HttpServer(HttpOptions.DEFAULT), leader);
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(socket, Wire.request("PUT", "/v1/kv/k", "v".repeat(3_000_000)));
-      assertThat(Loopback.untilClosed(socket)).extracting(ReceivedResponse::status).containsExactly(413);
+      assertThat(Loopback.untilClosed(socket))
+          .extracting(ReceivedResponse::status)
+          .containsExactly(413);
       assertThat(leader.lastVersion()).isZero();
     }
   }
@@ -153,13 +155,15 @@ final class LoopbackTest {
     try (Socket socket = Loopback.connect(port)) {
       Loopback.send(socket, Wire.request("GET", "/v1/snapshot", "", "Connection: close"));
       // Until the socket is full, and no more parts are requested.
-      await().during(Duration.ofMillis(300)).until(snapshot.asked::get, new Unchanged()::holds);
-      assertThat(snapshot.asked.get()).isPositive().isLessThan(parts / 2);
+      await()
+          .during(Duration.ofMillis(300))
+          .until(snapshot.requestedParts::get, new Unchanged()::holds);
+      assertThat(snapshot.requestedParts.get()).isPositive().isLessThan(parts / 2);
       ReceivedResponse response = Loopback.untilClosed(socket).get(0);
       assertThat(response.body()).hasSize(parts * (64 << 10));
-      assertThat(snapshot.asked).hasValue(parts + 1);
+      assertThat(snapshot.requestedParts).hasValue(parts + 1);
       await().until(() -> snapshot.closed.get() == 1);
-      assertThat(snapshot.breach()).isEmpty();
+      assertThat(snapshot.violation()).isEmpty();
     }
   }
 
@@ -188,7 +192,7 @@ final class LoopbackTest {
       assertThat(socket.getInputStream().read()).isEqualTo('H');
     }
     await().until(() -> snapshot.closed.get() == 1);
-    assertThat(snapshot.breach()).isEmpty();
+    assertThat(snapshot.violation()).isEmpty();
   }
 
   @Test

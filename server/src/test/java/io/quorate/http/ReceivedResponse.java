@@ -23,7 +23,9 @@ public record ReceivedResponse(int status, Map<String, String> headers, byte[] b
     return headers.getOrDefault(name.toLowerCase(Locale.ROOT), "");
   }
 
-  /** Asserts that this is a problem document with this status and the outcome {@code not_applied}. */
+  /**
+   * Asserts that this is a problem document with this status and the outcome {@code not_applied}.
+   */
   public void assertNotApplied(int expected) {
     assertThat(status).isEqualTo(expected);
     assertThat(header("Content-Type")).isEqualTo("application/problem+json");

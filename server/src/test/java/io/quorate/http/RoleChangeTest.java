@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.log.ReadProgress;
+import io.quorate.log.recovery.ReadProgress;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.List;
@@ -47,7 +47,8 @@ final class RoleChangeTest {
     }
     String length = head.toString().replaceAll("(?s).*content-length: (\\d+).*", "$1");
     byte[] body = socket.getInputStream().readNBytes(Integer.parseInt(length));
-    return ReceivedResponse.parse((head + new String(body, ISO_8859_1)).getBytes(ISO_8859_1), false).get(0);
+    return ReceivedResponse.parse((head + new String(body, ISO_8859_1)).getBytes(ISO_8859_1), false)
+        .get(0);
   }
 
   private static ReceivedResponse call(Socket socket, String request) throws IOException {
@@ -80,12 +81,12 @@ final class RoleChangeTest {
 
   @Test
   void connectionOpenedWhileTheDiskIsReadIsServedAfterwards() throws IOException {
-    server.serveReading(new ReadProgress());
+    server.serveRecovering(new ReadProgress());
     try (Socket early = connect()) {
       assertThat(call(early, Wire.request("GET", "/livez", "")).status()).isEqualTo(200);
       assertThat(call(early, Wire.request("PUT", "/v1/kv/k", "v")).status()).isEqualTo(503);
       server.serve(leader);
-      server.serveReading(new ReadProgress());
+      server.serveRecovering(new ReadProgress());
       assertThat(call(early, Wire.request("PUT", "/v1/kv/k", "v")).status()).isEqualTo(200);
     }
   }
@@ -163,7 +164,7 @@ final class RoleChangeTest {
   void openConnectionIsRedirectedToANewLeader() throws IOException {
     server.serve(follower);
     try (Socket socket = connect()) {
-      follower.node.leaderSearch.isAt("http://new:8080");
+      follower.node.leaderSearch.setLeader("http://new:8080");
       assertThat(call(socket, Wire.request("PUT", "/v1/kv/k", "v")).header("Location"))
           .isEqualTo("http://new:8080/v1/kv/k");
     }

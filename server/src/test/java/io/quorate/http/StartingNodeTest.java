@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.log.ReadProgress;
+import io.quorate.log.recovery.ReadProgress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,8 +19,8 @@ final class StartingNodeTest {
 
   @Test
   void readingNodeIsAlive() {
-    assertThat(wire.ask("GET", "/livez").status()).isEqualTo(200);
-    assertThat(wire.ask("HEAD", "/livez").status()).isEqualTo(200);
+    assertThat(wire.call("GET", "/livez").status()).isEqualTo(200);
+    assertThat(wire.call("HEAD", "/livez").status()).isEqualTo(200);
   }
 
   @ParameterizedTest
@@ -34,7 +34,7 @@ final class StartingNodeTest {
     "GET, /nowhere",
   })
   void otherRequestsAreRefusedWithProgressAndRetryAfter(String method, String target) {
-    ReceivedResponse refused = wire.ask(method, target);
+    ReceivedResponse refused = wire.call(method, target);
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(refused.text())

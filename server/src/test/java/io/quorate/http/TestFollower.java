@@ -8,9 +8,9 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.Revision;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
-import io.quorate.core.data.Revision;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.Measures;
@@ -37,9 +37,9 @@ public final class TestFollower implements FollowerReplica {
 
   public TestFollower() {
     node.watchStart = new WatchStart.Gone(new Revision(2, 7));
-    Cores.answer(follower, Cores.heartbeat(LEADERSHIP, follower.process()), 0);
+    Cores.send(follower, Cores.heartbeat(LEADERSHIP, follower.process()), 0);
     List<Mutation> write = List.of(put("k", 1));
-    Cores.answer(follower, new Append(LEADERSHIP, follower.process(), 0, 0, write), 0);
+    Cores.send(follower, new Append(LEADERSHIP, follower.process(), 0, 0, write), 0);
   }
 
   private static Mutation put(String key, long version) {
@@ -48,17 +48,18 @@ public final class TestFollower implements FollowerReplica {
   }
 
   /**
-   * Receives a chunk of a snapshot of the writes after 1.1, through 1.3. The store is partial until the last chunk arrives.
+   * Receives a chunk of a snapshot of the writes after 1.1, through 1.3. The store is partial until
+   * the last chunk arrives.
    */
-  public void arrives(int number, boolean last, String key) {
+  public void receiveSnapshotChunk(int number, boolean last, String key) {
     EpochState epochState = new EpochState(LEADERSHIP, 0, false, false, List.of());
     SnapshotHead head = new SnapshotHead(LEADERSHIP, 1, 3, 1, 0, epochState);
     List<Mutation> entries = List.of(put(key, 2 + number));
-    Cores.answer(follower, new SnapshotChunk(head, follower.process(), number, last, entries), 0);
+    Cores.send(follower, new SnapshotChunk(head, follower.process(), number, last, entries), 0);
   }
 
   @Override
-  public boolean leadsOn() {
+  public boolean isReconfiguring() {
     return false;
   }
 
@@ -107,7 +108,8 @@ public final class TestFollower implements FollowerReplica {
             null,
             null,
             NodeStatus.Durability.NONE,
-            new NodeStatus.Standing(false, 3, 1, 2_000_000_000L, null, null, false, null, null)));
+            new NodeStatus.ElectionStatus(
+                false, 3, 1, 2_000_000_000L, null, null, false, null, null)));
   }
 
   @Override
@@ -121,7 +123,7 @@ public final class TestFollower implements FollowerReplica {
   }
 
   @Override
-  public Optional<String> unready() {
+  public Optional<String> notReadyReason() {
     return Optional.empty();
   }
 }

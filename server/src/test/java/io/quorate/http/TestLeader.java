@@ -1,21 +1,21 @@
 package io.quorate.http;
 
 import io.quorate.core.Cores;
+import io.quorate.core.NoOpOutbox;
 import io.quorate.core.Node;
-import io.quorate.core.Nowhere;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.leader.WriteView;
 import io.quorate.core.state.LeaderLimits;
-import io.quorate.core.state.Reached;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.state.TestLimits;
+import io.quorate.core.state.VersionWaitOutcome;
 import io.quorate.core.store.Store;
 import io.quorate.http.text.QuorumRange;
 import io.quorate.metrics.Durations;
@@ -43,9 +43,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real core leader with real followers. The test controls when mutations are delivered. Calls from several threads are serialized.
+ * A real core leader with real followers. The test controls when mutations are delivered. Calls
+ * from several threads are serialized.
  */
-public final class TestLeader extends Nowhere implements LeaderReplica {
+public final class TestLeader extends NoOpOutbox implements LeaderReplica {
 
   static final LeaderLimits LIMITS = new TestLimits().make();
 
@@ -67,7 +68,7 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
   private @Nullable Settings concurrentSettings;
 
   /** Whether {@link #change} reports that this node is no longer the leader. */
-  public boolean ended;
+  public boolean leadershipEnded;
 
   /** The recorded calls of {@link #switchOver}, and its stubbed result. */
   public final List<String> switchovers = new ArrayList<>();
@@ -95,7 +96,8 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
   public final TestNode node =
       new TestNode(this::store) {
         @Override
-        public CompletableFuture<Reached> awaitVersion(Revision revision, long timeoutNanos) {
+        public CompletableFuture<VersionWaitOutcome> awaitVersion(
+            Revision revision, long timeoutNanos) {
           return awaitInCore(revision, timeoutNanos);
         }
       };
@@ -128,7 +130,7 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
     List<String> names = IntStream.range(0, followers).mapToObj(i -> "f" + i).toList();
     int majority = new QuorumRange(followers, 1).majority();
     core = Cores.leader(names, majority, limits, this);
-    leader = Cores.leading(core);
+    leader = Cores.leaderOf(core);
     settings = new Settings(majority, 0, 0, 5_000_000_000L);
     for (int round = 0; round < ROUNDS_TO_CONNECT; round++) {
       passTime(LIMITS.heartbeatNanos());
@@ -157,7 +159,7 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
         () ->
             core.onAppendReply(
                 pending.follower(),
-                Cores.answer(
+                Cores.send(
                     followers.get(pending.follower()),
                     leader.append(pending.process(), pending.write()),
                     nowNanos),
@@ -177,7 +179,7 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
   /** Makes a request to this follower fail; later ones get no response. */
   public synchronized void lose(int follower) {
     lost.add(follower);
-    core.onLost(follower, sessions.getOrDefault(follower, 0L), nowNanos);
+    core.onRequestFailed(follower, sessions.getOrDefault(follower, 0L), nowNanos);
   }
 
   public long lastVersion() {
@@ -206,7 +208,7 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
             core.onHeartbeatReply(
                 follower,
                 heartbeatNumber,
-                Cores.answer(followers.get(follower), heartbeat, nowNanos),
+                Cores.send(followers.get(follower), heartbeat, nowNanos),
                 nowNanos));
   }
 
@@ -225,7 +227,7 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
     calls.add(
         () ->
             core.onSnapshotReply(
-                follower, chunk, Cores.answer(followers.get(follower), chunk, nowNanos), nowNanos));
+                follower, chunk, Cores.send(followers.get(follower), chunk, nowNanos), nowNanos));
   }
 
   @Override
@@ -269,7 +271,7 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
     core.put(
         new WriteRequest(
             request.changes(),
-            request.once(),
+            request.idempotency(),
             request.required(),
             nowNanos + timeoutNanos,
             request.waiter()),
@@ -307,13 +309,13 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
   }
 
   /** Applies these settings just before the next change, as a concurrent request would. */
-  public void changeBeforehand(Settings concurrent) {
+  public void changeConcurrently(Settings concurrent) {
     concurrentSettings = concurrent;
   }
 
   @Override
   public CompletionStage<Change> change(Settings from, Settings to) {
-    if (ended) {
+    if (leadershipEnded) {
       return CompletableFuture.completedFuture(Change.NOT_LEADING);
     }
     Settings concurrent = concurrentSettings;
@@ -323,7 +325,7 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
     }
     boolean current = settings.equals(from);
     settings = current ? to : settings;
-    return CompletableFuture.completedFuture(current ? Change.MADE : Change.OTHERS_IN_FORCE);
+    return CompletableFuture.completedFuture(current ? Change.APPLIED : Change.CONFLICT);
   }
 
   @Override
@@ -337,8 +339,9 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
     return node;
   }
 
-  private synchronized CompletableFuture<Reached> awaitInCore(Revision revision, long timeoutNanos) {
-    CompletableFuture<Reached> reached = new CompletableFuture<>();
+  private synchronized CompletableFuture<VersionWaitOutcome> awaitInCore(
+      Revision revision, long timeoutNanos) {
+    CompletableFuture<VersionWaitOutcome> reached = new CompletableFuture<>();
     core.awaitVersion(revision, nowNanos + timeoutNanos, reached::complete, nowNanos);
     return reached;
   }
@@ -368,7 +371,7 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
   }
 
   @Override
-  public Optional<String> unready() {
+  public Optional<String> notReadyReason() {
     return unready;
   }
 
@@ -448,7 +451,7 @@ public final class TestLeader extends Nowhere implements LeaderReplica {
                   7,
                   false)),
           new NodeStatus.Durability(true, "always", "nothing that was acknowledged", 77, 8),
-          new NodeStatus.Standing(
+          new NodeStatus.ElectionStatus(
               true, 3, 2, 2_000_000_000L, 1_500_000L, true, true, 1, "00000000000000c1"));
 
   /** Node ids to revisions, null where a node has none. */

@@ -22,7 +22,7 @@ public final class TestLeaderSearch implements LeaderSearch {
   public final CompletableFuture<Optional<LeaderAddress>> next = new CompletableFuture<>();
 
   /** Makes a leader known that advertises this URL. */
-  public void isAt(String url) {
+  public void setLeader(String url) {
     found = Optional.of(new LeaderAddress(url, url));
   }
 
@@ -32,7 +32,7 @@ public final class TestLeaderSearch implements LeaderSearch {
   }
 
   @Override
-  public boolean isPromising() {
+  public boolean expectsLeader() {
     return promising;
   }
 

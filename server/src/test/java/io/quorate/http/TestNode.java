@@ -4,9 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
-import io.quorate.core.state.Reached;
-import io.quorate.core.store.Store;
+import io.quorate.core.state.VersionWaitOutcome;
 import io.quorate.core.store.FaultInjector;
+import io.quorate.core.store.Store;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderSearch;
@@ -30,10 +30,10 @@ public class TestNode implements NodeServices {
   private final Supplier<Store> store;
 
   /** Simulates work that the event loop does before {@link #readOnEventLoop} runs. */
-  public Runnable beforeStill = () -> {};
+  public Runnable beforeEventLoopRead = () -> {};
 
   /** The number of calls of {@link #readOnEventLoop}. */
-  public int stills;
+  public int eventLoopReads;
 
   CompletionStage<StoreDigest> digest =
       CompletableFuture.completedFuture(new StoreDigest("n0", 6, 7, 3, "abcd"));
@@ -54,13 +54,13 @@ public class TestNode implements NodeServices {
   /** The recorded calls of {@link #awaitVersion}, and its stubbed result. */
   public final List<String> awaited = new ArrayList<>();
 
-  public CompletableFuture<Reached> reached = new CompletableFuture<>();
+  public CompletableFuture<VersionWaitOutcome> reached = new CompletableFuture<>();
 
   /** The recorded calls of {@link #watch}, and the stream that it returns. */
   public final List<String> watches = new ArrayList<>();
 
   public final TestWatch watch = new TestWatch();
-  WatchStart watchStart = new WatchStart.Begun(watch, new Revision(3, 16));
+  WatchStart watchStart = new WatchStart.Started(watch, new Revision(3, 16));
 
   public final TestLeaderSearch leaderSearch = new TestLeaderSearch();
 
@@ -70,8 +70,8 @@ public class TestNode implements NodeServices {
 
   @Override
   public <T> CompletionStage<T> readOnEventLoop(Function<Store, T> read) {
-    stills++;
-    beforeStill.run();
+    eventLoopReads++;
+    beforeEventLoopRead.run();
     return CompletableFuture.completedFuture(read.apply(store.get()));
   }
 
@@ -109,7 +109,7 @@ public class TestNode implements NodeServices {
   }
 
   @Override
-  public CompletableFuture<Reached> awaitVersion(Revision revision, long timeoutNanos) {
+  public CompletableFuture<VersionWaitOutcome> awaitVersion(Revision revision, long timeoutNanos) {
     awaited.add(revision + " " + timeoutNanos);
     return reached;
   }

@@ -15,7 +15,7 @@ public final class TestOptions {
     return with(maxValueBytes, maxReceivedBytes, false);
   }
 
-  public static HttpOptions withTestDoor() {
+  public static HttpOptions withTestRoutes() {
     return with(HttpOptions.DEFAULT.maxValueBytes(), HttpOptions.DEFAULT.maxReceivedBytes(), true);
   }
 
@@ -31,7 +31,7 @@ public final class TestOptions {
         defaults.maxPipelinedRequests(),
         defaults.timeouts(),
         defaults.maxRequests(),
-        defaults.maxAnswerBytes(),
+        defaults.maxResponseBytes(),
         defaults.watching(),
         defaults.origins(),
         testRoutes);

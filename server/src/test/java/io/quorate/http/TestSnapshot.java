@@ -12,7 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot with scripted parts that checks its reader: calls must not overlap, and the stream must be closed once.
+ * A snapshot with scripted parts that checks its reader: calls must not overlap, and the stream
+ * must be closed once.
  */
 public final class TestSnapshot implements SnapshotStream {
 
@@ -20,7 +21,7 @@ public final class TestSnapshot implements SnapshotStream {
   private @Nullable CompletableFuture<@Nullable ByteBuf> outstanding;
 
   /** The number of parts requested. */
-  public final AtomicInteger asked = new AtomicInteger();
+  public final AtomicInteger requestedParts = new AtomicInteger();
 
   public final AtomicInteger closed = new AtomicInteger();
 
@@ -54,7 +55,7 @@ public final class TestSnapshot implements SnapshotStream {
     return Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 
-  public String breach() {
+  public String violation() {
     return violation;
   }
 
@@ -74,7 +75,7 @@ public final class TestSnapshot implements SnapshotStream {
     if (!begun) {
       violation = "next before it began";
     }
-    asked.incrementAndGet();
+    requestedParts.incrementAndGet();
     CompletableFuture<@Nullable ByteBuf> part = scripted.poll();
     outstanding = part == null ? CompletableFuture.completedFuture(null) : part;
     return outstanding;

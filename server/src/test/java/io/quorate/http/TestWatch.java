@@ -15,11 +15,11 @@ public final class TestWatch implements WatchStream {
   private @Nullable CompletableFuture<WatchPart> requested;
 
   /** The number of calls of {@link #next}. */
-  public int asks;
+  public int nextCalls;
 
   public int closes;
 
-  public void tell(WatchPart part) {
+  public void emit(WatchPart part) {
     unfinished().complete(part);
   }
 
@@ -40,7 +40,7 @@ public final class TestWatch implements WatchStream {
 
   @Override
   public CompletionStage<WatchPart> next() {
-    asks++;
+    nextCalls++;
     CompletableFuture<WatchPart> ready = supplied.poll();
     if (ready == null) {
       ready = new CompletableFuture<>();
@@ -51,7 +51,7 @@ public final class TestWatch implements WatchStream {
 
   @Override
   public void end(String reason) {
-    tell(new WatchPart.Cut(new Revision(3, 17), reason));
+    emit(new WatchPart.Cut(new Revision(3, 17), reason));
   }
 
   @Override

@@ -34,7 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The plaintext pipeline's limits also hold with TLS, and plaintext requests get a helpful error. */
+/**
+ * The plaintext pipeline's limits also hold with TLS, and plaintext requests get a helpful error.
+ */
 final class TlsTest {
 
   /** The header timeout must allow for the first handshake of a JVM. */

@@ -9,8 +9,8 @@ import io.quorate.access.Credentials;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Routes;
-import io.quorate.http.request.PlainRequests;
-import io.quorate.http.request.Serving;
+import io.quorate.http.request.CurrentRoutes;
+import io.quorate.http.request.FastPathDecoder;
 import io.quorate.replication.api.Replica;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -35,13 +35,13 @@ public final class Wire {
   }
 
   public Wire(Routes routes, HttpOptions options) {
-    this(routes, options, Credentials.OPEN);
+    this(routes, options, Credentials.UNSECURED);
   }
 
   public Wire(Routes routes, HttpOptions options, Credentials credentials) {
     this(
         new HttpChannelInitializer(
-            new Serving(Serving.Part.of(routes, options)),
+            new CurrentRoutes(CurrentRoutes.RoleRoutes.of(routes, options)),
             options,
             credentials,
             new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),
@@ -53,10 +53,11 @@ public final class Wire {
   public static Wire withoutFastPath(Replica replica, HttpOptions options) {
     return new Wire(
         new HttpChannelInitializer(
-            new Serving(
-                new Serving.Part(HttpServer.routes(replica, options), PlainRequests.none())),
+            new CurrentRoutes(
+                new CurrentRoutes.RoleRoutes(
+                    HttpServer.routes(replica, options), FastPathDecoder.none())),
             options,
-            Credentials.OPEN,
+            Credentials.UNSECURED,
             new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),
             () -> false,
             new HttpCounts()));
@@ -114,16 +115,17 @@ public final class Wire {
   }
 
   /** Sends a request without a body, and returns the response. */
-  public ReceivedResponse ask(String method, String target, String... fields) {
-    return askWith(method, target, "", fields);
+  public ReceivedResponse call(String method, String target, String... fields) {
+    return callWithBody(method, target, "", fields);
   }
 
   public ReceivedResponse put(String target, String value, String... fields) {
-    return askWith("PUT", target, value, fields);
+    return callWithBody("PUT", target, value, fields);
   }
 
   /** Sends a request with this body, which may be empty, and returns the response. */
-  public ReceivedResponse askWith(String method, String target, String body, String... fields) {
+  public ReceivedResponse callWithBody(
+      String method, String target, String body, String... fields) {
     send(request(method, target, body, fields));
     List<ReceivedResponse> responses = ReceivedResponse.parse(received(), method.equals("HEAD"));
     if (responses.size() != 1) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** All journal calls that recovery may still find. */
-final class History {
+public final class History {
 
   private record Call(long end, Consumer<Journal> call) {}
 
@@ -17,7 +17,7 @@ final class History {
   }
 
   /** The state after all calls up to the position. */
-  StateModel through(long position) {
+  public StateModel through(long position) {
     StateModel state = new StateModel();
     calls.stream().filter(one -> one.end() <= position).forEach(one -> one.call().accept(state));
     return state;
@@ -28,7 +28,7 @@ final class History {
     calls.removeIf(one -> one.end() > position);
   }
 
-  boolean hasEnd(long position) {
+  public boolean hasEnd(long position) {
     return position == 0 || calls.stream().anyMatch(one -> one.end() == position);
   }
 }

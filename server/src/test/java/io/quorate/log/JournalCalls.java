@@ -2,6 +2,7 @@ package io.quorate.log;
 
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.EpochState;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Journal;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
@@ -9,7 +10,6 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.SnapshotHead;
-import io.quorate.core.data.JointConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -67,7 +67,7 @@ final class JournalCalls {
     return switch (random.nextInt(7)) {
       case 0 -> journal -> journal.skipped(lastVersion + 1);
       case 1 -> voted();
-      case 2 -> journal -> journal.collected(lastVersion);
+      case 2 -> journal -> journal.tombstonesCollected(lastVersion);
       case 3 -> entered(lastVersion);
       case 4 -> membership();
       default -> install(lastVersion);
@@ -104,7 +104,8 @@ final class JournalCalls {
   /** A configuration after a membership change. */
   private JointConfig changedConfig() {
     int learner = random.nextInt(3) - 1;
-    return new JointConfig(epoch, random.nextInt(4), random.nextInt(4), learner, JointConfig.NOBODY);
+    return new JointConfig(
+        epoch, random.nextInt(4), random.nextInt(4), learner, JointConfig.NO_NODE);
   }
 
   private Consumer<Journal> install(long lastVersion) {
@@ -114,7 +115,7 @@ final class JournalCalls {
       installing = true;
       var leadership = new Leadership(epoch, 5);
       var head = new SnapshotHead(leadership, 1, lastVersion, 0, 0, epochState(lastVersion));
-      return journal -> journal.installBegun(head);
+      return journal -> journal.installStarted(head);
     }
     if (ends) {
       installing = false;
@@ -122,11 +123,11 @@ final class JournalCalls {
     }
     int number = random.nextInt(9);
     if (number == 0) {
-      return Journal::wentInPlace;
+      return Journal::switchedToInPlace;
     }
     Mutation shown = new Mutation(Key.of("shown" + number), new byte[number], 1, lastVersion);
     return random.nextBoolean()
-        ? journal -> journal.chunkTaken(number)
-        : journal -> journal.shown(shown);
+        ? journal -> journal.chunkReceived(number)
+        : journal -> journal.snapshotMutation(shown);
   }
 }

@@ -2,7 +2,10 @@ package io.quorate.log;
 
 import io.quorate.core.data.Journal;
 import io.quorate.core.state.StateHead;
-import io.quorate.log.LogPromiseBroken.Promise;
+import io.quorate.log.LogInvariantViolation.Invariant;
+import io.quorate.log.recovery.RecoverySummary;
+import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.NoSpaceException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -11,15 +14,15 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** One process with a log, from start to end, and the state that its node would have. */
-final class LogProcess implements Log.Listener {
+public final class LogProcess implements Log.Listener {
 
   private record Written(long atNanos, long position) {}
 
-  final Log log;
-  final StateModel state = new StateModel();
+  public final Log log;
+  public final StateModel state = new StateModel();
   private final Deque<Written> written = new ArrayDeque<>();
-  private @Nullable Recovered recovered;
-  private @Nullable SnapshotRun run;
+  private @Nullable RecoverySummary recovered;
+  private @Nullable SnapshotTask run;
   private long runEnd;
   @Nullable IOException failed;
   long persisted;
@@ -28,35 +31,36 @@ final class LogProcess implements Log.Listener {
   private long promised;
 
   /** The fsynced position before the last fsync that had data to write. */
-  long forcedBeforeLast;
+  long fsyncedBeforeLast;
 
   /** A start with the last complete snapshot has to reach at least this position. */
   long snapshotThrough;
 
-  LogProcess(DataDirectory directory, LogSettings settings, LongSupplier nanoTime) {
+  public LogProcess(DataDirectory directory, LogSettings settings, LongSupplier nanoTime) {
     this.log = new Log(directory, settings, nanoTime, this);
   }
 
-  StateModel replay() throws CorruptionException, IOException {
+  public StateModel replay() throws CorruptionException, IOException {
     recovered = log.replay(state);
     persisted = log.persisted();
     return state;
   }
 
-  Recovered recovered() {
+  public RecoverySummary recovered() {
     if (recovered == null) {
       throw new IllegalStateException();
     }
     return recovered;
   }
 
-  void tell(History history, Consumer<Journal> call) {
+  public void append(History history, Consumer<Journal> call) {
     StateHead before = state.stateHead();
     call.accept(log);
     call.accept(state);
     history.add(log.position(), call);
     StateHead now = state.stateHead();
-    if (!now.votedFor().equals(before.votedFor()) || !now.epochState().equals(before.epochState())) {
+    if (!now.votedFor().equals(before.votedFor())
+        || !now.epochState().equals(before.epochState())) {
       promised = log.position();
     }
   }
@@ -69,26 +73,26 @@ final class LogProcess implements Log.Listener {
     return persisted >= promised ? promised : 0;
   }
 
-  void drain() {
-    long fsynced = log.counts().forced();
+  public void drain() {
+    long fsynced = log.counts().fsynced();
     log.drain();
     recordFsync(fsynced);
   }
 
-  void close() throws IOException {
-    long fsynced = log.counts().forced();
+  public void close() throws IOException {
+    long fsynced = log.counts().fsynced();
     log.close();
     recordFsync(fsynced);
   }
 
   private void recordFsync(long before) {
-    if (log.counts().forced() > before) {
-      forcedBeforeLast = before;
+    if (log.counts().fsynced() > before) {
+      fsyncedBeforeLast = before;
     }
   }
 
   /** Begins a snapshot when one is due, or does its next step. */
-  void snapshot(LogTally tally) {
+  public void snapshot(LogTally tally) {
     if (run == null) {
       if (log.snapshotDue() && !state.isInstalling()) {
         run = log.beginSnapshot(state.stateHead(), state.walk());
@@ -99,7 +103,7 @@ final class LogProcess implements Log.Listener {
     switch (run.step()) {
       case MORE -> {}
       case WAITS_FOR_END_OF_LOG -> {
-        run.noteEndOfLog();
+        run.captureLogEnd();
         runEnd = log.position();
       }
       case WAITS_FOR_LOG -> drain();
@@ -108,7 +112,7 @@ final class LogProcess implements Log.Listener {
         snapshotThrough = runEnd;
         run = null;
       }
-      case GIVEN_UP -> {
+      case ABORTED -> {
         tally.count("snapshots aborted");
         run = null;
       }
@@ -133,19 +137,20 @@ final class LogProcess implements Log.Listener {
 
   @Override
   public void persisted(long position) {
-    LogPromiseBroken.check(failed == null, Promise.FAILURE_IS_FINAL, "persisted after a failure");
-    LogPromiseBroken.check(
+    LogInvariantViolation.check(
+        failed == null, Invariant.FAILURE_IS_FINAL, "persisted after a failure");
+    LogInvariantViolation.check(
         position > persisted && position <= log.position(),
-        Promise.FAILURE_IS_FINAL,
+        Invariant.FAILURE_IS_FINAL,
         "persisted " + position);
     persisted = position;
   }
 
   @Override
   public void failed(IOException cause) {
-    LogPromiseBroken.check(failed == null, Promise.FAILURE_IS_FINAL, "failed twice");
-    LogPromiseBroken.check(
-        !(cause instanceof NoSpaceException), Promise.FULL_IS_NO_FAILURE, cause.toString());
+    LogInvariantViolation.check(failed == null, Invariant.FAILURE_IS_FINAL, "failed twice");
+    LogInvariantViolation.check(
+        !(cause instanceof NoSpaceException), Invariant.FULL_IS_NO_FAILURE, cause.toString());
     failed = cause;
   }
 }

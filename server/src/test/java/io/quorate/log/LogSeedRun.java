@@ -25,7 +25,7 @@ public final class LogSeedRun implements LongFunction<@Nullable String> {
               random.nextInt(SnapshotCrash.OPERATIONS),
               random.nextInt(SnapshotCrash.OPERATIONS));
       return null;
-    } catch (LogPromiseBroken broken) {
+    } catch (LogInvariantViolation broken) {
       return broken.promise().name();
     } catch (IOException | RuntimeException | AssertionError bug) {
       return bug.toString();

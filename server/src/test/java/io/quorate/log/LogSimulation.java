@@ -1,9 +1,13 @@
 package io.quorate.log;
 
-import static io.quorate.log.LogPromiseBroken.check;
+import static io.quorate.log.LogInvariantViolation.check;
 
 import io.quorate.core.data.Mutation;
-import io.quorate.log.LogPromiseBroken.Promise;
+import io.quorate.log.LogInvariantViolation.Invariant;
+import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.MemoryStorage;
+import io.quorate.log.storage.NoSpaceException;
+import io.quorate.log.storage.RefusedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -12,7 +16,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several processes, one after the other, use one log over a {@link MemoryStorage}. Each appends
+ * Several processes, one after the other, use one log over a {@code MemoryStorage}. Each appends
  * records, and then is closed, is killed or crashes with its machine. The next start has to find
  * what was promised.
  */
@@ -70,7 +74,7 @@ final class LogSimulation {
   /** Runs one process; false when its start refused damaged files, as it may. */
   private boolean runProcess() throws IOException {
     if (random.nextInt(diedLast ? 2 : 4) == 0) {
-      storage.dieAfter(random.nextInt(12));
+      storage.crashAfter(random.nextInt(12));
     }
     diedLast = false;
     try {
@@ -82,15 +86,15 @@ final class LogSimulation {
       if (process == null) {
         return false;
       }
-      if (storage.isScarce()) {
+      if (storage.isCapacityLimited()) {
         fillDisk(process);
       }
       if (random.nextInt(2) == 0) {
-        storage.dieAfter(random.nextInt(200));
+        storage.crashAfter(random.nextInt(200));
       }
       runSteps(process);
       end(process);
-    } catch (MemoryStorage.Died died) {
+    } catch (MemoryStorage.SimulatedCrash died) {
       diedLast = true;
       if (random.nextInt(3) == 0) {
         tally.count("killed at an operation");
@@ -111,12 +115,12 @@ final class LogSimulation {
     String verified = verify();
     try {
       LogProcess process = opened(wasCorrupted);
-      check(!verified.startsWith("!"), Promise.VERIFY, "a start is fine, but: " + verified);
+      check(!verified.startsWith("!"), Invariant.VERIFY, "a start is fine, but: " + verified);
       return process;
     } catch (CorruptionException | RefusedException refused) {
-      check(wasCorrupted, Promise.STARTS, refused.toString());
+      check(wasCorrupted, Invariant.STARTS, refused.toString());
       tally.count("refused");
-      check(verified.startsWith("!"), Promise.VERIFY, refused + ", but: " + verified);
+      check(verified.startsWith("!"), Invariant.VERIFY, refused + ", but: " + verified);
       return null;
     }
   }
@@ -129,7 +133,10 @@ final class LogSimulation {
       checkRecovered(process, wasCorrupted);
       return process;
     } catch (NoSpaceException full) {
-      check(mustSurvive == 0, Promise.STARTS, "needs free space, although there is data to read: " + full);
+      check(
+          mustSurvive == 0,
+          Invariant.STARTS,
+          "needs free space, although there is data to read: " + full);
       storage.kill();
       storage.setCapacityBytes(Long.MAX_VALUE);
       return opened(wasCorrupted);
@@ -148,7 +155,7 @@ final class LogSimulation {
     } catch (CorruptionException | RefusedException error) {
       found = "!" + error.getMessage();
     }
-    check(storage.fingerprint().equals(before), Promise.VERIFY, "changed something");
+    check(storage.fingerprint().equals(before), Invariant.VERIFY, "changed something");
     return found;
   }
 
@@ -157,25 +164,31 @@ final class LogSimulation {
     StateModel state = process.replay();
     long found = process.log.position();
     tally.count(process.recovered().droppedBytes() > 0 ? "torn end cut" : "clean end");
-    check(history.hasEnd(found), Promise.A_PREFIX, "ends between records: " + found);
+    check(history.hasEnd(found), Invariant.A_PREFIX, "ends between records: " + found);
     String expected = history.through(found).toString();
     check(
         state.toString().equals(expected),
-        Promise.A_PREFIX,
+        Invariant.A_PREFIX,
         "found " + state + "\nbut expected " + expected);
     if (wasCorrupted) {
       tally.count("rot survived");
-      check(found >= mustSurviveBitRot, Promise.ROT_IS_SEEN, found + " of " + mustSurviveBitRot);
+      check(
+          found >= mustSurviveBitRot,
+          Invariant.BIT_ROT_IS_DETECTED,
+          found + " of " + mustSurviveBitRot);
     } else {
-      check(found >= mustSurvive, Promise.PERSISTED_IS_KEPT, found + " of " + mustSurvive);
+      check(found >= mustSurvive, Invariant.PERSISTED_IS_KEPT, found + " of " + mustSurvive);
     }
-    boolean repaired = process.persisted == found && (found > 0 || !storage.isScarce());
+    boolean repaired = process.persisted == found && (found > 0 || !storage.isCapacityLimited());
     tally.count(repaired ? "repaired at the start" : "repaired once space was free");
     check(
         !repaired || verify().contains("clean end"),
-        Promise.TAIL_IS_CUT,
+        Invariant.TAIL_IS_CUT,
         "still torn: " + process.recovered());
-    check(repaired || storage.isScarce(), Promise.ROOM, "not repaired, although space is free");
+    check(
+        repaired || storage.isCapacityLimited(),
+        Invariant.ACCEPTED_RECORDS_FIT,
+        "not repaired, although space is free");
     corrupted = false;
     history.cut(found);
     mustSurvive = found;
@@ -213,20 +226,20 @@ final class LogSimulation {
       tally.count("refused for lack of space");
       return;
     }
-    process.tell(
+    process.append(
         history,
         journal -> {
           if (write.size() == 1) {
             journal.stored(write.get(0));
           } else {
-            journal.storedTogether(write);
+            journal.storedBatch(write);
           }
         });
   }
 
   private void other(LogProcess process) {
     if (process.log.freeBytes() > 0) {
-      process.tell(history, calls.other(process.state.lastVersion()));
+      process.append(history, calls.other(process.state.lastVersion()));
     }
   }
 
@@ -235,8 +248,8 @@ final class LogSimulation {
     process.drain();
     if (process.failed == null) {
       check(
-          process.persisted == process.log.position() || storage.isScarce(),
-          Promise.ROOM,
+          process.persisted == process.log.position() || storage.isCapacityLimited(),
+          Invariant.ACCEPTED_RECORDS_FIT,
           String.format(
               Locale.ROOT, "appended %d, persisted %d", process.log.position(), process.persisted));
       // No log can keep the interval while the file system refuses to fsync.
@@ -250,17 +263,18 @@ final class LogSimulation {
   /** Updates the positions that the next start must reach. */
   private void updateExpectations(LogProcess process) {
     mustSurvive = Math.max(mustSurvive, process.persisted);
-    mustSurviveBitRot = Math.max(mustSurviveBitRot, process.forcedBeforeLast);
+    mustSurviveBitRot = Math.max(mustSurviveBitRot, process.fsyncedBeforeLast);
     if (settings.fsync().kind() == Fsync.Kind.ALWAYS) {
       // A start on a full disk finds records that it cannot fsync, and does not report them.
       mustSurviveCrash = Math.max(mustSurviveCrash, process.persisted);
     }
-    mustSurviveCrash = Math.max(mustSurviveCrash, Math.max(process.snapshotThrough, process.promised()));
+    mustSurviveCrash =
+        Math.max(mustSurviveCrash, Math.max(process.snapshotThrough, process.promised()));
     process.written(nanos);
   }
 
   private void fillDisk(LogProcess process) {
-    if (!storage.isScarce()) {
+    if (!storage.isCapacityLimited()) {
       storage.setCapacityBytes(random.nextInt(30_000));
     }
     tally.count("no space");
@@ -283,7 +297,7 @@ final class LogSimulation {
     drain(process);
     check(
         process.failed != null || process.log.freeBytes() > settings.segmentBytes() / 3,
-        Promise.ROOM_COMES_BACK,
+        Invariant.RESUMES_AFTER_FULL_DISK,
         process.log.freeBytes() + " bytes");
   }
 
@@ -291,7 +305,7 @@ final class LogSimulation {
     if (random.nextInt(3) == 0) {
       storage.failWrites(1);
     } else {
-      storage.failForces(1);
+      storage.failFsyncs(1);
     }
     tally.count("fault planted");
   }
@@ -303,10 +317,10 @@ final class LogSimulation {
         updateExpectations(process);
         if (process.failed == null) {
           check(
-              process.persisted == process.log.position() || storage.isScarce(),
-              Promise.ROOM,
+              process.persisted == process.log.position() || storage.isCapacityLimited(),
+              Invariant.ACCEPTED_RECORDS_FIT,
               "closed, and not all is persisted");
-          mustSurviveCrash = storage.isScarce() ? mustSurviveCrash : mustSurvive;
+          mustSurviveCrash = storage.isCapacityLimited() ? mustSurviveCrash : mustSurvive;
         }
         tally.count("closed");
         storage.kill();

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Counts events of a simulation. */
-final class LogTally {
+public final class LogTally {
 
   private final Map<String, Long> counts = new TreeMap<>();
 
@@ -16,7 +16,7 @@ final class LogTally {
     other.counts.forEach((what, count) -> counts.merge(what, count, Long::sum));
   }
 
-  long of(String what) {
+  public long of(String what) {
     return counts.getOrDefault(what, 0L);
   }
 

@@ -6,6 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.store.Store;
+import io.quorate.log.record.RecordQueue;
+import io.quorate.log.storage.FaultyStorage;
+import io.quorate.log.storage.FileSystemStorage;
+import io.quorate.log.storage.NoSpaceException;
+import io.quorate.log.storage.Storage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -49,8 +54,8 @@ final class LogThreadsTest {
     return new Mutation(Key.of("key"), new byte[200], 1, version);
   }
 
-  private BrokenStorage storage(String name) throws IOException {
-    return new BrokenStorage(RealStorage.make(temporary.resolve(name)));
+  private FaultyStorage storage(String name) throws IOException {
+    return new FaultyStorage(FileSystemStorage.createDirectory(temporary.resolve(name)));
   }
 
   private Log open(Storage storage) throws Exception {
@@ -73,7 +78,7 @@ final class LogThreadsTest {
             new IllegalStateException("planted"),
             new UncheckedIOException("planted", new IOException()),
             new OutOfMemoryError("planted"))) {
-      BrokenStorage storage = storage(bug.getClass().getSimpleName());
+      FaultyStorage storage = storage(bug.getClass().getSimpleName());
       Log log = open(storage);
       persisted.set(0);
       failures.clear();
@@ -95,7 +100,7 @@ final class LogThreadsTest {
 
   @Test
   void fullLogWaitsForSpaceDespiteNewRecords() throws Exception {
-    BrokenStorage storage = storage("full");
+    FaultyStorage storage = storage("full");
     Log log = open(storage);
     storage.breakAt("fsync segment", new NoSpaceException("planted"));
     for (int version = 1; version <= 2; version++) {
@@ -108,7 +113,7 @@ final class LogThreadsTest {
 
   @Test
   void logStartedOnAFullDiskWaitsForSpaceDespiteNewRecords() throws Exception {
-    BrokenStorage storage = storage("full");
+    FaultyStorage storage = storage("full");
     Log before = open(storage);
     before.stored(mutation(1));
     before.close();
@@ -119,7 +124,7 @@ final class LogThreadsTest {
   }
 
   /** Expects a log with unwritten records to wait until disk space is free. */
-  private void assertWaitsForSpace(Log log, BrokenStorage storage) throws IOException {
+  private void assertWaitsForSpace(Log log, FaultyStorage storage) throws IOException {
     try (LogThreads threads = new LogThreads(log, Runnable::run)) {
       threads.start();
       await("its thread is parked").until(() -> hasParkedThread(log.queue()));
@@ -150,7 +155,7 @@ final class LogThreadsTest {
   void snapshotIsAbortedWhenABugHitsAnyOfItsSteps() throws Exception {
     for (String operation :
         List.of("create snapshot", "fsync snapshot", "rename snapshot", "list")) {
-      BrokenStorage storage = storage(operation);
+      FaultyStorage storage = storage(operation);
       Log log = open(storage);
       storage.breakAt(operation, new UncheckedIOException("planted", new IOException()));
       try (LogThreads threads = new LogThreads(log, Runnable::run)) {

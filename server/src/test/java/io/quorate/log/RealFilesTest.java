@@ -9,6 +9,14 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.store.Store;
+import io.quorate.log.snapshot.SnapshotFile;
+import io.quorate.log.snapshot.Snapshots;
+import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.FileSystemStorage;
+import io.quorate.log.storage.NoSpaceException;
+import io.quorate.log.storage.RefusedException;
+import io.quorate.log.storage.Storage;
+import io.quorate.log.storage.StorageFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -90,7 +98,7 @@ final class RealFilesTest {
         }
       }
       awaitPersisted(log);
-      assertThat(log.counts().forces().count()).isPositive();
+      assertThat(log.counts().fsyncs().count()).isPositive();
       assertThat(log.counts().queueBytes()).isZero();
       assertThat(log.counts().logBytes()).isGreaterThan(log.position());
     }
@@ -118,7 +126,7 @@ final class RealFilesTest {
       assertThat(log.snapshotDue()).isFalse();
     }
     Verify.Finding finding = Verify.of(temporary);
-    assertThat(finding.fine()).as(finding.text()).isTrue();
+    assertThat(finding.valid()).as(finding.text()).isTrue();
     assertThat(finding.text()).contains("snapshot of 0 entries, then 0 records");
   }
 
@@ -165,9 +173,10 @@ final class RealFilesTest {
 
   @ParameterizedTest
   @CsvSource({"0, 3", "70, 4"})
-  void directoryKeepsItsFormatUntilAMembershipChange(long aheadMillis, int format) throws Exception {
+  void directoryKeepsItsFormatUntilAMembershipChange(long aheadMillis, int format)
+      throws Exception {
     try (DataDirectory data = DataDirectory.open(temporary, 1, 77)) {
-      data.noteTime(new ClockNote(1, 2, 3, 4), aheadMillis);
+      data.storeClock(new ClockRecord(1, 2, 3, 4), aheadMillis);
     }
     byte[] identity = Files.readAllBytes(temporary.resolve("identity"));
     assertThat(formatOf(temporary)).isEqualTo(format);
@@ -180,7 +189,7 @@ final class RealFilesTest {
     assertThat(unchanged.stateHead().membership()).isEqualTo(first);
     assertThat(temporary.resolve("identity")).hasBinaryContent(identity);
 
-    Membership withLearner = first.withLearner("http://c:1", 0).at(8);
+    Membership withLearner = first.withLearner("http://c:1", 0).atEpoch(8);
     log.membership(withLearner);
     log.close();
     assertThat(formatOf(temporary)).isEqualTo(5);
@@ -191,17 +200,17 @@ final class RealFilesTest {
     }
     try (DataDirectory data = DataDirectory.open(temporary, 1, 78)) {
       assertThat(data.incarnation()).isEqualTo(77);
-      assertThat(data.aheadMillis()).isEqualTo(aheadMillis);
-      data.noteLease(5_000);
+      assertThat(data.clockOffsetMillis()).isEqualTo(aheadMillis);
+      data.storeLease(5_000);
     }
     assertThat(formatOf(temporary)).as("after another change").isEqualTo(5);
-    assertThat(Verify.of(temporary).fine()).isTrue();
+    assertThat(Verify.of(temporary).valid()).isTrue();
   }
 
   @Test
   void formatIsUpgradedBeforeAMembershipChangeIsPersisted() throws Exception {
     Log log = open(temporary, new StateModel());
-    log.membership(new Membership(List.of("http://a:1", "http://b:1"), 0, 1, 5, 9).at(8));
+    log.membership(new Membership(List.of("http://a:1", "http://b:1"), 0, 1, 5, 9).atEpoch(8));
     assertThat(formatOf(temporary)).isEqualTo(3);
     assertThat(persisted.get()).isLessThan(log.position());
     log.drain();
@@ -214,12 +223,12 @@ final class RealFilesTest {
   void directoryRemembersTheLatestLeaseDuration() throws Exception {
     try (DataDirectory data = DataDirectory.open(temporary, 1, 5)) {
       assertThat(data.leaseNanos()).isZero();
-      data.noteLease(5_000);
+      data.storeLease(5_000);
     }
     try (DataDirectory data = DataDirectory.open(temporary, 1, 6)) {
       assertThat(data.leaseNanos()).isEqualTo(5_000);
       assertThat(data.incarnation()).isEqualTo(5);
-      data.noteLease(700);
+      data.storeLease(700);
     }
     try (DataDirectory data = DataDirectory.open(temporary, 1, 6)) {
       assertThat(data.leaseNanos()).isEqualTo(700);
@@ -232,7 +241,7 @@ final class RealFilesTest {
     assertThatThrownBy(() -> DataDirectory.open(temporary, 1, 6))
         .isInstanceOf(RefusedException.class)
         .hasMessageContaining("neither empty nor a data directory");
-    assertThat(Verify.of(temporary).fine()).isFalse();
+    assertThat(Verify.of(temporary).valid()).isFalse();
   }
 
   @Test
@@ -256,7 +265,7 @@ final class RealFilesTest {
     byte[] bytes = Files.readAllBytes(file);
     bytes[bytes.length / 2] ^= 1;
     Files.write(file, bytes);
-    assertThat(Verify.of(file).fine()).isFalse();
+    assertThat(Verify.of(file).valid()).isFalse();
     Path none = temporary.resolve("none");
     assertThatThrownBy(() -> Restore.run(file, none, 78)).isInstanceOf(CorruptionException.class);
     assertThat(none).doesNotExist();
@@ -289,7 +298,7 @@ final class RealFilesTest {
       assertThatThrownBy(() -> open(directory, new StateModel()))
           .as("byte %d", at)
           .isInstanceOf(CorruptionException.class);
-      assertThat(Verify.of(directory).fine()).isFalse();
+      assertThat(Verify.of(directory).valid()).isFalse();
     }
     Files.delete(snapshot);
     assertThatThrownBy(() -> open(directory, new StateModel()))
@@ -325,11 +334,11 @@ final class RealFilesTest {
     log.drain();
     long written = log.position();
     assertThat(persisted.get()).isEqualTo(written);
-    assertThat(log.counts().forced()).isLessThan(written);
+    assertThat(log.counts().fsynced()).isLessThan(written);
     log.voted(new Leadership(5, 6));
     log.drain();
     assertThat(persisted.get()).isEqualTo(log.position());
-    assertThat(log.counts().forced()).isEqualTo(log.position());
+    assertThat(log.counts().fsynced()).isEqualTo(log.position());
     log.close();
   }
 
@@ -395,7 +404,7 @@ final class RealFilesTest {
     Path full = Path.of("/dev/full");
     Assumptions.assumeTrue(Files.exists(full), "no device here is always full");
     Files.createSymbolicLink(temporary.resolve("full"), full);
-    try (StorageFile file = RealStorage.of(temporary).open("full")) {
+    try (StorageFile file = FileSystemStorage.of(temporary).open("full")) {
       assertThatThrownBy(() -> file.write(java.nio.ByteBuffer.allocate(1), 0))
           .isInstanceOf(NoSpaceException.class);
     }

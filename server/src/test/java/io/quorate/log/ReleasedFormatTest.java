@@ -8,6 +8,10 @@ import io.quorate.core.data.Receipt;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
+import io.quorate.log.storage.FileSystemStorage;
+import io.quorate.log.storage.MemoryStorage;
+import io.quorate.log.storage.Storage;
+import io.quorate.log.storage.UnicodeName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -81,7 +85,7 @@ final class ReleasedFormatTest {
                   entry.expiresAtMillis(),
                   HexFormat.of().formatHex(value)));
     }
-    for (Mutation mutation : store.receiptsNow()) {
+    for (Mutation mutation : store.copyOfReceipts()) {
       Receipt receipt = Objects.requireNonNull(mutation.attributes().receipt());
       lines.add(
           "receipt "
@@ -128,7 +132,7 @@ final class ReleasedFormatTest {
   void snapshotOfAReleasedServerIsRestoredCompletely(String sample) throws Exception {
     Map<String, byte[]> files = unzipped(sample);
     Path snapshot = Files.write(temporary.resolve("snapshot"), files.get("snapshot"));
-    assertThat(Verify.of(snapshot).fine()).isTrue();
+    assertThat(Verify.of(snapshot).valid()).isTrue();
     MemoryStorage storage = new MemoryStorage(1);
     Restore.into(storage, snapshot, 9);
     assertThat(opened(storage)).containsExactlyInAnyOrderElementsOf(expected(files));
@@ -147,8 +151,8 @@ final class ReleasedFormatTest {
         }
       }
     }
-    assertThat(Verify.of(temporary).fine()).isTrue();
-    assertThat(opened(RealStorage.of(temporary)))
+    assertThat(Verify.of(temporary).valid()).isTrue();
+    assertThat(opened(FileSystemStorage.of(temporary)))
         .containsExactlyInAnyOrderElementsOf(expected(files));
     try (Stream<Path> left = Files.list(temporary)) {
       assertThat(left).allMatch(file -> UnicodeName.isAscii(file.getFileName().toString()));

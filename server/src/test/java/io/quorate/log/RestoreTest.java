@@ -6,6 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
+import io.quorate.log.snapshot.SnapshotFile;
+import io.quorate.log.snapshot.Snapshots;
+import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.DirectoryIdentity;
+import io.quorate.log.storage.MemoryStorage;
+import io.quorate.log.storage.NoSpaceException;
+import io.quorate.log.storage.RefusedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -133,10 +140,10 @@ final class RestoreTest {
   void directoryIsRefusedWhenTheSnapshotItsLogStartsFromIsUnreadable() throws Exception {
     MemoryStorage storage = new MemoryStorage(1);
     LogProcess process = start(storage);
-    SnapshotRun run = process.log.beginSnapshot(state.stateHead(), state.walk());
-    SnapshotRun.Step step = run.step();
-    while (step != SnapshotRun.Step.DONE) {
-      run.noteEndOfLog();
+    SnapshotTask run = process.log.beginSnapshot(state.stateHead(), state.walk());
+    SnapshotTask.Step step = run.step();
+    while (step != SnapshotTask.Step.DONE) {
+      run.captureLogEnd();
       step = run.step();
     }
     process.log.stored(mutation(6));
@@ -179,11 +186,11 @@ final class RestoreTest {
     for (int seed = 0; seed < 40; seed++) {
       for (int operations = 0; operations < 100; operations++) {
         MemoryStorage storage = new MemoryStorage(seed);
-        storage.dieAfter(operations);
+        storage.crashAfter(operations);
         try {
           Restore.into(storage, backup, IDENTITY.incarnation());
           break;
-        } catch (MemoryStorage.Died died) {
+        } catch (MemoryStorage.SimulatedCrash died) {
           stop(storage, seed);
         }
         if (storage.has(DataDirectory.IDENTITY)) {
@@ -213,7 +220,7 @@ final class RestoreTest {
     storage.failWrites(1);
     assertThatThrownBy(() -> Restore.into(storage, backup, IDENTITY.incarnation()))
         .isInstanceOf(IOException.class);
-    storage.failForces(1);
+    storage.failFsyncs(1);
     assertThatThrownBy(() -> Restore.into(storage, backup, IDENTITY.incarnation()))
         .isInstanceOf(IOException.class);
     storage.setCapacityBytes(100);
@@ -242,7 +249,7 @@ final class RestoreTest {
   void dataDirectoryWithoutIdentityIsNotMistakenForAnUnfinishedRestore() throws Exception {
     MemoryStorage storage = new MemoryStorage(1);
     LogProcess process = start(storage);
-    process.tell(new History(), journal -> journal.voted(new Leadership(1, 1)));
+    process.append(new History(), journal -> journal.voted(new Leadership(1, 1)));
     process.close();
     storage.delete(DataDirectory.IDENTITY);
     var before = storage.fingerprint();

@@ -1,10 +1,13 @@
 package io.quorate.log;
 
-import static io.quorate.log.LogPromiseBroken.check;
+import static io.quorate.log.LogInvariantViolation.check;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
-import io.quorate.log.LogPromiseBroken.Promise;
+import io.quorate.log.LogInvariantViolation.Invariant;
+import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.MemoryStorage;
+import io.quorate.log.storage.RefusedException;
 import java.io.IOException;
 
 /**
@@ -38,10 +41,10 @@ final class SnapshotCrash {
     appendMutations(process);
     snapshot(process);
     appendMutations(process);
-    storage.dieAfter(first);
+    storage.crashAfter(first);
     try {
       snapshot(process);
-    } catch (MemoryStorage.Died expected) {
+    } catch (MemoryStorage.SimulatedCrash expected) {
       // as planned
     }
     if (killed) {
@@ -49,16 +52,16 @@ final class SnapshotCrash {
     } else {
       storage.crash();
     }
-    storage.dieAfter(second);
+    storage.crashAfter(second);
     try {
       start();
-    } catch (MemoryStorage.Died expected) {
+    } catch (MemoryStorage.SimulatedCrash expected) {
       // as planned
     }
     storage.crash();
     String found = start().state.toString();
     String expected = history.through(Long.MAX_VALUE).toString();
-    check(found.equals(expected), Promise.A_PREFIX, found + "\nbut expected " + expected);
+    check(found.equals(expected), Invariant.A_PREFIX, found + "\nbut expected " + expected);
   }
 
   private LogProcess start() throws IOException {
@@ -68,7 +71,7 @@ final class SnapshotCrash {
       process.replay();
       return process;
     } catch (CorruptionException | RefusedException refused) {
-      throw new LogPromiseBroken(Promise.STARTS, refused.toString());
+      throw new LogInvariantViolation(Invariant.STARTS, refused.toString());
     }
   }
 
@@ -76,7 +79,7 @@ final class SnapshotCrash {
     for (int i = 0; i < MUTATIONS; i++) {
       version++;
       Mutation mutation = new Mutation(Key.of("key" + version % 7), new byte[50], 1, version);
-      process.tell(history, journal -> journal.stored(mutation));
+      process.append(history, journal -> journal.stored(mutation));
       process.drain();
     }
   }
@@ -86,6 +89,6 @@ final class SnapshotCrash {
     for (int i = 0; i < 12 && tally.of("snapshots done") == 0; i++) {
       process.snapshot(tally);
     }
-    check(tally.of("snapshots done") == 1, Promise.ROOM, "no snapshot: " + tally);
+    check(tally.of("snapshots done") == 1, Invariant.ACCEPTED_RECORDS_FIT, "no snapshot: " + tally);
   }
 }

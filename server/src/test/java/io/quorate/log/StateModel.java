@@ -5,12 +5,12 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.state.Replay;
 import io.quorate.core.state.StateHead;
-import io.quorate.log.LogPromiseBroken.Promise;
+import io.quorate.log.LogInvariantViolation.Invariant;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /** The simplest model of a node: applies all journal calls to a state that can be compared. */
-final class StateModel implements Replay {
+public final class StateModel implements Replay {
 
   private final NavigableMap<Key, Mutation> entries = new ConcurrentSkipListMap<>();
   private final TreeSet<Long> applied = new TreeSet<>();
@@ -40,7 +40,7 @@ final class StateModel implements Replay {
     return entries.values().iterator();
   }
 
-  long lastVersion() {
+  public long lastVersion() {
     return lastVersion;
   }
 
@@ -61,7 +61,8 @@ final class StateModel implements Replay {
 
   @Override
   public void head(StateHead head) {
-    LogPromiseBroken.check(!hasHead && !hasCalls, Promise.REPLAY_ORDER, "a head that is not first");
+    LogInvariantViolation.check(
+        !hasHead && !hasCalls, Invariant.REPLAY_ORDER, "a head that is not first");
     hasHead = true;
     epochState = head.epochState();
     votedFor = head.votedFor();
@@ -81,10 +82,10 @@ final class StateModel implements Replay {
   }
 
   @Override
-  public void held(Mutation mutation) {
-    LogPromiseBroken.check(
+  public void checkpointEntry(Mutation mutation) {
+    LogInvariantViolation.check(
         hasHead && !hasCalls,
-        Promise.REPLAY_ORDER,
+        Invariant.REPLAY_ORDER,
         "an entry without a head before it, or after the log");
     put(mutation);
   }
@@ -106,7 +107,7 @@ final class StateModel implements Replay {
   }
 
   @Override
-  public void storedTogether(List<Mutation> write) {
+  public void storedBatch(List<Mutation> write) {
     write.forEach(this::stored);
   }
 
@@ -124,14 +125,14 @@ final class StateModel implements Replay {
   }
 
   @Override
-  public void collected(long floor) {
+  public void tombstonesCollected(long floor) {
     hasCalls = true;
     tombstoneFloor = Math.max(tombstoneFloor, floor);
     entries.values().removeIf(entry -> entry.isDelete() && entry.version() <= tombstoneFloor);
   }
 
   @Override
-  public void installBegun(SnapshotHead head) {
+  public void installStarted(SnapshotHead head) {
     hasCalls = true;
     installing = head;
     inPlace = false;
@@ -140,19 +141,19 @@ final class StateModel implements Replay {
   }
 
   @Override
-  public void shown(Mutation mutation) {
+  public void snapshotMutation(Mutation mutation) {
     hasCalls = true;
     put(mutation);
   }
 
   @Override
-  public void wentInPlace() {
+  public void switchedToInPlace() {
     hasCalls = true;
     inPlace = true;
   }
 
   @Override
-  public void chunkTaken(int number) {
+  public void chunkReceived(int number) {
     hasCalls = true;
     chunk = number;
   }

@@ -38,7 +38,8 @@ public final class MutantSuite {
 
   /**
    * @param layer the package below {@code io.quorate}
-   * @param original runs one seed against the unchanged layer, and returns the violated invariant or null; must be a test class of that layer, because it is loaded again for each mutant
+   * @param original runs one seed against the unchanged layer, and returns the violated invariant
+   *     or null; must be a test class of that layer, because it is loaded again for each mutant
    */
   public MutantSuite(String layer, LongFunction<@Nullable String> original, List<Mutant> mutants)
       throws IOException {

@@ -15,9 +15,9 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /**
- * Mutants of the core that the simulator catches only once in thousands of seeds. Searching for such
- * a seed after each change would take hours, so each must fail a story or unit test that sets up
- * the situation directly.
+ * Mutants of the core that the simulator catches only once in thousands of seeds. Searching for
+ * such a seed after each change would take hours, so each must fail a story or unit test that sets
+ * up the situation directly.
  */
 @DisabledIfSystemProperty(
     named = "quorate.stories",
@@ -45,7 +45,7 @@ final class RareMutantsTest {
               "the history of a restarted node has no gaps",
               "SnapshotBeyondItsVersionTest#historyHasAGapAfterARestartFromACheckpoint",
               "NodeState.java",
-              "      history.lose(lastVersion);\n",
+              "history.markGap(lastVersion);",
               ""),
           Mutant.of(
               "a heartbeat for an earlier process marks a follower as caught up",
@@ -56,9 +56,9 @@ final class RareMutantsTest {
           Mutant.of(
               "a retry of a write that missed its quorum is confirmed by one follower too few",
               "retried-write.txt",
-              "RepeatedWrites.java",
-              "required() <= mostHolders;",
-              "required() <= mostHolders + 1;"),
+              "DuplicateRequests.java",
+              "required() <= maxHolders;",
+              "required() <= maxHolders + 1;"),
           Mutant.of(
               "a restored node accepts a node without a cluster header",
               "ClusterGuardTest#restoredNodeRefusesANodeWithoutHeader",
@@ -69,13 +69,13 @@ final class RareMutantsTest {
               "a follower merges data of another leadership",
               "survivor-keeps-its-data.txt",
               "Follower.java",
-              "(newer && (heartbeat.granted() || state.isEmpty()))",
+              "(newer && (heartbeat.elected() || state.isEmpty()))",
               "newer"),
           Mutant.of(
               "an election without progress never times out",
               "election.ElectionTest#candidateGivesUpWhileAnUnreachableLeaderHoldsTooManyLeases",
-              "Candidacy.java",
-              "nowNanos - progressNanos > patienceNanos",
+              "Election.java",
+              "nowNanos - progressNanos > timeoutNanos",
               "nowNanos < 0"),
           Mutant.of(
               "a lease starts at the response, not at the request",
@@ -87,20 +87,20 @@ final class RareMutantsTest {
               "a lease has no margin for clock drift",
               "state.LeaseTest#followerDoesNotVoteBeforeItsLeaseExpires",
               "Lease.java",
-              "return leaseNanos + leaseNanos / RATE_PART;",
+              "return leaseNanos + leaseNanos / DRIFT_DIVISOR;",
               "return leaseNanos;"),
           Mutant.of(
               "snapshot entries beyond its version do not raise the last version",
               "SnapshotBeyondItsVersionTest#versionOfTheWriteIsNotUsedAgain",
               "IncomingSnapshot.java",
-              "    state.seenThrough(arriving.newestShown());\n    if (head.isFull()) {",
+              "state.advanceLastVersion(arriving.newestReceived()); if (head.isFull()) {",
               "    if (head.isFull()) {"),
           Mutant.of(
               "a leader admits a wiped follower although another may lead",
               "forgotten-vote.txt",
               "Replicator.java",
-              "return !settings.granted()\n",
-              "return sinceNanos != 0\n        || !settings.granted()\n"),
+              "return !settings.elected()",
+              "return sinceNanos != 0 || !settings.elected()"),
           Mutant.of(
               "a late chunk of an old snapshot is accepted",
               "SnapshotAtomicityTest#followerRejectsASnapshotOlderThanItsState",
@@ -117,7 +117,7 @@ final class RareMutantsTest {
               "a second snapshot hides the first one's entries beyond its version",
               "SnapshotBeyondItsVersionTest#historyHasAGapAfterPullingOlderWritesFromAVoter",
               "IncomingSnapshot.java",
-              "entering ? 0 : shownThrough",
+              "entering ? 0 : receivedThrough",
               "0"));
 
   private final MutantCompiler compiler = new MutantCompiler("core");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 final class AddressesTest {
 
   private final HttpClient client = HttpClient.newHttpClient();
-  private final List<Node> nodes = new ArrayList<>();
+  private final List<NodeRuntime> nodes = new ArrayList<>();
 
   private String start(String... variables) throws Exception {
     Map<String, String> environment =
@@ -30,14 +30,14 @@ final class AddressesTest {
     for (int i = 0; i < variables.length; i += 2) {
       environment.put(variables[i], variables[i + 1]);
     }
-    Node node = Node.start(NodeConfig.read(new Environment(environment)));
+    NodeRuntime node = NodeRuntime.start(NodeConfig.read(new Environment(environment)));
     nodes.add(node);
     return node.url();
   }
 
   @AfterEach
   void stop() {
-    nodes.forEach(Node::stop);
+    nodes.forEach(NodeRuntime::stop);
   }
 
   private HttpResponse<String> get(String url) throws IOException, InterruptedException {
@@ -66,6 +66,6 @@ final class AddressesTest {
         .untilAsserted(
             () ->
                 assertThat(get(leader + "/v1/status").body())
-                    .contains("\"url\":\"" + follower + "\"", "\"problem\":\"is out of reach: "));
+                    .contains("\"url\":\"" + follower + "\"", "\"problem\":\"is unreachable: "));
   }
 }

@@ -10,7 +10,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.state.StateHead;
-import io.quorate.log.SnapshotFile;
+import io.quorate.log.snapshot.SnapshotFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -88,7 +88,7 @@ final class CommandsTest {
   }
 
   private int run(String... arguments) {
-    CommandLine line = Arguments.line();
+    CommandLine line = RootCommand.commandLine();
     line.setOut(new PrintWriter(out, true));
     line.setErr(new PrintWriter(err, true));
     return line.execute(arguments);

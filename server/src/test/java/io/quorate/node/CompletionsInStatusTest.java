@@ -32,29 +32,29 @@ final class CompletionsInStatusTest {
               + "\"p99_us\":([\\d.]+),\"max_us\":([\\d.]+)}");
 
   private final HttpClient client = HttpClient.newHttpClient();
-  private final List<Node> nodes = new ArrayList<>();
-  private Node leader;
+  private final List<NodeRuntime> nodes = new ArrayList<>();
+  private NodeRuntime leader;
 
   @BeforeEach
   void start() throws Exception {
-    Node one = node("ROLE", "follower", "NODE_ID", "one:1");
-    Node two = node("ROLE", "follower", "NODE_ID", "two:2");
+    NodeRuntime one = node("ROLE", "follower", "NODE_ID", "one:1");
+    NodeRuntime two = node("ROLE", "follower", "NODE_ID", "two:2");
     leader = node("ROLE", "leader", "FOLLOWER_URLS", one.url() + "," + two.url());
     await().until(() -> status().split("\"streaming\"", -1).length == 3);
   }
 
   @AfterEach
   void stop() {
-    nodes.forEach(Node::stop);
+    nodes.forEach(NodeRuntime::stop);
   }
 
-  private Node node(String... variables) throws Exception {
+  private NodeRuntime node(String... variables) throws Exception {
     Map<String, String> environment =
         new HashMap<>(Map.of("BIND_ADDRESS", "127.0.0.1", "PORT", "0", "TRANSPORT", "nio"));
     for (int i = 0; i < variables.length; i += 2) {
       environment.put(variables[i], variables[i + 1]);
     }
-    Node node = Node.start(NodeConfig.read(new Environment(environment)));
+    NodeRuntime node = NodeRuntime.start(NodeConfig.read(new Environment(environment)));
     nodes.add(node);
     return node;
   }
@@ -63,7 +63,7 @@ final class CompletionsInStatusTest {
     return send(leader, HttpRequest.newBuilder(), "/v1/status");
   }
 
-  private String send(Node node, HttpRequest.Builder request, String path)
+  private String send(NodeRuntime node, HttpRequest.Builder request, String path)
       throws IOException, InterruptedException {
     return client
         .send(request.uri(URI.create(node.url() + path)).build(), BodyHandlers.ofString())

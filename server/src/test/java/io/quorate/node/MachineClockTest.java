@@ -2,7 +2,7 @@ package io.quorate.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.state.WallClock.Known;
+import io.quorate.core.state.WallClock.Estimate;
 import io.quorate.log.DataDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,24 +46,24 @@ final class MachineClockTest {
   }
 
   private MachineClock clock(DataDirectory directory) {
-    MachineRun boot = MachineRun.of(temporary.resolve("proc"), 0);
+    MachineBoot boot = MachineBoot.of(temporary.resolve("proc"), 0);
     return new MachineClock(directory, boot, () -> wallMillis, Runnable::run);
   }
 
   private void store(long clusterMillis, long aheadMillis) throws Exception {
     try (DataDirectory directory = directory()) {
-      clock(directory).note(clusterMillis, aheadMillis, true);
+      clock(directory).save(clusterMillis, aheadMillis, true);
     }
   }
 
-  private Known known() throws Exception {
+  private Estimate known() throws Exception {
     try (DataDirectory directory = directory()) {
-      return clock(directory).known(System.nanoTime());
+      return clock(directory).estimate(System.nanoTime());
     }
   }
 
   /** The fake wall clock is frozen while the monotonic clock runs, which adds to an offset. */
-  private void assertAhead(Known known, long millis) {
+  private void assertAhead(Estimate known, long millis) {
     assertThat(known.aheadMillis()).isBetween(millis, millis + elapsedMillis());
   }
 
@@ -80,7 +80,7 @@ final class MachineClockTest {
     store(WALL_MILLIS, 0);
     wallMillis += 7 * YEAR_MILLIS;
     write("uptime", "1060.25 3000.10\n");
-    Known known = known();
+    Estimate known = known();
     assertThat(known.certain()).isTrue();
     assertAhead(known, 60_000 - 7 * YEAR_MILLIS);
   }
@@ -90,7 +90,7 @@ final class MachineClockTest {
     store(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS);
     boot(6);
     wallMillis += 3_600_000;
-    assertThat(known()).isEqualTo(new Known(-YEAR_MILLIS, false));
+    assertThat(known()).isEqualTo(new Estimate(-YEAR_MILLIS, false));
   }
 
   @Test
@@ -99,16 +99,17 @@ final class MachineClockTest {
     store(WALL_MILLIS, 3 * YEAR_MILLIS);
     boot(6);
     wallMillis = WALL_MILLIS + 3_600_000;
-    assertThat(known()).isEqualTo(new Known(0, false));
+    assertThat(known()).isEqualTo(new Estimate(0, false));
     wallMillis -= 3 * YEAR_MILLIS;
-    assertThat(known()).isEqualTo(new Known(3 * YEAR_MILLIS, false));
+    assertThat(known()).isEqualTo(new Estimate(3 * YEAR_MILLIS, false));
   }
 
   @Test
   void containerUptimeIsNotMistakenForMachineUptime() {
     Path proc = temporary.resolve("proc");
-    assertThat(MachineRun.of(proc, 900_000).id()).isNotEqualTo(MachineRun.UNKNOWN);
-    assertThat(MachineRun.of(proc, 90_000_000)).isEqualTo(new MachineRun(MachineRun.UNKNOWN, null));
+    assertThat(MachineBoot.of(proc, 900_000).id()).isNotEqualTo(MachineBoot.UNKNOWN);
+    assertThat(MachineBoot.of(proc, 90_000_000))
+        .isEqualTo(new MachineBoot(MachineBoot.UNKNOWN, null));
   }
 
   /** The wall clock has no battery, or was years ahead until the machine stopped. */
@@ -117,7 +118,7 @@ final class MachineClockTest {
     store(WALL_MILLIS, 0);
     boot(6);
     wallMillis = 0;
-    Known known = known();
+    Estimate known = known();
     assertThat(known.certain()).isFalse();
     assertAhead(known, WALL_MILLIS);
   }
@@ -127,7 +128,7 @@ final class MachineClockTest {
     Files.delete(temporary.resolve("proc/uptime"));
     store(WALL_MILLIS, 0);
     wallMillis += YEAR_MILLIS;
-    assertThat(known()).isEqualTo(new Known(0, false));
+    assertThat(known()).isEqualTo(new Estimate(0, false));
   }
 
   @Test
@@ -137,8 +138,8 @@ final class MachineClockTest {
     store(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS);
     assertThat(formatOfTheDirectory()).isEqualTo((byte) 4);
     try (DataDirectory directory = directory()) {
-      directory.noteLease(77);
-      assertThat(directory.aheadMillis()).isEqualTo(-YEAR_MILLIS);
+      directory.storeLease(77);
+      assertThat(directory.clockOffsetMillis()).isEqualTo(-YEAR_MILLIS);
     }
     store(WALL_MILLIS, 0);
     assertThat(formatOfTheDirectory()).isEqualTo((byte) 3);
@@ -151,11 +152,11 @@ final class MachineClockTest {
   void directoryWithoutExpiringValuesKeepsTheOlderFormat() throws Exception {
     try (DataDirectory directory = directory()) {
       MachineClock clock = clock(directory);
-      clock.note(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS, false);
+      clock.save(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS, false);
       assertThat(formatOfTheDirectory()).isEqualTo((byte) 3);
-      clock.note(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS, true);
+      clock.save(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS, true);
       assertThat(formatOfTheDirectory()).isEqualTo((byte) 4);
-      clock.note(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS, false);
+      clock.save(WALL_MILLIS - YEAR_MILLIS, -YEAR_MILLIS, false);
       assertThat(formatOfTheDirectory()).isEqualTo((byte) 4);
     }
   }
@@ -164,7 +165,7 @@ final class MachineClockTest {
   void corruptedClockFileIsIgnored() throws Exception {
     store(WALL_MILLIS, 0);
     Files.write(temporary.resolve("data/clock"), new byte[44]);
-    assertThat(known()).isEqualTo(new Known(0, false));
+    assertThat(known()).isEqualTo(new Estimate(0, false));
   }
 
   @Test

@@ -7,8 +7,8 @@ import io.quorate.http.exchange.HttpOptions;
 import io.quorate.log.Fsync;
 import io.quorate.log.LogSettings;
 import io.quorate.node.config.Environment;
+import io.quorate.node.config.InvalidVariableException;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.config.WrongVariableException;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Role;
 import java.net.InetAddress;
@@ -29,7 +29,7 @@ class NodeConfigTest {
   private static final String FIVE = "http://a:1,http://b:1,http://c:1,http://d:1,http://e:1";
 
   @Test
-  void nodeIsAFollowerOnPort8080ByDefault() throws WrongVariableException {
+  void nodeIsAFollowerOnPort8080ByDefault() throws InvalidVariableException {
     NodeConfig config = NodeConfig.read(new Environment(Map.of()));
     assertThat(config.role()).isEqualTo(Role.FOLLOWER);
     assertThat(config.port()).isEqualTo(8080);
@@ -38,18 +38,18 @@ class NodeConfigTest {
   }
 
   @Test
-  void emptyVariableIsTreatedAsUnset() throws WrongVariableException {
+  void emptyVariableIsTreatedAsUnset() throws InvalidVariableException {
     assertThat(NodeConfig.read(new Environment(Map.of("PORT", " "))).port()).isEqualTo(8080);
   }
 
   @ParameterizedTest
   @CsvSource({"majority, 3", "all, 5", "0, 0", "2, 2", "5, 5"})
-  void quorumIsANumberOrAKeyword(String configured, int expected) throws WrongVariableException {
+  void quorumIsANumberOrAKeyword(String configured, int expected) throws InvalidVariableException {
     assertThat(leader("WRITE_QUORUM", configured).settings().writeQuorum()).isEqualTo(expected);
   }
 
   @Test
-  void eventLoopsAreOneForEveryTwoProcessorsUnlessSet() throws WrongVariableException {
+  void eventLoopsAreOneForEveryTwoProcessorsUnlessSet() throws InvalidVariableException {
     int processors = Runtime.getRuntime().availableProcessors();
     int chosen = Math.min(Math.max(processors / 2, 1), 8);
     assertThat(leader().eventLoops()).isEqualTo(chosen);
@@ -61,7 +61,7 @@ class NodeConfigTest {
   }
 
   @Test
-  void variablesSetClientTimeoutsAndLimits() throws WrongVariableException {
+  void variablesSetClientTimeoutsAndLimits() throws InvalidVariableException {
     HttpOptions http =
         leader(
                 "IDLE_TIMEOUT_MS", "5",
@@ -74,15 +74,16 @@ class NodeConfigTest {
     assertThat(http.timeouts())
         .isEqualTo(new HttpOptions.Timeouts(5_000_000, 6_000_000, 7_000_000, 8_000_000));
     assertThat(http.maxRequests()).isEqualTo(9);
-    assertThat(http.maxAnswerBytes()).isEqualTo(2000);
+    assertThat(http.maxResponseBytes()).isEqualTo(2000);
     assertThat(leader().http().timeouts()).isEqualTo(HttpOptions.Timeouts.DEFAULT);
   }
 
   @Test
-  void nodeWithoutADataDirectoryKeepsItsDataInMemory() throws WrongVariableException {
+  void nodeWithoutADataDirectoryKeepsItsDataInMemory() throws InvalidVariableException {
     NodeConfig config = leader();
     assertThat(config.dataDirectory()).isEmpty();
-    assertThat(NodeRun.persistence(config)).startsWith("keeps its data in memory only: ");
+    assertThat(NodeLauncher.describePersistence(config))
+        .startsWith("keeps its data in memory only: ");
   }
 
   @ParameterizedTest
@@ -92,17 +93,17 @@ class NodeConfigTest {
     "never, may lose: when the machine stops without warning",
   })
   void startupLineReportsWhereDataIsAndWhatMayBeLost(String fsync, String loss)
-      throws WrongVariableException {
+      throws InvalidVariableException {
     NodeConfig config = leader("DATA_DIR", "/data/n0", "FSYNC", fsync);
     assertThat(config.dataDirectory()).contains(Path.of("/data/n0"));
-    assertThat(NodeRun.persistence(config))
+    assertThat(NodeLauncher.describePersistence(config))
         .startsWith("keeps its data in /data/n0, FSYNC=" + fsync + "; ")
         .contains(loss)
         .doesNotContain("\n");
   }
 
   @Test
-  void variablesOverrideTheLogDefaults() throws WrongVariableException {
+  void variablesOverrideTheLogDefaults() throws InvalidVariableException {
     assertThat(leader().log()).isEqualTo(LogSettings.DEFAULT);
     NodeConfig config =
         leader(
@@ -121,14 +122,14 @@ class NodeConfigTest {
   @ParameterizedTest
   @CsvSource({"0, 2097152", "16384, 2129920", "1048576, 4194304", "16777216, 35651584"})
   void segmentMustHoldTwoOfTheLargestBatches(String valueBytes, int min)
-      throws WrongVariableException {
+      throws InvalidVariableException {
     assertThat(leader("MAX_VALUE_BYTES", valueBytes, "SEGMENT_BYTES", "" + min).log())
         .extracting(LogSettings::segmentBytes)
         .isEqualTo(min);
     assertThat(leader("MAX_VALUE_BYTES", valueBytes).log()).isEqualTo(LogSettings.DEFAULT);
     String tooSmall = "" + (min - 1);
     assertThatThrownBy(() -> leader("MAX_VALUE_BYTES", valueBytes, "SEGMENT_BYTES", tooSmall))
-        .isInstanceOf(WrongVariableException.class)
+        .isInstanceOf(InvalidVariableException.class)
         .hasMessage(
             "SEGMENT_BYTES: got \"%s\"; takes 2 x (1048576 + MAX_VALUE_BYTES) to 1073741824",
             tooSmall);
@@ -137,19 +138,19 @@ class NodeConfigTest {
   @Test
   void excessiveValueLimitIsRefusedByItsOwnName() {
     assertThatThrownBy(() -> leader("MAX_VALUE_BYTES", "33554432"))
-        .isInstanceOf(WrongVariableException.class)
+        .isInstanceOf(InvalidVariableException.class)
         .hasMessageStartingWith("MAX_VALUE_BYTES: got \"33554432\"; takes ");
   }
 
   @Test
   void invalidDataDirectoryPathIsRefused() {
     assertThatThrownBy(() -> leader("DATA_DIR", "a\0b"))
-        .isInstanceOf(WrongVariableException.class)
+        .isInstanceOf(InvalidVariableException.class)
         .hasMessageStartingWith("DATA_DIR: got ");
   }
 
   @Test
-  void leaseDefaultsToTheLinkTimeout() throws WrongVariableException {
+  void leaseDefaultsToTheLinkTimeout() throws InvalidVariableException {
     assertThat(leader().leaseNanos()).isEqualTo(2_000_000_000L);
     assertThat(leader("LINK_TIMEOUT_MS", "300").leaseNanos()).isEqualTo(300_000_000L);
     assertThat(leader("LEASE_MS", "700", "LINK_TIMEOUT_MS", "300").leaseNanos())
@@ -162,7 +163,7 @@ class NodeConfigTest {
   @CsvSource({"1, 2", "2, 3", "majority, 4"})
   void nonZeroQuorumBelowTheMinimumIsRefused(String quorum, String min) {
     assertThatThrownBy(() -> leader("WRITE_QUORUM", quorum, "MIN_WRITE_QUORUM", min))
-        .isInstanceOf(WrongVariableException.class)
+        .isInstanceOf(InvalidVariableException.class)
         .hasMessageStartingWith("WRITE_QUORUM: got \"" + quorum + "\"; takes ")
         .hasMessageContaining("MIN_WRITE_QUORUM");
   }
@@ -170,34 +171,34 @@ class NodeConfigTest {
   @ParameterizedTest
   @CsvSource({"0, 4", "4, 4", "all, 5", "majority, 3"})
   void quorumOfZeroOrAtLeastTheMinimumIsAccepted(String quorum, int min)
-      throws WrongVariableException {
+      throws InvalidVariableException {
     NodeConfig config = leader("WRITE_QUORUM", quorum, "MIN_WRITE_QUORUM", "" + min);
     assertThat(config.minWriteQuorum()).isEqualTo(min);
   }
 
   @Test
-  void shortLeaseIsStillRenewedSeveralTimes() throws WrongVariableException {
+  void shortLeaseIsStillRenewedSeveralTimes() throws InvalidVariableException {
     NodeConfig config =
         NodeConfig.read(new Environment(Map.of("ROLE", "leader", "LEASE_MS", "100")));
     assertThat(config.limits().heartbeatNanos()).isEqualTo(config.leaseNanos() / 4);
   }
 
   @Test
-  void leaderWithoutFollowersConfirmsAlone() throws WrongVariableException {
+  void leaderWithoutFollowersConfirmsAlone() throws InvalidVariableException {
     NodeConfig config = NodeConfig.read(new Environment(Map.of("ROLE", "leader")));
     assertThat(config.settings().writeQuorum()).isZero();
     assertThat(config.followerUrls()).isEmpty();
   }
 
   @Test
-  void delaysAcceptDecimals() throws WrongVariableException {
+  void delaysAcceptDecimals() throws InvalidVariableException {
     NodeConfig config = leader("MIN_DELAY_MS", "0.1", "MAX_DELAY_MS", "1.0");
     assertThat(config.settings().minDelayNanos()).isEqualTo(100_000);
     assertThat(config.settings().maxDelayNanos()).isEqualTo(1_000_000);
   }
 
   @Test
-  void advertisedProxyUrlIsUsedForClientsOnly() throws WrongVariableException {
+  void advertisedProxyUrlIsUsedForClientsOnly() throws InvalidVariableException {
     NodeConfig config = leader("NODE_ID", "n0:80", "ADVERTISE_URL", "https://kv.example/quorate/");
     Addresses addresses = Addresses.of(config, 80);
     assertThat(addresses.forClients()).isEqualTo("https://kv.example/quorate");
@@ -207,7 +208,7 @@ class NodeConfigTest {
   @ParameterizedTest
   @ValueSource(strings = {"0.0.0.0", "::", "[::]", "0:0:0:0:0:0:0:0", "::0", "::ffff:0.0.0.0", "0"})
   void nodeListeningOnAllAddressesIsNamedAfterItsHost(String any)
-      throws WrongVariableException, UnknownHostException {
+      throws InvalidVariableException, UnknownHostException {
     Addresses addresses = Addresses.of(leader("BIND_ADDRESS", any), 8080);
     String url = "http://" + InetAddress.getLocalHost().getHostName() + ":8080";
     assertThat(addresses).isEqualTo(new Addresses(url.substring(7), url, url, url));
@@ -216,12 +217,12 @@ class NodeConfigTest {
   @ParameterizedTest
   @CsvSource({"127.0.0.1, 127.0.0.1", "::1, [::1]", "[::1], [::1]", "localhost, localhost"})
   void nodeIsNamedAfterTheAddressItListensOn(String bound, String host)
-      throws WrongVariableException {
+      throws InvalidVariableException {
     assertThat(Addresses.of(leader("BIND_ADDRESS", bound), 80).id()).isEqualTo(host + ":80");
   }
 
   @Test
-  void hostNamesWithAnUnderscoreAreAccepted() throws WrongVariableException {
+  void hostNamesWithAnUnderscoreAreAccepted() throws InvalidVariableException {
     String url = "http://my_project_leader_1:8080";
     NodeConfig config = leader("FOLLOWER_URLS", url, "NODE_URL", url, "ADVERTISE_URL", url);
     assertThat(config.followerUrls()).extracting(HttpUrl::toString).containsExactly(url);
@@ -229,7 +230,7 @@ class NodeConfigTest {
   }
 
   @Test
-  void trailingSlashOfAUrlIsDropped() throws WrongVariableException {
+  void trailingSlashOfAUrlIsDropped() throws InvalidVariableException {
     NodeConfig config = leader("FOLLOWER_URLS", "http://f:81/ , http://g");
     assertThat(config.followerUrls())
         .extracting(HttpUrl::toString)
@@ -293,7 +294,7 @@ class NodeConfigTest {
   })
   void invalidValueIsRefusedNamingVariableAndValue(String name, String value) {
     assertThatThrownBy(() -> leader(name, value))
-        .isInstanceOf(WrongVariableException.class)
+        .isInstanceOf(InvalidVariableException.class)
         .hasMessageStartingWith(name + ": got \"" + value + "\"; takes ")
         .hasMessageNotContaining("\n");
   }
@@ -307,12 +308,12 @@ class NodeConfigTest {
   @Test
   void maximumDelayBelowTheMinimumIsRefused() {
     assertThatThrownBy(() -> leader("MIN_DELAY_MS", "2", "MAX_DELAY_MS", "1"))
-        .isInstanceOf(WrongVariableException.class)
+        .isInstanceOf(InvalidVariableException.class)
         .hasMessageStartingWith("MAX_DELAY_MS: got \"1\"");
   }
 
   @Test
-  void anyNodeIdIsAcceptedWhenTheNodeUrlIsSet() throws WrongVariableException {
+  void anyNodeIdIsAcceptedWhenTheNodeUrlIsSet() throws InvalidVariableException {
     NodeConfig config = leader("NODE_ID", "rack-7/leader", "NODE_URL", "http://10.0.0.7:8080");
     assertThat(config.nodeId()).contains("rack-7/leader");
   }
@@ -320,34 +321,34 @@ class NodeConfigTest {
   @Test
   void minimumDelayAloneIsRefusedByItsOwnName() {
     assertThatThrownBy(() -> leader("MIN_DELAY_MS", "0.1"))
-        .isInstanceOf(WrongVariableException.class)
+        .isInstanceOf(InvalidVariableException.class)
         .hasMessageStartingWith("MIN_DELAY_MS: got \"0.1\"; takes milliseconds from 0 to MAX_");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"http://a:1", "HTTP://A.:1/", "https://a:1"})
-  void firstNodeOfAClusterLeadsTheOthers(String url) throws WrongVariableException {
+  void firstNodeOfAClusterLeadsTheOthers(String url) throws InvalidVariableException {
     NodeConfig config = member(url, "http://a:1, http://b:1 ,http://c:1");
     assertThat(config.role()).isEqualTo(Role.LEADER);
     assertThat(config.followerUrls())
         .extracting(HttpUrl::toString)
         .containsExactly("http://b:1", "http://c:1");
     assertThat(config.settings().writeQuorum()).isEqualTo(2);
-    assertThat(config.handsOver()).isTrue();
-    assertThat(leader().handsOver()).as("named by its role").isFalse();
+    assertThat(config.transfersLeadershipOnStop()).isTrue();
+    assertThat(leader().transfersLeadershipOnStop()).as("named by its role").isFalse();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"http://b:1", "http://e:1", "http://new:1"})
-  void anyOtherNodeOfAClusterFollows(String url) throws WrongVariableException {
+  void anyOtherNodeOfAClusterFollows(String url) throws InvalidVariableException {
     NodeConfig config = member(url, FIVE);
     assertThat(config.role()).isEqualTo(Role.FOLLOWER);
     assertThat(config.followerUrls()).isEmpty();
-    assertThat(config.handsOver()).isTrue();
+    assertThat(config.transfersLeadershipOnStop()).isTrue();
   }
 
   @Test
-  void largestClusterHasOneLeaderAnd63Followers() throws WrongVariableException {
+  void largestClusterHasOneLeaderAnd63Followers() throws InvalidVariableException {
     String maxUrls =
         IntStream.range(0, 64).mapToObj(node -> "http://n" + node).collect(Collectors.joining(","));
     assertThat(member("http://n0", maxUrls).followerUrls()).hasSize(63);
@@ -381,7 +382,7 @@ class NodeConfigTest {
   @Test
   void spareNeedsADisk() {
     assertThatThrownBy(() -> NodeConfig.read(new Environment(Map.of("SPARE_FOR", "http://a:1"))))
-        .isInstanceOf(WrongVariableException.class)
+        .isInstanceOf(InvalidVariableException.class)
         .hasMessageStartingWith("SPARE_FOR: got \"http://a:1\"; takes ")
         .hasMessageEndingWith("only with DATA_DIR");
   }
@@ -390,16 +391,16 @@ class NodeConfigTest {
     Map<String, String> values = new HashMap<>(others);
     values.put("CLUSTER_URLS", urls);
     assertThatThrownBy(() -> NodeConfig.read(new Environment(values)))
-        .isInstanceOf(WrongVariableException.class)
+        .isInstanceOf(InvalidVariableException.class)
         .hasMessageStartingWith("CLUSTER_URLS: got \"" + urls + "\"; takes 2 to 64 different ")
         .hasMessageEndingWith("; only with NODE_URL, and without ROLE and FOLLOWER_URLS");
   }
 
-  private static NodeConfig member(String url, String cluster) throws WrongVariableException {
+  private static NodeConfig member(String url, String cluster) throws InvalidVariableException {
     return NodeConfig.read(new Environment(Map.of("NODE_URL", url, "CLUSTER_URLS", cluster)));
   }
 
-  private static NodeConfig leader(String... pairs) throws WrongVariableException {
+  private static NodeConfig leader(String... pairs) throws InvalidVariableException {
     Map<String, String> values = new HashMap<>(Map.of("ROLE", "leader", "FOLLOWER_URLS", FIVE));
     for (int i = 0; i < pairs.length; i += 2) {
       values.put(pairs[i], pairs[i + 1]);

@@ -10,9 +10,7 @@ import java.net.URI;
 import java.util.Collection;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/**
- * A proxy in front of a node. The proxy can be set to discard data, as if the node were paused.
- */
+/** A proxy in front of a node. The proxy can be set to discard data, as if the node were paused. */
 final class Relay implements AutoCloseable {
 
   private final URI node;
@@ -32,7 +30,7 @@ final class Relay implements AutoCloseable {
   }
 
   /** Starts discarding data in both directions. */
-  void hold() {
+  void startDiscarding() {
     discarding = true;
   }
 

@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One response of {@code /metrics} in the text format 0.0.4, parsed strictly and without the library
- * that wrote it: every family has its help and type before its samples, every sample belongs to the
- * family above it, no sample occurs twice, and histograms add up.
+ * One response of {@code /metrics} in the text format 0.0.4, parsed strictly and without the
+ * library that wrote it: every family has its help and type before its samples, every sample
+ * belongs to the family above it, no sample occurs twice, and histograms add up.
  *
  * @param types by name of the family, as in the text
  * @param samples by name and labels, as in the text
@@ -110,9 +110,7 @@ record Scrape(Map<String, String> types, Map<String, Double> samples) {
     return growing;
   }
 
-  /**
-   * The growth of the samples whose keys have this prefix, without those that did not change.
-   */
+  /** The growth of the samples whose keys have this prefix, without those that did not change. */
   Map<String, Double> grownSince(Scrape before, String prefix) {
     Map<String, Double> grown = new TreeMap<>();
     samples.forEach(

@@ -19,27 +19,28 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A leader and two followers with disks and certificates, in this process. The nodes also accept plain HTTP.
+ * A leader and two followers with disks and certificates, in this process. The nodes also accept
+ * plain HTTP.
  */
 final class SmallCluster implements AutoCloseable {
 
   private final HttpClient client = HttpClient.newHttpClient();
-  private final List<Node> nodes = new ArrayList<>();
+  private final List<NodeRuntime> nodes = new ArrayList<>();
   private final Path disks;
 
   /** Starts the nodes, and waits until both followers can confirm writes. */
   SmallCluster(Path disks) throws Exception {
     this.disks = disks;
     new TestAuthority("small").write(disks, "small");
-    Node one = start("ROLE", "follower");
-    Node two = start("ROLE", "follower");
+    NodeRuntime one = start("ROLE", "follower");
+    NodeRuntime two = start("ROLE", "follower");
     start("ROLE", "leader", "FOLLOWER_URLS", one.url() + "," + two.url(), "WRITE_QUORUM", "2");
     await().until(() -> get(leader(), "/readyz").statusCode() == 200);
     await().until(() -> get(follower(), "/readyz").statusCode() == 200);
     await().until(() -> get(leader(), "/v1/status").body().split("\"streaming\"", -1).length == 3);
   }
 
-  private Node start(String... variables) throws Exception {
+  private NodeRuntime start(String... variables) throws Exception {
     Map<String, String> environment =
         new HashMap<>(Map.of("BIND_ADDRESS", "127.0.0.1", "PORT", "0", "TRANSPORT", "nio"));
     environment.put("DATA_DIR", disks.resolve("node-" + nodes.size()).toString());
@@ -51,7 +52,7 @@ final class SmallCluster implements AutoCloseable {
     for (int i = 0; i < variables.length; i += 2) {
       environment.put(variables[i], variables[i + 1]);
     }
-    Node node = Node.start(NodeConfig.read(new Environment(environment)));
+    NodeRuntime node = NodeRuntime.start(NodeConfig.read(new Environment(environment)));
     nodes.add(node);
     return node;
   }
@@ -86,6 +87,6 @@ final class SmallCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.forEach(Node::stop);
+    nodes.forEach(NodeRuntime::stop);
   }
 }

@@ -27,8 +27,8 @@ final class TransportTest {
   @ValueSource(strings = {"epoll", "io_uring", "nio"})
   void servesValuesOfAllSizes(String transport) throws Exception {
     assumeTrue(Transport.choose(transport).isPresent(), transport + " is not available here");
-    Node node =
-        Node.start(
+    NodeRuntime node =
+        NodeRuntime.start(
             NodeConfig.read(
                 new Environment(
                     Map.of(
@@ -61,7 +61,7 @@ final class TransportTest {
     }
   }
 
-  private String get(Node node, String path) throws Exception {
+  private String get(NodeRuntime node, String path) throws Exception {
     HttpRequest get = HttpRequest.newBuilder(URI.create(node.url() + path)).build();
     return client.send(get, BodyHandlers.ofString()).body();
   }

@@ -25,14 +25,14 @@ import org.junit.jupiter.api.Test;
 final class WatchTest {
 
   private final HttpClient client = HttpClient.newHttpClient();
-  private final List<Node> nodes = new ArrayList<>();
+  private final List<NodeRuntime> nodes = new ArrayList<>();
 
   @AfterEach
   void stop() {
-    nodes.forEach(Node::stop);
+    nodes.forEach(NodeRuntime::stop);
   }
 
-  private Node start(String... variables) throws Exception {
+  private NodeRuntime start(String... variables) throws Exception {
     Map<String, String> environment =
         new HashMap<>(
             Map.of(
@@ -40,12 +40,14 @@ final class WatchTest {
     for (int i = 0; i < variables.length; i += 2) {
       environment.put(variables[i], variables[i + 1]);
     }
-    Node node = Node.start(NodeConfig.read(new Environment(environment)));
+    NodeRuntime node = NodeRuntime.start(NodeConfig.read(new Environment(environment)));
     nodes.add(node);
     return node;
   }
 
-  /** Starts a leader and waits until it is ready. Without followers, writes are confirmed at once. */
+  /**
+   * Starts a leader and waits until it is ready. Without followers, writes are confirmed at once.
+   */
   private String startLeader(String... variables) throws Exception {
     List<String> all = new ArrayList<>(List.of("ROLE", "leader"));
     all.addAll(List.of(variables));
@@ -175,7 +177,7 @@ final class WatchTest {
 
   @Test
   void watchReportsABatchInOrderAndCanResumeWithinIt() throws Exception {
-    Node follower = start("ROLE", "follower");
+    NodeRuntime follower = start("ROLE", "follower");
     String leader = startLeader("FOLLOWER_URLS", follower.url());
     put(leader, "k", "v");
     try (EventStream atLeader = new EventStream(leader, "/v1/watch?from=1.2");
@@ -202,7 +204,7 @@ final class WatchTest {
 
   @Test
   void watchReportsABatchOnlyOnceItIsConfirmed() throws Exception {
-    Node follower = start("ROLE", "follower");
+    NodeRuntime follower = start("ROLE", "follower");
     String leader =
         startLeader(
             "FOLLOWER_URLS",
@@ -235,10 +237,11 @@ final class WatchTest {
     String watch = node + "/v1/watch";
     HttpResponse<String> from = send("GET", watch + "?from=7", "");
     assertThat(from.statusCode()).isEqualTo(400);
-    assertThat(from.body()).contains("from=7: from takes a token such as 1.42: epoch and version");
+    assertThat(from.body())
+        .contains("from=7: from takes a revision such as 1.42: epoch and version");
     HttpResponse<String> last = send("GET", watch, "", "Last-Event-ID", "x");
     assertThat(last.statusCode()).isEqualTo(400);
-    assertThat(last.body()).contains("Last-Event-ID: x: Last-Event-ID takes a token");
+    assertThat(last.body()).contains("Last-Event-ID: x: Last-Event-ID takes a revision");
     assertThat(send("GET", watch + "?prefix=%ff", "").body()).contains("is not UTF-8");
     assertThat(send("POST", watch, "").statusCode()).isEqualTo(405);
     HttpResponse<String> head = send("HEAD", watch, "");
@@ -283,8 +286,8 @@ final class WatchTest {
 
   @Test
   void watchReportsThatAWriteHoldsItBack() throws Exception {
-    Node one = start("ROLE", "follower");
-    Node two = start("ROLE", "follower");
+    NodeRuntime one = start("ROLE", "follower");
+    NodeRuntime two = start("ROLE", "follower");
     try (Relay relay = new Relay(two.url())) {
       String leader =
           startLeader(
@@ -296,14 +299,14 @@ final class WatchTest {
     }
   }
 
-  private void assertWatchesReportTheirHold(String leader, Node one, Relay relay)
+  private void assertWatchesReportTheirHold(String leader, NodeRuntime one, Relay relay)
       throws Exception {
     put(leader, "k", "v");
     try (EventStream atLeader = new EventStream(leader, "/v1/watch?from=1.1");
         EventStream atFollower = new EventStream(one.url(), "/v1/watch?from=1.1")) {
       assertThat(revision(atLeader.nextEvent())).isEqualTo("1.1");
       assertThat(revision(atFollower.nextEvent())).isEqualTo("1.1");
-      relay.hold();
+      relay.startDiscarding();
       HttpResponse<String> unconfirmed = send("PUT", leader + "/v1/kv/k?w=2&timeout=50ms", "v");
       assertThat(unconfirmed.statusCode()).isEqualTo(504);
       put(leader, "k?w=1", "v");

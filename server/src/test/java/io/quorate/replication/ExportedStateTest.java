@@ -15,7 +15,7 @@ import io.quorate.log.Fsync;
 import io.quorate.log.Log;
 import io.quorate.log.LogSettings;
 import io.quorate.log.Restore;
-import io.quorate.log.SnapshotFile;
+import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.replication.api.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ final class ExportedStateTest {
   @TempDir Path temporary;
 
   private SnapshotBytes.Read exportedBy(LoopbackNode node) throws Exception {
-    return SnapshotBytes.of(node.shown().node().snapshot()).read();
+    return SnapshotBytes.of(node.published().node().snapshot()).read();
   }
 
   @Test
@@ -48,10 +48,10 @@ final class ExportedStateTest {
     for (LoopbackNode node : new LoopbackNode[] {nodes.first, nodes.second, nodes.third}) {
       SnapshotBytes.Read read = exportedBy(node);
       SnapshotFile.Head head = read.summary().head();
-      assertThat(head.incarnation()).isEqualTo(node.live().core().process().incarnation());
-      assertThat(head.floor()).isEqualTo(1);
+      assertThat(head.incarnation()).isEqualTo(node.driver().core().process().incarnation());
+      assertThat(head.minWriteQuorum()).isEqualTo(1);
       StateHead state = head.state();
-      assertThat(state.epochState().own()).isFalse();
+      assertThat(state.epochState().ledBySelf()).isFalse();
       assertThat(state.membership()).isNull();
       assertThat(state.epochState().leadership().epoch()).isEqualTo(1);
       assertThat(state.lastVersion()).isEqualTo(20);
@@ -64,20 +64,20 @@ final class ExportedStateTest {
   @Test
   void stoppedLeaderExportsNothing() {
     put(nodes.first, "k", "v");
-    join(nodes.first.live().stop());
-    assertThat(join(nodes.first.live().services().snapshot().begin(TIMEOUT_NANOS))).isFalse();
+    join(nodes.first.driver().stop());
+    assertThat(join(nodes.first.driver().services().snapshot().begin(TIMEOUT_NANOS))).isFalse();
   }
 
   @Test
   void exportContainsItsEpochHistoryAndTheUncleanMark() throws Exception {
     put(nodes.first, "k", "v");
-    join(nodes.second.shown().node().promote(false, TIMEOUT_NANOS));
+    join(nodes.second.published().node().promote(false, TIMEOUT_NANOS));
     StateHead state = exportedBy(nodes.second).summary().head().state();
     assertThat(state.epochState())
         .usingRecursiveComparison()
         .ignoringFields("own")
-        .isEqualTo(nodes.second.live().core().state().epochState());
-    assertThat(state.epochState().own()).isFalse();
+        .isEqualTo(nodes.second.driver().core().state().epochState());
+    assertThat(state.epochState().ledBySelf()).isFalse();
     assertThat(state.epochState().unclean()).isTrue();
     assertThat(state.epochState().ancestors()).hasSize(1);
     assertThat(state.votedFor().epoch()).isEqualTo(2);
@@ -87,7 +87,7 @@ final class ExportedStateTest {
   void exportCanBeRestoredToADataDirectory() throws Exception {
     put(nodes.first, "k", "v");
     Path file = temporary.resolve("exported");
-    Files.write(file, SnapshotBytes.of(nodes.first.shown().node().snapshot()).array());
+    Files.write(file, SnapshotBytes.of(nodes.first.published().node().snapshot()).array());
     Path directory = temporary.resolve("restored");
     Restore.run(file, directory, NEW_INCARNATION);
     NodeState restored = new NodeState(1 << 20);
@@ -96,7 +96,7 @@ final class ExportedStateTest {
     log.replay(restored.replay());
     log.close();
     assertThat(opened.incarnation()).isEqualTo(NEW_INCARNATION);
-    assertThat(restored.epochState().own()).isFalse();
+    assertThat(restored.epochState().ledBySelf()).isFalse();
     assertThat(restored.membership()).isNull();
     assertThat(restored.head().lastVersion()).isEqualTo(1);
     assertThat(restored.store().keys()).isEqualTo(1);

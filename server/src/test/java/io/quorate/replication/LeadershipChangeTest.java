@@ -7,10 +7,10 @@ import static io.quorate.replication.ThreeNodes.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Reply;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.store.Entry;
 import io.quorate.replication.api.Convergence;
 import io.quorate.replication.api.FollowerReplica;
@@ -46,14 +46,22 @@ final class LeadershipChangeTest {
   void promotedNodeServesByTheTimeItResponds() {
     boolean serves =
         join(
-            second.shown().node().promote(false, TIMEOUT_NANOS).thenApply(done -> second.serves()));
+            second
+                .published()
+                .node()
+                .promote(false, TIMEOUT_NANOS)
+                .thenApply(done -> second.serves()));
     assertThat(serves).isTrue();
   }
 
   @Test
   void oldLeaderNamesTheNewOneByTheTimeItResponds() {
     Replica published =
-        join(first.leader().switchOver("second", TIMEOUT_NANOS).thenApply(done -> first.shown()));
+        join(
+            first
+                .leader()
+                .switchOver("second", TIMEOUT_NANOS)
+                .thenApply(done -> first.published()));
     assertThat(published).isInstanceOf(FollowerReplica.class);
     await().until(second::serves);
     String named =
@@ -62,7 +70,7 @@ final class LeadershipChangeTest {
                 .leader()
                 .switchOver("first", TIMEOUT_NANOS)
                 .thenApply(
-                    done -> ((FollowerReplica) second.shown()).leaderUrl().orElse("nobody")));
+                    done -> ((FollowerReplica) second.published()).leaderUrl().orElse("nobody")));
     assertThat(named).isEqualTo(first.url());
   }
 
@@ -91,9 +99,9 @@ final class LeadershipChangeTest {
   }
 
   /**
-   * The store of a node that no longer leads returns nothing confirmed for a key that was taken over
-   * from an earlier epoch, and the old value for one that the next leader writes. Here another node
-   * confirms the old value, because a store continues to return what its own node confirmed.
+   * The store of a node that no longer leads returns nothing confirmed for a key that was taken
+   * over from an earlier epoch, and the old value for one that the next leader writes. Here another
+   * node confirms the old value, because a store continues to return what its own node confirmed.
    */
   @Test
   void endedLeadershipServesNoConfirmedReadOnAnotherThread() throws Exception {
@@ -116,8 +124,8 @@ final class LeadershipChangeTest {
 
   private static void transferLeadership(LoopbackNode from, LoopbackNode to) {
     assertThat(join(from.leader().switchOver(to.id(), TIMEOUT_NANOS)))
-        .isInstanceOf(Transition.Moved.class);
-    await().until(() -> to.serves() && to.leader().unready().isEmpty());
+        .isInstanceOf(Transition.Transferred.class);
+    await().until(() -> to.serves() && to.leader().notReadyReason().isEmpty());
   }
 
   /** Reads repeatedly, as a client's request does on another loop. */
@@ -166,7 +174,7 @@ final class LeadershipChangeTest {
     transferLeadership(second, first);
     LeaderReplica old = first.leader();
     CompletableFuture<Boolean> refusedInTime = new CompletableFuture<>();
-    first.whenShown(
+    first.onPublished(
         next -> {
           Entry entry = old.store().confirmed(Key.of("k"));
           refusedInTime.complete(entry != null && !old.confirmedReadState().isServing());
@@ -179,7 +187,7 @@ final class LeadershipChangeTest {
   @Test
   void readsAreRefusedBeforeAVoteIsSent() {
     LeaderReplica old = first.leader();
-    NodeDriver driver = first.live();
+    NodeDriver driver = first.driver();
     VoteRequest request =
         new VoteRequest(
             new Leadership(100, 7), Leadership.NONE, true, driver.minWriteQuorum(), 0, 0);
@@ -202,7 +210,7 @@ final class LeadershipChangeTest {
   void stoppedNodeServesNoConfirmedRead() {
     put(first, "k", "v");
     LeaderReplica stopped = first.leader();
-    join(first.live().stop());
+    join(first.driver().stop());
     assertThat(stopped.confirmedReadState().describe()).isEqualTo("this node is stopping");
   }
 
@@ -243,9 +251,8 @@ final class LeadershipChangeTest {
     assertThat(old.settings()).isEqualTo(before);
     await().until(second::serves);
     Settings now = second.leader().settings();
-    assertThat(join(second.leader().change(slower, now)))
-        .isEqualTo(LeaderReplica.Change.OTHERS_IN_FORCE);
-    assertThat(join(second.leader().change(now, slower))).isEqualTo(LeaderReplica.Change.MADE);
+    assertThat(join(second.leader().change(slower, now))).isEqualTo(LeaderReplica.Change.CONFLICT);
+    assertThat(join(second.leader().change(now, slower))).isEqualTo(LeaderReplica.Change.APPLIED);
     assertThat(second.status().maxDelayNanos()).isEqualTo(1_000_000);
   }
 
@@ -254,8 +261,8 @@ final class LeadershipChangeTest {
     third.cutOff();
     put(first, "k", "v", 1);
     CompletionStage<Convergence> pending = first.leader().convergence(TimeUnit.HOURS.toNanos(1));
-    assertThat(join(second.shown().node().promote(false, TIMEOUT_NANOS)))
-        .isInstanceOf(Transition.Done.class);
+    assertThat(join(second.published().node().promote(false, TIMEOUT_NANOS)))
+        .isInstanceOf(Transition.Promoted.class);
     Convergence found = join(pending);
     assertThat(found.converged()).isNull();
     assertThat(found.reason()).isEqualTo("the leadership of epoch 1 has ended");

@@ -43,7 +43,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running node without a disk, on its own socket. The node serves other nodes, and the test is its client.
+ * A running node without a disk, on its own socket. The node serves other nodes, and the test is
+ * its client.
  */
 final class LoopbackNode {
 
@@ -68,7 +69,7 @@ final class LoopbackNode {
      * @param path what follows {@code /v1/replication/}
      * @param body valid during the call
      */
-    void heard(String path, ByteBuf body);
+    void onRequest(String path, ByteBuf body);
   }
 
   private final EventLoop loop;
@@ -168,7 +169,7 @@ final class LoopbackNode {
                 LIMITS,
                 Cores.WALL,
                 random::nextLong),
-            Credentials.OPEN,
+            Credentials.UNSECURED,
             Failover.configured(false),
             new NodeState(1 << 20),
             Persistence.NOTHING,
@@ -187,15 +188,15 @@ final class LoopbackNode {
   }
 
   /** From now on, calls the listener on the node's loop whenever the node publishes a role. */
-  void whenShown(Consumer<Replica> listener) {
+  void onPublished(Consumer<Replica> listener) {
     roleListener = listener;
   }
 
-  NodeDriver live() {
+  NodeDriver driver() {
     return Objects.requireNonNull(driver, "not started");
   }
 
-  Replica shown() {
+  Replica published() {
     return Objects.requireNonNull(published, "not started");
   }
 
@@ -206,19 +207,19 @@ final class LoopbackNode {
 
   /** Whether the published role is a serving leader. */
   boolean serves() {
-    return shown() instanceof LeaderReplica leader && leader.servingState().isServing();
+    return published() instanceof LeaderReplica leader && leader.servingState().isServing();
   }
 
   LeaderReplica leader() {
-    return (LeaderReplica) shown();
+    return (LeaderReplica) published();
   }
 
   boolean isCaughtUp() {
-    return shown() instanceof FollowerReplica follower && follower.isCaughtUp();
+    return published() instanceof FollowerReplica follower && follower.isCaughtUp();
   }
 
   NodeStatus status() {
-    return shown().status().toCompletableFuture().join();
+    return published().status().toCompletableFuture().join();
   }
 
   /** Passes other nodes' requests to the node. */
@@ -229,8 +230,8 @@ final class LoopbackNode {
         return;
       }
       String path = request.uri().substring("/v1/replication/".length());
-      observer.heard(path, request.content().duplicate());
-      live()
+      observer.onRequest(path, request.content().duplicate());
+      driver()
           .services()
           .onReplication(
               path,

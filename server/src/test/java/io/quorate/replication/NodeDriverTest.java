@@ -36,7 +36,7 @@ final class NodeDriverTest {
     put(first, "k", "v");
     NodeStatus leading = first.status();
     assertThat(leading.role()).isEqualTo(Role.LEADER);
-    assertThat(leading.standing().serving()).isTrue();
+    assertThat(leading.election().serving()).isTrue();
     for (LoopbackNode follower : List.of(second, third)) {
       await().until(() -> holds(follower, "k", "v"));
       NodeStatus following = follower.status();
@@ -53,7 +53,7 @@ final class NodeDriverTest {
     put(first, "k", "v");
     for (LoopbackNode node : List.of(first, second)) {
       assertThat(node.isOnLoop()).isFalse();
-      boolean ranOnLoop = join(node.shown().node().readOnEventLoop(store -> node.isOnLoop()));
+      boolean ranOnLoop = join(node.published().node().readOnEventLoop(store -> node.isOnLoop()));
       assertThat(ranOnLoop).isTrue();
     }
   }
@@ -62,9 +62,9 @@ final class NodeDriverTest {
   void promotionMovesTheLeadershipAndTheOldLeaderFollows() {
     put(first, "k", "v");
     long epoch = first.status().epoch();
-    Transition promoted = join(second.shown().node().promote(false, TIMEOUT_NANOS));
-    assertThat(promoted).isInstanceOf(Transition.Done.class);
-    Transition.Done done = (Transition.Done) promoted;
+    Transition promoted = join(second.published().node().promote(false, TIMEOUT_NANOS));
+    assertThat(promoted).isInstanceOf(Transition.Promoted.class);
+    Transition.Promoted done = (Transition.Promoted) promoted;
     assertThat(done.id()).isEqualTo("second");
     assertThat(done.epoch()).isGreaterThan(epoch);
     assertThat(done.unclean()).isTrue();
@@ -74,7 +74,7 @@ final class NodeDriverTest {
 
   @Test
   void promotionOfTheLeaderIsRefusedAndChangesNothing() {
-    assertThat(join(first.shown().node().promote(true, TIMEOUT_NANOS)))
+    assertThat(join(first.published().node().promote(true, TIMEOUT_NANOS)))
         .isInstanceOf(Transition.Refused.class);
     put(first, "k", "v");
   }
@@ -82,13 +82,13 @@ final class NodeDriverTest {
   @Test
   void promotionOfAnIsolatedFollowerIsRefusedNamingMissingNodes() {
     stopListening(first, third);
-    Transition refused = join(second.shown().node().promote(false, TIMEOUT_NANOS));
+    Transition refused = join(second.published().node().promote(false, TIMEOUT_NANOS));
     assertThat(refused).isInstanceOf(Transition.Refused.class);
     Transition.Refused refusal = (Transition.Refused) refused;
     assertThat(refusal.reason()).contains(authority(first)).contains(authority(third));
-    assertThat(refusal.grants()).isEqualTo(1);
+    assertThat(refusal.votes()).isEqualTo(1);
     assertThat(refusal.needed()).isEqualTo(2);
-    assertThat(second.shown()).isInstanceOf(FollowerReplica.class);
+    assertThat(second.published()).isInstanceOf(FollowerReplica.class);
   }
 
   @Test
@@ -96,8 +96,8 @@ final class NodeDriverTest {
     put(first, "k", "v");
     long epoch = first.status().epoch();
     Transition moved = join(first.leader().switchOver("second", TIMEOUT_NANOS));
-    assertThat(moved).isInstanceOf(Transition.Moved.class);
-    Transition.Moved to = (Transition.Moved) moved;
+    assertThat(moved).isInstanceOf(Transition.Transferred.class);
+    Transition.Transferred to = (Transition.Transferred) moved;
     assertThat(to.from()).isEqualTo("first");
     assertThat(to.to()).isEqualTo("second");
     assertThat(to.epoch()).isGreaterThan(epoch);
@@ -109,7 +109,7 @@ final class NodeDriverTest {
   @Test
   void switchoverAcceptsTheUrlOfItsTarget() {
     assertThat(join(first.leader().switchOver(second.url(), TIMEOUT_NANOS)))
-        .isInstanceOf(Transition.Moved.class);
+        .isInstanceOf(Transition.Transferred.class);
     expectLedBySecond();
   }
 
@@ -136,8 +136,8 @@ final class NodeDriverTest {
     CompletionStage<Transition> moved = old.switchOver("second", TIMEOUT_NANOS);
     ThreeNodes.RecordingWaiter during = new ThreeNodes.RecordingWaiter();
     old.write(ThreeNodes.request("k", "v", 1, during));
-    assertThat(join(moved)).isInstanceOf(Transition.Moved.class);
-    assertThat(join(during.end)).isEqualTo("MOVED " + second.url());
+    assertThat(join(moved)).isInstanceOf(Transition.Transferred.class);
+    assertThat(join(during.result)).isEqualTo("MOVED " + second.url());
     assertThat(old.store().newest(Key.of("k"))).isNull();
   }
 
@@ -148,7 +148,7 @@ final class NodeDriverTest {
     join(old.switchOver("second", TIMEOUT_NANOS));
     ThreeNodes.RecordingWaiter late = new ThreeNodes.RecordingWaiter();
     old.write(ThreeNodes.request("k", "v", 1, late));
-    assertThat(join(late.end)).isEqualTo("MOVED " + second.url());
+    assertThat(join(late.result)).isEqualTo("MOVED " + second.url());
   }
 
   @Test
@@ -187,10 +187,10 @@ final class NodeDriverTest {
       await()
           .untilAsserted(
               () ->
-                  assertThat(((FollowerReplica) follower.shown()).leaderUrl())
+                  assertThat(((FollowerReplica) follower.published()).leaderUrl())
                       .contains(second.url()));
     }
-    await().until(() -> second.leader().unready().isEmpty());
+    await().until(() -> second.leader().notReadyReason().isEmpty());
     put(second, "after", "x");
     await().until(() -> holds(first, "after", "x") && holds(third, "after", "x"));
   }

@@ -46,7 +46,7 @@ final class OneVersionExportTest {
 
   /** Requests the second node's snapshot. */
   private Export requestExport(long timeoutNanos) {
-    SnapshotStream stream = nodes.second.shown().node().snapshot();
+    SnapshotStream stream = nodes.second.published().node().snapshot();
     Export export = new Export(stream, stream.begin(timeoutNanos).toCompletableFuture());
     // Once this has run, the follower has checked its state once.
     onFollower((core, process) -> {});
@@ -54,7 +54,7 @@ final class OneVersionExportTest {
   }
 
   private void onFollower(BiConsumer<Node, ProcessIdentity> action) {
-    NodeDriver driver = nodes.second.live();
+    NodeDriver driver = nodes.second.driver();
     join(
         driver.onLoop(
             () -> {
@@ -111,7 +111,7 @@ final class OneVersionExportTest {
     Export export = requestExport(SHORT_NANOS);
     assertThat(join(export.begun())).isFalse();
     export.stream().close();
-    expectAllThrough(SnapshotBytes.of(nodes.first.shown().node().snapshot()).read(), 1);
+    expectAllThrough(SnapshotBytes.of(nodes.first.published().node().snapshot()).read(), 1);
   }
 
   @Test
@@ -120,9 +120,9 @@ final class OneVersionExportTest {
     await().until(() -> holds(nodes.second, "k1", "v"));
     receiveSnapshotPart(1, 0, false, new Mutation(Key.of("k2"), bytes("v"), 1, 2));
     assertThat(nodes.second.isCaughtUp()).isTrue();
-    expectAllThrough(SnapshotBytes.of(nodes.second.shown().node().snapshot()).read(), 1);
+    expectAllThrough(SnapshotBytes.of(nodes.second.published().node().snapshot()).read(), 1);
     receiveSnapshotPart(1, 1, true);
-    expectAllThrough(SnapshotBytes.of(nodes.second.shown().node().snapshot()).read(), 2);
+    expectAllThrough(SnapshotBytes.of(nodes.second.published().node().snapshot()).read(), 2);
   }
 
   @Test
@@ -148,15 +148,18 @@ final class OneVersionExportTest {
     long last = 0;
     while (last < WRITES) {
       last =
-          expectAllThrough(SnapshotBytes.of(nodes.second.shown().node().snapshot()).read(), last);
+          expectAllThrough(
+              SnapshotBytes.of(nodes.second.published().node().snapshot()).read(), last);
     }
-    outcomes.forEach(one -> assertThat(join(one.end)).isEqualTo("CONFIRMED"));
+    outcomes.forEach(one -> assertThat(join(one.result)).isEqualTo("CONFIRMED"));
   }
 
   /** Checks that the snapshot is complete, and returns its last version. */
   private static long expectAllThrough(SnapshotBytes.Read read, long minVersion) {
     StateHead head = read.summary().head().state();
-    assertThat(head.appliedVersion()).isEqualTo(head.lastVersion()).isGreaterThanOrEqualTo(minVersion);
+    assertThat(head.appliedVersion())
+        .isEqualTo(head.lastVersion())
+        .isGreaterThanOrEqualTo(minVersion);
     assertThat(head.appliedAbove().size()).isZero();
     assertThat(read.entries())
         .extracting(Mutation::version)

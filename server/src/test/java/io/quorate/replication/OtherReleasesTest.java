@@ -60,7 +60,7 @@ final class OtherReleasesTest {
     LoopbackNode leader = node("l").lead(List.of(follower), ALONE);
     await().until(follower::isCaughtUp);
     put(leader, "k", "v", 1);
-    assertThat(followers(leader).get(0).format()).isEqualTo(Formats.OURS.newest());
+    assertThat(followers(leader).get(0).format()).isEqualTo(Formats.SUPPORTED.newest());
   }
 
   @Test
@@ -70,7 +70,7 @@ final class OtherReleasesTest {
     later.createContext(
         "/",
         exchange -> {
-          exchange.sendResponseHeaders(Formats.NOT_SPOKEN, 3);
+          exchange.sendResponseHeaders(Formats.UNSUPPORTED_STATUS, 3);
           exchange.getResponseBody().write(new byte[] {0, 9, 10});
           exchange.close();
         });
@@ -97,15 +97,15 @@ final class OtherReleasesTest {
     ReplicationResponse response =
         join(
             follower
-                .shown()
+                .published()
                 .node()
                 .onReplication(ReplicationFormat.HEARTBEAT, "9-10", null, heartbeat));
-    assertThat(response.status()).isEqualTo(Formats.NOT_SPOKEN);
+    assertThat(response.status()).isEqualTo(Formats.UNSUPPORTED_STATUS);
     assertThat(ByteBufUtil.hexDump(response.body())).isEqualTo("000608");
     await()
         .untilAsserted(
             () ->
-                assertThat(follower.shown().unready())
+                assertThat(follower.published().notReadyReason())
                     .hasValueSatisfying(
                         reason -> assertThat(reason).contains("formats 9-10", "6-8")));
   }
@@ -115,7 +115,11 @@ final class OtherReleasesTest {
     LoopbackNode follower = node("f").follow();
     ByteBuf text = Unpooled.copiedBuffer("{}", StandardCharsets.US_ASCII);
     ReplicationResponse response =
-        join(follower.shown().node().onReplication(ReplicationFormat.HEARTBEAT, null, null, text));
+        join(
+            follower
+                .published()
+                .node()
+                .onReplication(ReplicationFormat.HEARTBEAT, null, null, text));
     assertThat(response.status()).isEqualTo(400);
   }
 
@@ -128,7 +132,7 @@ final class OtherReleasesTest {
       ReplicationResponse response =
           join(
               follower
-                  .shown()
+                  .published()
                   .node()
                   .onReplication(ReplicationFormat.HEARTBEAT, null, null, heartbeat));
       assertThat(response.body().getByte(0)).isEqualTo((byte) format);

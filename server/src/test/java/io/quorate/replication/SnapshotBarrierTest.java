@@ -34,7 +34,7 @@ final class SnapshotBarrierTest {
   }
 
   private void poll() {
-    onLoop(() -> barrier.look(System.nanoTime()));
+    onLoop(() -> barrier.poll(System.nanoTime()));
   }
 
   @Test

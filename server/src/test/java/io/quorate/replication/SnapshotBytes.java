@@ -2,8 +2,8 @@ package io.quorate.replication;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.core.data.Mutation;
-import io.quorate.log.CorruptionException;
-import io.quorate.log.SnapshotFile;
+import io.quorate.log.snapshot.SnapshotFile;
+import io.quorate.log.storage.CorruptionException;
 import io.quorate.replication.api.SnapshotStream;
 import io.quorate.replication.format.Bytes;
 import java.io.ByteArrayInputStream;
@@ -36,7 +36,7 @@ final class SnapshotBytes {
   static SnapshotBytes rest(SnapshotStream stream) {
     SnapshotBytes all = new SnapshotBytes();
     for (ByteBuf part = part(stream.next()); part != null; part = part(stream.next())) {
-      all.add(taken(part));
+      all.add(drain(part));
     }
     stream.close();
     return all;
@@ -47,7 +47,7 @@ final class SnapshotBytes {
   }
 
   /** The bytes of a part. Releases the part. */
-  static byte[] taken(@Nullable ByteBuf part) {
+  static byte[] drain(@Nullable ByteBuf part) {
     ByteBuf buffer = Objects.requireNonNull(part, "the stream has ended");
     byte[] bytes = Bytes.readBytes(buffer, buffer.readableBytes());
     buffer.release();
@@ -87,7 +87,7 @@ final class SnapshotBytes {
               public void head(SnapshotFile.Head head) {}
 
               @Override
-              public void held(Mutation mutation) {
+              public void entry(Mutation mutation) {
                 entries.add(mutation);
               }
             });

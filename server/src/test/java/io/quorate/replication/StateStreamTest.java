@@ -10,8 +10,8 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
 import io.quorate.core.store.Entry;
-import io.quorate.log.CorruptionException;
-import io.quorate.log.SnapshotFile;
+import io.quorate.log.snapshot.SnapshotFile;
+import io.quorate.log.storage.CorruptionException;
 import io.quorate.replication.api.Background;
 import java.util.HashMap;
 import java.util.Map;
@@ -83,7 +83,7 @@ final class StateStreamTest {
         put(key, new byte[random.nextInt(2_000)]);
       }
     }
-    changes.collected(version - writes / 2);
+    changes.tombstonesCollected(version - writes / 2);
   }
 
   /** Versions of all entries, negative for tombstones. */
@@ -98,7 +98,7 @@ final class StateStreamTest {
 
   private static byte @Nullable [] next(StateStream stream) {
     ByteBuf part = stream.next().toCompletableFuture().orTimeout(10, TimeUnit.SECONDS).join();
-    return part == null ? null : SnapshotBytes.taken(part);
+    return part == null ? null : SnapshotBytes.drain(part);
   }
 
   private static Map<Key, Long> exported(SnapshotBytes bytes) throws Exception {
@@ -205,7 +205,7 @@ final class StateStreamTest {
     onLoop(() -> change(KEYS));
     assertThat(part).isNotDone();
     held.countDown();
-    bytes.add(SnapshotBytes.taken(part.orTimeout(10, TimeUnit.SECONDS).join()));
+    bytes.add(SnapshotBytes.drain(part.orTimeout(10, TimeUnit.SECONDS).join()));
     assertThat(exported(rest(stream, bytes))).as("seed %d", SEED).isEqualTo(before);
   }
 

@@ -52,13 +52,13 @@ final class ThreeNodes implements BeforeEachCallback, AfterEachCallback {
     third.follow();
     first.lead(List.of(second, third), settings);
     await().until(() -> first.serves() && second.isCaughtUp() && third.isCaughtUp());
-    await().until(() -> first.leader().unready().isEmpty());
+    await().until(() -> first.leader().notReadyReason().isEmpty());
   }
 
   @Override
   public void afterEach(ExtensionContext context) {
     for (LoopbackNode node : List.of(first, second, third)) {
-      node.live().stop().toCompletableFuture().join();
+      node.driver().stop().toCompletableFuture().join();
     }
     loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
   }
@@ -70,7 +70,7 @@ final class ThreeNodes implements BeforeEachCallback, AfterEachCallback {
   static void put(LoopbackNode leader, String key, String value, int required) {
     RecordingWaiter outcome = new RecordingWaiter();
     leader.leader().write(request(key, value, required, outcome));
-    assertThat(join(outcome.end)).isEqualTo("CONFIRMED");
+    assertThat(join(outcome.result)).isEqualTo("CONFIRMED");
   }
 
   /** A put with the timeout that all writes have here. */
@@ -85,7 +85,7 @@ final class ThreeNodes implements BeforeEachCallback, AfterEachCallback {
   }
 
   static boolean holds(LoopbackNode node, String key, String value) {
-    Entry held = node.shown().store().newest(Key.of(key));
+    Entry held = node.published().store().newest(Key.of(key));
     byte[] bytes = held == null ? null : held.value();
     return bytes != null && new String(bytes, UTF_8).equals(value);
   }
@@ -100,16 +100,16 @@ final class ThreeNodes implements BeforeEachCallback, AfterEachCallback {
 
   /** Records a write's outcome as text. */
   static final class RecordingWaiter implements Waiter {
-    final CompletableFuture<String> end = new CompletableFuture<>();
+    final CompletableFuture<String> result = new CompletableFuture<>();
 
     @Override
     public void completed(Write write, Outcome outcome) {
-      end.complete(outcome.name());
+      result.complete(outcome.name());
     }
 
     @Override
     public void refused(Refusal refusal) {
-      end.complete(refusal.kind() + " " + refusal.location());
+      result.complete(refusal.kind() + " " + refusal.location());
     }
   }
 }

@@ -16,9 +16,9 @@ import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.Write;
 import io.quorate.core.leader.WriteRequest;
-import io.quorate.replication.api.BrokenOffException;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.Settings;
+import io.quorate.replication.api.StreamAbortedException;
 import io.quorate.replication.api.WatchPart;
 import io.quorate.replication.api.WatchStart;
 import io.quorate.replication.api.WatchStream;
@@ -68,7 +68,7 @@ final class WatchesTest {
 
   @AfterEach
   void stop() {
-    node.live().stop().toCompletableFuture().join();
+    node.driver().stop().toCompletableFuture().join();
     loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
   }
 
@@ -89,17 +89,18 @@ final class WatchesTest {
   private void write(String key, String value) {
     byte[] bytes = value.getBytes(StandardCharsets.US_ASCII);
     node.leader()
-        .write(new WriteRequest(Key.of(key), bytes, Condition.NONE, 0, Long.MAX_VALUE, NO_OP_WAITER));
+        .write(
+            new WriteRequest(Key.of(key), bytes, Condition.NONE, 0, Long.MAX_VALUE, NO_OP_WAITER));
   }
 
   private WatchStream watch(Key prefix, EventTexts texts) {
     WatchStart start =
-        node.live()
+        node.driver()
             .watches()
             .begin(Revision.NONE, prefix, HEARTBEAT_NANOS, texts)
             .toCompletableFuture()
             .join();
-    return ((WatchStart.Begun) start).stream();
+    return ((WatchStart.Started) start).stream();
   }
 
   private static CompletableFuture<WatchPart> requestPart(WatchStream watch) {
@@ -150,7 +151,7 @@ final class WatchesTest {
       assertThat(onLoop(texts::heldBytes)).isLessThanOrEqualTo(5L * LARGE / 2);
     }
     assertThatThrownBy(() -> requestPart(watches.get(0)).join())
-        .hasCauseInstanceOf(BrokenOffException.class);
+        .hasCauseInstanceOf(StreamAbortedException.class);
     read(watches.get(1), LARGE - EventTexts.PART_BYTES);
     read(watches.get(2), LARGE - EventTexts.PART_BYTES);
     assertThat(encoded).doesNotHaveDuplicates();
@@ -218,7 +219,8 @@ final class WatchesTest {
     read(watch, 1);
     watch.end("it is over");
     read(watch, LARGE - EventTexts.PART_BYTES);
-    assertThat(requestPart(watch).join()).isEqualTo(new WatchPart.Cut(new Revision(1, 1), "it is over"));
+    assertThat(requestPart(watch).join())
+        .isEqualTo(new WatchPart.Cut(new Revision(1, 1), "it is over"));
   }
 
   @Test

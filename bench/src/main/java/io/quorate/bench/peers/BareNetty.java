@@ -16,7 +16,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A baseline for Netty itself: its stock HTTP codec on one event loop responds to every request with the same 64 bytes, with one flush per read for pipelined requests. Exits when standard input closes.
+ * A baseline for Netty itself: its stock HTTP codec on one event loop responds to every request
+ * with the same 64 bytes, with one flush per read for pipelined requests. Exits when standard input
+ * closes.
  */
 public final class BareNetty {
   private static final byte[] BODY = "x".repeat(64).getBytes(StandardCharsets.US_ASCII);
@@ -25,7 +27,7 @@ public final class BareNetty {
 
   /** Listens on a free port, and prints where. */
   public static void main(String[] arguments) throws IOException {
-    OneLoop.serve(OneLoop.start("bare-netty"), new Pipeline());
+    SingleEventLoop.serve(SingleEventLoop.start("bare-netty"), new Pipeline());
   }
 
   private static final class Pipeline extends ChannelInitializer<Channel> {

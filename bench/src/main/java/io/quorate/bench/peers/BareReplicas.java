@@ -1,7 +1,7 @@
 package io.quorate.bench.peers;
 
 import io.quorate.bench.tools.Bench;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ public final class BareReplicas implements AutoCloseable {
   private BareReplicas() {}
 
   /** Starts the processes and waits until the leader is connected to all followers. */
-  public static BareReplicas start(Bench bench, int followers) throws Refusal {
+  public static BareReplicas start(Bench bench, int followers) throws CommandException {
     BareReplicas started = new BareReplicas();
     try {
       List<String> ports = new ArrayList<>();
@@ -26,15 +26,15 @@ public final class BareReplicas implements AutoCloseable {
       }
       started.port = started.add(bench, "bare-leader", ports);
       return started;
-    } catch (Refusal failure) {
+    } catch (CommandException failure) {
       started.close();
       throw failure;
     }
   }
 
-  private int add(Bench bench, String name, List<String> arguments) throws Refusal {
+  private int add(Bench bench, String name, List<String> arguments) throws CommandException {
     NodeProcess program = servers.add(bench.program(name, BareReplication.class, arguments));
-    return program.awaitListening(START_TIMEOUT, bench.surroundings().stop()).port();
+    return program.awaitListening(START_TIMEOUT, bench.context().stop()).port();
   }
 
   /** These replicas as a load target. */

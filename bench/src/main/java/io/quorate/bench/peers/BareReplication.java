@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A baseline for replication with Netty. The leader forwards the 64 bytes of each PUT to every follower, one batch at a time, and responds with 200 on the first acknowledgement. Nothing is stored or validated. Exits when standard input closes.
+ * A baseline for replication with Netty. The leader forwards the 64 bytes of each PUT to every
+ * follower, one batch at a time, and responds with 200 on the first acknowledgement. Nothing is
+ * stored or validated. Exits when standard input closes.
  */
 public final class BareReplication {
   private static final int VALUE_BYTES = 64;
@@ -41,16 +43,18 @@ public final class BareReplication {
    * @param followers ports of the followers; a follower has none
    */
   public static void main(String[] followers) throws IOException {
-    EventLoopGroup loop = OneLoop.start("bare-replication");
+    EventLoopGroup loop = SingleEventLoop.start("bare-replication");
     Leader leader = new Leader();
     for (String port : followers) {
-      OneLoop.client(loop, handledBy(leader::link))
+      SingleEventLoop.client(loop, handledBy(leader::link))
           .connect(LocalCluster.HOST, Integer.parseInt(port))
           .syncUninterruptibly();
     }
-    OneLoop.serve(
+    SingleEventLoop.serve(
         loop,
-        handledBy(channel -> followers.length == 0 ? new FollowerHandler() : new PutDecoder(leader, channel)));
+        handledBy(
+            channel ->
+                followers.length == 0 ? new FollowerHandler() : new PutDecoder(leader, channel)));
   }
 
   private static ChannelHandler handledBy(Function<Channel, ChannelHandler> handler) {
@@ -85,7 +89,10 @@ public final class BareReplication {
       }
     }
 
-    /** Sends at the end of this event loop iteration, so that a batch includes every write read in it. */
+    /**
+     * Sends at the end of this event loop iteration, so that a batch includes every write read in
+     * it.
+     */
     void sendSoon(Channel any) {
       if (!sending) {
         sending = true;

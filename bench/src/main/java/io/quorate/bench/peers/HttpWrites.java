@@ -7,7 +7,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Writes over HTTP; success is a 200 with a {@code Content-Length}. A server's responses are alike, so the parser first tries the field offsets of the previous response.
+ * Writes over HTTP; success is a 200 with a {@code Content-Length}. A server's responses are alike,
+ * so the parser first tries the field offsets of the previous response.
  */
 final class HttpWrites implements Protocol {
   private static final byte[] OK = bytes("HTTP/1.1 200 ");
@@ -74,22 +75,24 @@ final class HttpWrites implements Protocol {
   public Received read(ByteBuffer received) {
     int end = received.position();
     if (!isAt(received, 0, OK)) {
-      return end < OK.length ? Received.PART : Received.WRONG;
+      return end < OK.length ? Received.INCOMPLETE : Received.UNEXPECTED;
     }
     if (!isAt(received, headEndAt, HEAD_END)) {
       headEndAt = find(received, HEAD_END);
       if (headEndAt == end) {
-        return Received.PART;
+        return Received.INCOMPLETE;
       }
     }
     if (!isAt(received, lengthAt, LENGTH)) {
       lengthAt = find(received, LENGTH);
       if (lengthAt >= headEndAt) {
-        return Received.WRONG;
+        return Received.UNEXPECTED;
       }
     }
     int totalBytes = headEndAt + HEAD_END.length + number(received, lengthAt + LENGTH.length);
-    return totalBytes > end ? Received.PART : totalBytes == end ? Received.SUCCESS : Received.WRONG;
+    return totalBytes > end
+        ? Received.INCOMPLETE
+        : totalBytes == end ? Received.SUCCESS : Received.UNEXPECTED;
   }
 
   /** The first offset of the text; the end of the input if it is absent. */

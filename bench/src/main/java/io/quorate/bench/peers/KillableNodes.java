@@ -3,10 +3,10 @@ package io.quorate.bench.peers;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Ports;
 import io.quorate.charts.json.JsonValue;
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.Request;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A leader and its followers with disks, which elect another leader by themselves. */
-public final class KillableNodes implements Killable {
+public final class KillableNodes implements KillableCluster {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
   private static final byte[] VALUE = "x".repeat(64).getBytes(StandardCharsets.US_ASCII);
 
   private final Bench bench;
-  private final List<LastingNode> nodes = new ArrayList<>();
+  private final List<RestartableNode> nodes = new ArrayList<>();
 
   private KillableNodes(Bench bench) {
     this.bench = bench;
@@ -37,7 +37,8 @@ public final class KillableNodes implements Killable {
    * @param variables additional environment variables of every node
    */
   public static KillableNodes start(
-      Bench bench, int followers, Path data, Map<String, String> variables) throws Refusal {
+      Bench bench, int followers, Path data, Map<String, String> variables)
+      throws CommandException {
     List<Integer> ports = Ports.free(followers + 1);
     String urls =
         ports.stream()
@@ -54,11 +55,11 @@ public final class KillableNodes implements Killable {
           all.put("FOLLOWER_URLS", urls);
         }
         String name = "killable-" + at;
-        started.nodes.add(new LastingNode(bench, name, ports.get(at), data.resolve(name), all));
+        started.nodes.add(new RestartableNode(bench, name, ports.get(at), data.resolve(name), all));
         started.restart(at);
       }
       return started;
-    } catch (Refusal failure) {
+    } catch (CommandException failure) {
       started.close();
       throw failure;
     }
@@ -66,10 +67,13 @@ public final class KillableNodes implements Killable {
 
   @Override
   public List<NodeUrl> urls() {
-    return nodes.stream().map(LastingNode::url).toList();
+    return nodes.stream().map(RestartableNode::url).toList();
   }
 
-  /** The short timeout makes a follower without a leader fail fast, so that the client can try another node. */
+  /**
+   * The short timeout makes a follower without a leader fail fast, so that the client can try
+   * another node.
+   */
   @Override
   public Request put(int key) {
     String head = "PUT /v1/kv/key-" + key + "?w=1&timeout=250ms HTTP/1.1\r\ncontent-length: 64\r\n";
@@ -88,7 +92,7 @@ public final class KillableNodes implements Killable {
   }
 
   @Override
-  public boolean isWhole() {
+  public boolean isFullyRecovered() {
     int leader = leader();
     JsonValue status = leader < 0 ? null : status(leader);
     List<JsonValue> followers = status == null ? null : status.getObjects("followers");
@@ -98,22 +102,22 @@ public final class KillableNodes implements Killable {
 
   private @Nullable JsonValue status(int at) {
     Response response =
-        bench.client().ask(nodes.get(at).url(), Request.get("/v1/status"), RESPONSE_TIMEOUT);
+        bench.client().execute(nodes.get(at).url(), Request.get("/v1/status"), RESPONSE_TIMEOUT);
     return response.status() == Response.OK ? JsonValue.parseObject(response.body()) : null;
   }
 
   @Override
-  public void kill(int server) throws Refusal {
+  public void kill(int server) throws CommandException {
     nodes.get(server).kill();
   }
 
   @Override
-  public void restart(int server) throws Refusal {
+  public void restart(int server) throws CommandException {
     nodes.get(server).start(Map.of());
   }
 
   @Override
   public void close() {
-    nodes.forEach(LastingNode::close);
+    nodes.forEach(RestartableNode::close);
   }
 }

@@ -3,8 +3,8 @@ package io.quorate.bench.peers;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Ports;
 import io.quorate.bench.tools.Tool;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.io.IOException;
@@ -24,7 +24,7 @@ public final class Nginx implements AutoCloseable {
     this.url = url;
   }
 
-  public static Nginx start(Bench bench) throws Refusal {
+  public static Nginx start(Bench bench) throws CommandException {
     int port = Ports.free(1).get(0);
     Path prefix = bench.scratch().resolve("nginx");
     Path file = prefix.resolve("nginx.conf");
@@ -32,7 +32,7 @@ public final class Nginx implements AutoCloseable {
       Files.createDirectories(prefix);
       Files.writeString(file, configuration(port));
     } catch (IOException failed) {
-      throw Refusal.failed("cannot write " + file + ": " + failed.getMessage());
+      throw CommandException.failed("cannot write " + file + ": " + failed.getMessage());
     }
     String nginx = Objects.requireNonNull(Tool.NGINX.find()).toString();
     // Only flags that every version has: -e requires 1.19.5.
@@ -41,7 +41,7 @@ public final class Nginx implements AutoCloseable {
     Nginx started = new Nginx(server, new NodeUrl(LocalCluster.HOST, port));
     try {
       bench.awaitAccepting(server, port);
-    } catch (Refusal failure) {
+    } catch (CommandException failure) {
       started.close();
       throw failure;
     }

@@ -2,7 +2,7 @@ package io.quorate.bench.peers;
 
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Command;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ public record PostgresAccount(Path postgres, boolean borrowed) {
    * @return why PostgreSQL cannot keep its files there, or which program is missing; null if all is
    *     well
    */
-  public @Nullable String whyNot(Path directory, Bench bench) {
+  public @Nullable String prepareDirectory(Path directory, Bench bench) {
     for (String program : PROGRAMS) {
       if (!Files.isExecutable(postgres.resolveSibling(program))) {
         return program + " is not installed beside " + postgres;
@@ -73,9 +73,9 @@ public record PostgresAccount(Path postgres, boolean borrowed) {
           of(List.of("test", "-w", directory.toString())),
           bench.scratch(),
           LIMIT,
-          bench.surroundings().stop());
+          bench.context().stop());
       return null;
-    } catch (IOException | Refusal cannot) {
+    } catch (IOException | CommandException cannot) {
       return "PostgreSQL does not run as root, and its user "
           + USER
           + " cannot be used or cannot reach "

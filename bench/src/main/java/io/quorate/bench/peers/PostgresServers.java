@@ -4,7 +4,7 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Command;
 import io.quorate.bench.tools.PgbenchReport;
 import io.quorate.bench.tools.Ports;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.nio.file.Path;
@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A PostgreSQL primary and its standbys: a commit returns once the primary and any one standby have fsynced it.
+ * A PostgreSQL primary and its standbys: a commit returns once the primary and any one standby have
+ * fsynced it.
  */
 public final class PostgresServers implements AutoCloseable {
   static final String USER = "quorate";
@@ -58,7 +59,7 @@ public final class PostgresServers implements AutoCloseable {
    * @param data a directory that belongs to the account
    */
   public static PostgresServers start(Bench bench, PostgresAccount account, Path data, int standbys)
-      throws Refusal {
+      throws CommandException {
     PostgresServers started = new PostgresServers(bench, account, data, Ports.free(standbys + 1));
     try {
       started.makePrimary();
@@ -74,13 +75,13 @@ public final class PostgresServers implements AutoCloseable {
           Integer.toString(standbys));
       started.run("psql", started.psql(TABLE));
       return started;
-    } catch (Refusal failure) {
+    } catch (CommandException failure) {
       started.close();
       throw failure;
     }
   }
 
-  private void makePrimary() throws Refusal {
+  private void makePrimary() throws CommandException {
     List<String> command =
         List.of(
             account.program("initdb"),
@@ -92,7 +93,7 @@ public final class PostgresServers implements AutoCloseable {
     run("initdb", account.of(command));
   }
 
-  private void copyPrimary(int standby) throws Refusal {
+  private void copyPrimary(int standby) throws CommandException {
     List<String> command =
         new ArrayList<>(
             List.of(account.program("pg_basebackup"), "--pgdata=" + directory(standby)));
@@ -101,7 +102,7 @@ public final class PostgresServers implements AutoCloseable {
     run("pg_basebackup", account.of(command));
   }
 
-  private void startServer(int at) throws Refusal {
+  private void startServer(int at) throws CommandException {
     List<String> command =
         new ArrayList<>(List.of(account.program("postgres"), "-D", directory(at).toString()));
     settings(ports, at).forEach(setting -> command.addAll(List.of("-c", setting)));
@@ -156,29 +157,29 @@ public final class PostgresServers implements AutoCloseable {
     return command;
   }
 
-  private void awaitResult(String statement, String expected) throws Refusal {
+  private void awaitResult(String statement, String expected) throws CommandException {
     long deadlineNanos = System.nanoTime() + LINK_TIMEOUT.toNanos();
     String last = "";
     while (!last.equals(expected)) {
       if (System.nanoTime() > deadlineNanos) {
-        throw Refusal.failed(
+        throw CommandException.failed(
             "postgres: " + statement + ": '" + last + "' after " + LINK_TIMEOUT.toSeconds() + " s");
       }
       bench.pause(POLL);
       try {
         last = run("psql", psql(statement)).strip();
-      } catch (Refusal notYet) {
+      } catch (CommandException notYet) {
         last = notYet.line();
       }
     }
   }
 
-  private String run(String name, List<String> command) throws Refusal {
-    return Command.run(name, command, bench.scratch(), COMMAND_TIMEOUT, bench.surroundings().stop());
+  private String run(String name, List<String> command) throws CommandException {
+    return Command.run(name, command, bench.scratch(), COMMAND_TIMEOUT, bench.context().stop());
   }
 
   /** Updates random rows for {@code length}, as wrk does with keys: many clients, one thread. */
-  public double perSecond(Path script, int clients, Duration length) throws Refusal {
+  public double perSecond(Path script, int clients, Duration length) throws CommandException {
     long seconds = Math.max(1, length.toSeconds());
     List<String> command = new ArrayList<>(List.of(account.program("pgbench"), "--no-vacuum"));
     command.addAll(connection());
@@ -193,7 +194,7 @@ public final class PostgresServers implements AutoCloseable {
             DATABASE));
     Duration limit = COMMAND_TIMEOUT.plusSeconds(seconds);
     return PgbenchReport.perSecond(
-        Command.run("pgbench", command, bench.scratch(), limit, bench.surroundings().stop()));
+        Command.run("pgbench", command, bench.scratch(), limit, bench.context().stop()));
   }
 
   @Override

@@ -3,16 +3,18 @@ package io.quorate.bench.peers;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** The requests that a {@link ClosedClient} sends, and how it recognizes a successful response. */
+/**
+ * The requests that a {@link ClosedLoopClient} sends, and how it recognizes a successful response.
+ */
 public interface Protocol {
   /** The state of the response received so far. */
   enum Received {
-    PART,
+    INCOMPLETE,
     SUCCESS,
-    WRONG
+    UNEXPECTED
   }
 
-  /** The bytes of a request for each key, in buffers that {@link ClosedClient} can send. */
+  /** The bytes of a request for each key, in buffers that {@link ClosedLoopClient} can send. */
   List<ByteBuffer> requests();
 
   /**

@@ -1,7 +1,7 @@
 package io.quorate.bench.peers;
 
-import io.quorate.bench.results.Rates;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.bench.results.Series;
+import io.quorate.loadgen.client.CommandException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -23,29 +23,30 @@ public final class RealDisk {
   private RealDisk() {}
 
   /** The kind of file system that a directory is on. */
-  public static String kind(Path directory) throws Refusal {
+  public static String kind(Path directory) throws CommandException {
     try {
       return Files.getFileStore(directory).type();
     } catch (IOException failed) {
-      throw Refusal.failed("cannot determine the file system of " + directory + ": " + failed);
+      throw CommandException.failed(
+          "cannot determine the file system of " + directory + ": " + failed);
     }
   }
 
   /** Why the directory is unsuitable for measuring fsync; null if it is suitable. */
-  public static @Nullable String whyNone(Path directory) throws Refusal {
-    return whyNone(directory, kind(directory));
+  public static @Nullable String unsuitableReason(Path directory) throws CommandException {
+    return unsuitableReason(directory, kind(directory));
   }
 
-  public static @Nullable String whyNone(Path directory, String kind) {
+  public static @Nullable String unsuitableReason(Path directory, String kind) {
     return IN_MEMORY.contains(kind)
         ? directory + " is in memory (" + kind + "): pass a directory on a disk to --out"
         : null;
   }
 
   /** How long an fsync of one block takes there without other load: the median of many. */
-  public static double forceMillis(Path directory) throws Refusal {
+  public static double fsyncMillis(Path directory) throws CommandException {
     Path file = directory.resolve("force");
-    Rates millis = new Rates();
+    Series millis = new Series();
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       channel.write(ByteBuffer.allocate(FSYNCS * BLOCK_BYTES), 0);
@@ -58,17 +59,17 @@ public final class RealDisk {
       }
       Files.delete(file);
     } catch (IOException failed) {
-      throw Refusal.failed("cannot fsync " + file + ": " + failed);
+      throw CommandException.failed("cannot fsync " + file + ": " + failed);
     }
     return millis.samples().median();
   }
 
   /** The sizes of all files of a directory and below it. */
-  public static long bytes(Path directory) throws Refusal {
+  public static long bytes(Path directory) throws CommandException {
     try (Stream<Path> within = Files.walk(directory)) {
       return within.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
     } catch (IOException | UncheckedIOException failed) {
-      throw Refusal.failed("cannot measure " + directory + ": " + failed);
+      throw CommandException.failed("cannot measure " + directory + ": " + failed);
     }
   }
 }

@@ -3,7 +3,7 @@ package io.quorate.bench.peers;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Ports;
 import io.quorate.bench.tools.Tool;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.io.BufferedReader;
@@ -32,7 +32,7 @@ public final class RedisReplicas implements AutoCloseable {
   }
 
   /** Starts the servers and waits until every replica is connected. */
-  public static RedisReplicas start(Bench bench, int replicas) throws Refusal {
+  public static RedisReplicas start(Bench bench, int replicas) throws CommandException {
     List<Integer> ports = Ports.free(replicas + 1);
     RedisReplicas started = new RedisReplicas(new Servers(), ports.get(0));
     try {
@@ -43,7 +43,7 @@ public final class RedisReplicas implements AutoCloseable {
       }
       started.awaitLinked(bench, replicas);
       return started;
-    } catch (Refusal failure) {
+    } catch (CommandException failure) {
       started.close();
       throw failure;
     }
@@ -73,18 +73,18 @@ public final class RedisReplicas implements AutoCloseable {
   }
 
   /** {@code WAIT} returns how many replicas have what was written before it. */
-  private void awaitLinked(Bench bench, int replicas) throws Refusal {
+  private void awaitLinked(Bench bench, int replicas) throws CommandException {
     long deadlineNanos = System.nanoTime() + LINK_TIMEOUT.toNanos();
     while (!(":" + replicas).equals(secondReply("SET key-0000 x", "WAIT " + replicas + " 500"))) {
       if (System.nanoTime() > deadlineNanos) {
-        throw Refusal.failed(
+        throw CommandException.failed(
             "redis-server: not all replicas linked within " + LINK_TIMEOUT.toSeconds() + " s");
       }
       bench.pause(Duration.ofMillis(100));
     }
   }
 
-  private String secondReply(String first, String second) throws Refusal {
+  private String secondReply(String first, String second) throws CommandException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout(RESPONSE_TIMEOUT_MILLIS);
       String both = first + "\r\n" + second + "\r\n";
@@ -95,7 +95,7 @@ public final class RedisReplicas implements AutoCloseable {
       replies.readLine();
       return String.valueOf(replies.readLine());
     } catch (IOException failed) {
-      throw Refusal.failed("redis-server: " + failed.getMessage());
+      throw CommandException.failed("redis-server: " + failed.getMessage());
     }
   }
 

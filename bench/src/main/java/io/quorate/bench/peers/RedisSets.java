@@ -43,14 +43,14 @@ public final class RedisSets implements Protocol {
     int end = received.position();
     for (int at = 0; at < Math.min(end, OK.length); at++) {
       if (received.get(at) != OK[at]) {
-        return Received.WRONG;
+        return Received.UNEXPECTED;
       }
     }
     int totalBytes = OK.length + "5\r\n".length();
     if (end < totalBytes) {
-      return Received.PART;
+      return Received.INCOMPLETE;
     }
     boolean enough = received.get(OK.length) - '0' >= replicas;
-    return end == totalBytes && enough ? Received.SUCCESS : Received.WRONG;
+    return end == totalBytes && enough ? Received.SUCCESS : Received.UNEXPECTED;
   }
 }

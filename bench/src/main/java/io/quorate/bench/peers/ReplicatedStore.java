@@ -3,7 +3,7 @@ package io.quorate.bench.peers;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.ProcFile;
 import io.quorate.bench.tools.Wrk;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.time.Duration;
@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A leader with followers that {@link ClosedClient} can write to, in any protocol.
+ * A leader with followers that {@link ClosedLoopClient} can write to, in any protocol.
  *
  * @param port of the leader
  * @param processes the leader is the last
@@ -27,7 +27,8 @@ public record ReplicatedStore(String name, int port, List<NodeProcess> processes
   /**
    * The result of a turn.
    *
-   * @param micros CPU time of each process per confirmed write; empty if the system does not report it
+   * @param micros CPU time of each process per confirmed write; empty if the system does not report
+   *     it
    */
   public record Turn(double perSecond, List<Double> micros) {}
 
@@ -44,25 +45,27 @@ public record ReplicatedStore(String name, int port, List<NodeProcess> processes
   /**
    * Loads the store with the default number of connections.
    *
-   * @throws Refusal when a write was not confirmed by {@code quorum} followers
+   * @throws CommandException when a write was not confirmed by {@code quorum} followers
    */
-  public Turn puts(Bench bench, int quorum, int valueBytes, Duration length) throws Refusal {
+  public Turn puts(Bench bench, int quorum, int valueBytes, Duration length)
+      throws CommandException {
     Protocol protocol = writes.of(quorum, valueBytes);
     List<Double> before = cpuSeconds();
-    ClosedClient.Load load = ClosedClient.run(bench, name, port, protocol, Wrk.CONNECTIONS, length);
+    ClosedLoopClient.Load load =
+        ClosedLoopClient.run(bench, name, port, protocol, Wrk.CONNECTIONS, length);
     List<Double> after = cpuSeconds();
     List<Double> micros = new ArrayList<>();
     for (int each = 0; each < after.size(); each++) {
-      micros.add((after.get(each) - before.get(each)) * MICROS_PER_SECOND / load.answers());
+      micros.add((after.get(each) - before.get(each)) * MICROS_PER_SECOND / load.responses());
     }
     return new Turn(load.perSecond(), micros);
   }
 
-  private List<Double> cpuSeconds() throws Refusal {
+  private List<Double> cpuSeconds() throws CommandException {
     List<Double> seconds = new ArrayList<>();
-    if (ProcFile.isThere()) {
+    if (ProcFile.isAvailable()) {
       for (NodeProcess process : processes) {
-        seconds.add(ProcFile.processorSecondsOfAll(process.pid()));
+        seconds.add(ProcFile.cpuSecondsOfTree(process.pid()));
       }
     }
     return seconds;

@@ -27,7 +27,7 @@ public final class Results {
   }
 
   /** The rows of {@code wanted} that have no outcome yet. */
-  public Set<Row> left(Set<Row> wanted) {
+  public Set<Row> remaining(Set<Row> wanted) {
     Set<Row> remaining = EnumSet.copyOf(wanted);
     remaining.removeAll(byRow.keySet());
     return remaining;

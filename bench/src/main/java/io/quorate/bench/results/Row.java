@@ -31,10 +31,8 @@ public enum Row {
   PUT_1("PUT `w=1` / Redis `SET`+`WAIT 1`", "", atLeast(1.3, 1.45), REDIS),
   PUT_3("PUT `w=3` / Redis `SET`+`WAIT 3`", "", atLeast(1.3, 1.45), REDIS),
   PUT_5("PUT `w=5` / Redis `SET`+`WAIT 5`", "", atLeast(1.15, 1.25), REDIS),
-  PUT_PROCESSOR_1(
-      "CPU time of all servers for a PUT `w=1` / Redis", "", atMost(0.65, 0.5), REDIS),
-  PUT_PROCESSOR_5(
-      "CPU time of all servers for a PUT `w=5` / Redis", "", atMost(0.75, 0.6), REDIS),
+  PUT_PROCESSOR_1("CPU time of all servers for a PUT `w=1` / Redis", "", atMost(0.65, 0.5), REDIS),
+  PUT_PROCESSOR_5("CPU time of all servers for a PUT `w=5` / Redis", "", atMost(0.75, 0.6), REDIS),
   PUT_BARE("PUT `w=1` / bare replicating Netty", "", atLeast(0.75, 0.9)),
   PUT_1_KIB("PUT `w=3` of 1 KiB / Redis `SET`+`WAIT 3`", "", atLeast(1.3, 1.6), REDIS),
   PUT_16_KIB("PUT `w=3` of 16 KiB / Redis `SET`+`WAIT 3`", "", atLeast(1.3, 1.6), REDIS),
@@ -108,7 +106,7 @@ public enum Row {
   }
 
   /** The row's name for {@code --only}. */
-  public String word() {
+  public String id() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

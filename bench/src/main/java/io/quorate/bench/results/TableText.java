@@ -21,7 +21,7 @@ public final class TableText {
             plain(result.row().title()),
             figure(result),
             spread(result),
-            least(result.row()),
+            required(result.row()),
             aim(result.row()),
             verdict(result),
             result.measured());
@@ -42,13 +42,13 @@ public final class TableText {
     Samples figure = result.figure();
     return figure == null || figure.values().size() == 1
         ? NONE
-        : number(figure.least()) + " to " + number(figure.most());
+        : number(figure.min()) + " to " + number(figure.max());
   }
 
   /** The bound that the row must reach. */
-  public static String least(Row row) {
+  public static String required(Row row) {
     Target target = row.target();
-    return target == null ? NONE : bound(row, target, target.least());
+    return target == null ? NONE : bound(row, target, target.required());
   }
 
   /** The bound that the row should reach. */
@@ -67,8 +67,8 @@ public final class TableText {
   /** The verdict, with the reason where there is no figure. */
   static String verdict(Result result) {
     return result.figure() == null
-        ? result.verdict().word() + ": " + result.measured()
-        : result.verdict().word();
+        ? result.verdict().label() + ": " + result.measured()
+        : result.verdict().label();
   }
 
   private static String withUnit(Row row, double value) {

@@ -3,10 +3,10 @@ package io.quorate.bench.results;
 /**
  * The target of a figure.
  *
- * @param least the bound that the figure must reach
+ * @param required the bound that the figure must reach
  * @param aim the bound that the figure should reach
  */
-public record Target(Better better, double least, double aim) {
+public record Target(Better better, double required, double aim) {
   /** Which direction is better. */
   public enum Better {
     HIGHER,
@@ -29,7 +29,7 @@ public record Target(Better better, double least, double aim) {
     if (reaches(figure, aim)) {
       return Verdict.AIM_MET;
     }
-    return reaches(figure, least) ? Verdict.MET : Verdict.NOT_MET;
+    return reaches(figure, required) ? Verdict.MET : Verdict.NOT_MET;
   }
 
   private boolean reaches(double figure, double bound) {

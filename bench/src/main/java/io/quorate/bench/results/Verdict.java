@@ -15,14 +15,14 @@ public enum Verdict {
   /** Not measured, because the measurement failed. */
   FAILED("failed");
 
-  private final String word;
+  private final String label;
 
   Verdict(String word) {
-    this.word = word;
+    this.label = word;
   }
 
   /** The word in reports. */
-  public String word() {
-    return word;
+  public String label() {
+    return label;
   }
 }

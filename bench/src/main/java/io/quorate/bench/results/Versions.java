@@ -3,7 +3,7 @@ package io.quorate.bench.results;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Command;
 import io.quorate.bench.tools.Tool;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -40,10 +40,9 @@ public final class Versions {
     try {
       Matcher version =
           VERSION.matcher(
-              Command.run(
-                  tool.command(), command, bench.scratch(), LIMIT, bench.surroundings().stop()));
+              Command.run(tool.command(), command, bench.scratch(), LIMIT, bench.context().stop()));
       return version.find() ? version.group() : UNKNOWN;
-    } catch (Refusal failed) {
+    } catch (CommandException failed) {
       return UNKNOWN;
     }
   }

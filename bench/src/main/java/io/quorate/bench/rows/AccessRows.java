@@ -1,9 +1,9 @@
 package io.quorate.bench.rows;
 
-import io.quorate.bench.results.Rates;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Command;
 import io.quorate.bench.tools.Ports;
@@ -11,16 +11,16 @@ import io.quorate.bench.tools.WarmUp;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.charts.Sweep;
 import io.quorate.loadgen.client.ClientAccess;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
-import io.quorate.loadgen.load.KeyChoice;
+import io.quorate.loadgen.load.KeyChooser;
 import io.quorate.loadgen.load.Mix;
 import io.quorate.loadgen.load.PassRecording;
 import io.quorate.loadgen.load.Quota;
-import io.quorate.loadgen.load.RunEnd;
+import io.quorate.loadgen.load.RunResult;
 import io.quorate.loadgen.load.Traffic;
 import io.quorate.loadgen.load.Workload;
 import io.quorate.loadgen.load.WriteLog;
@@ -48,7 +48,7 @@ public final class AccessRows implements Experiment {
 
   private static final Mix READS = new Mix(1, Sweep.ReadFrom.LEADER);
 
-  private static final Workload WORKLOAD = new Workload(1, KeyChoice.uniform(Wrk.KEYS), 64, 64, 0);
+  private static final Workload WORKLOAD = new Workload(1, KeyChooser.uniform(Wrk.KEYS), 64, 64, 0);
 
   private final Path certificates;
 
@@ -65,16 +65,16 @@ public final class AccessRows implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     if (wanted.contains(Row.GET_TOKEN)) {
       results.add(token(bench));
     }
-    if (results.left(wanted).isEmpty()) {
+    if (results.remaining(wanted).isEmpty()) {
       return;
     }
     Path files = bench.scratch().resolve("certificates");
     List<String> command = List.of("bash", certificates.toString(), files.toString(), "node");
-    Command.run("bash", command, bench.scratch(), START_TIMEOUT, bench.surroundings().stop());
+    Command.run("bash", command, bench.scratch(), START_TIMEOUT, bench.context().stop());
     Map<String, String> variables =
         Map.of(
             "TLS_CERT", files.resolve("node/cert.pem").toString(),
@@ -84,20 +84,22 @@ public final class AccessRows implements Experiment {
         ClientAccess.read(Map.of("--ca", files.resolve("ca.pem").toString()), Map.of());
     try (HttpClient client = new HttpClient(trusting)) {
       Bench secured =
-          new Bench(bench.plan(), client, bench.surroundings(), bench.scratch(), bench.disk());
+          new Bench(bench.plan(), client, bench.context(), bench.scratch(), bench.disk());
       if (wanted.contains(Row.COLD_START_TLS)) {
         results.add(coldStart(secured, variables));
       }
-      if (!results.left(wanted).isEmpty()) {
-        clusters(bench, secured, variables, results.left(wanted), results);
+      if (!results.remaining(wanted).isEmpty()) {
+        clusters(bench, secured, variables, results.remaining(wanted), results);
       }
     }
   }
 
-  private static Result coldStart(Bench secured, Map<String, String> variables) throws Refusal {
-    Rates seconds = new Rates();
+  private static Result coldStart(Bench secured, Map<String, String> variables)
+      throws CommandException {
+    Series seconds = new Series();
     for (int round = 1; round <= secured.plan().rounds(); round++) {
-      secured.say("cold start with TLS, round " + round + " of " + secured.plan().rounds());
+      secured.printProgress(
+          "cold start with TLS, round " + round + " of " + secured.plan().rounds());
       int port = Ports.free(1).get(0);
       NodeUrl url = new NodeUrl(LocalCluster.HOST, port, true);
       long startNanos = System.nanoTime();
@@ -110,7 +112,7 @@ public final class AccessRows implements Experiment {
   }
 
   private static NodeProcess leader(
-      Bench bench, String name, int port, Map<String, String> variables) throws Refusal {
+      Bench bench, String name, int port, Map<String, String> variables) throws CommandException {
     Map<String, String> all = new HashMap<>(variables);
     all.put("ROLE", "leader");
     return bench.node(name, port, all);
@@ -118,24 +120,23 @@ public final class AccessRows implements Experiment {
 
   private static void clusters(
       Bench bench, Bench secured, Map<String, String> variables, Set<Row> wanted, Results results)
-      throws Refusal {
-    Rates gets = new Rates();
-    Rates plainGets = new Rates();
-    Rates puts = new Rates();
-    Rates plainPuts = new Rates();
-    Rates handshakes = new Rates();
+      throws CommandException {
+    Series gets = new Series();
+    Series plainGets = new Series();
+    Series puts = new Series();
+    Series plainPuts = new Series();
+    Series handshakes = new Series();
     Wrk connectionPerRequest = new Wrk(bench, "Connection: close");
     try (LocalCluster plain = bench.cluster(Bench.FOLLOWERS);
-        LocalCluster encrypted =
-            secured.cluster(Bench.FOLLOWERS, variables, secured.surroundings())) {
+        LocalCluster encrypted = secured.cluster(Bench.FOLLOWERS, variables, secured.context())) {
       for (Bench client : List.of(bench, secured)) {
         NodeUrl leader = (client.equals(secured) ? encrypted : plain).leader();
-        bench.say("TLS: warming up " + leader);
+        bench.printProgress("TLS: warming up " + leader);
         WarmUp.run(length -> perSecond(client, leader, Mix.WRITES, length));
         WarmUp.run(length -> perSecond(client, leader, READS, length));
       }
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.say("TLS, round " + round + " of " + bench.plan().rounds());
+        bench.printProgress("TLS, round " + round + " of " + bench.plan().rounds());
         Duration turn = bench.plan().turn();
         gets.add(perSecond(secured, encrypted.leader(), READS, turn));
         plainGets.add(perSecond(bench, plain.leader(), READS, turn));
@@ -147,10 +148,14 @@ public final class AccessRows implements Experiment {
       }
     }
     if (wanted.contains(Row.GET_TLS)) {
-      results.add(Result.measured(Row.GET_TLS, gets.over(plainGets), gets.beside(plainGets, UNIT)));
+      results.add(
+          Result.measured(
+              Row.GET_TLS, gets.dividedBy(plainGets), gets.formatMedians(plainGets, UNIT)));
     }
     if (wanted.contains(Row.PUT_TLS)) {
-      results.add(Result.measured(Row.PUT_TLS, puts.over(plainPuts), puts.beside(plainPuts, UNIT)));
+      results.add(
+          Result.measured(
+              Row.PUT_TLS, puts.dividedBy(plainPuts), puts.formatMedians(plainPuts, UNIT)));
     }
     if (wanted.contains(Row.HANDSHAKES)) {
       String measured = "a GET on each connection, wrk on the same machine";
@@ -159,17 +164,18 @@ public final class AccessRows implements Experiment {
   }
 
   /**
-   * The throughput of the load generator's closed loop. Unlike wrk, it encrypts as cheaply as the nodes, with which it shares the CPUs.
+   * The throughput of the load generator's closed loop. Unlike wrk, it encrypts as cheaply as the
+   * nodes, with which it shares the CPUs.
    */
   private static double perSecond(Bench bench, NodeUrl leader, Mix mix, Duration length)
-      throws Refusal {
-    Traffic.Shape config =
-        new Traffic.Shape(leader, List.of(), Wrk.CONNECTIONS, mix, QUORUM, START_TIMEOUT);
+      throws CommandException {
+    Traffic.Config config =
+        new Traffic.Config(leader, List.of(), Wrk.CONNECTIONS, mix, QUORUM, START_TIMEOUT);
     PassRecording recording = new PassRecording();
     try (Traffic traffic = new Traffic(bench.client(), config, new WriteLog(WORKLOAD))) {
-      RunEnd end = traffic.closed(Quota.lasting(length), recording).join();
+      RunResult end = traffic.closedLoop(Quota.lasting(length), recording).join();
       if (end.cutShort() != null || recording.failed() > 0) {
-        throw Refusal.failed(
+        throw CommandException.failed(
             "requests to " + leader + " failed: " + end.cutShort() + ", " + recording.failures());
       }
       return recording.count() / end.seconds();
@@ -177,14 +183,14 @@ public final class AccessRows implements Experiment {
   }
 
   /** Measures GET with a bearer token on a secured node against an unauthenticated node. */
-  private static Result token(Bench bench) throws Refusal {
-    Rates withToken = new Rates();
-    Rates withoutToken = new Rates();
+  private static Result token(Bench bench) throws CommandException {
+    Series withToken = new Series();
+    Series withoutToken = new Series();
     Path clients = bench.scratch().resolve("clients");
     try {
       Files.writeString(clients, CLIENT);
     } catch (IOException failed) {
-      throw Refusal.failed("cannot write " + clients + ": " + failed.getMessage());
+      throw CommandException.failed("cannot write " + clients + ": " + failed.getMessage());
     }
     Map<String, String> variables =
         Map.of("AUTH_FILE", clients.toString(), "CLUSTER_TOKEN", "token-of-the-bench");
@@ -192,18 +198,22 @@ public final class AccessRows implements Experiment {
     Wrk client = new Wrk(bench, "Authorization: Bearer " + TOKEN);
     try (NodeProcess securedNode = leader(bench, "closed", LocalCluster.ANY_PORT, variables);
         NodeProcess unauthenticatedNode = leader(bench, "open", LocalCluster.ANY_PORT, Map.of())) {
-      NodeUrl securedUrl = securedNode.awaitListening(START_TIMEOUT, bench.surroundings().stop());
-      NodeUrl unauthenticatedUrl = unauthenticatedNode.awaitListening(START_TIMEOUT, bench.surroundings().stop());
+      NodeUrl securedUrl = securedNode.awaitListening(START_TIMEOUT, bench.context().stop());
+      NodeUrl unauthenticatedUrl =
+          unauthenticatedNode.awaitListening(START_TIMEOUT, bench.context().stop());
       client.puts(securedUrl, 0, Duration.ofSeconds(1));
       anonymous.puts(unauthenticatedUrl, 0, Duration.ofSeconds(1));
       WarmUp.run(length -> client.gets(securedUrl, 1, length));
       WarmUp.run(length -> anonymous.gets(unauthenticatedUrl, 1, length));
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.say("tokens, round " + round + " of " + bench.plan().rounds());
+        bench.printProgress("tokens, round " + round + " of " + bench.plan().rounds());
         withToken.add(client.gets(securedUrl, 1, bench.plan().turn()));
         withoutToken.add(anonymous.gets(unauthenticatedUrl, 1, bench.plan().turn()));
       }
     }
-    return Result.measured(Row.GET_TOKEN, withToken.over(withoutToken), withToken.beside(withoutToken, UNIT));
+    return Result.measured(
+        Row.GET_TOKEN,
+        withToken.dividedBy(withoutToken),
+        withToken.formatMedians(withoutToken, UNIT));
   }
 }

@@ -8,7 +8,7 @@ import io.quorate.bench.tools.Command;
 import io.quorate.bench.tools.JmhReport;
 import io.quorate.bench.tools.Samples;
 import io.quorate.loadgen.NodeCommand;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,15 +43,15 @@ public final class AllocationRows implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     if (!Files.exists(jar)) {
       String missing = "no " + jar + " (./quorate jmh builds it)";
       wanted.forEach(row -> results.add(Result.skipped(row, missing)));
       return;
     }
-    bench.say("JMH");
+    bench.printProgress("JMH");
     Path file = bench.scratch().resolve("jmh.json");
-    Command.run("JMH", command(file), bench.scratch(), LIMIT, bench.surroundings().stop());
+    Command.run("JMH", command(file), bench.scratch(), LIMIT, bench.context().stop());
     String json = read(file);
     if (wanted.contains(Row.GET_BYTES)) {
       Samples bytes = JmhReport.bytesPerOperation(json, BENCHMARK + ".get");
@@ -81,11 +81,11 @@ public final class AllocationRows implements Experiment {
     return command;
   }
 
-  private static String read(Path file) throws Refusal {
+  private static String read(Path file) throws CommandException {
     try {
       return Files.readString(file);
     } catch (IOException missing) {
-      throw Refusal.failed("JMH wrote no " + file.getFileName());
+      throw CommandException.failed("JMH wrote no " + file.getFileName());
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.quorate.bench.rows;
 
-import io.quorate.bench.peers.Filling;
-import io.quorate.bench.peers.LastingNode;
+import io.quorate.bench.peers.KeyLoader;
+import io.quorate.bench.peers.RestartableNode;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
@@ -10,8 +10,8 @@ import io.quorate.bench.tools.Ports;
 import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.charts.json.JsonValue;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,9 @@ import java.util.stream.Stream;
 
 /**
  * How fast a follower catches up with its leader, after it was killed and half of all entries were
- * written without it, and after its disk was wiped. The time starts with the follower's first response, so it includes the wait for the leader's retry, but not reading its own log. This follower fsyncs every write; the other nodes do not, because they are only filled.
+ * written without it, and after its disk was wiped. The time starts with the follower's first
+ * response, so it includes the wait for the leader's retry, but not reading its own log. This
+ * follower fsyncs every write; the other nodes do not, because they are only filled.
  */
 public final class CatchUpRows implements Experiment {
   private static final int FOLLOWERS = 2;
@@ -34,39 +36,40 @@ public final class CatchUpRows implements Experiment {
   private static final double BYTES_PER_MEGABYTE = 1e6;
 
   /** A cluster whose last follower is killed and restarted. */
-  private record Nodes(LastingNode leader, List<LastingNode> followers) implements AutoCloseable {
+  private record Nodes(RestartableNode leader, List<RestartableNode> followers)
+      implements AutoCloseable {
 
-    static Nodes of(Bench bench, Path data) throws Refusal {
+    static Nodes of(Bench bench, Path data) throws CommandException {
       List<Integer> ports = Ports.free(FOLLOWERS + 1);
-      List<LastingNode> followers = new ArrayList<>();
+      List<RestartableNode> followers = new ArrayList<>();
       for (int at = 1; at <= FOLLOWERS; at++) {
         String name = "lasting-follower-" + at;
         String fsync = at == FOLLOWERS ? "always" : "never";
         Map<String, String> role = Map.of("ROLE", "follower", "FSYNC", fsync);
-        followers.add(new LastingNode(bench, name, ports.get(at), data.resolve(name), role));
+        followers.add(new RestartableNode(bench, name, ports.get(at), data.resolve(name), role));
       }
       String urls =
           String.join(",", followers.stream().map(each -> each.url().toString()).toList());
       Map<String, String> role = Map.of("ROLE", "leader", "FOLLOWER_URLS", urls, "FSYNC", "never");
-      LastingNode leader =
-          new LastingNode(bench, "lasting-leader", ports.get(0), data.resolve("leader"), role);
+      RestartableNode leader =
+          new RestartableNode(bench, "lasting-leader", ports.get(0), data.resolve("leader"), role);
       return new Nodes(leader, followers);
     }
 
-    void start() throws Refusal {
-      for (LastingNode follower : followers) {
+    void start() throws CommandException {
+      for (RestartableNode follower : followers) {
         follower.start(Map.of());
       }
       leader.startReady(Map.of());
     }
 
-    LastingNode lagging() {
+    RestartableNode lagging() {
       return followers.get(FOLLOWERS - 1);
     }
 
     @Override
     public void close() {
-      followers.forEach(LastingNode::close);
+      followers.forEach(RestartableNode::close);
       leader.close();
     }
   }
@@ -84,17 +87,17 @@ public final class CatchUpRows implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     try (Scratch data = Scratch.below(bench.disk());
         Nodes nodes = Nodes.of(bench, data.directory())) {
       nodes.start();
       NodeUrl leader = nodes.leader().url();
       long keys = bench.plan().keys();
-      bench.say("filling a leader of two followers with " + keys + " keys");
-      Filling.fill(bench, leader, 1, keys / 2);
+      bench.printProgress("filling a leader of two followers with " + keys + " keys");
+      KeyLoader.fill(bench, leader, 1, keys / 2);
       awaitCaughtUp(bench, nodes);
       nodes.lagging().kill();
-      Filling.fill(bench, leader, 1, keys);
+      KeyLoader.fill(bench, leader, 1, keys);
       CatchUp down = catchUp(bench, nodes, bench.keys(leader) - keys / 2);
       if (wanted.contains(Row.CATCH_UP)) {
         results.add(result(Row.CATCH_UP, List.of(down)));
@@ -105,10 +108,10 @@ public final class CatchUpRows implements Experiment {
     }
   }
 
-  private static List<CatchUp> wiped(Bench bench, Nodes nodes) throws Refusal {
+  private static List<CatchUp> wiped(Bench bench, Nodes nodes) throws CommandException {
     List<CatchUp> catchUps = new ArrayList<>();
     for (int round = 1; round <= bench.plan().rounds(); round++) {
-      bench.say("wiped follower, round " + round + " of " + bench.plan().rounds());
+      bench.printProgress("wiped follower, round " + round + " of " + bench.plan().rounds());
       nodes.lagging().kill();
       wipe(nodes.lagging().data());
       catchUps.add(catchUp(bench, nodes, bench.keys(nodes.leader().url())));
@@ -116,23 +119,23 @@ public final class CatchUpRows implements Experiment {
     return catchUps;
   }
 
-  private static void wipe(Path data) throws Refusal {
+  private static void wipe(Path data) throws CommandException {
     new Scratch(data).close();
     try (Stream<Path> left = Files.exists(data) ? Files.list(data) : Stream.empty()) {
       if (left.findAny().isPresent()) {
-        throw Refusal.failed(data + " cannot be wiped");
+        throw CommandException.failed(data + " cannot be wiped");
       }
     } catch (IOException failed) {
-      throw Refusal.failed(data + " cannot be wiped: " + failed);
+      throw CommandException.failed(data + " cannot be wiped: " + failed);
     }
   }
 
   /** Starts the follower that is behind, and waits until it has caught up. */
-  private static CatchUp catchUp(Bench bench, Nodes nodes, long entries) throws Refusal {
+  private static CatchUp catchUp(Bench bench, Nodes nodes, long entries) throws CommandException {
     NodeUrl leader = nodes.leader().url();
     NodeUrl follower = nodes.lagging().url();
     long sentBefore = sentBytes(bench.status(leader), follower);
-    nodes.lagging().startAnswering();
+    nodes.lagging().startAndAwaitRecovery();
     long startNanos = System.nanoTime();
     awaitCaughtUp(bench, nodes);
     double seconds = (System.nanoTime() - startNanos) / 1e9;
@@ -145,22 +148,25 @@ public final class CatchUpRows implements Experiment {
     return after >= before ? after - before : after;
   }
 
-  private static void awaitCaughtUp(Bench bench, Nodes nodes) throws Refusal {
+  private static void awaitCaughtUp(Bench bench, Nodes nodes) throws CommandException {
     long deadlineNanos = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
     while (!isCaughtUp(bench, nodes)) {
-      String ended = nodes.lagging().ended();
+      String ended = nodes.lagging().exitMessage();
       if (ended != null) {
-        throw Refusal.failed(ended);
+        throw CommandException.failed(ended);
       }
       if (System.nanoTime() > deadlineNanos) {
-        throw Refusal.failed(
-            nodes.lagging().url() + " is not caught up after " + CATCH_UP_TIMEOUT.toSeconds() + " s");
+        throw CommandException.failed(
+            nodes.lagging().url()
+                + " is not caught up after "
+                + CATCH_UP_TIMEOUT.toSeconds()
+                + " s");
       }
       bench.pause(POLL);
     }
   }
 
-  private static boolean isCaughtUp(Bench bench, Nodes nodes) throws Refusal {
+  private static boolean isCaughtUp(Bench bench, Nodes nodes) throws CommandException {
     NodeUrl leader = nodes.leader().url();
     NodeUrl follower = nodes.lagging().url();
     return bench.statusNumber(follower, "applied_version")
@@ -169,7 +175,7 @@ public final class CatchUpRows implements Experiment {
   }
 
   /** How many bytes a leader reports having sent to a follower. */
-  public static long sentBytes(JsonValue leaderStatus, NodeUrl follower) throws Refusal {
+  public static long sentBytes(JsonValue leaderStatus, NodeUrl follower) throws CommandException {
     List<JsonValue> followers = leaderStatus.getObjects("followers");
     for (JsonValue each : followers == null ? List.<JsonValue>of() : followers) {
       Long sent = each.getLong("sent_bytes");
@@ -177,7 +183,7 @@ public final class CatchUpRows implements Experiment {
         return sent;
       }
     }
-    throw Refusal.failed("the leader reports no sent_bytes of " + follower);
+    throw CommandException.failed("the leader reports no sent_bytes of " + follower);
   }
 
   private static Result result(Row row, List<CatchUp> catchUps) {

@@ -1,13 +1,13 @@
 package io.quorate.bench.rows;
 
-import io.quorate.bench.results.Rates;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Ports;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.time.Duration;
@@ -23,10 +23,10 @@ public final class ColdStartRow implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
-    Rates seconds = new Rates();
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
+    Series seconds = new Series();
     for (int round = 1; round <= bench.plan().rounds(); round++) {
-      bench.say("cold start, round " + round + " of " + bench.plan().rounds());
+      bench.printProgress("cold start, round " + round + " of " + bench.plan().rounds());
       seconds.add(start(bench));
     }
     results.add(
@@ -38,7 +38,7 @@ public final class ColdStartRow implements Experiment {
                 + " starts, from starting the process to 200 of /readyz"));
   }
 
-  private static double start(Bench bench) throws Refusal {
+  private static double start(Bench bench) throws CommandException {
     int port = Ports.free(1).get(0);
     NodeUrl url = new NodeUrl(LocalCluster.HOST, port);
     long startNanos = System.nanoTime();

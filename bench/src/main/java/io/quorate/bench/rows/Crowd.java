@@ -1,6 +1,6 @@
 package io.quorate.bench.rows;
 
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.StopSignal;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -51,7 +51,7 @@ final class Crowd implements AutoCloseable {
   }
 
   /** Opens all connections to a node on loopback, the slow ones one after the other. */
-  static Crowd gather(int port) throws Refusal {
+  static Crowd open(int port) throws CommandException {
     Crowd crowd = new Crowd(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     try {
       for (int i = 0; i < IDLE; i++) {
@@ -64,10 +64,10 @@ final class Crowd implements AutoCloseable {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       crowd.close();
-      throw Refusal.failed(StopSignal.STOPPED);
+      throw CommandException.failed(StopSignal.STOPPED);
     } catch (IOException failed) {
       crowd.close();
-      throw Refusal.failed("a crowd cannot connect: " + failed.getMessage());
+      throw CommandException.failed("a crowd cannot connect: " + failed.getMessage());
     }
     crowd.sender.start();
     return crowd;
@@ -113,9 +113,9 @@ final class Crowd implements AutoCloseable {
   }
 
   /** Fails the measurement if the crowd was not complete to the end. */
-  void check() throws Refusal {
+  void check() throws CommandException {
     if (!problem.isEmpty()) {
-      throw Refusal.failed(problem);
+      throw CommandException.failed(problem);
     }
   }
 

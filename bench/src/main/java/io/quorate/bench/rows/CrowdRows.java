@@ -1,27 +1,29 @@
 package io.quorate.bench.rows;
 
-import io.quorate.bench.results.Rates;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
 import io.quorate.bench.tools.Wrk;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
 
-/** The p99 of clients beside a {@link Crowd} and without it, in alternating turns on one cluster. */
+/**
+ * The p99 of clients beside a {@link Crowd} and without it, in alternating turns on one cluster.
+ */
 public final class CrowdRows implements Experiment {
   private static final double MICROS_PER_MILLI = 1e3;
 
-  private final Rates getsAlone = new Rates();
-  private final Rates putsAlone = new Rates();
-  private final Rates getsBeside = new Rates();
-  private final Rates putsBeside = new Rates();
+  private final Series getsAlone = new Series();
+  private final Series putsAlone = new Series();
+  private final Series getsBeside = new Series();
+  private final Series putsBeside = new Series();
 
   @Override
   public Set<Row> rows() {
@@ -29,17 +31,17 @@ public final class CrowdRows implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     Plan plan = bench.plan();
     try (LocalCluster cluster = bench.cluster(Bench.FOLLOWERS)) {
       NodeUrl leader = cluster.leader();
-      puts(bench, leader, plan.warmup(), new Rates());
-      gets(bench, leader, plan.turn(), new Rates());
+      puts(bench, leader, plan.warmup(), new Series());
+      gets(bench, leader, plan.turn(), new Series());
       for (int round = 1; round <= plan.rounds(); round++) {
-        bench.say("beside a crowd and without, round " + round + " of " + plan.rounds());
+        bench.printProgress("beside a crowd and without, round " + round + " of " + plan.rounds());
         gets(bench, leader, plan.turn(), getsAlone);
         puts(bench, leader, plan.turn(), putsAlone);
-        try (Crowd crowd = Crowd.gather(leader.port())) {
+        try (Crowd crowd = Crowd.open(leader.port())) {
           gets(bench, leader, plan.turn(), getsBeside);
           puts(bench, leader, plan.turn(), putsBeside);
           crowd.check();
@@ -50,23 +52,31 @@ public final class CrowdRows implements Experiment {
     report(Row.PUT_CROWD, putsBeside, putsAlone, wanted, results);
   }
 
-  private static void gets(Bench bench, NodeUrl leader, Duration turn, Rates p99) throws Refusal {
+  private static void gets(Bench bench, NodeUrl leader, Duration turn, Series p99)
+      throws CommandException {
     add(bench, leader, turn, p99, Wrk.Script.GET, "1", Integer.toString(Wrk.KEYS));
   }
 
-  private static void puts(Bench bench, NodeUrl leader, Duration turn, Rates p99) throws Refusal {
+  private static void puts(Bench bench, NodeUrl leader, Duration turn, Series p99)
+      throws CommandException {
     add(bench, leader, turn, p99, Wrk.Script.PUT, "1");
   }
 
   private static void add(
-      Bench bench, NodeUrl leader, Duration turn, Rates p99, Wrk.Script script, String... arguments)
-      throws Refusal {
+      Bench bench,
+      NodeUrl leader,
+      Duration turn,
+      Series p99,
+      Wrk.Script script,
+      String... arguments)
+      throws CommandException {
     p99.add(
         new Wrk(bench).run(leader, Wrk.CONNECTIONS, turn, script, arguments).p99Micros()
             / MICROS_PER_MILLI);
   }
 
-  private static void report(Row row, Rates beside, Rates alone, Set<Row> wanted, Results results) {
+  private static void report(
+      Row row, Series beside, Series alone, Set<Row> wanted, Results results) {
     if (wanted.contains(row)) {
       String measured =
           String.format(
@@ -76,7 +86,7 @@ public final class CrowdRows implements Experiment {
               alone.samples().median(),
               Crowd.IDLE,
               Crowd.SLOW);
-      results.add(Result.measured(row, beside.over(alone), measured));
+      results.add(Result.measured(row, beside.dividedBy(alone), measured));
     }
   }
 }

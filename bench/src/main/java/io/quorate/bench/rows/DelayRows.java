@@ -1,16 +1,16 @@
 package io.quorate.bench.rows;
 
-import io.quorate.bench.results.Rates;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Samples;
-import io.quorate.charts.Prediction;
-import io.quorate.loadgen.OpenWrites;
+import io.quorate.charts.model.Prediction;
+import io.quorate.loadgen.WriteMeasurement;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.StatusReader;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LocalCluster;
@@ -22,8 +22,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * What the injected delay costs beyond itself, at 500 writes a second: how late writes are sent, and
- * how much the latency of a quorum exceeds the prediction plus the latency without delay.
+ * What the injected delay costs beyond itself, at 500 writes a second: how late writes are sent,
+ * and how much the latency of a quorum exceeds the prediction plus the latency without delay.
  */
 public final class DelayRows implements Experiment {
   private static final double RATE = 500;
@@ -31,8 +31,8 @@ public final class DelayRows implements Experiment {
   private static final double MICROS_PER_MILLI = 1e3;
   private static final Duration SETTLE = Duration.ofSeconds(1);
 
-  private final Rates medianErrors = new Rates();
-  private final Rates p99Errors = new Rates();
+  private final Series medianErrors = new Series();
+  private final Series p99Errors = new Series();
   private final List<String> details = new ArrayList<>();
   private double worst = Double.NEGATIVE_INFINITY;
 
@@ -42,7 +42,7 @@ public final class DelayRows implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     try (LocalCluster cluster = bench.cluster(Bench.FOLLOWERS)) {
       NodeUrl leader = cluster.leader();
       // Compiles the hot code: at this rate alone that would take minutes.
@@ -51,7 +51,7 @@ public final class DelayRows implements Experiment {
         warm(bench, leader, Bench.FOLLOWERS, 8 * RATE, bench.plan().warmup().dividedBy(2));
       }
       for (int quorum = 1; quorum <= Bench.FOLLOWERS; quorum++) {
-        bench.say("injected delay and quorum, w=" + quorum + " of " + Bench.FOLLOWERS);
+        bench.printProgress("injected delay and quorum, w=" + quorum + " of " + Bench.FOLLOWERS);
         addQuorum(bench, leader, quorum);
       }
     }
@@ -59,7 +59,7 @@ public final class DelayRows implements Experiment {
   }
 
   /** Starts alternately with and without delay, so that a drift favours neither. */
-  private void addQuorum(Bench bench, NodeUrl leader, int quorum) throws Refusal {
+  private void addQuorum(Bench bench, NodeUrl leader, int quorum) throws CommandException {
     if (quorum % 2 == 0) {
       double with = medianWithDelay(bench, leader, quorum);
       addBeyond(quorum, with, median(bench, leader, Bench.NO_DELAY, quorum));
@@ -70,7 +70,7 @@ public final class DelayRows implements Experiment {
   }
 
   /** Microseconds. */
-  private double medianWithDelay(Bench bench, NodeUrl leader, int quorum) throws Refusal {
+  private double medianWithDelay(Bench bench, NodeUrl leader, int quorum) throws CommandException {
     double median = median(bench, leader, Bench.DELAY, quorum);
     addDelayErrors(bench, leader);
     return median;
@@ -78,31 +78,31 @@ public final class DelayRows implements Experiment {
 
   /** Microseconds. */
   private static double median(Bench bench, NodeUrl leader, DelayRange delay, int quorum)
-      throws Refusal {
+      throws CommandException {
     bench.setDelay(leader, delay);
     warm(bench, leader, quorum, RATE, SETTLE);
     bench.setDelay(leader, delay);
     Duration length = bench.plan().quorum();
-    return OpenWrites.run(bench.client(), leader, quorum, RATE, length, bench.surroundings())
+    return WriteMeasurement.run(bench.client(), leader, quorum, RATE, length, bench.context())
         .p50Us();
   }
 
   private static void warm(Bench bench, NodeUrl leader, int quorum, double rate, Duration length)
-      throws Refusal {
-    OpenWrites.warm(bench.client(), leader, quorum, rate, length, bench.surroundings());
+      throws CommandException {
+    WriteMeasurement.warmUp(bench.client(), leader, quorum, rate, length, bench.context());
   }
 
-  private void addDelayErrors(Bench bench, NodeUrl leader) throws Refusal {
+  private void addDelayErrors(Bench bench, NodeUrl leader) throws CommandException {
     List<NodeStatus.DelayError> errors =
         new StatusReader(bench.client())
-            .ownLeader(leader).followers().stream()
+            .leaderStatus(leader).followers().stream()
                 .map(NodeStatus.Follower::delayError)
                 .filter(Objects::nonNull)
                 .toList();
     requireAll(errors, Bench.FOLLOWERS);
     medianErrors.add(
         new Samples(errors.stream().map(NodeStatus.DelayError::p50).toList()).median());
-    p99Errors.add(new Samples(errors.stream().map(NodeStatus.DelayError::p99).toList()).most());
+    p99Errors.add(new Samples(errors.stream().map(NodeStatus.DelayError::p99).toList()).max());
   }
 
   /**
@@ -110,10 +110,11 @@ public final class DelayRows implements Experiment {
    *
    * @param errors one for each follower for which the leader reports one
    */
-  public static void requireAll(List<NodeStatus.DelayError> errors, int followers) throws Refusal {
+  public static void requireAll(List<NodeStatus.DelayError> errors, int followers)
+      throws CommandException {
     long measured = errors.stream().filter(error -> error.count() > 0).count();
     if (measured < followers) {
-      throw Refusal.failed(
+      throw CommandException.failed(
           "the leader reports the error of the injected delay of only "
               + measured
               + " of "
@@ -127,8 +128,8 @@ public final class DelayRows implements Experiment {
         new Prediction(
             quorum,
             Bench.FOLLOWERS,
-            Bench.DELAY.leastMs() * MICROS_PER_MILLI,
-            Bench.DELAY.greatestMs() * MICROS_PER_MILLI);
+            Bench.DELAY.minMs() * MICROS_PER_MILLI,
+            Bench.DELAY.maxMs() * MICROS_PER_MILLI);
     double predicted = prediction.quantile(MEDIAN);
     double beyond = with - predicted - without;
     worst = Math.max(worst, beyond);

@@ -1,13 +1,13 @@
 package io.quorate.bench.rows;
 
-import io.quorate.bench.results.Rates;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Wrk;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.time.Duration;
@@ -24,24 +24,27 @@ public final class DelayedPutRow implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
-    Rates with = new Rates();
-    Rates without = new Rates();
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
+    Series with = new Series();
+    Series without = new Series();
     try (LocalCluster cluster = bench.cluster(Bench.FOLLOWERS)) {
       NodeUrl leader = cluster.leader();
       puts(bench, leader, Bench.NO_DELAY, bench.plan().warmup());
       puts(bench, leader, Bench.DELAY, bench.plan().turn());
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.say("PUT with delay and without, round " + round + " of " + bench.plan().rounds());
+        bench.printProgress(
+            "PUT with delay and without, round " + round + " of " + bench.plan().rounds());
         without.add(puts(bench, leader, Bench.NO_DELAY, bench.plan().turn()));
         with.add(puts(bench, leader, Bench.DELAY, bench.plan().turn()));
       }
     }
-    results.add(Result.measured(Row.PUT_LAG, with.over(without), with.beside(without, "writes/s")));
+    results.add(
+        Result.measured(
+            Row.PUT_LAG, with.dividedBy(without), with.formatMedians(without, "writes/s")));
   }
 
   private static double puts(Bench bench, NodeUrl leader, DelayRange delay, Duration length)
-      throws Refusal {
+      throws CommandException {
     bench.setDelay(leader, delay);
     return new Wrk(bench).run(leader, CONNECTIONS, length, Wrk.Script.PUT, QUORUM).perSecond();
   }

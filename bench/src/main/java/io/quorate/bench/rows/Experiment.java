@@ -3,7 +3,7 @@ package io.quorate.bench.rows;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.tools.Bench;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.util.Set;
 
 /** Measures rows that share the same servers. */
@@ -15,8 +15,8 @@ public interface Experiment {
    * Starts the servers, measures, and stops them again, even after a failure.
    *
    * @param wanted the rows to measure, not empty; their tools are installed
-   * @throws Refusal when the measurement fails or the user stops it; rows that are already in the
-   *     results stay there
+   * @throws CommandException when the measurement fails or the user stops it; rows that are already
+   *     in the results stay there
    */
-  void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal;
+  void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException;
 }

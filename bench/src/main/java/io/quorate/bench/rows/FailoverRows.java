@@ -1,17 +1,17 @@
 package io.quorate.bench.rows;
 
-import io.quorate.bench.peers.EtcdMembers;
-import io.quorate.bench.peers.Killable;
+import io.quorate.bench.peers.EtcdCluster;
+import io.quorate.bench.peers.FailoverClients;
+import io.quorate.bench.peers.KillableCluster;
 import io.quorate.bench.peers.KillableNodes;
-import io.quorate.bench.peers.RestlessClients;
-import io.quorate.bench.results.Rates;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.Scratch;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -32,7 +32,7 @@ public final class FailoverRows implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     if (wanted.contains(Row.FAILOVER)) {
       results.add(ours(Row.FAILOVER, bench, Map.of()));
     }
@@ -41,13 +41,14 @@ public final class FailoverRows implements Experiment {
     }
     if (wanted.contains(Row.FAILOVER_ETCD)) {
       try (Scratch files = Scratch.below(bench.disk());
-          EtcdMembers members = EtcdMembers.start(bench, ETCD_MEMBERS, files.directory())) {
+          EtcdCluster members = EtcdCluster.start(bench, ETCD_MEMBERS, files.directory())) {
         results.add(measureKills(Row.FAILOVER_ETCD, bench, members));
       }
     }
   }
 
-  private static Result ours(Row row, Bench bench, Map<String, String> variables) throws Refusal {
+  private static Result ours(Row row, Bench bench, Map<String, String> variables)
+      throws CommandException {
     try (Scratch files = Scratch.below(bench.disk());
         KillableNodes nodes =
             KillableNodes.start(bench, Bench.FOLLOWERS, files.directory(), variables)) {
@@ -55,13 +56,14 @@ public final class FailoverRows implements Experiment {
     }
   }
 
-  private static Result measureKills(Row row, Bench bench, Killable servers) throws Refusal {
-    Rates seconds = new Rates();
+  private static Result measureKills(Row row, Bench bench, KillableCluster servers)
+      throws CommandException {
+    Series seconds = new Series();
     awaitRecovery(bench, servers);
-    try (RestlessClients clients = RestlessClients.start(bench, servers)) {
+    try (FailoverClients clients = FailoverClients.start(bench, servers)) {
       clients.confirmedAfter(System.nanoTime());
       for (int kill = 1; kill <= KILLS; kill++) {
-        bench.say(row.word() + ", kill " + kill + " of " + KILLS);
+        bench.printProgress(row.id() + ", kill " + kill + " of " + KILLS);
         int leader = servers.leader();
         long killedNanos = System.nanoTime();
         servers.kill(leader);
@@ -77,15 +79,15 @@ public final class FailoverRows implements Experiment {
             Locale.ROOT,
             "median of %d kills under load, the longest %.1f times as long; FSYNC=always",
             KILLS,
-            samples.most() / samples.median());
+            samples.max() / samples.median());
     return Result.measured(row, samples, measured);
   }
 
-  private static void awaitRecovery(Bench bench, Killable servers) throws Refusal {
+  private static void awaitRecovery(Bench bench, KillableCluster servers) throws CommandException {
     long deadlineNanos = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
-    while (servers.leader() < 0 || !servers.isWhole()) {
+    while (servers.leader() < 0 || !servers.isFullyRecovered()) {
       if (System.nanoTime() > deadlineNanos) {
-        throw Refusal.failed(
+        throw CommandException.failed(
             "after " + RECOVERY_TIMEOUT.toSeconds() + " s, not all servers are back with a leader");
       }
       bench.pause(POLL);

@@ -1,15 +1,15 @@
 package io.quorate.bench.rows;
 
 import io.quorate.bench.peers.ReplicatedStore;
-import io.quorate.bench.results.Rates;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.ImageNode;
 import io.quorate.bench.tools.WarmUp;
-import io.quorate.loadgen.client.Refusal;
-import io.quorate.loadgen.client.Surroundings;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * PUT to clusters that have just become ready, compared with one that is warm, in alternating turns. The client is
- * warm, too.
+ * PUT to clusters that have just become ready, compared with one that is warm, in alternating
+ * turns. The client is warm, too.
  */
 public final class FreshRows implements Experiment {
   private static final Duration FIRST = Duration.ofSeconds(5);
@@ -40,9 +40,9 @@ public final class FreshRows implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     if (wanted.contains(Row.PUT_FRESH)) {
-      results.add(measure(Row.PUT_FRESH, bench, bench.surroundings()));
+      results.add(measure(Row.PUT_FRESH, bench, bench.context()));
     }
     if (wanted.contains(Row.PUT_FRESH_IMAGE)) {
       Path home =
@@ -53,29 +53,30 @@ public final class FreshRows implements Experiment {
               ? Result.skipped(
                   Row.PUT_FRESH_IMAGE,
                   "needs Java 25 or newer: set its directory in " + ImageNode.HOME_VARIABLE)
-              : measure(Row.PUT_FRESH_IMAGE, bench, ImageNode.around(bench, home, train)));
+              : measure(Row.PUT_FRESH_IMAGE, bench, ImageNode.context(bench, home, train)));
     }
   }
 
-  private static Result measure(Row row, Bench bench, Surroundings context) throws Refusal {
-    Rates first = new Rates();
-    Rates steady = new Rates();
+  private static Result measure(Row row, Bench bench, CommandContext context)
+      throws CommandException {
+    Series first = new Series();
+    Series steady = new Series();
     try (LocalCluster warm = bench.cluster(Bench.FOLLOWERS, Map.of(), context)) {
-      bench.say("PUT to fresh nodes, warm-up of others");
+      bench.printProgress("PUT to fresh nodes, warm-up of others");
       WarmUp.run(length -> perSecond(bench, warm, length));
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.say("PUT to fresh nodes, round " + round + " of " + bench.plan().rounds());
+        bench.printProgress("PUT to fresh nodes, round " + round + " of " + bench.plan().rounds());
         try (LocalCluster fresh = bench.cluster(Bench.FOLLOWERS, Map.of(), context)) {
           first.add(perSecond(bench, fresh, FIRST));
         }
         steady.add(perSecond(bench, warm, bench.plan().turn()));
       }
     }
-    return Result.measured(row, first.over(steady), first.beside(steady, "writes/s"));
+    return Result.measured(row, first.dividedBy(steady), first.formatMedians(steady, "writes/s"));
   }
 
   private static double perSecond(Bench bench, LocalCluster cluster, Duration length)
-      throws Refusal {
+      throws CommandException {
     return ReplicatedStore.of(cluster).puts(bench, QUORUM, BYTES, length).perSecond();
   }
 }

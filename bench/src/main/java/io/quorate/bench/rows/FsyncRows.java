@@ -1,15 +1,15 @@
 package io.quorate.bench.rows;
 
 import io.quorate.bench.peers.RealDisk;
-import io.quorate.bench.results.Rates;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.bench.tools.WrkReport;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,20 +26,20 @@ public final class FsyncRows implements Experiment {
   private static final double MICROS_PER_MILLI = 1e3;
 
   /** A cluster, and what it reached in each round. */
-  private record Contender(String fsync, LocalCluster cluster, Rates rates, Rates p99Millis)
+  private record Contender(String fsync, LocalCluster cluster, Series rates, Series p99Millis)
       implements AutoCloseable {
 
-    static Contender start(Bench bench, Path directory, String fsync) throws Refusal {
+    static Contender start(Bench bench, Path directory, String fsync) throws CommandException {
       Path data = directory.resolve(fsync.replaceAll("\\W", "-"));
       LocalCluster cluster = bench.clusterOnDisk(Bench.FOLLOWERS, data, fsync);
-      return new Contender(fsync, cluster, new Rates(), new Rates());
+      return new Contender(fsync, cluster, new Series(), new Series());
     }
 
-    WrkReport puts(Bench bench, Duration length) throws Refusal {
+    WrkReport puts(Bench bench, Duration length) throws CommandException {
       return new Wrk(bench).run(cluster.leader(), CONNECTIONS, length, Wrk.Script.PUT, QUORUM);
     }
 
-    void turn(Bench bench) throws Refusal {
+    void turn(Bench bench) throws CommandException {
       WrkReport report = puts(bench, bench.plan().turn());
       rates.add(report.perSecond());
       p99Millis.add(report.p99Micros() / MICROS_PER_MILLI);
@@ -57,8 +57,8 @@ public final class FsyncRows implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
-    String unsuitable = RealDisk.whyNone(bench.disk());
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
+    String unsuitable = RealDisk.unsuitableReason(bench.disk());
     if (unsuitable != null) {
       wanted.forEach(row -> results.add(Result.skipped(row, unsuitable)));
       return;
@@ -89,23 +89,23 @@ public final class FsyncRows implements Experiment {
     return fsyncs;
   }
 
-  private static String describeDisk(Path directory) throws Refusal {
+  private static String describeDisk(Path directory) throws CommandException {
     return String.format(
         Locale.ROOT,
         "on %s, where a single fsync takes %.2f ms",
         RealDisk.kind(directory),
-        RealDisk.forceMillis(directory));
+        RealDisk.fsyncMillis(directory));
   }
 
   /** Each round starts with another cluster, so that the after-effects of a turn favour none. */
-  private static void rounds(Bench bench, List<Contender> contenders) throws Refusal {
+  private static void rounds(Bench bench, List<Contender> contenders) throws CommandException {
     for (Contender contender : contenders) {
-      bench.say("PUT with FSYNC=" + contender.fsync() + ", warm-up");
+      bench.printProgress("PUT with FSYNC=" + contender.fsync() + ", warm-up");
       contender.puts(bench, bench.plan().warmup().dividedBy(2));
     }
     List<Contender> order = new ArrayList<>(contenders);
     for (int round = 1; round <= bench.plan().rounds(); round++) {
-      bench.say("PUT on disk, round " + round + " of " + bench.plan().rounds());
+      bench.printProgress("PUT on disk, round " + round + " of " + bench.plan().rounds());
       for (Contender contender : order) {
         contender.turn(bench);
       }
@@ -123,15 +123,15 @@ public final class FsyncRows implements Experiment {
             String.format(
                 Locale.ROOT,
                 "%s, p99 %s, %s",
-                always.rates().beside(other.rates(), "writes/s"),
+                always.rates().formatMedians(other.rates(), "writes/s"),
                 millisBeside(always.p99Millis(), other.p99Millis()),
                 disk);
-        results.add(Result.measured(row, always.rates().over(other.rates()), measured));
+        results.add(Result.measured(row, always.rates().dividedBy(other.rates()), measured));
       }
     }
   }
 
-  private static String millisBeside(Rates ours, Rates others) {
+  private static String millisBeside(Series ours, Series others) {
     return String.format(
         Locale.ROOT, "%.1f / %.1f ms", ours.samples().median(), others.samples().median());
   }

@@ -1,6 +1,6 @@
 package io.quorate.bench.rows;
 
-import io.quorate.bench.peers.Filling;
+import io.quorate.bench.peers.KeyLoader;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
@@ -9,8 +9,8 @@ import io.quorate.bench.tools.ClassHistogram;
 import io.quorate.bench.tools.Command;
 import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.Tool;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.List;
@@ -30,14 +30,14 @@ public final class HeapRow implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     try (LocalCluster cluster = bench.cluster(1)) {
       long follower = cluster.nodes().get(0).pid();
       NodeUrl followerUrl = cluster.followers().get(0);
-      bench.say("filling a follower with " + bench.plan().keys() + " keys");
+      bench.printProgress("filling a follower with " + bench.plan().keys() + " keys");
       long empty = liveBytes(bench, follower);
-      Filling.fill(bench, cluster.leader(), 1, bench.plan().keys());
-      Filling.awaitKeys(bench, followerUrl, bench.keys(cluster.leader()));
+      KeyLoader.fill(bench, cluster.leader(), 1, bench.plan().keys());
+      KeyLoader.awaitKeys(bench, followerUrl, bench.keys(cluster.leader()));
       double keys = bench.keys(followerUrl);
       double perMillion =
           (liveBytes(bench, follower) - empty) / keys * MILLION / BYTES_PER_MEGABYTE;
@@ -52,13 +52,13 @@ public final class HeapRow implements Experiment {
     }
   }
 
-  private static long liveBytes(Bench bench, long pid) throws Refusal {
+  private static long liveBytes(Bench bench, long pid) throws CommandException {
     List<String> command =
         List.of(
             Objects.requireNonNull(Tool.JCMD.find()).toString(),
             Long.toString(pid),
             "GC.class_histogram");
     return ClassHistogram.liveBytes(
-        Command.run("jcmd", command, bench.scratch(), JCMD_TIMEOUT, bench.surroundings().stop()));
+        Command.run("jcmd", command, bench.scratch(), JCMD_TIMEOUT, bench.context().stop()));
   }
 }

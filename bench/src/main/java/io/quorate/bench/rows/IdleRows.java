@@ -1,13 +1,13 @@
 package io.quorate.bench.rows;
 
-import io.quorate.bench.results.Rates;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.ProcFile;
 import io.quorate.bench.tools.Samples;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.time.Duration;
@@ -28,10 +28,10 @@ public final class IdleRows implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     try (LocalCluster cluster = bench.cluster(Bench.FOLLOWERS)) {
       List<NodeProcess> nodes = cluster.nodes();
-      bench.say("an idle cluster, for " + bench.plan().idle().toSeconds() + " s");
+      bench.printProgress("an idle cluster, for " + bench.plan().idle().toSeconds() + " s");
       bench.pause(SETTLE);
       double before = cpuSeconds(nodes);
       long startNanos = System.nanoTime();
@@ -50,17 +50,17 @@ public final class IdleRows implements Experiment {
     }
   }
 
-  private static double cpuSeconds(List<NodeProcess> nodes) throws Refusal {
+  private static double cpuSeconds(List<NodeProcess> nodes) throws CommandException {
     double sum = 0;
     for (NodeProcess node : nodes) {
-      sum += ProcFile.processorSeconds(node.pid());
+      sum += ProcFile.cpuSeconds(node.pid());
     }
     return sum;
   }
 
   /** The figure is the maximum over all nodes: the target holds for each of them. */
-  private static Result memory(List<NodeProcess> nodes) throws Refusal {
-    Rates megabytes = new Rates();
+  private static Result memory(List<NodeProcess> nodes) throws CommandException {
+    Series megabytes = new Series();
     for (NodeProcess node : nodes) {
       megabytes.add(ProcFile.residentMegabytes(node.pid()));
     }
@@ -69,7 +69,7 @@ public final class IdleRows implements Experiment {
         String.format(
             Locale.ROOT,
             "one sample, VmRSS, the maximum of six; the minimum is %.0f MB",
-            all.least());
-    return Result.measured(Row.IDLE_MEMORY, Samples.of(all.most()), measured);
+            all.min());
+    return Result.measured(Row.IDLE_MEMORY, Samples.of(all.max()), measured);
   }
 }

@@ -1,21 +1,21 @@
 package io.quorate.bench.rows;
 
-import io.quorate.bench.peers.Filling;
-import io.quorate.bench.results.Rates;
+import io.quorate.bench.peers.KeyLoader;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.bench.tools.Wrk;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.util.Set;
 
 /**
- * GET of a leader with its data on disk, which serves reads only while its lease lasts, compared with one with
- * its data in memory only and no lease, in alternating turns.
+ * GET of a leader with its data on disk, which serves reads only while its lease lasts, compared
+ * with one with its data in memory only and no lease, in alternating turns.
  */
 public final class LeaseRow implements Experiment {
   @Override
@@ -24,24 +24,25 @@ public final class LeaseRow implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
-    Rates with = new Rates();
-    Rates without = new Rates();
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
+    Series with = new Series();
+    Series without = new Series();
     try (Scratch data = Scratch.below(bench.disk());
         LocalCluster onDisk = bench.clusterOnDisk(Bench.FOLLOWERS, data.directory(), "always");
         LocalCluster inMemory = bench.cluster(Bench.FOLLOWERS)) {
       Wrk wrk = new Wrk(bench);
       for (NodeUrl leader : new NodeUrl[] {onDisk.leader(), inMemory.leader()}) {
-        Filling.fill(bench, leader, 1, Wrk.KEYS);
+        KeyLoader.fill(bench, leader, 1, Wrk.KEYS);
         wrk.gets(leader, 1, bench.plan().warmup().dividedBy(2));
       }
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.say("GET with a lease, round " + round + " of " + bench.plan().rounds());
+        bench.printProgress("GET with a lease, round " + round + " of " + bench.plan().rounds());
         with.add(wrk.gets(onDisk.leader(), 1, bench.plan().turn()));
         without.add(wrk.gets(inMemory.leader(), 1, bench.plan().turn()));
       }
     }
     results.add(
-        Result.measured(Row.GET_LEASE, with.over(without), with.beside(without, "requests/s")));
+        Result.measured(
+            Row.GET_LEASE, with.dividedBy(without), with.formatMedians(without, "requests/s")));
   }
 }

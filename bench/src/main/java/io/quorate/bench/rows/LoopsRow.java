@@ -1,21 +1,24 @@
 package io.quorate.bench.rows;
 
-import io.quorate.bench.results.Rates;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.WarmUp;
 import io.quorate.bench.tools.Wrk;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
-/** GET of a node alone with two event loops, compared with one with a single loop, in alternating turns. */
+/**
+ * GET of a node alone with two event loops, compared with one with a single loop, in alternating
+ * turns.
+ */
 public final class LoopsRow implements Experiment {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
@@ -25,28 +28,30 @@ public final class LoopsRow implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
-    Rates two = new Rates();
-    Rates one = new Rates();
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
+    Series two = new Series();
+    Series one = new Series();
     Wrk wrk = new Wrk(bench);
     try (NodeProcess withTwo = start(bench, "2");
         NodeProcess withOne = start(bench, "1")) {
-      NodeUrl twoUrl = withTwo.awaitListening(START_TIMEOUT, bench.surroundings().stop());
-      NodeUrl oneUrl = withOne.awaitListening(START_TIMEOUT, bench.surroundings().stop());
+      NodeUrl twoUrl = withTwo.awaitListening(START_TIMEOUT, bench.context().stop());
+      NodeUrl oneUrl = withOne.awaitListening(START_TIMEOUT, bench.context().stop());
       for (NodeUrl url : new NodeUrl[] {twoUrl, oneUrl}) {
         wrk.puts(url, 0, Duration.ofSeconds(1));
         WarmUp.run(length -> wrk.gets(url, 1, length));
       }
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.say("GET with two event loops, round " + round + " of " + bench.plan().rounds());
+        bench.printProgress(
+            "GET with two event loops, round " + round + " of " + bench.plan().rounds());
         two.add(wrk.gets(twoUrl, 1, bench.plan().turn()));
         one.add(wrk.gets(oneUrl, 1, bench.plan().turn()));
       }
     }
-    results.add(Result.measured(Row.GET_LOOPS, two.over(one), two.beside(one, "requests/s")));
+    results.add(
+        Result.measured(Row.GET_LOOPS, two.dividedBy(one), two.formatMedians(one, "requests/s")));
   }
 
-  private static NodeProcess start(Bench bench, String loops) throws Refusal {
+  private static NodeProcess start(Bench bench, String loops) throws CommandException {
     return bench.node(
         "loops-" + loops, LocalCluster.ANY_PORT, Map.of("ROLE", "leader", "EVENT_LOOPS", loops));
   }

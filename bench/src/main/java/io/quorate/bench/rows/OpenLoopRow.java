@@ -1,16 +1,16 @@
 package io.quorate.bench.rows;
 
-import io.quorate.bench.results.Rates;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
 import io.quorate.bench.tools.WarmUp;
 import io.quorate.bench.tools.Wrk;
-import io.quorate.loadgen.OpenWrites;
+import io.quorate.loadgen.WriteMeasurement;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.Locale;
@@ -27,22 +27,22 @@ public final class OpenLoopRow implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
-    Rates p99Millis = new Rates();
-    Rates rates = new Rates();
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
+    Series p99Millis = new Series();
+    Series rates = new Series();
     Plan plan = bench.plan();
     try (LocalCluster cluster = bench.cluster(Bench.FOLLOWERS)) {
       NodeUrl leader = cluster.leader();
       WarmUp.run(length -> capacity(bench, leader, length));
-      OpenWrites.warm(
+      WriteMeasurement.warmUp(
           bench.client(),
           leader,
           1,
           HALF * capacity(bench, leader, plan.turn()),
           plan.open(),
-          bench.surroundings());
+          bench.context());
       for (int round = 1; round <= plan.rounds(); round++) {
-        bench.say("PUT in an open loop, round " + round + " of " + plan.rounds());
+        bench.printProgress("PUT in an open loop, round " + round + " of " + plan.rounds());
         double rate = HALF * capacity(bench, leader, plan.turn());
         rates.add(rate);
         p99Millis.add(open(bench, leader, rate, plan.open()).p99Us() / MICROS_PER_MILLI);
@@ -58,13 +58,14 @@ public final class OpenLoopRow implements Experiment {
     results.add(Result.measured(Row.PUT_P99, p99Millis.samples(), measured));
   }
 
-  private static double capacity(Bench bench, NodeUrl leader, Duration length) throws Refusal {
-    return OpenWrites.capacity(
-        bench.client(), leader, 1, Wrk.CONNECTIONS, length, bench.surroundings());
+  private static double capacity(Bench bench, NodeUrl leader, Duration length)
+      throws CommandException {
+    return WriteMeasurement.capacity(
+        bench.client(), leader, 1, Wrk.CONNECTIONS, length, bench.context());
   }
 
-  private static OpenWrites.Outcome open(
-      Bench bench, NodeUrl leader, double perSecond, Duration length) throws Refusal {
-    return OpenWrites.run(bench.client(), leader, 1, perSecond, length, bench.surroundings());
+  private static WriteMeasurement.Outcome open(
+      Bench bench, NodeUrl leader, double perSecond, Duration length) throws CommandException {
+    return WriteMeasurement.run(bench.client(), leader, 1, perSecond, length, bench.context());
   }
 }

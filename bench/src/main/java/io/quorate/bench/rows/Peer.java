@@ -5,7 +5,7 @@ import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class Peer {
   /** Starts them all, or leaves none running. */
   interface Start<T extends AutoCloseable> {
-    T start() throws Refusal;
+    T start() throws CommandException;
   }
 
   private Peer() {}
@@ -23,17 +23,18 @@ final class Peer {
    * second case, the rows that need it are reported as failed with the reason, and all others can
    * be measured.
    *
-   * @throws Refusal when the user requests a stop
+   * @throws CommandException when the user requests a stop
    */
   static <T extends AutoCloseable> @Nullable T start(
-      Tool tool, Set<Row> wanted, Bench bench, Results results, Start<T> start) throws Refusal {
+      Tool tool, Set<Row> wanted, Bench bench, Results results, Start<T> start)
+      throws CommandException {
     if (wanted.stream().noneMatch(row -> row.tools().contains(tool))) {
       return null;
     }
     try {
       return start.start();
-    } catch (Refusal failure) {
-      if (bench.surroundings().stop().isRequested()) {
+    } catch (CommandException failure) {
+      if (bench.context().stop().isRequested()) {
         throw failure;
       }
       wanted.stream()

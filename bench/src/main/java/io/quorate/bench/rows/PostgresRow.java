@@ -3,16 +3,16 @@ package io.quorate.bench.rows;
 import io.quorate.bench.peers.PostgresAccount;
 import io.quorate.bench.peers.PostgresServers;
 import io.quorate.bench.peers.RealDisk;
-import io.quorate.bench.results.Rates;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.bench.tools.Tool;
 import io.quorate.bench.tools.Wrk;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,9 +23,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * PUT with an fsync for every write, compared with an upsert in PostgreSQL that waits for the disks of
- * the primary and one of two standbys, in alternating turns. Quorate waits for the leader and three of five
- * followers.
+ * PUT with an fsync for every write, compared with an upsert in PostgreSQL that waits for the disks
+ * of the primary and one of two standbys, in alternating turns. Quorate waits for the leader and
+ * three of five followers.
  */
 public final class PostgresRow implements Experiment {
   private static final int STANDBYS = 2;
@@ -45,13 +45,13 @@ public final class PostgresRow implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     PostgresAccount account = PostgresAccount.here(Objects.requireNonNull(Tool.POSTGRES.find()));
     try (Scratch theirs = Scratch.below(bench.disk());
         Scratch ours = Scratch.below(bench.disk())) {
-      String skipReason = RealDisk.whyNone(bench.disk());
+      String skipReason = RealDisk.unsuitableReason(bench.disk());
       if (skipReason == null) {
-        skipReason = account.whyNot(theirs.directory(), bench);
+        skipReason = account.prepareDirectory(theirs.directory(), bench);
       }
       if (skipReason != null) {
         results.add(Result.skipped(Row.PUT_POSTGRES, skipReason));
@@ -66,30 +66,30 @@ public final class PostgresRow implements Experiment {
   }
 
   private static Result compare(Bench bench, NodeUrl leader, PostgresServers servers)
-      throws Refusal {
-    Rates ours = new Rates();
-    Rates theirs = new Rates();
+      throws CommandException {
+    Series ours = new Series();
+    Series theirs = new Series();
     Path script = bench.scratch().resolve("put.pgbench");
     try {
       Files.writeString(script, SCRIPT, StandardCharsets.US_ASCII);
     } catch (IOException failed) {
-      throw Refusal.failed("cannot write " + script + ": " + failed);
+      throw CommandException.failed("cannot write " + script + ": " + failed);
     }
     puts(bench, leader, bench.plan().warmup());
     servers.perSecond(script, Wrk.CONNECTIONS, bench.plan().turn());
     for (int round = 1; round <= bench.plan().rounds(); round++) {
-      bench.say("PUT beside PostgreSQL, round " + round + " of " + bench.plan().rounds());
+      bench.printProgress("PUT beside PostgreSQL, round " + round + " of " + bench.plan().rounds());
       ours.add(puts(bench, leader, bench.plan().turn()));
       theirs.add(servers.perSecond(script, Wrk.CONNECTIONS, bench.plan().turn()));
     }
     String measured =
-        ours.beside(theirs, "writes/s")
+        ours.formatMedians(theirs, "writes/s")
             + "; 10,000 keys each; PostgreSQL by pgbench, an upsert a transaction, its log fsynced on "
             + RealDisk.kind(bench.disk());
-    return Result.measured(Row.PUT_POSTGRES, ours.over(theirs), measured);
+    return Result.measured(Row.PUT_POSTGRES, ours.dividedBy(theirs), measured);
   }
 
-  private static double puts(Bench bench, NodeUrl leader, Duration length) throws Refusal {
+  private static double puts(Bench bench, NodeUrl leader, Duration length) throws CommandException {
     return new Wrk(bench)
         .run(
             leader,

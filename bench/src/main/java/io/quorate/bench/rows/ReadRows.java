@@ -2,15 +2,15 @@ package io.quorate.bench.rows;
 
 import io.quorate.bench.peers.BareNetty;
 import io.quorate.bench.peers.Nginx;
-import io.quorate.bench.results.Rates;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
 import io.quorate.bench.tools.Wrk;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
@@ -25,11 +25,11 @@ public final class ReadRows implements Experiment {
   private static final int PIPELINE_DEPTH = 16;
   private static final String UNIT = "requests/s";
 
-  private final Rates node = new Rates();
-  private final Rates bare = new Rates();
-  private final Rates nginx = new Rates();
-  private final Rates nodePipelined = new Rates();
-  private final Rates barePipelined = new Rates();
+  private final Series node = new Series();
+  private final Series bare = new Series();
+  private final Series nginx = new Series();
+  private final Series nodePipelined = new Series();
+  private final Series barePipelined = new Series();
 
   @Override
   public Set<Row> rows() {
@@ -37,9 +37,9 @@ public final class ReadRows implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     try (Nginx peer = Peer.start(Tool.NGINX, wanted, bench, results, () -> Nginx.start(bench))) {
-      Set<Row> remaining = results.left(wanted);
+      Set<Row> remaining = results.remaining(wanted);
       if (!remaining.isEmpty()) {
         measure(bench, remaining, results, peer);
       }
@@ -47,8 +47,8 @@ public final class ReadRows implements Experiment {
   }
 
   private void measure(Bench bench, Set<Row> wanted, Results results, @Nullable Nginx peer)
-      throws Refusal {
-    StopSignal stop = bench.surroundings().stop();
+      throws CommandException {
+    StopSignal stop = bench.context().stop();
     Wrk wrk = new Wrk(bench);
     try (NodeProcess bareProgram = bench.program("bare-netty", BareNetty.class, List.of());
         NodeProcess leader = bench.loneLeader(LocalCluster.ANY_PORT)) {
@@ -60,7 +60,7 @@ public final class ReadRows implements Experiment {
         wrk.gets(url, PIPELINE_DEPTH, bench.plan().warmup().dividedBy(2));
       }
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.say("GET, round " + round + " of " + bench.plan().rounds());
+        bench.printProgress("GET, round " + round + " of " + bench.plan().rounds());
         turns(wrk, bench.plan().turn(), wanted, bareUrl, leaderUrl, peer);
       }
     }
@@ -74,7 +74,7 @@ public final class ReadRows implements Experiment {
       NodeUrl bareUrl,
       NodeUrl leaderUrl,
       @Nullable Nginx peer)
-      throws Refusal {
+      throws CommandException {
     if (wanted.contains(Row.GET) || peer != null) {
       bare.add(wrk.gets(bareUrl, 1, turn));
       node.add(wrk.gets(leaderUrl, 1, turn));
@@ -90,17 +90,18 @@ public final class ReadRows implements Experiment {
 
   private void report(Set<Row> wanted, Results results) {
     if (wanted.contains(Row.GET)) {
-      results.add(Result.measured(Row.GET, node.over(bare), node.beside(bare, UNIT)));
+      results.add(Result.measured(Row.GET, node.dividedBy(bare), node.formatMedians(bare, UNIT)));
     }
     if (wanted.contains(Row.GET_PIPELINED)) {
       results.add(
           Result.measured(
               Row.GET_PIPELINED,
-              nodePipelined.over(barePipelined),
-              nodePipelined.beside(barePipelined, UNIT)));
+              nodePipelined.dividedBy(barePipelined),
+              nodePipelined.formatMedians(barePipelined, UNIT)));
     }
     if (wanted.contains(Row.GET_NGINX)) {
-      results.add(Result.measured(Row.GET_NGINX, node.over(nginx), node.beside(nginx, UNIT)));
+      results.add(
+          Result.measured(Row.GET_NGINX, node.dividedBy(nginx), node.formatMedians(nginx, UNIT)));
     }
   }
 }

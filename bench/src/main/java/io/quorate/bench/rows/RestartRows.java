@@ -1,17 +1,17 @@
 package io.quorate.bench.rows;
 
-import io.quorate.bench.peers.Filling;
-import io.quorate.bench.peers.LastingNode;
+import io.quorate.bench.peers.KeyLoader;
 import io.quorate.bench.peers.RealDisk;
-import io.quorate.bench.results.Rates;
+import io.quorate.bench.peers.RestartableNode;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Ports;
 import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.Scratch;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
@@ -47,13 +47,13 @@ public final class RestartRows implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
     try (Scratch data = Scratch.below(bench.disk());
-        LastingNode leader = leader(bench, data.directory().resolve("leader"))) {
+        RestartableNode leader = leader(bench, data.directory().resolve("leader"))) {
       leader.startReady(NO_SNAPSHOT);
       Measurement empty = measureRestarts(bench, leader);
-      bench.say("filling a leader's log with " + bench.plan().keys() + " keys");
-      Filling.fill(bench, leader.url(), 0, bench.plan().keys());
+      bench.printProgress("filling a leader's log with " + bench.plan().keys() + " keys");
+      KeyLoader.fill(bench, leader.url(), 0, bench.plan().keys());
       Measurement log = measureRestarts(bench, leader);
       report(Row.RESTART_LOG, Row.DISK_LOG, log, log.versions(), empty, wanted, results);
       if (wanted.contains(Row.RESTART_SNAPSHOT) || wanted.contains(Row.DISK_SNAPSHOT)) {
@@ -72,8 +72,8 @@ public final class RestartRows implements Experiment {
   }
 
   /** The leader never fsyncs: a killed process loses nothing that it has written. */
-  private static LastingNode leader(Bench bench, Path data) throws Refusal {
-    return new LastingNode(
+  private static RestartableNode leader(Bench bench, Path data) throws CommandException {
+    return new RestartableNode(
         bench,
         "lasting-leader",
         Ports.free(1).get(0),
@@ -82,11 +82,13 @@ public final class RestartRows implements Experiment {
   }
 
   /** Kills and restarts the leader once per round, and leaves it running. */
-  private static Measurement measureRestarts(Bench bench, LastingNode leader) throws Refusal {
+  private static Measurement measureRestarts(Bench bench, RestartableNode leader)
+      throws CommandException {
     long keys = bench.keys(leader.url());
-    Rates seconds = new Rates();
+    Series seconds = new Series();
     for (int round = 1; round <= bench.plan().rounds(); round++) {
-      bench.say("restart with " + keys + " keys, round " + round + " of " + bench.plan().rounds());
+      bench.printProgress(
+          "restart with " + keys + " keys, round " + round + " of " + bench.plan().rounds());
       leader.kill();
       seconds.add(leader.startReady(NO_SNAPSHOT));
       requireKeys(bench.keys(leader.url()), keys);
@@ -100,21 +102,21 @@ public final class RestartRows implements Experiment {
   }
 
   /** Fails if a restart lost keys. */
-  public static void requireKeys(long now, long before) throws Refusal {
+  public static void requireKeys(long now, long before) throws CommandException {
     if (now != before) {
-      throw Refusal.failed("of " + before + " keys " + now + " were recovered");
+      throw CommandException.failed("of " + before + " keys " + now + " were recovered");
     }
   }
 
   /** Makes the leader snapshot all its data and delete the obsolete log. */
-  private static void awaitSnapshot(Bench bench, LastingNode leader) throws Refusal {
+  private static void awaitSnapshot(Bench bench, RestartableNode leader) throws CommandException {
     leader.kill();
     leader.startReady(SNAPSHOT);
     long logBytes = bench.statusNumber(leader.url(), "log_bytes");
     long startNanos = System.nanoTime();
     while (bench.statusNumber(leader.url(), "snapshot_version") == 0) {
       if (System.nanoTime() - startNanos > SNAPSHOT_TIMEOUT.toNanos()) {
-        throw Refusal.failed("no snapshot after " + SNAPSHOT_TIMEOUT.toSeconds() + " s");
+        throw CommandException.failed("no snapshot after " + SNAPSHOT_TIMEOUT.toSeconds() + " s");
       }
       bench.pause(POLL);
     }
@@ -128,8 +130,8 @@ public final class RestartRows implements Experiment {
   /**
    * Adds the results: what a node with entries needs beyond one without any.
    *
-   * @param entries how many entries the node reads when it starts: from a log all that were written, from a
-   *     snapshot one for each key
+   * @param entries how many entries the node reads when it starts: from a log all that were
+   *     written, from a snapshot one for each key
    */
   private static void report(
       Row restart,

@@ -1,18 +1,18 @@
 package io.quorate.bench.rows;
 
-import io.quorate.bench.results.Rates;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Command;
-import io.quorate.bench.tools.Printed;
 import io.quorate.bench.tools.StraceReport;
 import io.quorate.bench.tools.Tool;
+import io.quorate.bench.tools.ToolOutput;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.bench.tools.WrkReport;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.io.IOException;
@@ -25,8 +25,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * System calls of all threads of the leader while it serves PUTs, divided by the PUTs. strace
- * slows down each call, so the leader handles more requests at once: the count is that of a loaded
+ * System calls of all threads of the leader while it serves PUTs, divided by the PUTs. strace slows
+ * down each call, so the leader handles more requests at once: the count is that of a loaded
  * leader.
  */
 public final class SystemCallRow implements Experiment {
@@ -41,9 +41,9 @@ public final class SystemCallRow implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
-    Rates perPut = new Rates();
-    Rates perSecond = new Rates();
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
+    Series perPut = new Series();
+    Series perSecond = new Series();
     Wrk wrk = new Wrk(bench);
     try (LocalCluster cluster = bench.cluster(Bench.FOLLOWERS)) {
       NodeUrl url = cluster.leader();
@@ -51,13 +51,13 @@ public final class SystemCallRow implements Experiment {
       long leader = nodes.get(nodes.size() - 1).pid();
       wrk.run(url, CONNECTIONS, bench.plan().warmup(), Wrk.Script.PUT, QUORUM);
       for (int round = 1; round <= bench.plan().rounds(); round++) {
-        bench.say("system calls, round " + round + " of " + bench.plan().rounds());
+        bench.printProgress("system calls, round " + round + " of " + bench.plan().rounds());
         Path file = bench.scratch().resolve("strace-" + round + ".txt");
         try (Command strace = attach(bench, leader, file)) {
           WrkReport report = wrk.run(url, CONNECTIONS, bench.plan().turn(), Wrk.Script.PUT, QUORUM);
           if (!strace.isRunning()) {
-            throw Refusal.failed(
-                "strace ended before the turn did: " + Printed.excerpt(strace.printed()));
+            throw CommandException.failed(
+                "strace ended before the turn did: " + ToolOutput.excerpt(strace.printed()));
           }
           String printed = strace.end();
           perPut.add((double) calls(file, printed) / report.requests());
@@ -75,7 +75,7 @@ public final class SystemCallRow implements Experiment {
     results.add(Result.measured(Row.SYSTEM_CALLS, perPut.samples(), measured));
   }
 
-  private static Command attach(Bench bench, long pid, Path file) throws Refusal {
+  private static Command attach(Bench bench, long pid, Path file) throws CommandException {
     Command strace =
         Command.start(
             "strace",
@@ -97,24 +97,25 @@ public final class SystemCallRow implements Experiment {
         bench.pause(POLL);
       }
       return strace;
-    } catch (Refusal failure) {
+    } catch (CommandException failure) {
       strace.close();
       throw failure;
     }
   }
 
   /** Why strace did not attach, according to its output. */
-  public static Refusal notAttached(String printed) {
+  public static CommandException notAttached(String printed) {
     return printed.contains("ptrace(")
-        ? Refusal.failed("strace may not attach to the leader: " + Printed.excerpt(printed))
-        : Printed.unreadable("strace", "'attached'", printed);
+        ? CommandException.failed(
+            "strace may not attach to the leader: " + ToolOutput.excerpt(printed))
+        : ToolOutput.unreadable("strace", "'attached'", printed);
   }
 
-  private static long calls(Path file, String printed) throws Refusal {
+  private static long calls(Path file, String printed) throws CommandException {
     try {
       return StraceReport.calls(Files.readString(file));
     } catch (IOException missing) {
-      throw Printed.unreadable("strace", "table of calls", printed);
+      throw ToolOutput.unreadable("strace", "table of calls", printed);
     }
   }
 }

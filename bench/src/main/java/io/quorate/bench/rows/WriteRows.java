@@ -3,16 +3,16 @@ package io.quorate.bench.rows;
 import io.quorate.bench.peers.BareReplicas;
 import io.quorate.bench.peers.RedisReplicas;
 import io.quorate.bench.peers.ReplicatedStore;
-import io.quorate.bench.results.Rates;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
+import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.ProcFile;
 import io.quorate.bench.tools.Tool;
 import io.quorate.bench.tools.WarmUp;
 import io.quorate.bench.tools.Wrk;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -30,8 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WriteRows implements Experiment {
   private static final int BYTES = 64;
-  private static final Set<Row> CPU_ROWS =
-      EnumSet.of(Row.PUT_PROCESSOR_1, Row.PUT_PROCESSOR_5);
+  private static final Set<Row> CPU_ROWS = EnumSet.of(Row.PUT_PROCESSOR_1, Row.PUT_PROCESSOR_5);
 
   /** What the client writes. */
   private record Load(int quorum, int valueBytes) {}
@@ -51,8 +50,8 @@ public final class WriteRows implements Experiment {
   /** The turns of each store under each load that a wanted row needs, in the order of the rows. */
   private final Map<Load, Map<ReplicatedStore, WriteTurns>> turns = new LinkedHashMap<>();
 
-  private final Rates puts = new Rates();
-  private final Rates gets = new Rates();
+  private final Series puts = new Series();
+  private final Series gets = new Series();
 
   @Override
   public Set<Row> rows() {
@@ -62,22 +61,23 @@ public final class WriteRows implements Experiment {
   }
 
   @Override
-  public void measure(Bench bench, Set<Row> wanted, Results results) throws Refusal {
-    if (!ProcFile.isThere()) {
+  public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
+    if (!ProcFile.isAvailable()) {
       CPU_ROWS.stream()
           .filter(wanted::contains)
-          .forEach(row -> results.add(Result.skipped(row, "CPU times are available only on Linux")));
+          .forEach(
+              row -> results.add(Result.skipped(row, "CPU times are available only on Linux")));
     }
     try (RedisReplicas redis =
             Peer.start(
                 Tool.REDIS,
-                results.left(wanted),
+                results.remaining(wanted),
                 bench,
                 results,
                 () -> RedisReplicas.start(bench, Bench.FOLLOWERS));
         BareReplicas bare =
             wanted.contains(Row.PUT_BARE) ? BareReplicas.start(bench, Bench.FOLLOWERS) : null) {
-      Set<Row> remaining = results.left(wanted);
+      Set<Row> remaining = results.remaining(wanted);
       if (!remaining.isEmpty()) {
         measure(
             bench,
@@ -95,7 +95,7 @@ public final class WriteRows implements Experiment {
       Results results,
       @Nullable ReplicatedStore redis,
       @Nullable ReplicatedStore bare)
-      throws Refusal {
+      throws CommandException {
     try (LocalCluster cluster = bench.cluster(Bench.FOLLOWERS)) {
       ReplicatedStore ours = ReplicatedStore.of(cluster);
       Map<Row, ReplicatedStore> others = new EnumMap<>(Row.class);
@@ -107,7 +107,7 @@ public final class WriteRows implements Experiment {
       resetTurns(ours, others);
       warm(bench, ours);
       for (int round = 0; round <= bench.plan().rounds(); round++) {
-        bench.say("PUT, round " + round + " of " + bench.plan().rounds());
+        bench.printProgress("PUT, round " + round + " of " + bench.plan().rounds());
         if (round == 1) {
           resetTurns(ours, others);
         }
@@ -121,13 +121,13 @@ public final class WriteRows implements Experiment {
       others.forEach((row, other) -> report(row, ours, other, results));
     }
     if (wanted.contains(Row.PUT_GET)) {
-      String measured = puts.beside(gets, "requests/s") + ", both of wrk";
-      results.add(Result.measured(Row.PUT_GET, puts.over(gets), measured));
+      String measured = puts.formatMedians(gets, "requests/s") + ", both of wrk";
+      results.add(Result.measured(Row.PUT_GET, puts.dividedBy(gets), measured));
     }
   }
 
   /** Warms each store up with all its loads in turn: each of them runs some code of its own. */
-  private void warm(Bench bench, ReplicatedStore ours) throws Refusal {
+  private void warm(Bench bench, ReplicatedStore ours) throws CommandException {
     Map<ReplicatedStore, Set<Load>> loads = new LinkedHashMap<>();
     loads.put(ours, new LinkedHashSet<>(Set.of(new Load(1, BYTES))));
     turns.forEach(
@@ -138,14 +138,15 @@ public final class WriteRows implements Experiment {
                     store ->
                         loads.computeIfAbsent(store, first -> new LinkedHashSet<>()).add(load)));
     for (Map.Entry<ReplicatedStore, Set<Load>> ofStore : loads.entrySet()) {
-      bench.say("warming up " + ofStore.getKey().name());
+      bench.printProgress("warming up " + ofStore.getKey().name());
       WarmUp.run(length -> perSecond(bench, ofStore.getKey(), ofStore.getValue(), length));
     }
   }
 
   /** The writes per second of all these loads together, which share the time. */
   private static double perSecond(
-      Bench bench, ReplicatedStore store, Set<Load> loads, Duration length) throws Refusal {
+      Bench bench, ReplicatedStore store, Set<Load> loads, Duration length)
+      throws CommandException {
     double sum = 0;
     for (Load load : loads) {
       Duration share = length.dividedBy(loads.size());
@@ -169,7 +170,7 @@ public final class WriteRows implements Experiment {
     gets.clear();
   }
 
-  private void turns(Bench bench) throws Refusal {
+  private void turns(Bench bench) throws CommandException {
     for (var ofLoad : turns.entrySet()) {
       Load load = ofLoad.getKey();
       for (var ofStore : ofLoad.getValue().entrySet()) {
@@ -189,11 +190,11 @@ public final class WriteRows implements Experiment {
         CPU_ROWS.contains(row)
             ? Result.measured(
                 row,
-                here.micros().over(there.micros()),
-                here.microsInWords() + " / " + there.microsInWords() + " for each write")
+                here.micros().dividedBy(there.micros()),
+                here.formatMicros() + " / " + there.formatMicros() + " for each write")
             : Result.measured(
                 row,
-                here.perSecond().over(there.perSecond()),
-                here.perSecond().beside(there.perSecond(), "writes/s")));
+                here.perSecond().dividedBy(there.perSecond()),
+                here.perSecond().formatMedians(there.perSecond(), "writes/s")));
   }
 }

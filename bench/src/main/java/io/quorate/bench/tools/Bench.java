@@ -2,14 +2,14 @@ package io.quorate.bench.tools;
 
 import io.quorate.charts.json.JsonValue;
 import io.quorate.loadgen.NodeCommand;
-import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.Request;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.StatusReader;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.client.Surroundings;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param scratch a directory that is removed at the end of the run
  * @param disk the parent of all data directories of nodes and other servers
  */
-public record Bench(
-    Plan plan, HttpClient client, Surroundings surroundings, Path scratch, Path disk) {
+public record Bench(Plan plan, HttpClient client, CommandContext context, Path scratch, Path disk) {
   public static final int FOLLOWERS = 5;
   public static final DelayRange NO_DELAY = new DelayRange(0, 0);
   public static final DelayRange DELAY = new DelayRange(0.1, 1);
@@ -38,8 +37,8 @@ public record Bench(
   private static final Duration READY_POLL = Duration.ofMillis(5);
 
   /** A leader with this many followers and no injected delay, which stops when it is closed. */
-  public LocalCluster cluster(int followers) throws Refusal {
-    return cluster(followers, Map.of(), surroundings);
+  public LocalCluster cluster(int followers) throws CommandException {
+    return cluster(followers, Map.of(), context);
   }
 
   /**
@@ -48,37 +47,41 @@ public record Bench(
    * @param variables additional environment variables of every node
    * @param nodeContext contains the command that starts a node
    */
-  public LocalCluster cluster(int followers, Map<String, String> variables, Surroundings nodeContext)
-      throws Refusal {
+  public LocalCluster cluster(
+      int followers, Map<String, String> variables, CommandContext nodeContext)
+      throws CommandException {
     return cluster(followers, variables, nodeContext, null);
   }
 
   /** A leader with this many followers, each with its own directory below {@code data}. */
-  public LocalCluster clusterOnDisk(int followers, Path data, String fsync) throws Refusal {
-    return cluster(followers, Map.of("FSYNC", fsync), surroundings, data);
+  public LocalCluster clusterOnDisk(int followers, Path data, String fsync)
+      throws CommandException {
+    return cluster(followers, Map.of("FSYNC", fsync), context, data);
   }
 
   private LocalCluster cluster(
-      int followers, Map<String, String> variables, Surroundings nodeContext, @Nullable Path data)
-      throws Refusal {
+      int followers, Map<String, String> variables, CommandContext nodeContext, @Nullable Path data)
+      throws CommandException {
     Path logs = scratch.resolve("cluster-" + System.nanoTime());
     return LocalCluster.start(
-        new LocalCluster.Shape(
+        new LocalCluster.Config(
             followers, null, NO_DELAY, LocalCluster.ANY_PORT, logs, variables, data),
         client,
         nodeContext);
   }
 
   /** Starts a Java program of ours like a node; it prints where it listens. */
-  public NodeProcess program(String name, Class<?> main, List<String> arguments) throws Refusal {
+  public NodeProcess program(String name, Class<?> main, List<String> arguments)
+      throws CommandException {
     List<String> command = new ArrayList<>(NodeCommand.of(main.getName()));
     command.addAll(arguments);
-    return NodeProcess.start(name, command, NodeProcess.passedOn(), log(name));
+    return NodeProcess.start(name, command, NodeProcess.inheritedVariables(), log(name));
   }
 
-  /** Starts a third-party server under a {@link Guard}. */
-  public NodeProcess server(String name, List<String> command) throws Refusal {
-    return NodeProcess.start(name, Guard.over(command), NodeProcess.passedOn(), log(name));
+  /** Starts a third-party server under a {@link ProcessGuard}. */
+  public NodeProcess server(String name, List<String> command) throws CommandException {
+    return NodeProcess.start(
+        name, ProcessGuard.wrap(command), NodeProcess.inheritedVariables(), log(name));
   }
 
   Path log(String name) {
@@ -86,7 +89,7 @@ public record Bench(
   }
 
   /** Starts a leader without followers. */
-  public NodeProcess loneLeader(int port) throws Refusal {
+  public NodeProcess loneLeader(int port) throws CommandException {
     return node("leader", port, Map.of("ROLE", "leader"));
   }
 
@@ -95,13 +98,14 @@ public record Bench(
    *
    * @param variables additional environment variables
    */
-  public NodeProcess node(String name, int port, Map<String, String> variables) throws Refusal {
-    Map<String, String> all = new HashMap<>(NodeProcess.passedOn());
+  public NodeProcess node(String name, int port, Map<String, String> variables)
+      throws CommandException {
+    Map<String, String> all = new HashMap<>(NodeProcess.inheritedVariables());
     all.put("BIND_ADDRESS", LocalCluster.HOST);
     all.put("PORT", Integer.toString(port));
     all.put("EXIT_ON_STDIN_CLOSE", "true");
     all.putAll(variables);
-    return NodeProcess.start(name, surroundings.nodeCommand(), all, log(name + "-" + port));
+    return NodeProcess.start(name, context.nodeCommand(), all, log(name + "-" + port));
   }
 
   /**
@@ -110,15 +114,15 @@ public record Bench(
    * @param startNanos when it was started
    */
   public double awaitReady(NodeProcess node, NodeUrl url, long startNanos, Duration limit)
-      throws Refusal {
+      throws CommandException {
     StatusReader reader = new StatusReader(client);
     while (!reader.isReady(url)) {
-      String ended = node.ended();
+      String ended = node.exitMessage();
       if (ended != null) {
-        throw Refusal.failed(ended);
+        throw CommandException.failed(ended);
       }
       if (System.nanoTime() - startNanos > limit.toNanos()) {
-        throw Refusal.failed(
+        throw CommandException.failed(
             node.name() + " is not ready after " + limit.toSeconds() + " s: see /readyz");
       }
       pause(READY_POLL);
@@ -127,15 +131,15 @@ public record Bench(
   }
 
   /** Waits until something accepts connections there. */
-  public void awaitAccepting(NodeProcess server, int port) throws Refusal {
+  public void awaitAccepting(NodeProcess server, int port) throws CommandException {
     long deadlineNanos = System.nanoTime() + START_TIMEOUT.toNanos();
     while (!Ports.accepts(port)) {
-      String ended = server.ended();
+      String ended = server.exitMessage();
       if (ended != null) {
-        throw Refusal.failed(ended);
+        throw CommandException.failed(ended);
       }
       if (System.nanoTime() > deadlineNanos) {
-        throw Refusal.failed(
+        throw CommandException.failed(
             server.name() + " does not listen after " + START_TIMEOUT.toSeconds() + " s");
       }
       pause(Duration.ofMillis(50));
@@ -143,48 +147,49 @@ public record Bench(
   }
 
   /** Waits for {@code time}, unless the user requests a stop. */
-  public void pause(Duration time) throws Refusal {
-    if (surroundings.stop().await(time)) {
-      throw Refusal.failed(StopSignal.STOPPED);
+  public void pause(Duration time) throws CommandException {
+    if (context.stop().await(time)) {
+      throw CommandException.failed(StopSignal.STOPPED);
     }
   }
 
   /** Makes a leader inject this delay, and discard its measurements of earlier delays. */
-  public void setDelay(NodeUrl leader, DelayRange delay) throws Refusal {
-    String json =
-        "{\"min_delay_ms\":" + delay.leastMs() + ",\"max_delay_ms\":" + delay.greatestMs() + "}";
-    Response response = client.ask(leader, Request.patchJson("/v1/config", json), RESPONSE_TIMEOUT);
+  public void setDelay(NodeUrl leader, DelayRange delay) throws CommandException {
+    String json = "{\"min_delay_ms\":" + delay.minMs() + ",\"max_delay_ms\":" + delay.maxMs() + "}";
+    Response response =
+        client.execute(leader, Request.patchJson("/v1/config", json), RESPONSE_TIMEOUT);
     if (response.status() != Response.OK) {
-      throw Refusal.failed("PATCH /v1/config " + json + ": " + response.describe());
+      throw CommandException.failed("PATCH /v1/config " + json + ": " + response.describe());
     }
   }
 
   /** How many keys a node holds. */
-  public long keys(NodeUrl node) throws Refusal {
+  public long keys(NodeUrl node) throws CommandException {
     return statusNumber(node, "keys");
   }
 
   /** A number from the status of a node. */
-  public long statusNumber(NodeUrl node, String field) throws Refusal {
+  public long statusNumber(NodeUrl node, String field) throws CommandException {
     Long number = status(node).getLong(field);
     if (number == null) {
-      throw Refusal.failed(node + " reports no " + field + " in its status");
+      throw CommandException.failed(node + " reports no " + field + " in its status");
     }
     return number;
   }
 
   /** The status of a node. */
-  public JsonValue status(NodeUrl node) throws Refusal {
-    Response response = client.ask(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
-    JsonValue status = response.status() == Response.OK ? JsonValue.parseObject(response.body()) : null;
+  public JsonValue status(NodeUrl node) throws CommandException {
+    Response response = client.execute(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
+    JsonValue status =
+        response.status() == Response.OK ? JsonValue.parseObject(response.body()) : null;
     if (status == null) {
-      throw Refusal.failed(node + " returned no status: " + response.describe());
+      throw CommandException.failed(node + " returned no status: " + response.describe());
     }
     return status;
   }
 
   /** Prints what is being measured. */
-  public void say(String line) {
-    surroundings.out().println(line);
+  public void printProgress(String line) {
+    context.out().println(line);
   }
 }

@@ -1,6 +1,6 @@
 package io.quorate.bench.tools;
 
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.util.regex.Pattern;
 
 /** What {@code jcmd PID GC.class_histogram} prints, after a full collection of its own. */
@@ -10,7 +10,7 @@ public final class ClassHistogram {
   private ClassHistogram() {}
 
   /** Bytes of all objects that are alive. */
-  public static long liveBytes(String printed) throws Refusal {
-    return Long.parseLong(Printed.find("jcmd", "total", TOTAL, printed));
+  public static long liveBytes(String printed) throws CommandException {
+    return Long.parseLong(ToolOutput.find("jcmd", "total", TOTAL, printed));
   }
 }

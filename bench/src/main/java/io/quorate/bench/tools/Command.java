@@ -1,6 +1,6 @@
 package io.quorate.bench.tools;
 
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A command under a {@link Guard}, with its complete output. */
+/** A command under a {@link ProcessGuard}, with its complete output. */
 public final class Command implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(20);
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
@@ -31,33 +31,35 @@ public final class Command implements AutoCloseable {
    * @param name the command's name in messages
    * @param scratch where its output is kept until {@link #close}
    */
-  public static Command start(String name, List<String> command, Path scratch) throws Refusal {
+  public static Command start(String name, List<String> command, Path scratch)
+      throws CommandException {
     try {
       Path output = Files.createTempFile(scratch, name + "-", ".out");
       Process child =
-          Launcher.builder(Guard.over(command))
+          Launcher.builder(ProcessGuard.wrap(command))
               .redirectErrorStream(true)
               .redirectOutput(output.toFile())
               .start();
       return new Command(name, child, output);
     } catch (IOException failed) {
-      throw Refusal.failed(name + " cannot be started: " + failed.getMessage());
+      throw CommandException.failed(name + " cannot be started: " + failed.getMessage());
     }
   }
 
   /**
    * Runs a command to its end and returns what it printed.
    *
-   * @throws Refusal when it ends with another status than 0, does not end in time, or the user requested a stop; the command no longer runs then
+   * @throws CommandException when it ends with another status than 0, does not end in time, or the
+   *     user requested a stop; the command no longer runs then
    */
   public static String run(
       String name, List<String> command, Path scratch, Duration limit, StopSignal stop)
-      throws Refusal {
+      throws CommandException {
     try (Command running = start(name, command, scratch)) {
       running.awaitExit(limit, stop);
       String printed = running.printed();
       if (running.child.exitValue() != 0) {
-        throw Refusal.failed(
+        throw CommandException.failed(
             name + " ended with status " + running.child.exitValue() + ": " + lastLine(printed));
       }
       return printed;
@@ -69,14 +71,14 @@ public final class Command implements AutoCloseable {
     return lines.isEmpty() ? "(it printed nothing)" : lines.get(lines.size() - 1).strip();
   }
 
-  private void awaitExit(Duration limit, StopSignal stop) throws Refusal {
+  private void awaitExit(Duration limit, StopSignal stop) throws CommandException {
     long deadlineNanos = System.nanoTime() + limit.toNanos();
     while (child.isAlive()) {
       if (stop.await(POLL)) {
-        throw Refusal.failed(StopSignal.STOPPED);
+        throw CommandException.failed(StopSignal.STOPPED);
       }
       if (System.nanoTime() > deadlineNanos) {
-        throw Refusal.failed(name + " did not end within " + limit.toSeconds() + " s");
+        throw CommandException.failed(name + " did not end within " + limit.toSeconds() + " s");
       }
     }
   }
@@ -86,17 +88,17 @@ public final class Command implements AutoCloseable {
   }
 
   /** Sends SIGTERM, and returns the command's output. */
-  public String end() throws Refusal {
+  public String end() throws CommandException {
     child.destroy();
     Launcher.awaitExitOrKill(child, EXIT_TIMEOUT);
     return printed();
   }
 
-  public String printed() throws Refusal {
+  public String printed() throws CommandException {
     try {
       return Files.readString(output, StandardCharsets.UTF_8);
     } catch (IOException failed) {
-      throw Refusal.failed(name + ": its output cannot be read: " + failed.getMessage());
+      throw CommandException.failed(name + ": its output cannot be read: " + failed.getMessage());
     }
   }
 

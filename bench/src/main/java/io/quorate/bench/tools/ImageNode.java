@@ -1,8 +1,8 @@
 package io.quorate.bench.tools;
 
 import io.quorate.loadgen.NodeCommand;
-import io.quorate.loadgen.client.Refusal;
-import io.quorate.loadgen.client.Surroundings;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,22 +44,23 @@ public final class ImageNode {
    *
    * @param train the script that writes the cache
    */
-  public static Surroundings around(Bench bench, Path home, Path train) throws Refusal {
+  public static CommandContext context(Bench bench, Path home, Path train) throws CommandException {
     List<String> java = new ArrayList<>(List.of(home.resolve("bin/java").toString()));
     java.addAll(NodeCommand.options());
     List<String> node =
         List.of("-cp", System.getProperty("java.class.path"), NodeCommand.NODE_MAIN);
     List<String> training = new ArrayList<>(List.of("env", "-i"));
-    NodeProcess.passedOn().forEach((name, value) -> training.add(name + "=" + value));
+    NodeProcess.inheritedVariables().forEach((name, value) -> training.add(name + "=" + value));
     training.addAll(
         List.of("bash", train.toString(), bench.scratch().resolve("node.aot").toString()));
     training.addAll(java);
     training.addAll(node);
-    Surroundings defaults = bench.surroundings();
-    String printed = Command.run("train", training, bench.scratch(), TRAINING_TIMEOUT, defaults.stop());
+    CommandContext defaults = bench.context();
+    String printed =
+        Command.run("train", training, bench.scratch(), TRAINING_TIMEOUT, defaults.stop());
     List<String> command = new ArrayList<>(java);
     command.add(printed.strip().lines().reduce("", (before, last) -> last));
     command.addAll(node);
-    return new Surroundings(defaults.out(), defaults.terminal(), defaults.stop(), command);
+    return new CommandContext(defaults.out(), defaults.terminal(), defaults.stop(), command);
   }
 }

@@ -1,7 +1,7 @@
 package io.quorate.bench.tools;
 
 import io.quorate.charts.json.JsonValue;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -18,14 +18,14 @@ public final class JmhReport {
    * Bytes that one operation of a benchmark allocates, in each of its iterations.
    *
    * @param benchmark its class and method
-   * @throws Refusal when this is not such a report, or the figure is missing
+   * @throws CommandException when this is not such a report, or the figure is missing
    */
-  public static Samples bytesPerOperation(String json, String benchmark) throws Refusal {
+  public static Samples bytesPerOperation(String json, String benchmark) throws CommandException {
     JsonValue root =
         JsonValue.parseObject(("{\"benchmarks\":" + json + "}").getBytes(StandardCharsets.UTF_8));
     List<JsonValue> benchmarks = root == null ? null : root.getObjects("benchmarks");
     if (benchmarks == null) {
-      throw Printed.unreadable("JMH", "array of benchmarks", json);
+      throw ToolOutput.unreadable("JMH", "array of benchmarks", json);
     }
     List<Double> bytes =
         benchmarks.stream()
@@ -35,7 +35,7 @@ public final class JmhReport {
             .findFirst()
             .orElse(null);
     if (bytes == null) {
-      throw Printed.unreadable("JMH", ALLOCATED + " of " + benchmark, json);
+      throw ToolOutput.unreadable("JMH", ALLOCATED + " of " + benchmark, json);
     }
     return new Samples(bytes);
   }

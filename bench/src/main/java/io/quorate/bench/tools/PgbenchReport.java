@@ -1,6 +1,6 @@
 package io.quorate.bench.tools;
 
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,16 +15,16 @@ public final class PgbenchReport {
   /**
    * Transactions a second.
    *
-   * @throws Refusal when there are none, or some failed
+   * @throws CommandException when there are none, or some failed
    */
-  public static double perSecond(String printed) throws Refusal {
-    double perSecond = Double.parseDouble(Printed.find("pgbench", "tps", PER_SECOND, printed));
+  public static double perSecond(String printed) throws CommandException {
+    double perSecond = Double.parseDouble(ToolOutput.find("pgbench", "tps", PER_SECOND, printed));
     Matcher failed = FAILED.matcher(printed);
     if (failed.find()) {
-      throw Refusal.failed("pgbench: " + failed.group(1) + " transactions failed");
+      throw CommandException.failed("pgbench: " + failed.group(1) + " transactions failed");
     }
     if (perSecond == 0) {
-      throw Refusal.failed("pgbench: not one transaction was committed");
+      throw CommandException.failed("pgbench: not one transaction was committed");
     }
     return perSecond;
   }

@@ -1,6 +1,6 @@
 package io.quorate.bench.tools;
 
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,7 +17,7 @@ public final class Ports {
   private Ports() {}
 
   /** Different ports of loopback that nobody listens on. */
-  public static List<Integer> free(int count) throws Refusal {
+  public static List<Integer> free(int count) throws CommandException {
     List<ServerSocket> held = new ArrayList<>();
     try {
       for (int port = 0; port < count; port++) {
@@ -25,7 +25,8 @@ public final class Ports {
       }
       return held.stream().map(ServerSocket::getLocalPort).toList();
     } catch (IOException failed) {
-      throw Refusal.failed("no free port on " + LocalCluster.HOST + ": " + failed.getMessage());
+      throw CommandException.failed(
+          "no free port on " + LocalCluster.HOST + ": " + failed.getMessage());
     } finally {
       held.forEach(Ports::close);
     }

@@ -1,6 +1,6 @@
 package io.quorate.bench.tools;
 
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,55 +24,56 @@ public final class ProcFile {
   private ProcFile() {}
 
   /** CPU time that the process has used, user and system, seconds. */
-  public static double processorSeconds(long pid) throws Refusal {
-    return processorSeconds(read(pid, "stat"));
+  public static double cpuSeconds(long pid) throws CommandException {
+    return cpuSeconds(read(pid, "stat"));
   }
 
-  /** CPU time of the process and its descendants, such as a server under a {@link Guard}. */
-  public static double processorSecondsOfAll(long pid) throws Refusal {
-    double sum = processorSeconds(pid);
+  /** CPU time of the process and its descendants, such as a server under a {@link ProcessGuard}. */
+  public static double cpuSecondsOfTree(long pid) throws CommandException {
+    double sum = cpuSeconds(pid);
     List<ProcessHandle> descendants =
         ProcessHandle.of(pid).stream().flatMap(ProcessHandle::descendants).toList();
     for (ProcessHandle each : descendants) {
-      sum += processorSeconds(each.pid());
+      sum += cpuSeconds(each.pid());
     }
     return sum;
   }
 
   /** Whether {@code /proc} is available. */
-  public static boolean isThere() {
+  public static boolean isAvailable() {
     return Files.isReadable(Path.of("/proc/self/stat"));
   }
 
   /** From the content of {@code /proc/pid/stat}. */
-  static double processorSeconds(String stat) throws Refusal {
-    String[] fields = Printed.find("/proc/pid/stat", "times", AFTER_NAME, stat).split(" ", -1);
+  static double cpuSeconds(String stat) throws CommandException {
+    String[] fields = ToolOutput.find("/proc/pid/stat", "times", AFTER_NAME, stat).split(" ", -1);
     try {
       return (Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[SYSTEM_TIME]))
           / TICKS_PER_SECOND;
     } catch (NumberFormatException | ArrayIndexOutOfBoundsException garbage) {
-      throw Printed.unreadable("/proc/pid/stat", "times", stat);
+      throw ToolOutput.unreadable("/proc/pid/stat", "times", stat);
     }
   }
 
   /** Resident memory of the process, megabytes (10^6 bytes). */
-  public static double residentMegabytes(long pid) throws Refusal {
+  public static double residentMegabytes(long pid) throws CommandException {
     return residentMegabytes(read(pid, "status"));
   }
 
   /** From the content of {@code /proc/pid/status}. */
-  static double residentMegabytes(String status) throws Refusal {
-    return Long.parseLong(Printed.find("/proc/pid/status", "VmRSS", RESIDENT, status))
+  static double residentMegabytes(String status) throws CommandException {
+    return Long.parseLong(ToolOutput.find("/proc/pid/status", "VmRSS", RESIDENT, status))
         * BYTES_PER_KB
         / BYTES_PER_MEGABYTE;
   }
 
-  private static String read(long pid, String file) throws Refusal {
+  private static String read(long pid, String file) throws CommandException {
     Path path = Path.of("/proc", Long.toString(pid), file);
     try {
       return Files.readString(path);
     } catch (IOException missing) {
-      throw Refusal.failed(path + " cannot be read: this needs Linux and a running process");
+      throw CommandException.failed(
+          path + " cannot be read: this needs Linux and a running process");
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.quorate.bench.tools;
 
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +12,7 @@ public record Scratch(Path directory) implements AutoCloseable {
   private static final String PREFIX = "quorate-bench-";
 
   /** Creates a scratch directory in the system's temporary directory. */
-  public static Scratch make() throws Refusal {
+  public static Scratch create() throws CommandException {
     try {
       return new Scratch(Files.createTempDirectory(PREFIX));
     } catch (IOException failed) {
@@ -21,7 +21,7 @@ public record Scratch(Path directory) implements AutoCloseable {
   }
 
   /** Creates a scratch directory in {@code parent}. */
-  public static Scratch below(Path parent) throws Refusal {
+  public static Scratch below(Path parent) throws CommandException {
     try {
       return new Scratch(Files.createTempDirectory(parent.toAbsolutePath(), PREFIX));
     } catch (IOException failed) {
@@ -29,8 +29,8 @@ public record Scratch(Path directory) implements AutoCloseable {
     }
   }
 
-  private static Refusal cannotCreate(IOException failed) {
-    return Refusal.failed("cannot create a directory for temporary files: " + failed);
+  private static CommandException cannotCreate(IOException failed) {
+    return CommandException.failed("cannot create a directory for temporary files: " + failed);
   }
 
   /** Removes the directory, and reports what cannot be removed. */

@@ -1,6 +1,6 @@
 package io.quorate.bench.tools;
 
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.util.regex.Pattern;
 
 /**
@@ -22,12 +22,12 @@ public final class StraceReport {
   /**
    * How many system calls were counted.
    *
-   * @throws Refusal when the table is not there
+   * @throws CommandException when the table is not there
    */
-  public static long calls(String printed) throws Refusal {
-    int end = Printed.find("strace", "table of calls", HEADINGS, printed).length();
-    String total = Printed.find("strace", "total", TOTAL, printed);
+  public static long calls(String printed) throws CommandException {
+    int end = ToolOutput.find("strace", "table of calls", HEADINGS, printed).length();
+    String total = ToolOutput.find("strace", "total", TOTAL, printed);
     String throughCalls = total.substring(0, Math.min(end, total.length()));
-    return Long.parseLong(Printed.find("strace", "total of calls", LAST_NUMBER, throughCalls));
+    return Long.parseLong(ToolOutput.find("strace", "total of calls", LAST_NUMBER, throughCalls));
   }
 }

@@ -21,7 +21,8 @@ public enum Tool {
   STRACE("strace", "apt-get install strace; Linux only", "--version"),
   JCMD("jcmd", "apt-get install openjdk-17-jdk-headless, or brew install openjdk", "-h");
 
-  private static final List<Path> SYSTEM_DIRECTORIES = List.of(Path.of("/usr/sbin"), Path.of("/sbin"));
+  private static final List<Path> SYSTEM_DIRECTORIES =
+      List.of(Path.of("/usr/sbin"), Path.of("/sbin"));
 
   /** Debian has a directory for each version of PostgreSQL, and none of them on PATH. */
   private static final Path POSTGRES_VERSIONS = Path.of("/usr/lib/postgresql");
@@ -46,7 +47,10 @@ public enum Tool {
     return versionFlag;
   }
 
-  /** The tool's path, or null. Searches PATH, then the system's server directories; jcmd is taken from the running JDK. */
+  /**
+   * The tool's path, or null. Searches PATH, then the system's server directories; jcmd is taken
+   * from the running JDK.
+   */
   public @Nullable Path find() {
     return find(System.getenv("PATH"));
   }

@@ -1,6 +1,6 @@
 package io.quorate.bench.tools;
 
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,13 +17,13 @@ public final class WarmUp {
 
   /** Loads for {@code length}, and returns the requests completed per second. */
   public interface Load {
-    double perSecond(Duration length) throws Refusal;
+    double perSecond(Duration length) throws CommandException;
   }
 
   private WarmUp() {}
 
   /** Runs until three windows gain less than 3 % over the previous three, or for a minute. */
-  public static void run(Load load) throws Refusal {
+  public static void run(Load load) throws CommandException {
     List<Double> rates = new ArrayList<>();
     while (rates.size() < MAX_WINDOWS && isGrowing(rates)) {
       rates.add(load.perSecond(WINDOW));

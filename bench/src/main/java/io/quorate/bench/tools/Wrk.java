@@ -1,7 +1,7 @@
 package io.quorate.bench.tools;
 
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -43,23 +43,22 @@ public final class Wrk {
    * Loads a node for {@code length}, in whole seconds.
    *
    * @param arguments of the script
-   * @throws Refusal when any request failed
+   * @throws CommandException when any request failed
    */
   public WrkReport run(
       NodeUrl node, int connections, Duration length, Script script, String... arguments)
-      throws Refusal {
+      throws CommandException {
     List<String> command = command(node, connections, length, script, arguments);
     return WrkReport.read(
-        Command.run(
-            "wrk", command, bench.scratch(), length.plus(SLACK), bench.surroundings().stop()));
+        Command.run("wrk", command, bench.scratch(), length.plus(SLACK), bench.context().stop()));
   }
 
   private List<String> command(
       NodeUrl node, int connections, Duration length, Script script, String... arguments)
-      throws Refusal {
+      throws CommandException {
     Path wrk = Tool.WRK.find();
     if (wrk == null) {
-      throw Refusal.failed(Tool.WRK.missing());
+      throw CommandException.failed(Tool.WRK.missing());
     }
     List<String> command =
         new ArrayList<>(
@@ -79,7 +78,7 @@ public final class Wrk {
     return command;
   }
 
-  private Path file(Script script) throws Refusal {
+  private Path file(Script script) throws CommandException {
     String name = script.name().toLowerCase(Locale.ROOT) + ".lua";
     Path file = bench.scratch().resolve(name);
     try (InputStream packed = Wrk.class.getResourceAsStream(name)) {
@@ -91,7 +90,7 @@ public final class Wrk {
       }
       return file;
     } catch (IOException failed) {
-      throw Refusal.failed("cannot write " + file + ": " + failed.getMessage());
+      throw CommandException.failed("cannot write " + file + ": " + failed.getMessage());
     }
   }
 
@@ -100,14 +99,19 @@ public final class Wrk {
    *
    * @param pipelineDepth how many requests each connection sends at once
    */
-  public double gets(NodeUrl node, int pipelineDepth, Duration length) throws Refusal {
+  public double gets(NodeUrl node, int pipelineDepth, Duration length) throws CommandException {
     return run(
-            node, CONNECTIONS, length, Script.GET, Integer.toString(pipelineDepth), Integer.toString(KEYS))
+            node,
+            CONNECTIONS,
+            length,
+            Script.GET,
+            Integer.toString(pipelineDepth),
+            Integer.toString(KEYS))
         .perSecond();
   }
 
   /** PUT of 64 bytes to 100 keys. */
-  public double puts(NodeUrl node, int quorum, Duration length) throws Refusal {
+  public double puts(NodeUrl node, int quorum, Duration length) throws CommandException {
     return run(node, CONNECTIONS, length, Script.PUT, Integer.toString(quorum)).perSecond();
   }
 }

@@ -1,6 +1,6 @@
 package io.quorate.bench.tools;
 
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,32 +15,35 @@ public record WrkReport(double perSecond, long requests, double p99Micros) {
   private static final Pattern REQUESTS = Pattern.compile("(?m)^\\s+(\\d+) requests in ");
   private static final Pattern P99 =
       Pattern.compile("(?m)^\\s+99%\\s+(\\d+(?:\\.\\d+)?)(us|ms|s|m)\\s*$");
-  private static final Pattern ERROR_RESPONSES = Pattern.compile("Non-2xx or 3xx responses: (\\d+)");
+  private static final Pattern ERROR_RESPONSES =
+      Pattern.compile("Non-2xx or 3xx responses: (\\d+)");
   private static final Pattern SOCKET_ERRORS = Pattern.compile("Socket errors: (.*)");
 
   /**
    * Reads what wrk printed with {@code --latency}.
    *
-   * @throws Refusal when the output is unreadable, a request failed, or no request completed
+   * @throws CommandException when the output is unreadable, a request failed, or no request
+   *     completed
    */
-  static WrkReport read(String printed) throws Refusal {
-    String perSecond = Printed.find("wrk", "Requests/sec", PER_SECOND, printed);
-    String requests = Printed.find("wrk", "number of requests", REQUESTS, printed);
+  static WrkReport read(String printed) throws CommandException {
+    String perSecond = ToolOutput.find("wrk", "Requests/sec", PER_SECOND, printed);
+    String requests = ToolOutput.find("wrk", "number of requests", REQUESTS, printed);
     Matcher p99 = P99.matcher(printed);
     if (!p99.find()) {
-      throw Printed.unreadable("wrk", "99% latency", printed);
+      throw ToolOutput.unreadable("wrk", "99% latency", printed);
     }
     Matcher errorResponses = ERROR_RESPONSES.matcher(printed);
     if (errorResponses.find()) {
-      throw Refusal.failed("wrk: " + errorResponses.group(1) + " of " + requests + " responses were errors");
+      throw CommandException.failed(
+          "wrk: " + errorResponses.group(1) + " of " + requests + " responses were errors");
     }
     Matcher errors = SOCKET_ERRORS.matcher(printed);
     if (errors.find()) {
-      throw Refusal.failed("wrk: socket errors: " + errors.group(1));
+      throw CommandException.failed("wrk: socket errors: " + errors.group(1));
     }
     long completed = Long.parseLong(requests);
     if (completed == 0) {
-      throw Refusal.failed("wrk: not one request completed");
+      throw CommandException.failed("wrk: not one request completed");
     }
     return new WrkReport(
         Double.parseDouble(perSecond),

@@ -37,11 +37,12 @@ final class ProtocolTest {
   @Test
   void successRequiresTheCompleteResponse() {
     for (int length = 0; length < HTTP_RESPONSE.length(); length++) {
-      assertThat(http.read(received(HTTP_RESPONSE.substring(0, length)))).isEqualTo(Received.PART);
+      assertThat(http.read(received(HTTP_RESPONSE.substring(0, length))))
+          .isEqualTo(Received.INCOMPLETE);
     }
     assertThat(http.read(received(HTTP_RESPONSE))).isEqualTo(Received.SUCCESS);
     for (String part : new String[] {"", "+", "+OK\r\n", "+OK\r\n:", "+OK\r\n:3", "+OK\r\n:3\r"}) {
-      assertThat(redis.read(received(part))).isEqualTo(Received.PART);
+      assertThat(redis.read(received(part))).isEqualTo(Received.INCOMPLETE);
     }
     assertThat(redis.read(received("+OK\r\n:3\r\n"))).isEqualTo(Received.SUCCESS);
     assertThat(redis.read(received("+OK\r\n:5\r\n"))).isEqualTo(Received.SUCCESS);
@@ -64,7 +65,7 @@ final class ProtocolTest {
         "+OK\r\n:3\r\n nonsense"
       })
   void anyOtherHttpResponseIsWrong(String response) {
-    assertThat(http.read(received(response))).isEqualTo(Received.WRONG);
+    assertThat(http.read(received(response))).isEqualTo(Received.UNEXPECTED);
   }
 
   @ParameterizedTest
@@ -76,7 +77,7 @@ final class ProtocolTest {
         "+OK\r\n-ERR\r\n"
       })
   void errorOrTooFewReplicasIsWrong(String response) {
-    assertThat(redis.read(received(response))).isEqualTo(Received.WRONG);
+    assertThat(redis.read(received(response))).isEqualTo(Received.UNEXPECTED);
   }
 
   private static String text(ByteBuffer request) {

@@ -2,9 +2,9 @@ package io.quorate.bench.peers;
 
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
+import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.client.Surroundings;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -15,7 +15,7 @@ record TestBench(HttpClient client, StopSignal stop, Path directory) implements 
   }
 
   Bench bench() {
-    Surroundings context = new Surroundings(System.out, false, stop, List.of("false"));
+    CommandContext context = new CommandContext(System.out, false, stop, List.of("false"));
     return new Bench(Plan.quick(1), client, context, directory, directory);
   }
 

@@ -61,8 +61,8 @@ final class VerdictTest {
     for (Row row : Row.values()) {
       Target target = row.target();
       if (target != null) {
-        assertThat(target.verdict(target.aim())).as(row.word()).isEqualTo(Verdict.AIM_MET);
-        assertThat(target.verdict(target.least())).as(row.word()).isEqualTo(Verdict.MET);
+        assertThat(target.verdict(target.aim())).as(row.id()).isEqualTo(Verdict.AIM_MET);
+        assertThat(target.verdict(target.required())).as(row.id()).isEqualTo(Verdict.MET);
       }
     }
   }

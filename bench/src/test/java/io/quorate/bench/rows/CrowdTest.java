@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.bench.tools.Ports;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.loadgen.client.CommandException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -23,7 +23,7 @@ final class CrowdTest {
   void crowdConnectsAndReplacesClosedConnections() throws Exception {
     List<Socket> accepted = new ArrayList<>();
     try (ServerSocket node = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
-        Crowd crowd = Crowd.gather(node.getLocalPort())) {
+        Crowd crowd = Crowd.open(node.getLocalPort())) {
       node.setSoTimeout(TIMEOUT_MILLIS);
       for (int i = 0; i < Crowd.IDLE + Crowd.SLOW; i++) {
         accepted.add(node.accept());
@@ -44,8 +44,8 @@ final class CrowdTest {
   @Test
   void crowdReportsAnUnreachableNode() throws Exception {
     int port = Ports.free(1).get(0);
-    assertThatThrownBy(() -> Crowd.gather(port))
-        .isInstanceOf(Refusal.class)
+    assertThatThrownBy(() -> Crowd.open(port))
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("a crowd cannot connect");
   }
 }

@@ -3,7 +3,7 @@ package io.quorate.bench.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.bench.results.Rates;
+import io.quorate.bench.results.Series;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -21,8 +21,8 @@ final class SamplesTest {
   @Test
   void spreadIsFromMinimumToMaximum() {
     Samples samples = Samples.of(2, -7, 11);
-    assertThat(samples.least()).isEqualTo(-7);
-    assertThat(samples.most()).isEqualTo(11);
+    assertThat(samples.min()).isEqualTo(-7);
+    assertThat(samples.max()).isEqualTo(11);
   }
 
   @Test
@@ -32,19 +32,20 @@ final class SamplesTest {
 
   @Test
   void ratiosCompareTheSameRound() {
-    Rates ours = rates(100, 40, 300);
-    Rates theirs = rates(50, 20, 100);
-    assertThat(ours.over(theirs).values()).containsExactly(2.0, 2.0, 3.0);
-    assertThat(ours.beside(theirs, "writes/s")).isEqualTo("100 / 50 writes/s");
+    Series ours = rates(100, 40, 300);
+    Series theirs = rates(50, 20, 100);
+    assertThat(ours.dividedBy(theirs).values()).containsExactly(2.0, 2.0, 3.0);
+    assertThat(ours.formatMedians(theirs, "writes/s")).isEqualTo("100 / 50 writes/s");
   }
 
   @Test
   void unequalNumbersOfRoundsHaveNoRatio() {
-    assertThatThrownBy(() -> rates(1, 2).over(rates(1))).isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(() -> rates(1, 2).dividedBy(rates(1)))
+        .isInstanceOf(IllegalStateException.class);
   }
 
-  private static Rates rates(double... values) {
-    Rates rates = new Rates();
+  private static Series rates(double... values) {
+    Series rates = new Series();
     for (double value : values) {
       rates.add(value);
     }

@@ -132,7 +132,8 @@ public final class JsonValue {
     return items;
   }
 
-  private static String describeLocation(String source, @Nullable JsonLocation location, String pointer) {
+  private static String describeLocation(
+      String source, @Nullable JsonLocation location, String pointer) {
     String path = pointer.isEmpty() ? "" : ", " + pointer;
     return location == null
         ? source + path

@@ -34,8 +34,7 @@ final class HistoryCheckerCrossCheckTest {
       }
       compare(number, sound, history.operations());
     }
-    System.out.println(
-        accepted + " accepted, " + refused + " refused, " + skipped + " skipped");
+    System.out.println(accepted + " accepted, " + refused + " refused, " + skipped + " skipped");
     assertThat(accepted).isGreaterThan(MIN_PER_VERDICT);
     assertThat(refused).isGreaterThan(MIN_PER_VERDICT);
     assertThat(skipped).isLessThan(HISTORIES / 50);

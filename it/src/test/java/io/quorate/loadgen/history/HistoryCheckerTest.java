@@ -11,18 +11,18 @@ final class HistoryCheckerTest {
 
   @Test
   void readDuringAWriteMayReturnTheOldOrTheNewValue() {
-    Sample before =
-        new Sample().put(0, 1, "old", 1).put(2, 9, "new", 2).confirmedRead(3, 4, "old", 1);
+    HistoryBuilder before =
+        new HistoryBuilder().put(0, 1, "old", 1).put(2, 9, "new", 2).confirmedRead(3, 4, "old", 1);
     assertThat(before.violations()).isEmpty();
-    Sample after =
-        new Sample().put(0, 1, "old", 1).put(2, 9, "new", 2).confirmedRead(3, 4, "new", 2);
+    HistoryBuilder after =
+        new HistoryBuilder().put(0, 1, "old", 1).put(2, 9, "new", 2).confirmedRead(3, 4, "new", 2);
     assertThat(after.violations()).isEmpty();
   }
 
   @Test
   void overtakenWriteMayCompleteAfterANewerOneWasRead() {
-    Sample overtaken =
-        new Sample()
+    HistoryBuilder overtaken =
+        new HistoryBuilder()
             .put(0, 9, "overtaken", 1)
             .put(1, 2, "newer", 2)
             .confirmedRead(3, 4, "newer", 2)
@@ -33,15 +33,15 @@ final class HistoryCheckerTest {
 
   @Test
   void unconfirmedWriteMayAppearLaterOrNever() {
-    Sample later =
-        new Sample()
+    HistoryBuilder later =
+        new HistoryBuilder()
             .put(0, 1, "first", 1)
             .unknown(2, "late", 2)
             .confirmedRead(10, 11, "first", 1)
             .confirmedRead(20, 21, "late", 2);
     assertThat(later.violations()).isEmpty();
-    Sample never =
-        new Sample()
+    HistoryBuilder never =
+        new HistoryBuilder()
             .put(0, 1, "first", 1)
             .unknown(2, "superseded", 2)
             .put(3, 4, "third", 3)
@@ -52,25 +52,25 @@ final class HistoryCheckerTest {
 
   @Test
   void writeWithoutAResponseGetsTheVersionAtWhichItIsRead() {
-    Sample seen =
-        new Sample()
+    HistoryBuilder seen =
+        new HistoryBuilder()
             .put(0, 1, "first", 1)
             .unknown(2, "unanswered", 0)
             .confirmedRead(5, 6, "unanswered", 2)
             .put(7, 8, "third", 3);
     assertThat(seen.violations()).isEmpty();
-    Sample tooLow =
-        new Sample()
+    HistoryBuilder tooLow =
+        new HistoryBuilder()
             .put(0, 1, "second", 2)
             .unknown(2, "unanswered", 0)
             .localRead(5, "follower", "a", "unanswered", 1);
-    assertThat(tooLow.broken()).containsExactly(Violation.Promise.LINEARIZABLE);
+    assertThat(tooLow.violated()).containsExactly(Violation.Promise.LINEARIZABLE);
   }
 
   @Test
   void emptyReadIsPlacedAfterTheLowestDeleteThatExplainsIt() {
-    Sample twoDeletes =
-        new Sample()
+    HistoryBuilder twoDeletes =
+        new HistoryBuilder()
             .confirmedRead(0, 1, null, 0)
             .put(2, 3, "first", 1)
             .delete(4, 30, 2)
@@ -84,8 +84,8 @@ final class HistoryCheckerTest {
 
   @Test
   void deleteWithoutAResponseExplainsEmptyReads() {
-    Sample deleted =
-        new Sample()
+    HistoryBuilder deleted =
+        new HistoryBuilder()
             .put(0, 1, "first", 1)
             .unknown(2, null, 0)
             .confirmedRead(3, 4, null, 0)
@@ -95,8 +95,8 @@ final class HistoryCheckerTest {
 
   @Test
   void followerMayReturnOldVersionsAndStartOverWithANewIncarnation() {
-    Sample local =
-        new Sample()
+    HistoryBuilder local =
+        new HistoryBuilder()
             .put(0, 1, "first", 1)
             .put(2, 3, "second", 2)
             .unknown(4, "third", 3)
@@ -110,13 +110,14 @@ final class HistoryCheckerTest {
 
   @Test
   void writesToDifferentKeysDoNotConstrainEachOther() {
-    Sample keys = new Sample().put(0, 1, "value", 5).write(2, 3, "other", "value", 3, Outcome.OK);
+    HistoryBuilder keys =
+        new HistoryBuilder().put(0, 1, "value", 5).write(2, 3, "other", "value", 3, Outcome.OK);
     assertThat(keys.violations()).isEmpty();
   }
 
   @Test
   void checkerRefusesAValuePutTwiceToOneKey() {
-    Sample twice = new Sample().put(0, 1, "same", 1).put(2, 3, "same", 2);
+    HistoryBuilder twice = new HistoryBuilder().put(0, 1, "same", 1).put(2, 3, "same", 2);
     assertThatThrownBy(twice::violations)
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("put twice")

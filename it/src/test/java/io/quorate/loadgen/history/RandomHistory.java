@@ -110,7 +110,7 @@ final class RandomHistory {
         planned.to(),
         "leader",
         "a",
-        Sample.KEY,
+        HistoryBuilder.KEY,
         planned.kind(),
         observed.value(),
         readNothing ? null : observed.revision(),

@@ -17,7 +17,8 @@ import org.opensearch.cluster.coordination.LinearizabilityChecker.History;
 import org.opensearch.cluster.coordination.LinearizabilityChecker.SequentialSpec;
 
 /**
- * One key as a register whose versions only grow, for a checker that tries all orders. A write without a response takes effect with a version above all before it, which the first read of it
+ * One key as a register whose versions only grow, for a checker that tries all orders. A write
+ * without a response takes effect with a version above all before it, which the first read of it
  * reveals. A write of an epoch that has since been replaced may have no effect.
  */
 final class VersionedRegister implements SequentialSpec {
@@ -105,7 +106,8 @@ final class VersionedRegister implements SequentialSpec {
     return vanished ? Optional.of(state) : Optional.empty();
   }
 
-  private static Optional<Object> read(State state, @Nullable String value, @Nullable Revision revision) {
+  private static Optional<Object> read(
+      State state, @Nullable String value, @Nullable Revision revision) {
     if (!Objects.equals(value, state.value())) {
       return Optional.empty();
     }

@@ -20,7 +20,7 @@ public final class ClientAccess {
   private final @Nullable Path ca;
   private final @Nullable Path certificate;
   private final @Nullable Path key;
-  private final String fields;
+  private final String headers;
 
   /** Created lazily, for the first TLS connection. */
   private @Nullable SslContext tls;
@@ -30,17 +30,18 @@ public final class ClientAccess {
     this.ca = ca;
     this.certificate = certificate;
     this.key = key;
-    this.fields = fields;
+    this.headers = fields;
   }
 
   /**
-   * Reads the credentials from the flags, or else from the variables {@code QUORATE_CA}, {@code QUORATE_CERT}, {@code QUORATE_KEY}, {@code QUORATE_TOKEN} and {@code QUORATE_TOKEN_FILE}.
+   * Reads the credentials from the flags, or else from the variables {@code QUORATE_CA}, {@code
+   * QUORATE_CERT}, {@code QUORATE_KEY}, {@code QUORATE_TOKEN} and {@code QUORATE_TOKEN_FILE}.
    *
    * @param flags the values of {@code --ca}, {@code --cert}, {@code --key} and {@code --token-file}
    *     that were given
    */
   public static ClientAccess read(Map<String, String> flags, Map<String, String> variables)
-      throws Refusal {
+      throws CommandException {
     Function<String, @Nullable Path> file =
         flag -> {
           String variable = "QUORATE_" + flag.substring(2).toUpperCase(java.util.Locale.ROOT);
@@ -55,31 +56,31 @@ public final class ClientAccess {
             file.apply("--ca"),
             clientCertificate,
             clientKey == null ? clientCertificate : clientKey,
-            fields(flags, variables, file.apply("--token-file")));
+            headers(flags, variables, file.apply("--token-file")));
     if (access.ca != null || clientCertificate != null) {
       access.tls = access.context();
     }
     return access;
   }
 
-  private static String fields(
+  private static String headers(
       Map<String, String> flags, Map<String, String> variables, @Nullable Path file)
-      throws Refusal {
+      throws CommandException {
     String token = variables.getOrDefault("QUORATE_TOKEN", "").strip();
     try {
       if (file != null && (token.isEmpty() || flags.containsKey("--token-file"))) {
         token = Files.readString(file).replace("\ufeff", "").strip();
       }
     } catch (IOException unreadable) {
-      throw Refusal.flag("--token-file", file + "", "a file that can be read");
+      throw CommandException.flag("--token-file", file + "", "a file that can be read");
     }
     if (!token.matches("[!-~]*")) {
-      throw Refusal.badInput("--token-file: takes one line of visible ASCII characters");
+      throw CommandException.badInput("--token-file: takes one line of visible ASCII characters");
     }
     return token.isEmpty() ? "" : "authorization: Bearer " + token + "\r\n";
   }
 
-  private SslContext context() throws Refusal {
+  private SslContext context() throws CommandException {
     SslContextBuilder builder = SslContextBuilder.forClient();
     try {
       if (ca != null) {
@@ -90,22 +91,22 @@ public final class ClientAccess {
       }
       return builder.build();
     } catch (SSLException | IllegalArgumentException unusable) {
-      throw Refusal.badInput(
+      throw CommandException.badInput(
           "--ca, --cert, --key: "
-              + innermost(unusable)
+              + rootCauseMessage(unusable)
               + "; use PEM files, and a key that begins with -----BEGIN PRIVATE KEY-----");
     }
   }
 
-  private static File readable(String flag, Path file) throws Refusal {
+  private static File readable(String flag, Path file) throws CommandException {
     if (!Files.isReadable(file)) {
-      throw Refusal.flag(flag, file.toString(), "a PEM file that can be read");
+      throw CommandException.flag(flag, file.toString(), "a PEM file that can be read");
     }
     return file.toFile();
   }
 
   /** The message of the root cause, which is the most informative one. */
-  static String innermost(Throwable failure) {
+  static String rootCauseMessage(Throwable failure) {
     Throwable cause = failure;
     while (cause.getCause() != null) {
       cause = cause.getCause();
@@ -120,7 +121,7 @@ public final class ClientAccess {
     if (cached == null) {
       try {
         cached = context();
-      } catch (Refusal impossible) {
+      } catch (CommandException impossible) {
         throw new IllegalStateException(impossible);
       }
       tls = cached;
@@ -129,7 +130,7 @@ public final class ClientAccess {
   }
 
   /** Header fields of every request, with their line ends. */
-  public String fields() {
-    return fields;
+  public String headers() {
+    return headers;
   }
 }

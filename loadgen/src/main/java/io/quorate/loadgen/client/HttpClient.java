@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 
 /**
  * The one event loop that all connections of a command share, on epoll where the machine has it and
- * on NIO elsewhere. One loop, because nodes on the same machine need the other CPUs, and
- * because the recordings then have a single writer.
+ * on NIO elsewhere. One loop, because nodes on the same machine need the other CPUs, and because
+ * the recordings then have a single writer.
  */
 public final class HttpClient implements AutoCloseable {
   private static final int CONNECT_TIMEOUT_MILLIS = 3_000;
@@ -66,8 +66,8 @@ public final class HttpClient implements AutoCloseable {
   }
 
   /** Header fields of every request, with their line ends. */
-  public String fields() {
-    return access.fields();
+  public String headers() {
+    return access.headers();
   }
 
   /** The event loop that performs all I/O. */
@@ -78,13 +78,14 @@ public final class HttpClient implements AutoCloseable {
   /** A connection to {@code node}, opened by its first request, and again after it was lost. */
   public HttpConnectionHandler connection(NodeUrl node, Duration responseTimeout) {
     EventLoop loop = group.next();
-    return new HttpConnectionHandler(loop, clock, bootstrap.clone(loop), node, access, responseTimeout);
+    return new HttpConnectionHandler(
+        loop, clock, bootstrap.clone(loop), node, access, responseTimeout);
   }
 
   /** Sends one request on its own connection, and waits for the response or a timeout. */
-  public Response ask(NodeUrl node, Request request, Duration responseTimeout) {
+  public Response execute(NodeUrl node, Request request, Duration responseTimeout) {
     try (HttpConnectionHandler connection = connection(node, responseTimeout)) {
-      return connection.ask(request).join();
+      return connection.submit(request).join();
     }
   }
 

@@ -17,7 +17,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/1.1 connection to a node, one request at a time. The first request connects, and the first one after a disconnect reconnects. All state is confined to the event loop.
+ * One HTTP/1.1 connection to a node, one request at a time. The first request connects, and the
+ * first one after a disconnect reconnects. All state is confined to the event loop.
  *
  * <p>Closes an abandoned channel without waiting for the result.
  */
@@ -84,8 +85,8 @@ public final class HttpConnectionHandler implements AutoCloseable {
 
   /**
    * Sends a request and releases one reference to it. Calls {@code onResponse} exactly once, on the
-   * event loop, with the complete response or the reason why there is none. Call it only on the event
-   * loop, and only when no request is in flight.
+   * event loop, with the complete response or the reason why there is none. Call it only on the
+   * event loop, and only when no request is in flight.
    *
    * @param keepsBody whether to keep the body of the response
    */
@@ -108,11 +109,11 @@ public final class HttpConnectionHandler implements AutoCloseable {
 
   /** Encodes a request and sends it. */
   public void send(Request request, boolean keepsBody, Consumer<Response> onResponse) {
-    send(request.encode(node, access.fields()), keepsBody, onResponse);
+    send(request.encode(node, access.headers()), keepsBody, onResponse);
   }
 
   /** Sends a request and keeps the body of its response. Must not be called on the event loop. */
-  public CompletableFuture<Response> ask(Request request) {
+  public CompletableFuture<Response> submit(Request request) {
     CompletableFuture<Response> response = new CompletableFuture<>();
     loop.execute(() -> send(request, true, response::complete));
     return response;
@@ -143,7 +144,9 @@ public final class HttpConnectionHandler implements AutoCloseable {
         loop.scheduleAtFixedRate(
             () -> {
               if (callback != null && clock.getAsLong() - sentNanos > responseTimeout.toNanos()) {
-                abandon(open, "no response from " + node + " within " + responseTimeout.toMillis() + " ms");
+                abandon(
+                    open,
+                    "no response from " + node + " within " + responseTimeout.toMillis() + " ms");
               }
             },
             TIMEOUT_CHECK_MILLIS,
@@ -152,7 +155,9 @@ public final class HttpConnectionHandler implements AutoCloseable {
     open.closeFuture().addListener(closing -> timer.cancel(false));
   }
 
-  /** Closes a channel and fails its request. Does nothing if the channel has already been replaced. */
+  /**
+   * Closes a channel and fails its request. Does nothing if the channel has already been replaced.
+   */
   private void abandon(Channel old, String reason) {
     if (channel != old) {
       return;
@@ -162,7 +167,9 @@ public final class HttpConnectionHandler implements AutoCloseable {
     fail(reason);
   }
 
-  /** Fails the request asynchronously: the disconnect may be detected while it is still being sent. */
+  /**
+   * Fails the request asynchronously: the disconnect may be detected while it is still being sent.
+   */
   private void fail(String reason) {
     Response none = Response.none(reason);
     loop.execute(() -> finish(none));
@@ -180,7 +187,7 @@ public final class HttpConnectionHandler implements AutoCloseable {
     if (cause == null) {
       return "closed";
     }
-    return ClientAccess.innermost(cause);
+    return ClientAccess.rootCauseMessage(cause);
   }
 
   /** Closes the connection and fails any request in flight. Thread-safe. */
@@ -208,7 +215,7 @@ public final class HttpConnectionHandler implements AutoCloseable {
     }
 
     @Override
-    public void answer(int status, @Nullable KeyVersion version, byte[] body, boolean isLast) {
+    public void onResponse(int status, @Nullable KeyVersion version, byte[] body, boolean isLast) {
       if (callback == null) {
         abandon(from, node + " sent an unsolicited response");
         return;
@@ -221,7 +228,7 @@ public final class HttpConnectionHandler implements AutoCloseable {
     }
 
     @Override
-    public void unreadable(String reason) {
+    public void onMalformed(String reason) {
       abandon(from, node + ": " + reason);
     }
   }
@@ -229,7 +236,9 @@ public final class HttpConnectionHandler implements AutoCloseable {
   private final class DisconnectHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-      abandon(context.channel(), "connection to " + node + " was closed before the response was complete");
+      abandon(
+          context.channel(),
+          "connection to " + node + " was closed before the response was complete");
     }
 
     @Override

@@ -33,12 +33,13 @@ public final class LeaderSearch {
   }
 
   /**
-   * Queries the given nodes and the leaders that they report. Waits for a bounded time while the cluster has no leader.
+   * Queries the given nodes and the leaders that they report. Waits for a bounded time while the
+   * cluster has no leader.
    *
-   * @throws Refusal as bad input that names the flag, and for each node why no leader was found
-   *     through it
+   * @throws CommandException as bad input that names the flag, and for each node why no leader was
+   *     found through it
    */
-  public Found find(String flag, List<NodeUrl> nodes) throws Refusal {
+  public Found find(String flag, List<NodeUrl> nodes) throws CommandException {
     long deadlineNanos = System.nanoTime() + CHANGE_TIMEOUT.toNanos();
     while (true) {
       List<String> problems = new ArrayList<>();
@@ -48,35 +49,34 @@ public final class LeaderSearch {
         return found;
       }
       if (!leaderPending || System.nanoTime() > deadlineNanos || stop.await(POLL)) {
-        throw Refusal.badInput(flag + ": " + String.join("; ", problems));
+        throw CommandException.badInput(flag + ": " + String.join("; ", problems));
       }
     }
   }
 
   /** The current leader according to these nodes, or null. Queries each node once. */
-  public @Nullable Found now(List<NodeUrl> nodes) {
+  public @Nullable Found findOnce(List<NodeUrl> nodes) {
     return search(nodes, new ArrayList<>());
   }
 
   private @Nullable Found search(List<NodeUrl> nodes, List<String> problems) {
     for (NodeUrl node : nodes) {
-      Response response = client.ask(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
+      Response response = client.execute(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
       JsonValue json = response.status() == OK ? JsonValue.parseObject(response.body()) : null;
       String role = json == null ? null : json.getString("role");
       if (!response.arrived()) {
         problems.add(node + " does not respond: " + response.describe());
       } else if (json == null || role == null || json.getString("incarnation") == null) {
         problems.add(
-            node
-                + " is not a Quorate node: GET /v1/status returned "
-                + response.describe());
+            node + " is not a Quorate node: GET /v1/status returned " + response.describe());
       } else {
         NodeStatus status = statusIfServing(json, response);
         Found found = status == null ? leaderOf(json, node) : new Found(node, status);
         if (found != null) {
           return found;
         }
-        problems.add(node + " is a " + role + ", " + describeNonLeader(role, json.getString("leader")));
+        problems.add(
+            node + " is a " + role + ", " + describeNonLeader(role, json.getString("leader")));
       }
     }
     return null;
@@ -102,7 +102,8 @@ public final class LeaderSearch {
   }
 
   /**
-   * Finds the leader that a follower reports. Tries the leader's client URL, then its peer URL, because the former may be unreachable from here. The responding node must have the leader's id.
+   * Finds the leader that a follower reports. Tries the leader's client URL, then its peer URL,
+   * because the former may be unreachable from here. The responding node must have the leader's id.
    */
   private @Nullable Found leaderOf(JsonValue follower, NodeUrl queried) {
     String id = follower.getString("leader");
@@ -118,7 +119,7 @@ public final class LeaderSearch {
             .distinct()
             .toList();
     for (NodeUrl candidate : candidates) {
-      Response response = client.ask(candidate, Request.get("/v1/status"), RESPONSE_TIMEOUT);
+      Response response = client.execute(candidate, Request.get("/v1/status"), RESPONSE_TIMEOUT);
       JsonValue json = response.status() == OK ? JsonValue.parseObject(response.body()) : null;
       if (json != null && id.equals(json.getString("id"))) {
         NodeStatus status = statusIfServing(json, response);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeUrl(String host, int port, boolean encrypted) {
   /** Describes a valid value in the message of a flag that takes a URL. */
-  public static final String TAKES = "a URL like http://127.0.0.1:8080";
+  public static final String EXPECTED_FORMAT = "a URL like http://127.0.0.1:8080";
 
   private static final int HTTP_PORT = 80;
   private static final int HTTPS_PORT = 443;

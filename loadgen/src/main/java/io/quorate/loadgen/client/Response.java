@@ -4,7 +4,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcome of one request: a complete response, or a transport failure. Not to be compared with {@code equals}.
+ * The outcome of one request: a complete response, or a transport failure. Not to be compared with
+ * {@code equals}.
  *
  * @param status the HTTP status, or {@link #NONE}
  * @param version the version in the {@code ETag}, or null if it has none
@@ -51,15 +52,15 @@ public record Response(
   }
 
   /**
-   * The outcome in one line for people: the status and the start of the body, or why there is no response.
+   * The outcome in one line for people: the status and the start of the body, or why there is no
+   * response.
    */
   public String describe() {
     if (failure != null) {
       return failure;
     }
     String text = new String(body, StandardCharsets.UTF_8).replaceAll("\\s+", " ").strip();
-    String excerpt =
-        text.length() > MAX_EXCERPT ? text.substring(0, MAX_EXCERPT) + "..." : text;
+    String excerpt = text.length() > MAX_EXCERPT ? text.substring(0, MAX_EXCERPT) + "..." : text;
     return "status " + status + (excerpt.isEmpty() ? "" : ": " + excerpt);
   }
 }

@@ -8,7 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A minimal HTTP/1.1 response decoder, sufficient for a node's responses. Parses only the status and the header fields below, and skips bodies that are not needed.
+ * A minimal HTTP/1.1 response decoder, sufficient for a node's responses. Parses only the status
+ * and the header fields below, and skips bodies that are not needed.
  *
  * <pre>
  *   HTTP/1.1 200 OK                 version, status
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *   connection: close               no further response follows
  * </pre>
  *
- * A node never sends a chunked body, nor one that ends with the connection. A peer that does is not a node, and its connection is abandoned.
+ * A node never sends a chunked body, nor one that ends with the connection. A peer that does is not
+ * a node, and its connection is abandoned.
  */
 final class ResponseDecoder extends ByteToMessageDecoder {
   private static final int MAX_HEAD_BYTES = 64 << 10;
@@ -39,10 +41,10 @@ final class ResponseDecoder extends ByteToMessageDecoder {
     boolean wantsBody();
 
     /** A complete response has arrived. */
-    void answer(int status, @Nullable KeyVersion version, byte[] body, boolean isLast);
+    void onResponse(int status, @Nullable KeyVersion version, byte[] body, boolean isLast);
 
     /** The received bytes are not a valid response of a node. */
-    void unreadable(String reason);
+    void onMalformed(String reason);
   }
 
   private final Receiver receiver;
@@ -79,13 +81,13 @@ final class ResponseDecoder extends ByteToMessageDecoder {
       if (error != null) {
         failed = true;
         in.skipBytes(in.readableBytes());
-        receiver.unreadable(error);
+        receiver.onMalformed(error);
         return;
       }
     }
     if (headRead && readBody(in)) {
       headRead = false;
-      receiver.answer(status, version, body, isLast);
+      receiver.onResponse(status, version, body, isLast);
       body = Response.NO_BODY;
     }
   }
@@ -95,9 +97,7 @@ final class ResponseDecoder extends ByteToMessageDecoder {
     int end = in.writerIndex();
     int lineEnd = in.indexOf(in.readerIndex(), end, (byte) '\n');
     if (lineEnd < 0) {
-      return in.readableBytes() > MAX_HEAD_BYTES
-          ? "the response status line is too long"
-          : null;
+      return in.readableBytes() > MAX_HEAD_BYTES ? "the response status line is too long" : null;
     }
     int number = statusOf(in, in.readerIndex(), lineEnd);
     if (number == NOT_A_NUMBER) {
@@ -109,9 +109,7 @@ final class ResponseDecoder extends ByteToMessageDecoder {
     for (int line = lineEnd + 1; ; line = lineEnd + 1) {
       lineEnd = in.indexOf(line, end, (byte) '\n');
       if (lineEnd < 0) {
-        return in.readableBytes() > MAX_HEAD_BYTES
-            ? "the response head is too long"
-            : null;
+        return in.readableBytes() > MAX_HEAD_BYTES ? "the response head is too long" : null;
       }
       if (lineEnd - line <= 1) {
         break;

@@ -17,29 +17,29 @@ public final class StatusReader {
   /**
    * The status of a leader that we started.
    *
-   * @throws Refusal when the node does not respond or is not a leader
+   * @throws CommandException when the node does not respond or is not a leader
    */
-  public NodeStatus ownLeader(NodeUrl node) throws Refusal {
-    Response response = client.ask(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
+  public NodeStatus leaderStatus(NodeUrl node) throws CommandException {
+    Response response = client.execute(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
     if (!response.arrived()) {
-      throw Refusal.failed(node + " does not respond: " + response.describe());
+      throw CommandException.failed(node + " does not respond: " + response.describe());
     }
     NodeStatus status = response.status() == OK ? NodeStatus.of(response.body()) : null;
     if (status == null || !status.isLeader()) {
-      throw Refusal.failed(node + " is not a leader: " + response.describe());
+      throw CommandException.failed(node + " is not a leader: " + response.describe());
     }
     return status;
   }
 
   /** Whether a node reports the leader role, ready or not. */
   public boolean isLeader(NodeUrl node) {
-    Response response = client.ask(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
+    Response response = client.execute(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
     NodeStatus status = response.status() == OK ? NodeStatus.of(response.body()) : null;
     return status != null && status.isLeader();
   }
 
   /** Whether a node reports that it is ready; a leader does once it is serving. */
   public boolean isReady(NodeUrl node) {
-    return client.ask(node, Request.get("/readyz"), RESPONSE_TIMEOUT).status() == OK;
+    return client.execute(node, Request.get("/readyz"), RESPONSE_TIMEOUT).status() == OK;
   }
 }

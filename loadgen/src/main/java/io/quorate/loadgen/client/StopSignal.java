@@ -5,7 +5,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ctrl-C or SIGTERM. A command polls the signal between steps, then stops and writes its results; the JVM waits for that before it exits.
+ * Ctrl-C or SIGTERM. A command polls the signal between steps, then stops and writes its results;
+ * the JVM waits for that before it exits.
  */
 public final class StopSignal {
   /** The reason given when the user stopped something. */
@@ -41,7 +42,7 @@ public final class StopSignal {
   }
 
   /** Everything is written and closed: the JVM may exit. */
-  public void ended() {
+  public void finished() {
     ended.countDown();
   }
 

@@ -1,11 +1,11 @@
 package io.quorate.loadgen.cluster;
 
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.StatusReader;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.client.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,9 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A leader and its followers on loopback, each in its own process. Closing the cluster stops them. */
+/**
+ * A leader and its followers on loopback, each in its own process. Closing the cluster stops them.
+ */
 public final class LocalCluster implements AutoCloseable {
   /** Instead of a leader's port: use any free ports. */
   public static final int ANY_PORT = 0;
@@ -37,9 +39,10 @@ public final class LocalCluster implements AutoCloseable {
    * @param leaderPort the leader's port, its followers take the next ones; or {@link #ANY_PORT}
    * @param logs where the nodes' output goes, one file each
    * @param variables additional environment variables of every node
-   * @param data where the nodes keep their data, a directory each; null for memory only. With existing data, the most recent leader resumes
+   * @param data where the nodes keep their data, a directory each; null for memory only. With
+   *     existing data, the most recent leader resumes
    */
-  public record Shape(
+  public record Config(
       int followers,
       @Nullable String writeQuorum,
       DelayRange delays,
@@ -49,7 +52,7 @@ public final class LocalCluster implements AutoCloseable {
       @Nullable Path data) {
 
     /** A cluster that keeps its data in memory only. */
-    public Shape(
+    public Config(
         int followers,
         @Nullable String writeQuorum,
         DelayRange delays,
@@ -60,7 +63,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** A cluster without additional environment variables. */
-    public Shape(
+    public Config(
         int followers, @Nullable String writeQuorum, DelayRange delays, int leaderPort, Path logs) {
       this(followers, writeQuorum, delays, leaderPort, logs, Map.of());
     }
@@ -80,7 +83,7 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  private final Shape config;
+  private final Config config;
   private final List<String> command;
   private final StopSignal stop;
   private final List<NodeProcess> nodes = new ArrayList<>();
@@ -91,7 +94,7 @@ public final class LocalCluster implements AutoCloseable {
   private final List<NodeUrl> followers = new ArrayList<>();
   private @Nullable NodeUrl leader;
 
-  private LocalCluster(Shape config, List<String> command, StopSignal stop) {
+  private LocalCluster(Config config, List<String> command, StopSignal stop) {
     this.config = config;
     this.command = command;
     this.stop = stop;
@@ -100,31 +103,32 @@ public final class LocalCluster implements AutoCloseable {
   /**
    * Starts a cluster and waits until its leader is serving and streams to every follower.
    *
-   * @throws Refusal when that fails; no node is left running then
+   * @throws CommandException when that fails; no node is left running then
    */
-  public static LocalCluster start(Shape config, HttpClient client, Surroundings context)
-      throws Refusal {
+  public static LocalCluster start(Config config, HttpClient client, CommandContext context)
+      throws CommandException {
     LocalCluster cluster = new LocalCluster(config, context.nodeCommand(), context.stop());
     try {
       cluster.startNodes();
       cluster.awaitStreaming(new StatusReader(client));
       return cluster;
-    } catch (Refusal failure) {
+    } catch (CommandException failure) {
       cluster.close();
       throw failure;
     }
   }
 
-  private void startNodes() throws Refusal {
+  private void startNodes() throws CommandException {
     try {
       Files.createDirectories(config.logs());
       if (config.data() != null) {
         Files.createDirectories(config.data());
       }
     } catch (IOException failed) {
-      throw Refusal.failed("cannot create a directory of the cluster: " + failed);
+      throw CommandException.failed("cannot create a directory of the cluster: " + failed);
     }
-    Map<String, String> followerVariables = new HashMap<>(config.data() == null ? Map.of() : settings());
+    Map<String, String> followerVariables =
+        new HashMap<>(config.data() == null ? Map.of() : settings());
     followerVariables.put("ROLE", "follower");
     for (int follower = 1; follower <= config.followers(); follower++) {
       startNode(follower, followerVariables);
@@ -135,7 +139,8 @@ public final class LocalCluster implements AutoCloseable {
     Map<String, String> leaderVariables = new HashMap<>(settings());
     leaderVariables.put("ROLE", "leader");
     if (config.data() != null && !config.variables().containsKey("FOLLOWER_WRITES")) {
-      leaderVariables.put("FOLLOWER_WRITES", "forward"); // this address then works whichever node leads
+      leaderVariables.put(
+          "FOLLOWER_WRITES", "forward"); // this address then works whichever node leads
     }
     leaderVariables.put(
         "FOLLOWER_URLS",
@@ -146,22 +151,22 @@ public final class LocalCluster implements AutoCloseable {
   /** Settings of the leader, and of every node that may become the leader. */
   private Map<String, String> settings() {
     Map<String, String> settings = new HashMap<>();
-    settings.put("MIN_DELAY_MS", Double.toString(config.delays().leastMs()));
-    settings.put("MAX_DELAY_MS", Double.toString(config.delays().greatestMs()));
+    settings.put("MIN_DELAY_MS", Double.toString(config.delays().minMs()));
+    settings.put("MAX_DELAY_MS", Double.toString(config.delays().maxMs()));
     if (config.writeQuorum() != null) {
       settings.put("WRITE_QUORUM", config.writeQuorum());
     }
     return settings;
   }
 
-  private NodeProcess startNode(int number, Map<String, String> role) throws Refusal {
+  private NodeProcess startNode(int number, Map<String, String> role) throws CommandException {
     String name = config.name(number);
     Map<String, String> environment = new HashMap<>();
     environment.put("EVENT_LOOPS", "1"); // the nodes share this machine's CPUs
     environment.putAll(config.variables());
     environment.putAll(role);
     if (config.data() != null) {
-      environment.put("DATA_DIR", Shape.data(config.data(), number).toString());
+      environment.put("DATA_DIR", Config.data(config.data(), number).toString());
     }
     environment.put("BIND_ADDRESS", HOST);
     environment.put("PORT", Integer.toString(config.port(number)));
@@ -170,8 +175,8 @@ public final class LocalCluster implements AutoCloseable {
     return node;
   }
 
-  private NodeProcess spawn(String name, Map<String, String> environment) throws Refusal {
-    Map<String, String> variables = new HashMap<>(NodeProcess.passedOn());
+  private NodeProcess spawn(String name, Map<String, String> environment) throws CommandException {
+    Map<String, String> variables = new HashMap<>(NodeProcess.inheritedVariables());
     variables.putAll(environment);
     variables.put("EXIT_ON_STDIN_CLOSE", "true");
     NodeProcess node =
@@ -180,18 +185,18 @@ public final class LocalCluster implements AutoCloseable {
     return node;
   }
 
-  private void awaitStreaming(StatusReader reader) throws Refusal {
+  private void awaitStreaming(StatusReader reader) throws CommandException {
     long deadlineNanos = System.nanoTime() + START_TIMEOUT.toNanos();
     while (!isStreaming(reader)) {
-      String ended = ended();
+      String ended = exitMessage();
       if (ended != null) {
-        throw Refusal.failed(ended);
+        throw CommandException.failed(ended);
       }
       if (stop.await(POLL)) {
-        throw Refusal.failed("stopped before the cluster had started");
+        throw CommandException.failed("stopped before the cluster had started");
       }
       if (System.nanoTime() > deadlineNanos) {
-        throw Refusal.failed(
+        throw CommandException.failed(
             "the leader had not reached all followers after "
                 + START_TIMEOUT.toSeconds()
                 + " s, output in "
@@ -200,13 +205,15 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  private boolean isStreaming(StatusReader reader) throws Refusal {
+  private boolean isStreaming(StatusReader reader) throws CommandException {
     if (config.data() != null) {
       findLeader(reader);
     }
     return reader.isReady(leader())
         && (config.data() == null || reader.isLeader(leader()))
-        && reader.ownLeader(leader()).streamsTo(followers); // ignores nodes that were added later
+        && reader
+            .leaderStatus(leader())
+            .streamsTo(followers); // ignores nodes that were added later
   }
 
   /** Finds the current leader, which may not be the node that led first. */
@@ -248,9 +255,9 @@ public final class LocalCluster implements AutoCloseable {
   /**
    * Restarts an exited node with its data, on the same port.
    *
-   * @throws Refusal when the command cannot be run
+   * @throws CommandException when the command cannot be run
    */
-  public NodeProcess restart(NodeProcess ended) throws Refusal {
+  public NodeProcess restart(NodeProcess ended) throws CommandException {
     Map<String, String> environment = variables(ended);
     NodeProcess node = spawn(ended.name(), environment);
     nodes.set(nodes.indexOf(ended), node);
@@ -258,9 +265,9 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /** A one-line description of the first exited node; null while all are running. */
-  public @Nullable String ended() {
+  public @Nullable String exitMessage() {
     for (NodeProcess node : nodes) {
-      String ended = node.ended();
+      String ended = node.exitMessage();
       if (ended != null) {
         return ended;
       }
@@ -269,14 +276,14 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * As {@link #ended}, but waits for a bounded time: the connections of a dying node break shortly
-   * before its exit is detected.
+   * As {@link #exitMessage}, but waits for a bounded time: the connections of a dying node break
+   * shortly before its exit is detected.
    */
-  public @Nullable String awaitEnded() {
+  public @Nullable String awaitExitMessage() {
     long deadlineNanos = System.nanoTime() + EXIT_DETECTION_TIMEOUT.toNanos();
-    String ended = ended();
+    String ended = exitMessage();
     while (ended == null && System.nanoTime() < deadlineNanos && !stop.await(POLL)) {
-      ended = ended();
+      ended = exitMessage();
     }
     return ended;
   }
@@ -285,6 +292,6 @@ public final class LocalCluster implements AutoCloseable {
   @Override
   public void close() {
     nodes.forEach(NodeProcess::terminate);
-    nodes.forEach(NodeProcess::awaitEndOrKill);
+    nodes.forEach(NodeProcess::awaitExitOrKill);
   }
 }

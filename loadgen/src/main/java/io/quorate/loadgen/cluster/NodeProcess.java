@@ -1,7 +1,7 @@
 package io.quorate.loadgen.cluster;
 
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.process.Launcher;
 import java.io.BufferedReader;
@@ -35,7 +35,8 @@ public final class NodeProcess implements AutoCloseable {
   private static final int KEPT_LINES = 5;
 
   /**
-   * Variables that nodes inherit. The JVM needs the locale variables to decode the path of its own jar.
+   * Variables that nodes inherit. The JVM needs the locale variables to decode the path of its own
+   * jar.
    */
   private static final List<String> INHERITED_VARIABLES =
       List.of(
@@ -60,11 +61,11 @@ public final class NodeProcess implements AutoCloseable {
   private final Deque<String> lastLines = new ArrayDeque<>();
 
   /** The part of our environment that a node inherits, without variables meant for another node. */
-  public static Map<String, String> passedOn() {
-    return passedOn(System.getenv());
+  public static Map<String, String> inheritedVariables() {
+    return inheritedVariables(System.getenv());
   }
 
-  public static Map<String, String> passedOn(Map<String, String> environment) {
+  public static Map<String, String> inheritedVariables(Map<String, String> environment) {
     Map<String, String> variables = new HashMap<>(environment);
     variables.keySet().retainAll(INHERITED_VARIABLES);
     return variables;
@@ -85,15 +86,16 @@ public final class NodeProcess implements AutoCloseable {
    * @param command what to run, with its arguments
    * @param variables the node's complete environment
    * @param log where its output goes
-   * @throws Refusal when the command cannot be run
+   * @throws CommandException when the command cannot be run
    */
   public static NodeProcess start(
-      String name, List<String> command, Map<String, String> variables, Path log) throws Refusal {
+      String name, List<String> command, Map<String, String> variables, Path log)
+      throws CommandException {
     ProcessBuilder builder = Launcher.builder(command, variables).redirectErrorStream(true);
     try {
       return new NodeProcess(name, builder.start(), log);
     } catch (IOException failed) {
-      throw Refusal.failed(name + " cannot be started: " + failed.getMessage());
+      throw CommandException.failed(name + " cannot be started: " + failed.getMessage());
     }
   }
 
@@ -145,30 +147,30 @@ public final class NodeProcess implements AutoCloseable {
   /**
    * Waits until the node listens.
    *
-   * @throws Refusal with the node's last output line when it exits instead, or does not listen within {@code
-   *     limit}, or the user requested a stop
+   * @throws CommandException with the node's last output line when it exits instead, or does not
+   *     listen within {@code limit}, or the user requested a stop
    */
-  public NodeUrl awaitListening(Duration limit, StopSignal stop) throws Refusal {
+  public NodeUrl awaitListening(Duration limit, StopSignal stop) throws CommandException {
     long deadlineNanos = System.nanoTime() + limit.toNanos();
     while (!listening.isDone()) {
       if (stop.await(POLL)) {
-        throw Refusal.failed("stopped before the cluster had started");
+        throw CommandException.failed("stopped before the cluster had started");
       }
       if (System.nanoTime() > deadlineNanos) {
-        throw Refusal.failed(
+        throw CommandException.failed(
             name + " does not listen after " + limit.toSeconds() + " s: see " + log);
       }
     }
     Optional<NodeUrl> url = listening.join();
     if (url.isEmpty()) {
       awaitExit(Duration.ofSeconds(1));
-      throw Refusal.failed(name + " did not start: " + lastLine());
+      throw CommandException.failed(name + " did not start: " + lastLine());
     }
     return url.get();
   }
 
   /** The exit status and last output line; null while the node is running. */
-  public @Nullable String ended() {
+  public @Nullable String exitMessage() {
     return child.isAlive()
         ? null
         : name + " ended with status " + child.exitValue() + ", its last line: " + lastLine();
@@ -192,7 +194,7 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   /** Waits a bounded time for the node to exit, then kills it and its descendants. */
-  void awaitEndOrKill() {
+  void awaitExitOrKill() {
     Launcher.awaitExitOrKill(child, EXIT_TIMEOUT);
     awaitOutput();
   }
@@ -201,7 +203,7 @@ public final class NodeProcess implements AutoCloseable {
   @Override
   public void close() {
     terminate();
-    awaitEndOrKill();
+    awaitExitOrKill();
   }
 
   private void awaitExit(Duration limit) {

@@ -7,9 +7,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Compares the final state of one key on all nodes with the confirmed writes and reads.
- */
+/** Compares the final state of one key on all nodes with the confirmed writes and reads. */
 final class FinalStates {
 
   private FinalStates() {}
@@ -17,15 +15,18 @@ final class FinalStates {
   /**
    * @param operations on one key
    */
-  static void check(List<Operation> operations, Origins origins, Consumer<Violation> violations) {
+  static void check(
+      List<Operation> operations, WriteIndex origins, Consumer<Violation> violations) {
     List<Operation> finals = new ArrayList<>();
     Revision newest = Revision.INITIAL;
     Operation newestConfirmed = null;
     for (Operation operation : operations) {
-      Revision revision = origins.tokenOf(operation);
+      Revision revision = origins.revisionOf(operation);
       if (operation.kind() == Operation.Kind.FINAL_READ) {
         finals.add(operation);
-      } else if (operation.showsConfirmed() && revision != null && revision.compareTo(newest) > 0) {
+      } else if (operation.observesConfirmed()
+          && revision != null
+          && revision.compareTo(newest) > 0) {
         newest = revision;
         newestConfirmed = operation;
       }
@@ -45,15 +46,15 @@ final class FinalStates {
 
   /** Whether a final read is consistent with a revision of at least {@code newest}. */
   private static boolean reaches(
-      Operation read, Revision newest, List<Operation> operations, Origins origins) {
+      Operation read, Revision newest, List<Operation> operations, WriteIndex origins) {
     if (read.value() != null) {
-      Revision revision = origins.tokenOf(read);
+      Revision revision = origins.revisionOf(read);
       return revision != null && revision.compareTo(newest) >= 0;
     }
     return newest.equals(Revision.INITIAL)
         || operations.stream()
             .filter(Operation::mayDelete)
-            .map(origins::tokenOf)
+            .map(origins::revisionOf)
             .anyMatch(revision -> revision == null || revision.compareTo(newest) >= 0);
   }
 

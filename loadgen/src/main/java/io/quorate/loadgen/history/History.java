@@ -8,7 +8,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records client requests and their responses. Thread-safe. All times are from one monotonic clock: a client calls {@link #now} before sending, and records the operation once the response has arrived.
+ * Records client requests and their responses. Thread-safe. All times are from one monotonic clock:
+ * a client calls {@link #now} before sending, and records the operation once the response has
+ * arrived.
  */
 public final class History {
 
@@ -21,7 +23,8 @@ public final class History {
   }
 
   /**
-   * Adds a write that has received a response or never will. It completes now, unless its outcome is unknown.
+   * Adds a write that has received a response or never will. It completes now, unless its outcome
+   * is unknown.
    */
   public void write(
       long invokedNanos,

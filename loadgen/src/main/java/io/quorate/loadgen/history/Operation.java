@@ -4,13 +4,15 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One write or read of one key, as its client saw it. A failed read is not an operation, because the client observed nothing.
+ * One write or read of one key, as its client saw it. A failed read is not an operation, because
+ * the client observed nothing.
  *
  * @param invokedNanos no later than the request was sent
  * @param completedNanos no earlier than the response arrived; {@link #NEVER} for {@link
  *     Outcome#UNKNOWN}
  * @param node that received the request
- * @param incarnation of the node's data when it responded, with the node's current epoch; empty if not recorded
+ * @param incarnation of the node's data when it responded, with the node's current epoch; empty if
+ *     not recorded
  * @param value written or read; null for a delete and for a read that found nothing
  * @param revision of the write, or of the value read; null if no response contained one
  */
@@ -44,7 +46,9 @@ public record Operation(
     OK,
     /** Was not and will not be applied. */
     NOT_APPLIED,
-    /** Unconfirmed, or without a response: takes effect at any time after its invocation, or never. */
+    /**
+     * Unconfirmed, or without a response: takes effect at any time after its invocation, or never.
+     */
     UNKNOWN
   }
 
@@ -58,7 +62,7 @@ public record Operation(
   }
 
   /** Whether this is an acknowledged write, or a read that returns only confirmed writes. */
-  boolean showsConfirmed() {
+  boolean observesConfirmed() {
     return outcome == Outcome.OK && (isWrite() || kind == Kind.CONFIRMED_READ);
   }
 

@@ -16,16 +16,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the operations on one key in time order. Reports each one whose position is before that of an operation that had completed when it began.
+ * Walks the operations on one key in time order. Reports each one whose position is before that of
+ * an operation that had completed when it began.
  *
- * <p>A write is positioned at its version, and a read that found a value directly after the write of that
- * value. A read that found nothing belongs after some delete, or before the first write. Which one is unknown, so the read gets the lowest such position that is not below any operation that had completed when it began. Only deletes invoked before the read completed are considered. The position is chosen when the read completes: all these deletes are known then, and no operation that the read bounds has begun
- * yet. A higher position would bound later operations more, never less: if this one leads to a
- * violation, every choice does. Some writes are bounded by their own epoch alone. Such a read
- * bounds them only if no delete of a later epoch could explain it.
+ * <p>A write is positioned at its version, and a read that found a value directly after the write
+ * of that value. A read that found nothing belongs after some delete, or before the first write.
+ * Which one is unknown, so the read gets the lowest such position that is not below any operation
+ * that had completed when it began. Only deletes invoked before the read completed are considered.
+ * The position is chosen when the read completes: all these deletes are known then, and no
+ * operation that the read bounds has begun yet. A higher position would bound later operations
+ * more, never less: if this one leads to a violation, every choice does. Some writes are bounded by
+ * their own epoch alone. Such a read bounds them only if no delete of a later epoch could explain
+ * it.
  *
- * <p>A delete of unknown version may be positioned anywhere above the operations that had completed when it was invoked.
- * From then on, a read that finds nothing proves nothing and is skipped.
+ * <p>A delete of unknown version may be positioned anywhere above the operations that had completed
+ * when it was invoked. From then on, a read that finds nothing proves nothing and is skipped.
  */
 final class VersionOrder {
 
@@ -41,7 +46,7 @@ final class VersionOrder {
   }
 
   private final Promise promise;
-  private final Origins origins;
+  private final WriteIndex origins;
   private final Consumer<Violation> violations;
 
   /** The highest position of all operations that have completed. */
@@ -65,7 +70,7 @@ final class VersionOrder {
   private VersionOrder(
       Promise promise,
       List<Operation> operations,
-      Origins origins,
+      WriteIndex origins,
       Consumer<Violation> violations) {
     this.promise = promise;
     this.observed =
@@ -80,7 +85,7 @@ final class VersionOrder {
 
   /** Checks confirmed reads, and all writes that may have taken effect, of one key. */
   static void ofConfirmed(
-      List<Operation> operations, Origins origins, Consumer<Violation> violations) {
+      List<Operation> operations, WriteIndex origins, Consumer<Violation> violations) {
     new VersionOrder(Promise.LINEARIZABLE, operations, origins, violations).walk(operations);
   }
 
@@ -93,11 +98,11 @@ final class VersionOrder {
   static void ofIncarnation(
       List<Operation> reads,
       List<Operation> deletes,
-      Origins origins,
+      WriteIndex origins,
       Consumer<Violation> violations) {
     List<Operation> operations = new ArrayList<>(deletes);
     operations.addAll(reads);
-    new VersionOrder(Promise.NEVER_BACK, operations, origins, violations).walk(operations);
+    new VersionOrder(Promise.MONOTONIC_READS, operations, origins, violations).walk(operations);
   }
 
   private void walk(List<Operation> operations) {
@@ -124,7 +129,7 @@ final class VersionOrder {
   }
 
   private void writeInvoked(Operation write) {
-    Revision revision = origins.tokenOf(write);
+    Revision revision = origins.revisionOf(write);
     if (revision == null) {
       hasUnversionedDelete |= write.mayDelete();
       return;
@@ -145,7 +150,7 @@ final class VersionOrder {
   }
 
   private void writeCompleted(Operation write) {
-    Revision revision = origins.tokenOf(write);
+    Revision revision = origins.revisionOf(write);
     if (promise == Promise.LINEARIZABLE && revision != null) {
       raiseBound(revision, write);
     }
@@ -157,7 +162,7 @@ final class VersionOrder {
       checkEmptyRead(read, before);
       return;
     }
-    Revision revision = origins.tokenOf(read);
+    Revision revision = origins.revisionOf(read);
     if (revision == null) {
       return;
     }

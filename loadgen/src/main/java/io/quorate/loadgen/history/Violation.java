@@ -19,7 +19,7 @@ public record Violation(Promise promise, String what, List<Operation> operations
     /** Confirmed reads and writes of a key are linearizable in the order of versions. */
     LINEARIZABLE,
     /** Within one incarnation and epoch of a node, the version of a key never decreases. */
-    NEVER_BACK,
+    MONOTONIC_READS,
     /** Whatever is read was written to that key before, and has one version. */
     WRITTEN,
     /** A write with the outcome {@code not_applied} is never read. */

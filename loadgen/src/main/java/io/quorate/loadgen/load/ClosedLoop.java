@@ -7,16 +7,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A closed loop: each worker sends its next request when the previous one has completed. The rate measures the nodes' capacity; a stall affects at most one request of each worker.
+ * A closed loop: each worker sends its next request when the previous one has completed. The rate
+ * measures the nodes' capacity; a stall affects at most one request of each worker.
  */
-final class ClosedLoop implements Pace {
+final class ClosedLoop implements Pacer {
   /** Pause of a worker whose request was rejected or lost, to avoid a busy loop of failures. */
   private static final long FAILED_PAUSE_MILLIS = 20;
 
   private final Traffic traffic;
   private final EventLoop loop;
   private final Quota quota;
-  private final CompletableFuture<RunEnd> done = new CompletableFuture<>();
+  private final CompletableFuture<RunResult> done = new CompletableFuture<>();
   private long startNanos;
 
   /** Workers with a request in flight, or in a pause. */
@@ -32,30 +33,30 @@ final class ClosedLoop implements Pace {
   }
 
   @Override
-  public void start(List<Lane> workers) {
+  public void start(List<Worker> workers) {
     startNanos = traffic.nanoTime();
     activeWorkers = workers.size();
     workers.forEach(this::next);
   }
 
-  private void next(Lane worker) {
+  private void next(Worker worker) {
     if (traffic.log().isFull()) {
-      cutShort = "more than " + WriteLog.MOST_UNCONFIRMED + " writes failed";
+      cutShort = "more than " + WriteLog.MAX_UNCONFIRMED + " writes failed";
       ending = true;
     }
     long nowNanos = traffic.nanoTime();
     if (!ending && !quota.isUsedUp(traffic.writesBegun(), nowNanos - startNanos)) {
-      worker.send(Lane.WHEN_SENT);
+      worker.send(Worker.WHEN_SENT);
       return;
     }
     activeWorkers--;
     if (activeWorkers == 0) {
-      done.complete(new RunEnd((nowNanos - startNanos) / 1e9, null, cutShort));
+      done.complete(new RunResult((nowNanos - startNanos) / 1e9, null, cutShort));
     }
   }
 
   @Override
-  public void free(Lane worker, boolean succeeded) {
+  public void onIdle(Worker worker, boolean succeeded) {
     if (succeeded) {
       next(worker);
     } else {
@@ -65,7 +66,7 @@ final class ClosedLoop implements Pace {
 
   /** The pause is never cancelled: the code after it checks whether the connections were closed. */
   @SuppressWarnings("FutureReturnValueIgnored")
-  private void nextAfterPause(Lane worker) {
+  private void nextAfterPause(Worker worker) {
     loop.schedule(
         () -> {
           if (!traffic.isStopped()) {
@@ -88,7 +89,7 @@ final class ClosedLoop implements Pace {
   }
 
   @Override
-  public CompletableFuture<RunEnd> done() {
+  public CompletableFuture<RunResult> done() {
     return done;
   }
 }

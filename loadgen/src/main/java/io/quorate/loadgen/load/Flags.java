@@ -1,7 +1,7 @@
 package io.quorate.loadgen.load;
 
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDateTime;
@@ -17,7 +17,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Reads the values of flags. An invalid value is a {@link Refusal} that names the flag. */
+/**
+ * Reads the values of flags. An invalid value is a {@link CommandException} that names the flag.
+ */
 public final class Flags {
   private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s)");
   private static final Pattern RANGE = Pattern.compile("(\\d{1,4})(?:-(\\d{1,4}))?");
@@ -29,7 +31,7 @@ public final class Flags {
 
   private Flags() {}
 
-  public static int whole(String flag, String got, int min, int max) throws Refusal {
+  public static int integer(String flag, String got, int min, int max) throws CommandException {
     try {
       int value = Integer.parseInt(got);
       if (value >= min && value <= max) {
@@ -38,19 +40,19 @@ public final class Flags {
     } catch (NumberFormatException notAnInteger) {
       // Rejected below, as a number out of range is.
     }
-    throw Refusal.flag(flag, got, "a whole number from " + min + " to " + max);
+    throw CommandException.flag(flag, got, "a whole number from " + min + " to " + max);
   }
 
-  public static long seed(String flag, String got) throws Refusal {
+  public static long seed(String flag, String got) throws CommandException {
     try {
       return Long.parseLong(got);
     } catch (NumberFormatException notAnInteger) {
-      throw Refusal.flag(flag, got, "a whole number of at most 64 bits");
+      throw CommandException.flag(flag, got, "a whole number of at most 64 bits");
     }
   }
 
   /** Milliseconds, decimals allowed. */
-  public static double milliseconds(String flag, String got, double max) throws Refusal {
+  public static double milliseconds(String flag, String got, double max) throws CommandException {
     try {
       double value = Double.parseDouble(got);
       if (value >= 0 && value <= max) {
@@ -59,16 +61,17 @@ public final class Flags {
     } catch (NumberFormatException notANumber) {
       // Rejected below, as a number out of range is.
     }
-    throw Refusal.flag(flag, got, "milliseconds from 0 to " + (long) max + ", decimals allowed");
+    throw CommandException.flag(
+        flag, got, "milliseconds from 0 to " + (long) max + ", decimals allowed");
   }
 
   /** A time such as {@code 250ms} or {@code 5s}. */
-  public static Duration duration(String flag, String got) throws Refusal {
+  public static Duration duration(String flag, String got) throws CommandException {
     return duration(flag, got, MAX_TIMEOUT);
   }
 
   /** As {@link #duration(String, String)}, of at most {@code max}. */
-  public static Duration duration(String flag, String got, Duration max) throws Refusal {
+  public static Duration duration(String flag, String got, Duration max) throws CommandException {
     Matcher matcher = DURATION.matcher(got);
     if (matcher.matches()) {
       long amount = Long.parseLong(matcher.group(1));
@@ -78,22 +81,22 @@ public final class Flags {
         return value;
       }
     }
-    throw Refusal.flag(
+    throw CommandException.flag(
         flag, got, "a time from 1ms to " + max.toSeconds() + "s, such as 250ms or 5s");
   }
 
   /** As {@link #duration(String, String)}, or {@code 0s} for none. */
-  public static Duration durationOrNone(String flag, String got) throws Refusal {
+  public static Duration durationOrNone(String flag, String got) throws CommandException {
     return got.equals("0s") || got.equals("0ms") ? Duration.ZERO : duration(flag, got);
   }
 
   /** A time as {@link #duration(String, String)} reads it. */
-  public static String shown(Duration time) {
+  public static String format(Duration time) {
     return time.toMillis() % 1_000 == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
   }
 
   /** Requests per second, such as {@code 2000/s} or {@code 2000}, decimals allowed. */
-  public static double rate(String flag, String got, double max) throws Refusal {
+  public static double rate(String flag, String got, double max) throws CommandException {
     Matcher matcher = RATE.matcher(got);
     if (matcher.matches()) {
       double value = Double.parseDouble(matcher.group(1));
@@ -101,18 +104,15 @@ public final class Flags {
         return value;
       }
     }
-    throw Refusal.flag(
+    throw CommandException.flag(
         flag,
         got,
-        "requests per second from "
-            + (long) MIN_RATE
-            + " to "
-            + (long) max
-            + ", such as 2000/s");
+        "requests per second from " + (long) MIN_RATE + " to " + (long) max + ", such as 2000/s");
   }
 
   /** A number between two bounds, decimals allowed. */
-  public static double number(String flag, String got, double min, double max) throws Refusal {
+  public static double number(String flag, String got, double min, double max)
+      throws CommandException {
     try {
       double value = Double.parseDouble(got);
       if (value >= min && value <= max) {
@@ -121,21 +121,23 @@ public final class Flags {
     } catch (NumberFormatException notANumber) {
       // Rejected below, as a number out of range is.
     }
-    throw Refusal.flag(flag, got, "a number from " + min + " to " + max);
+    throw CommandException.flag(flag, got, "a number from " + min + " to " + max);
   }
 
   /** A constant of an enum, in lower case. */
-  public static <E extends Enum<E>> E word(String flag, String got, Class<E> type) throws Refusal {
-    List<String> names = Arrays.stream(type.getEnumConstants()).map(Pass::word).toList();
+  public static <E extends Enum<E>> E enumValue(String flag, String got, Class<E> type)
+      throws CommandException {
+    List<String> names = Arrays.stream(type.getEnumConstants()).map(Pass::lowerCaseName).toList();
     int at = names.indexOf(got);
     if (at < 0) {
-      throw Refusal.flag(flag, got, String.join(", ", names));
+      throw CommandException.flag(flag, got, String.join(", ", names));
     }
     return type.getEnumConstants()[at];
   }
 
   /** Two whole numbers such as {@code 16-1024}, or one such as {@code 64} for both. */
-  public static int[] wholeRange(String flag, String got, int min, int max) throws Refusal {
+  public static int[] integerRange(String flag, String got, int min, int max)
+      throws CommandException {
     String expected =
         "a whole number from " + min + " to " + max + ", or two of them such as 16-1024";
     String[] parts = got.split("-", -1);
@@ -144,16 +146,17 @@ public final class Flags {
       range[0] = Integer.parseInt(parts[0]);
       range[1] = Integer.parseInt(parts[parts.length - 1]);
     } catch (NumberFormatException notAnInteger) {
-      throw Refusal.flag(flag, got, expected);
+      throw CommandException.flag(flag, got, expected);
     }
     if (parts.length > 2 || range[0] < min || range[1] > max || range[0] > range[1]) {
-      throw Refusal.flag(flag, got, expected);
+      throw CommandException.flag(flag, got, expected);
     }
     return range;
   }
 
   /** Write quorums such as {@code 1-5}, {@code 3} or {@code 1,3,5}, ascending, each once. */
-  public static NavigableSet<Integer> quorums(String flag, String got, int max) throws Refusal {
+  public static NavigableSet<Integer> quorums(String flag, String got, int max)
+      throws CommandException {
     NavigableSet<Integer> quorums = new TreeSet<>();
     for (String part : got.split(",", -1)) {
       Matcher matcher = RANGE.matcher(part);
@@ -170,8 +173,8 @@ public final class Flags {
     return quorums;
   }
 
-  private static Refusal notQuorums(String flag, String got, int max) {
-    return Refusal.flag(
+  private static CommandException notQuorums(String flag, String got, int max) {
+    return CommandException.flag(
         flag,
         got,
         "write quorums from 1 to the number of followers, here "
@@ -189,7 +192,7 @@ public final class Flags {
   }
 
   /** Nodes of one cluster, with commas between them. */
-  public static List<NodeUrl> urls(String flag, String got) throws Refusal {
+  public static List<NodeUrl> urls(String flag, String got) throws CommandException {
     List<NodeUrl> urls = new ArrayList<>();
     for (String each : got.split(",", -1)) {
       urls.add(url(flag, each.strip()));
@@ -197,10 +200,10 @@ public final class Flags {
     return urls;
   }
 
-  private static NodeUrl url(String flag, String got) throws Refusal {
+  private static NodeUrl url(String flag, String got) throws CommandException {
     NodeUrl url = NodeUrl.parse(got);
     if (url == null) {
-      throw Refusal.flag(flag, got, NodeUrl.TAKES);
+      throw CommandException.flag(flag, got, NodeUrl.EXPECTED_FORMAT);
     }
     return url;
   }

@@ -10,15 +10,16 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open loop: requests start on schedule, whether or not earlier ones have completed, and their latency is measured from the scheduled start. A request that is due while every worker is busy waits for
- * one, and this wait is part of its latency.
+ * An open loop: requests start on schedule, whether or not earlier ones have completed, and their
+ * latency is measured from the scheduled start. A request that is due while every worker is busy
+ * waits for one, and this wait is part of its latency.
  *
  * <p>The queue of waiting requests is the schedule itself, from {@link #nextNanos} to now. It takes
  * no memory, leaves out no request, and keeps their order. A request that has waited {@link
- * #LONGEST_WAIT} ends the run.
+ * #MAX_WAIT} ends the run.
  */
-final class OpenLoop implements Pace {
-  static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+final class OpenLoop implements Pacer {
+  static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
   /** Time from the start of the run to the start of its schedule. */
   private static final long LEAD_NANOS = 1_000_000;
@@ -28,8 +29,8 @@ final class OpenLoop implements Pace {
   private final ArrivalSchedule.Starts starts;
   private final Quota quota;
   private final RateCheck rate = new RateCheck();
-  private final CompletableFuture<RunEnd> done = new CompletableFuture<>();
-  private final ArrayDeque<Lane> idle = new ArrayDeque<>();
+  private final CompletableFuture<RunResult> done = new CompletableFuture<>();
+  private final ArrayDeque<Worker> idle = new ArrayDeque<>();
   private int workers;
   private long originNanos;
 
@@ -50,7 +51,7 @@ final class OpenLoop implements Pace {
   }
 
   @Override
-  public void start(List<Lane> all) {
+  public void start(List<Worker> all) {
     originNanos = traffic.nanoTime() + LEAD_NANOS;
     workers = all.size();
     idle.addAll(all);
@@ -94,7 +95,7 @@ final class OpenLoop implements Pace {
     if (traffic.isStopped()) {
       return;
     }
-    for (Lane worker = idle.peek(); worker != null && !finished; worker = idle.peek()) {
+    for (Worker worker = idle.peek(); worker != null && !finished; worker = idle.peek()) {
       long nowNanos = traffic.nanoTime();
       if (nextNanos > nowNanos) {
         break;
@@ -108,7 +109,7 @@ final class OpenLoop implements Pace {
   /**
    * @param lateNanos how long the request was due while a worker was free for it
    */
-  private void sendNext(Lane worker, long nowNanos, long lateNanos) {
+  private void sendNext(Worker worker, long nowNanos, long lateNanos) {
     traffic.recording().late().succeeded(lateNanos);
     rate.started();
     worker.send(nextNanos);
@@ -116,17 +117,17 @@ final class OpenLoop implements Pace {
     if (finished) {
       return;
     }
-    if (nowNanos - nextNanos > LONGEST_WAIT.toNanos()) {
+    if (nowNanos - nextNanos > MAX_WAIT.toNanos()) {
       dropDue(nowNanos);
-      finish("requests waited " + LONGEST_WAIT.toSeconds() + " s for a connection");
+      finish("requests waited " + MAX_WAIT.toSeconds() + " s for a connection");
     } else if (traffic.log().isFull()) {
       dropDue(nowNanos);
-      finish("more than " + WriteLog.MOST_UNCONFIRMED + " writes failed");
+      finish("more than " + WriteLog.MAX_UNCONFIRMED + " writes failed");
     }
   }
 
   @Override
-  public void free(Lane worker, boolean succeeded) {
+  public void onIdle(Worker worker, boolean succeeded) {
     long nowNanos = traffic.nanoTime();
     if (succeeded) {
       rate.succeeded(worker.intendedNanos() - originNanos, nowNanos - originNanos);
@@ -142,7 +143,7 @@ final class OpenLoop implements Pace {
   private void endWhenAllAreIdle() {
     if (idle.size() == workers && !done.isDone()) {
       double seconds = (traffic.nanoTime() - originNanos) / 1e9;
-      done.complete(new RunEnd(seconds, rate.isReached(), cutShort));
+      done.complete(new RunResult(seconds, rate.isReached(), cutShort));
     }
   }
 
@@ -163,7 +164,7 @@ final class OpenLoop implements Pace {
   }
 
   @Override
-  public CompletableFuture<RunEnd> done() {
+  public CompletableFuture<RunResult> done() {
     return done;
   }
 }

@@ -54,15 +54,19 @@ public record Pass(Sweep.Load load, Sweep.Delay delay, int quorum, int round) {
 
   /** The name of the pass on the terminal. */
   public String label() {
-    return "w=" + quorum + " " + word(load) + (delay == Sweep.Delay.NONE ? " no delay" : "");
+    return "w="
+        + quorum
+        + " "
+        + lowerCaseName(load)
+        + (delay == Sweep.Delay.NONE ? " no delay" : "");
   }
 
   /** The name of the pass in files and tags, without the round. */
   public String name() {
-    return word(load) + (delay == Sweep.Delay.NONE ? "-nolag" : "") + "-w" + quorum;
+    return lowerCaseName(load) + (delay == Sweep.Delay.NONE ? "-nolag" : "") + "-w" + quorum;
   }
 
-  public static String word(Enum<?> constant) {
+  public static String lowerCaseName(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 }

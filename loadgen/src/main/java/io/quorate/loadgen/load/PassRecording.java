@@ -19,8 +19,8 @@ public record PassRecording(Recording writes, Recording reads, Recording late) {
   }
 
   /** Requests in flight. */
-  long underWay() {
-    return writes.underWay() + reads.underWay();
+  long inFlight() {
+    return writes.inFlight() + reads.inFlight();
   }
 
   public long failed() {

@@ -1,8 +1,9 @@
 package io.quorate.loadgen.load;
 
 /**
- * Whether an open loop's requests completed at the scheduled rate, within 1 %. If the nodes' capacity is below the rate, each request waits longer than the one before it: in each second of the
- * run, latency grows by the missing share of a second. So the rate is reached if 99 % of the
+ * Whether an open loop's requests completed at the scheduled rate, within 1 %. If the nodes'
+ * capacity is below the rate, each request waits longer than the one before it: in each second of
+ * the run, latency grows by the missing share of a second. So the rate is reached if 99 % of the
  * requests succeeded, and the regression line through their latencies rises by no more than 1 % of
  * the time, not counting what chance explains at this spread. Memory use does not grow with the
  * requests.
@@ -13,9 +14,7 @@ final class RateCheck {
   /** Chance explains this many standard errors of the slope. */
   private static final double STANDARD_ERRORS = 3;
 
-  /**
-   * A total rise that is tolerated: a node that slows down once by this much still keeps up.
-   */
+  /** A total rise that is tolerated: a node that slows down once by this much still keeps up. */
   private static final double SLACK_SECONDS = 2e-3;
 
   private static final int MIN_SAMPLES = 3;

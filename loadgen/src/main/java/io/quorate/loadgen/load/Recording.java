@@ -37,7 +37,7 @@ public final class Recording {
   }
 
   /** Requests that were sent and have not completed. */
-  long underWay() {
+  long inFlight() {
     long ended = ended();
     return sent.get() - ended;
   }

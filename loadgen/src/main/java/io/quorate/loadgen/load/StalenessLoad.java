@@ -1,12 +1,12 @@
 package io.quorate.loadgen.load;
 
 import io.netty.channel.EventLoop;
-import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.HttpConnectionHandler;
 import io.quorate.loadgen.client.KeyVersion;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Request;
+import io.quorate.loadgen.client.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -17,7 +17,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one value at a time. After each confirmation, immediately reads the key from a random follower and, if the write is not visible there yet, waits until it is. Records this wait as the read latency: 0 if the write was visible at once.
+ * Writes one value at a time. After each confirmation, immediately reads the key from a random
+ * follower and, if the write is not visible there yet, waits until it is. Records this wait as the
+ * read latency: 0 if the write was visible at once.
  */
 public final class StalenessLoad implements AutoCloseable {
   private static final long FAILED_PAUSE_MILLIS = 20;
@@ -36,7 +38,7 @@ public final class StalenessLoad implements AutoCloseable {
   private final PassRecording recording;
   private final SplittableRandom random;
   private final AtomicLong stale = new AtomicLong();
-  private final CompletableFuture<RunEnd> done = new CompletableFuture<>();
+  private final CompletableFuture<RunResult> done = new CompletableFuture<>();
   private long startNanos;
   private long begun;
   private boolean ending;
@@ -67,7 +69,7 @@ public final class StalenessLoad implements AutoCloseable {
   }
 
   /** Runs until the quota is used up. */
-  public CompletableFuture<RunEnd> start() {
+  public CompletableFuture<RunResult> start() {
     loop.execute(
         () -> {
           startNanos = System.nanoTime();
@@ -84,9 +86,9 @@ public final class StalenessLoad implements AutoCloseable {
   private void write() {
     long elapsedNanos = System.nanoTime() - startNanos;
     @Nullable String full =
-        log.isFull() ? "more than " + WriteLog.MOST_UNCONFIRMED + " writes failed" : null;
+        log.isFull() ? "more than " + WriteLog.MAX_UNCONFIRMED + " writes failed" : null;
     if (ending || full != null || quota.isUsedUp(begun, elapsedNanos)) {
-      done.complete(new RunEnd(elapsedNanos / 1e9, null, full));
+      done.complete(new RunResult(elapsedNanos / 1e9, null, full));
       return;
     }
     begun++;
@@ -153,7 +155,8 @@ public final class StalenessLoad implements AutoCloseable {
     writeLater();
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // the scheduled task checks whether the run has ended
+  @SuppressWarnings(
+      "FutureReturnValueIgnored") // the scheduled task checks whether the run has ended
   private void writeLater() {
     loop.schedule(this::write, FAILED_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
   }

@@ -14,9 +14,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the reads and writes of a mix on a number of workers. Several runs follow one another on the
- * same connections: a warm-up, then the measured one. Nothing here but the recording grows with a
- * run's length.
+ * Sends the reads and writes of a mix on a number of workers. Several runs follow one another on
+ * the same connections: a warm-up, then the measured one. Nothing here but the recording grows with
+ * a run's length.
  */
 public final class Traffic implements AutoCloseable {
   private static final int LEADER = 0;
@@ -32,18 +32,18 @@ public final class Traffic implements AutoCloseable {
    *
    * @param quorum the {@code w} of every write; null: the leader's own
    * @param timeout how long the leader may take to confirm a write
-   * @param answerLimit how long to wait for any response
+   * @param responseTimeout how long to wait for any response
    */
-  public record Shape(
+  public record Config(
       NodeUrl leader,
       List<NodeUrl> followers,
-      int lanes,
+      int workers,
       Mix mix,
       @Nullable Integer quorum,
       Duration timeout,
-      Duration answerLimit) {
+      Duration responseTimeout) {
 
-    public Shape(
+    public Config(
         NodeUrl leader,
         List<NodeUrl> followers,
         int workers,
@@ -55,21 +55,21 @@ public final class Traffic implements AutoCloseable {
   }
 
   private final HttpClient client;
-  private final Shape config;
+  private final Config config;
   private final WriteLog log;
   private final List<NodeUrl> nodes = new ArrayList<>();
   private final LoadRequests requests;
   private final SplittableRandom random;
-  private final List<Lane> workers;
+  private final List<Worker> workers;
 
   /** The current run. Only the event loop uses this and the fields below. */
   private PassRecording recording = new PassRecording();
 
-  private @Nullable Pace pace;
+  private @Nullable Pacer pace;
   private long writesBegun;
   private boolean stopped;
 
-  public Traffic(HttpClient client, Shape config, WriteLog log) {
+  public Traffic(HttpClient client, Config config, WriteLog log) {
     this.client = client;
     this.config = config;
     this.log = log;
@@ -78,23 +78,26 @@ public final class Traffic implements AutoCloseable {
     Workload workload = log.workload();
     requests =
         new LoadRequests(
-            nodes, client.fields(), workload.keys().keys(), config.quorum(), config.timeout());
+            nodes, client.headers(), workload.keys().keys(), config.quorum(), config.timeout());
     random = new SplittableRandom(workload.seed() ^ READS_SALT);
     workers =
-        IntStream.range(0, config.lanes()).mapToObj(each -> new Lane(this, nodes.size())).toList();
+        IntStream.range(0, config.workers())
+            .mapToObj(each -> new Worker(this, nodes.size()))
+            .toList();
   }
 
   /** Each worker sends its next request when the previous one has completed. */
-  public CompletableFuture<RunEnd> closed(Quota quota, PassRecording into) {
+  public CompletableFuture<RunResult> closedLoop(Quota quota, PassRecording into) {
     return run(new ClosedLoop(this, client.loop(), quota), into);
   }
 
   /** Starts requests on schedule, on any free worker; they queue while none is free. */
-  public CompletableFuture<RunEnd> open(ArrivalSchedule schedule, Quota quota, PassRecording into) {
+  public CompletableFuture<RunResult> openLoop(
+      ArrivalSchedule schedule, Quota quota, PassRecording into) {
     return run(new OpenLoop(this, client.loop(), schedule, quota), into);
   }
 
-  private CompletableFuture<RunEnd> run(Pace next, PassRecording into) {
+  private CompletableFuture<RunResult> run(Pacer next, PassRecording into) {
     client
         .loop()
         .execute(
@@ -139,22 +142,22 @@ public final class Traffic implements AutoCloseable {
   }
 
   HttpConnectionHandler connect(int node) {
-    return client.connection(nodes.get(node), config.answerLimit());
+    return client.connection(nodes.get(node), config.responseTimeout());
   }
 
   /** Draws the next request for a worker, encodes it, and returns the number of its node. */
-  int encodeNext(Lane worker, ByteBuf out) {
+  int encodeNext(Worker worker, ByteBuf out) {
     Workload workload = log.workload();
     double reads = config.mix().reads();
     if (reads > 0 && random.nextDouble() < reads) {
-      worker.carries(Workload.NO_NUMBER);
+      worker.setWriteNumber(Workload.NO_NUMBER);
       int node = nodeToReadFrom();
       requests.get(node, workload.keys().key(random.nextDouble()), out);
       return node;
     }
     long number = log.begin();
     writesBegun++;
-    worker.carries(number);
+    worker.setWriteNumber(number);
     requests.put(workload.key(number), workload.value(number), out);
     return LEADER;
   }
@@ -179,9 +182,9 @@ public final class Traffic implements AutoCloseable {
     };
   }
 
-  void free(Lane worker, boolean succeeded) {
+  void onIdle(Worker worker, boolean succeeded) {
     if (!stopped && pace != null) {
-      pace.free(worker, succeeded);
+      pace.onIdle(worker, succeeded);
     }
   }
 
@@ -190,7 +193,8 @@ public final class Traffic implements AutoCloseable {
   }
 
   /**
-   * Closes the connections, and returns when nothing more will be recorded. Later responses are ignored, and an unfinished run never completes. Do not call this on the event loop.
+   * Closes the connections, and returns when nothing more will be recorded. Later responses are
+   * ignored, and an unfinished run never completes. Do not call this on the event loop.
    */
   @Override
   public void close() {
@@ -203,7 +207,7 @@ public final class Traffic implements AutoCloseable {
       if (pace != null) {
         pace.stopped();
       }
-      workers.forEach(Lane::close);
+      workers.forEach(Worker::close);
     }
   }
 }

@@ -14,14 +14,15 @@ import java.util.SplittableRandom;
  * </pre>
  *
  * @param keys how often each key is written to, by the writes after the first ones
- * @param minValueBytes minimum length of a value, at least {@link #LEAST_VALUE_BYTES}
+ * @param minValueBytes minimum length of a value, at least {@link #MIN_VALUE_BYTES}
  * @param maxValueBytes maximum length of a value; all lengths between are equally likely
  * @param first the first writes, this many, go to one key each, in ascending order, so that there
  *     is something to read
  */
-public record Workload(long seed, KeyChoice keys, int minValueBytes, int maxValueBytes, int first) {
+public record Workload(
+    long seed, KeyChooser keys, int minValueBytes, int maxValueBytes, int first) {
   /** Every value starts with the number of its write. */
-  public static final int LEAST_VALUE_BYTES = Long.BYTES;
+  public static final int MIN_VALUE_BYTES = Long.BYTES;
 
   /** Sentinel for "no write". */
   static final long NO_NUMBER = -1;
@@ -32,7 +33,7 @@ public record Workload(long seed, KeyChoice keys, int minValueBytes, int maxValu
 
   /** Writes of one length to equally popular keys, without first writes. */
   public static Workload uniform(long seed, int keys, int valueBytes) {
-    return new Workload(seed, KeyChoice.uniform(keys), valueBytes, valueBytes, 0);
+    return new Workload(seed, KeyChooser.uniform(keys), valueBytes, valueBytes, 0);
   }
 
   /** The key that write {@code number} goes to. */

@@ -10,16 +10,19 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the convergence check needs to know about the writes of a run: the newest confirmed version of each key, and which writes were never confirmed. Confined to the event loop while writes are in flight, and to the reader afterwards.
+ * What the convergence check needs to know about the writes of a run: the newest confirmed version
+ * of each key, and which writes were never confirmed. Confined to the event loop while writes are
+ * in flight, and to the reader afterwards.
  *
  * <p>Its size depends on the number of keys and of failed writes, of which it remembers up to
- * {@link #MOST_UNCONFIRMED}. Confirmed writes add nothing, even in a run of days.
+ * {@link #MAX_UNCONFIRMED}. Confirmed writes add nothing, even in a run of days.
  */
 public final class WriteLog {
   /**
-   * The maximum number of failed writes. The load must then stop, because the convergence check could not account for more.
+   * The maximum number of failed writes. The load must then stop, because the convergence check
+   * could not account for more.
    */
-  static final int MOST_UNCONFIRMED = 200_000;
+  static final int MAX_UNCONFIRMED = 200_000;
 
   private final Workload workload;
 
@@ -76,7 +79,7 @@ public final class WriteLog {
 
   /** Whether no more failed writes can be remembered. */
   boolean isFull() {
-    return unconfirmed.size() >= MOST_UNCONFIRMED;
+    return unconfirmed.size() >= MAX_UNCONFIRMED;
   }
 
   /** How many writes ended without a 200. */
@@ -90,7 +93,8 @@ public final class WriteLog {
   }
 
   /**
-   * What is wrong with a node's value of {@code key}, or null. The value must come from the newest confirmed write, or from a newer one that failed or got no response.
+   * What is wrong with a node's value of {@code key}, or null. The value must come from the newest
+   * confirmed write, or from a newer one that failed or got no response.
    *
    * @param version null if the node does not have the key
    */

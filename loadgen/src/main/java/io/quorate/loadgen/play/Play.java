@@ -1,9 +1,9 @@
 package io.quorate.loadgen.play;
 
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.client.Surroundings;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.io.IOException;
@@ -28,11 +28,11 @@ public final class Play {
    * @param port of the page
    * @return the exit status
    */
-  public static int run(int followers, int port, boolean opensBrowser, Surroundings context)
-      throws Refusal {
+  public static int run(int followers, int port, boolean opensBrowser, CommandContext context)
+      throws CommandException {
     Path scratch = scratch();
-    LocalCluster.Shape config =
-        new LocalCluster.Shape(
+    LocalCluster.Config config =
+        new LocalCluster.Config(
             followers,
             null,
             DelayRange.of(null, null),
@@ -56,11 +56,11 @@ public final class Play {
         checking.setDaemon(true); // may be blocked on unresponsive nodes
         checking.start();
         while (!context.stop().await(POLL)) {
-          playground.keepCuts();
-          server.show();
+          playground.reapplyCuts();
+          server.publish();
         }
       } finally {
-        playground.end();
+        playground.resumeAll();
       }
       return 0;
     } finally {
@@ -70,36 +70,38 @@ public final class Play {
 
   private static void runChecker(SessionChecker checker, PlayClients clients, StopSignal stop) {
     while (!stop.await(POLL)) {
-      checker.look(clients);
+      checker.poll(clients);
     }
   }
 
-  private static PlayServer serve(int port, Playground playground, SessionChecker checker) throws Refusal {
+  private static PlayServer serve(int port, Playground playground, SessionChecker checker)
+      throws CommandException {
     try {
       PlayServer server = new PlayServer(port, playground, checker::verdict);
       server.start();
       return server;
     } catch (IOException inUse) {
-      throw Refusal.failed("port " + port + " is in use; --port takes a free port");
+      throw CommandException.failed("port " + port + " is in use; --port takes a free port");
     }
   }
 
-  private static Path scratch() throws Refusal {
+  private static Path scratch() throws CommandException {
     try {
       return Files.createTempDirectory("quorate-play-");
     } catch (IOException failed) {
-      throw Refusal.failed("cannot create a directory for the nodes' data: " + failed);
+      throw CommandException.failed("cannot create a directory for the nodes' data: " + failed);
     }
   }
 
   /** The first of {@code count} consecutive free ports: nodes must restart on the same ports. */
-  private static int firstOfFree(int count) throws Refusal {
+  private static int firstOfFree(int count) throws CommandException {
     for (int first = 8_080; first < 9_000; first += count) {
       if (areFree(first, count)) {
         return first;
       }
     }
-    throw Refusal.failed("there are no " + count + " free ports in a row from 8080 to 9000");
+    throw CommandException.failed(
+        "there are no " + count + " free ports in a row from 8080 to 9000");
   }
 
   private static boolean areFree(int first, int count) {
@@ -130,7 +132,7 @@ public final class Play {
   private static void delete(Path directory) {
     try {
       Playground.delete(directory);
-    } catch (Refusal undeleted) {
+    } catch (CommandException undeleted) {
       System.err.println(undeleted.getMessage());
     }
   }

@@ -1,11 +1,11 @@
 package io.quorate.loadgen.play;
 
 import io.quorate.charts.json.JsonValue;
-import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.KeyVersion;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Request;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
 import io.quorate.loadgen.history.Revision;
@@ -59,7 +59,7 @@ final class PlayClients implements AutoCloseable {
 
   private void run(SplittableRandom random) {
     while (!closed) {
-      List<NodeUrl> nodes = playground.answering();
+      List<NodeUrl> nodes = playground.runningNodes();
       if (!nodes.isEmpty()) {
         NodeUrl node = nodes.get(random.nextInt(nodes.size()));
         Round current = round.get();
@@ -90,11 +90,11 @@ final class PlayClients implements AutoCloseable {
 
   private void write(Round current, NodeUrl node, String key) {
     String value = "v" + values.incrementAndGet();
-    Round.Begun invocation = current.begin(node.authority(), key, Kind.PUT, value);
+    Round.Invocation invocation = current.begin(node.authority(), key, Kind.PUT, value);
     byte[] body = value.getBytes(StandardCharsets.UTF_8);
     String head =
         "PUT /v1/kv/" + key + "?timeout=2s HTTP/1.1\r\ncontent-length: " + body.length + "\r\n";
-    Response response = client.ask(node, new Request(head, body), RESPONSE_TIMEOUT);
+    Response response = client.execute(node, new Request(head, body), RESPONSE_TIMEOUT);
     JsonValue json = JsonValue.parseObject(response.body());
     if (json == null) {
       current.written(invocation, Outcome.UNKNOWN, null, true);
@@ -116,10 +116,10 @@ final class PlayClients implements AutoCloseable {
 
   /** Returns whether the read succeeded, with a value or with 404. */
   private boolean read(Round current, NodeUrl node, String key, Kind kind) {
-    Round.Begun invocation = current.begin(node.authority(), key, kind, null);
+    Round.Invocation invocation = current.begin(node.authority(), key, kind, null);
     String consistency = kind == Kind.LOCAL_READ ? "local" : "confirmed&timeout=2s";
     Response response =
-        client.ask(
+        client.execute(
             node, Request.get("/v1/kv/" + key + "?consistency=" + consistency), RESPONSE_TIMEOUT);
     KeyVersion version = response.version();
     if (response.status() == OK && version != null) {
@@ -133,7 +133,7 @@ final class PlayClients implements AutoCloseable {
       current.read(invocation, null, null);
       return true;
     }
-    current.unread(invocation);
+    current.discard(invocation);
     return false;
   }
 
@@ -159,7 +159,7 @@ final class PlayClients implements AutoCloseable {
 
   /** Tries one node after the other, as some may be cut off. */
   private boolean readAnywhere(Round ended, String key) {
-    List<NodeUrl> nodes = new ArrayList<>(playground.answering());
+    List<NodeUrl> nodes = new ArrayList<>(playground.runningNodes());
     if (nodes.remove(lastResponsiveNode)) {
       nodes.add(0, lastResponsiveNode);
     }
@@ -176,7 +176,8 @@ final class PlayClients implements AutoCloseable {
   private void delete(String key) {
     NodeUrl node = lastResponsiveNode;
     if (node != null) {
-      client.ask(node, new Request("DELETE /v1/kv/" + key + "?w=0 HTTP/1.1\r\n"), RESPONSE_TIMEOUT);
+      client.execute(
+          node, new Request("DELETE /v1/kv/" + key + "?w=0 HTTP/1.1\r\n"), RESPONSE_TIMEOUT);
     }
   }
 

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Revision;
 import io.quorate.loadgen.history.Violation;
@@ -37,7 +37,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Serves the page of the playground on loopback. Forwards requests for the cluster to a running node.
+ * Serves the page of the playground on loopback. Forwards requests for the cluster to a running
+ * node.
  */
 final class PlayServer implements AutoCloseable {
 
@@ -67,7 +68,7 @@ final class PlayServer implements AutoCloseable {
   private final SessionLog log = new SessionLog();
   private final EventStream figures = new EventStream();
   private final EventStream plays = new EventStream();
-  private final Figures figuresReader;
+  private final FiguresReader figuresReader;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(
           task -> {
@@ -87,12 +88,12 @@ final class PlayServer implements AutoCloseable {
     this.playground = playground;
     this.verdict = verdict;
     this.figuresReader =
-        new Figures(
-            playground::answering,
+        new FiguresReader(
+            playground::runningNodes,
             json -> {
               Matcher forced = FORCED.matcher(json);
               if (forced.find()) {
-                playground.noteForced(forced.group(1));
+                playground.recordForcedPromotion(forced.group(1));
               }
               log.add("figures", json);
               figures.send(json);
@@ -186,17 +187,17 @@ final class PlayServer implements AutoCloseable {
         playground.link(segments[1], segments[2], segments[3].equals("cut"));
         problem = "";
       }
-    } catch (Refusal failure) {
+    } catch (CommandException failure) {
       problem = String.valueOf(failure.getMessage());
     }
-    show();
+    publish();
     respond(exchange, problem.isEmpty() ? OK : BAD_REQUEST, "text/plain", problem);
   }
 
   /** Forwards a request to a node and streams the response back. */
   private void forward(HttpExchange exchange) throws IOException {
     URI requested = exchange.getRequestURI();
-    List<NodeUrl> running = playground.answering();
+    List<NodeUrl> running = playground.runningNodes();
     NodeUrl latest = figuresReader.source();
     Optional<NodeUrl> node =
         running.contains(latest) ? Optional.ofNullable(latest) : running.stream().findFirst();
@@ -217,7 +218,8 @@ final class PlayServer implements AutoCloseable {
           .ifPresent(value -> request.header(field, value));
     }
     try {
-      HttpResponse<InputStream> response = client.send(request.build(), BodyHandlers.ofInputStream());
+      HttpResponse<InputStream> response =
+          client.send(request.build(), BodyHandlers.ofInputStream());
       response
           .headers()
           .firstValue("content-type")
@@ -240,7 +242,7 @@ final class PlayServer implements AutoCloseable {
   }
 
   /** Publishes the node states and the checker's verdict to all pages. */
-  void show() {
+  void publish() {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = JSON.createGenerator(text)) {
       json.writeStartObject();
@@ -266,7 +268,7 @@ final class PlayServer implements AutoCloseable {
 
   private void nodes(JsonGenerator json) throws IOException {
     json.writeArrayFieldStart("nodes");
-    for (Playground.Shown node : playground.nodes()) {
+    for (Playground.NodeInfo node : playground.nodes()) {
       json.writeStartObject();
       json.writeStringField("name", node.name());
       json.writeStringField("id", node.url().authority());

@@ -1,8 +1,8 @@
 package io.quorate.loadgen.play;
 
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.Request;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
@@ -40,8 +40,8 @@ final class Playground {
   }
 
   /** A node as the page shows it. */
-  record Shown(String name, NodeUrl url, State state, List<String> cutFrom) {
-    Shown {
+  record NodeInfo(String name, NodeUrl url, State state, List<String> cutFrom) {
+    NodeInfo {
       cutFrom = List.copyOf(cutFrom);
     }
   }
@@ -76,10 +76,10 @@ final class Playground {
   }
 
   /** The nodes by name. */
-  synchronized List<Shown> nodes() {
+  synchronized List<NodeInfo> nodes() {
     return cluster.nodes().stream()
         .sorted(Comparator.comparing(NodeProcess::name))
-        .map(node -> new Shown(node.name(), url(node), state(node), cutFrom(node.name())))
+        .map(node -> new NodeInfo(node.name(), url(node), state(node), cutFrom(node.name())))
         .toList();
   }
 
@@ -89,7 +89,7 @@ final class Playground {
   }
 
   private State state(NodeProcess node) {
-    return node.ended() != null
+    return node.exitMessage() != null
         ? State.STOPPED
         : paused.contains(node.name()) ? State.PAUSED : State.RUNS;
   }
@@ -99,8 +99,8 @@ final class Playground {
   }
 
   /** The URLs of the nodes that are neither paused nor stopped. */
-  List<NodeUrl> answering() {
-    return nodes().stream().filter(node -> node.state() == State.RUNS).map(Shown::url).toList();
+  List<NodeUrl> runningNodes() {
+    return nodes().stream().filter(node -> node.state() == State.RUNS).map(NodeInfo::url).toList();
   }
 
   /** All faults so far, the earliest first. */
@@ -114,7 +114,7 @@ final class Playground {
   }
 
   /** Records that the leader of this epoch reports a forced promotion. */
-  synchronized void noteForced(String epoch) {
+  synchronized void recordForcedPromotion(String epoch) {
     if (forced.putIfAbsent(epoch, System.nanoTime()) == null) {
       recordEvent("epoch " + epoch + ": forced promotion");
     }
@@ -129,7 +129,7 @@ final class Playground {
    *
    * @return why the action was rejected; null on success
    */
-  synchronized @Nullable String act(String name, String action) throws Refusal {
+  synchronized @Nullable String act(String name, String action) throws CommandException {
     NodeProcess node =
         cluster.nodes().stream().filter(one -> one.name().equals(name)).findFirst().orElse(null);
     if (node == null) {
@@ -172,22 +172,22 @@ final class Playground {
     return null;
   }
 
-  private static void signal(String signal, NodeProcess node) throws Refusal {
+  private static void signal(String signal, NodeProcess node) throws CommandException {
     try {
       Launcher.signal(signal, node.pid());
     } catch (IOException failed) {
-      throw Refusal.failed("this machine cannot pause a process: " + failed.getMessage());
+      throw CommandException.failed("this machine cannot pause a process: " + failed.getMessage());
     }
   }
 
   /** Deletes a directory recursively. */
-  static void delete(Path directory) throws Refusal {
+  static void delete(Path directory) throws CommandException {
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);
       }
     } catch (IOException | UncheckedIOException failed) {
-      throw Refusal.failed("cannot delete " + directory + ": " + failed);
+      throw CommandException.failed("cannot delete " + directory + ": " + failed);
     }
   }
 
@@ -216,7 +216,7 @@ final class Playground {
   }
 
   /** Reapplies all cuts, because a restarted node has forgotten its own. */
-  void keepCuts() {
+  void reapplyCuts() {
     List<Cut> kept;
     synchronized (this) {
       kept = List.copyOf(cuts);
@@ -226,23 +226,23 @@ final class Playground {
 
   /** Updates both ends of a link. */
   private void sendLinkState(Cut link, boolean cut) {
-    Map<String, Shown> byName =
-        nodes().stream().collect(Collectors.toMap(Shown::name, node -> node));
-    Shown one = Objects.requireNonNull(byName.get(link.one()));
-    Shown other = Objects.requireNonNull(byName.get(link.other()));
+    Map<String, NodeInfo> byName =
+        nodes().stream().collect(Collectors.toMap(NodeInfo::name, node -> node));
+    NodeInfo one = Objects.requireNonNull(byName.get(link.one()));
+    NodeInfo other = Objects.requireNonNull(byName.get(link.other()));
     sendLinkState(one, other, cut);
     sendLinkState(other, one, cut);
   }
 
-  private void sendLinkState(Shown from, Shown to, boolean cut) {
+  private void sendLinkState(NodeInfo from, NodeInfo to, boolean cut) {
     if (from.state() == State.RUNS) {
       String target = "/v1/test/link?cut=" + cut + "&to=" + to.url();
-      client.ask(from.url(), new Request("POST " + target + " HTTP/1.1\r\n"), RESPONSE_TIMEOUT);
+      client.execute(from.url(), new Request("POST " + target + " HTTP/1.1\r\n"), RESPONSE_TIMEOUT);
     }
   }
 
   /** Resumes paused nodes, so that they can exit. */
-  synchronized void end() throws Refusal {
+  synchronized void resumeAll() throws CommandException {
     for (NodeProcess node : cluster.nodes()) {
       if (paused.contains(node.name())) {
         signal("CONT", node);

@@ -16,12 +16,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client history of one set of keys. Each round uses new keys, so that it can be checked independently. Thread-safe.
+ * The client history of one set of keys. Each round uses new keys, so that it can be checked
+ * independently. Thread-safe.
  */
 final class Round {
 
   /** The invocation of an operation. */
-  record Begun(long nanos, String node, String key, Kind kind, @Nullable String value) {}
+  record Invocation(long nanos, String node, String key, Kind kind, @Nullable String value) {}
 
   private record Recheck(String key, long nanos) {}
 
@@ -30,12 +31,12 @@ final class Round {
   final int number;
 
   /** The operations that the cluster guarantees to be linearizable. */
-  private final List<Operation> promised = new ArrayList<>();
+  private final List<Operation> guaranteedHistory = new ArrayList<>();
 
   /** All operations, treating even writes with w=0 and local reads as if they were linearizable. */
-  private final List<Operation> hoped = new ArrayList<>();
+  private final List<Operation> fullHistory = new ArrayList<>();
 
-  private final IdentityHashMap<Begun, Boolean> pending = new IdentityHashMap<>();
+  private final IdentityHashMap<Invocation, Boolean> pending = new IdentityHashMap<>();
 
   /** Keys that are written once, to be read again some time later. */
   private final Queue<Recheck> rechecks = new ArrayDeque<>();
@@ -47,18 +48,19 @@ final class Round {
     this.number = number;
   }
 
-  synchronized Begun begin(String node, String key, Kind kind, @Nullable String value) {
-    Begun invocation = new Begun(System.nanoTime(), node, key, kind, value);
+  synchronized Invocation begin(String node, String key, Kind kind, @Nullable String value) {
+    Invocation invocation = new Invocation(System.nanoTime(), node, key, kind, value);
     pending.put(invocation, true);
     return invocation;
   }
 
   /** Completes a write that has received a response or never will. */
-  synchronized void written(Begun write, Outcome outcome, @Nullable Revision revision, boolean guaranteed) {
+  synchronized void written(
+      Invocation write, Outcome outcome, @Nullable Revision revision, boolean guaranteed) {
     pending.remove(write);
-    hoped.add(operation(write, write.kind, write.value, revision, outcome));
+    fullHistory.add(operation(write, write.kind, write.value, revision, outcome));
     Outcome safe = guaranteed || outcome != Outcome.OK ? outcome : Outcome.UNKNOWN;
-    promised.add(operation(write, write.kind, write.value, revision, safe));
+    guaranteedHistory.add(operation(write, write.kind, write.value, revision, safe));
     // Once any write has used w=0, a write with an unknown outcome may have used it, too.
     boolean maybe = outcome == Outcome.UNKNOWN && !unguaranteed.isEmpty();
     if ((!guaranteed || maybe) && write.value != null) {
@@ -67,22 +69,26 @@ final class Round {
   }
 
   /** Completes a successful read. */
-  synchronized void read(Begun read, @Nullable String value, @Nullable Revision revision) {
+  synchronized void read(Invocation read, @Nullable String value, @Nullable Revision revision) {
     pending.remove(read);
     // Checked as if every read were linearizable.
-    hoped.add(operation(read, Kind.CONFIRMED_READ, value, revision, Outcome.OK));
+    fullHistory.add(operation(read, Kind.CONFIRMED_READ, value, revision, Outcome.OK));
     if (read.kind == Kind.CONFIRMED_READ) {
-      promised.add(operation(read, read.kind, value, revision, Outcome.OK));
+      guaranteedHistory.add(operation(read, read.kind, value, revision, Outcome.OK));
     }
   }
 
   /** Discards a failed read: its client observed nothing. */
-  synchronized void unread(Begun read) {
+  synchronized void discard(Invocation read) {
     pending.remove(read);
   }
 
   private static Operation operation(
-      Begun invocation, Kind kind, @Nullable String value, @Nullable Revision revision, Outcome outcome) {
+      Invocation invocation,
+      Kind kind,
+      @Nullable String value,
+      @Nullable Revision revision,
+      Outcome outcome) {
     return new Operation(
         invocation.nanos,
         outcome == Outcome.UNKNOWN ? Operation.NEVER : System.nanoTime(),
@@ -115,37 +121,37 @@ final class Round {
     return first.key;
   }
 
-  synchronized boolean isQuiet() {
+  synchronized boolean isIdle() {
     return pending.isEmpty();
   }
 
   /** All keys that were written. */
   synchronized Set<String> keys() {
-    return promised.stream()
+    return guaranteedHistory.stream()
         .filter(one -> one.kind() == Kind.PUT)
         .map(Operation::key)
         .collect(Collectors.toSet());
   }
 
   synchronized int size() {
-    return hoped.size();
+    return fullHistory.size();
   }
 
-  synchronized List<Operation> promised() {
+  synchronized List<Operation> guaranteedHistory() {
     return withPending(
-        promised.stream()
+        guaranteedHistory.stream()
             .filter(one -> one.kind() == Kind.PUT || !unguaranteed.contains(one.value()))
             .toList());
   }
 
-  synchronized List<Operation> hoped() {
-    return withPending(hoped);
+  synchronized List<Operation> fullHistory() {
+    return withPending(fullHistory);
   }
 
   /** Adds the pending writes, which may have taken effect. */
   private List<Operation> withPending(List<Operation> completed) {
     List<Operation> all = new ArrayList<>(completed);
-    for (Begun invocation : pending.keySet()) {
+    for (Invocation invocation : pending.keySet()) {
       if (invocation.kind == Kind.PUT) {
         all.add(operation(invocation, invocation.kind, invocation.value, null, Outcome.UNKNOWN));
       }

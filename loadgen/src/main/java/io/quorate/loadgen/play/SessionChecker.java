@@ -19,12 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the clients' history, round by round. Owned by the thread that calls {@link #look}. */
+/** Checks the clients' history, round by round. Owned by the thread that calls {@link #poll}. */
 final class SessionChecker {
 
   private static final long ROUND_NANOS = Duration.ofSeconds(15).toNanos();
-
-
 
   private static final int MAX_SHOWN_PER_KIND = 2;
 
@@ -78,7 +76,9 @@ final class SessionChecker {
     }
   }
 
-  /** Rounds whose keys could not be read again yet; beyond this many, the oldest is closed anyway. */
+  /**
+   * Rounds whose keys could not be read again yet; beyond this many, the oldest is closed anyway.
+   */
   private static final int MAX_CLOSING_ROUNDS = 20;
 
   /** A forced promotion is detected with a short delay. */
@@ -110,7 +110,7 @@ final class SessionChecker {
   }
 
   /** Checks new operations. Closes a round once all of its keys have been read again. */
-  void look(PlayClients clients) {
+  void poll(PlayClients clients) {
     if (System.nanoTime() - roundSinceNanos > ROUND_NANOS) {
       closing.add(round);
       round = new Round(round.number + 1);
@@ -130,7 +130,7 @@ final class SessionChecker {
   }
 
   private static boolean isOver(Round round, PlayClients clients) {
-    return round.isQuiet() && clients.readAll(round);
+    return round.isIdle() && clients.readAll(round);
   }
 
   /** Checks a round again only if it has grown. */
@@ -145,12 +145,12 @@ final class SessionChecker {
 
   static Verdict check(Round round, List<Long> forced) {
     List<Finding> findings = new ArrayList<>();
-    Map<String, Violation> broken = byLast(HistoryChecker.violations(round.promised()));
+    Map<String, Violation> broken = byLast(HistoryChecker.violations(round.guaranteedHistory()));
     for (Violation one : broken.values()) {
       boolean excused = forced.stream().anyMatch(nanos -> isAround(one, nanos));
       findings.add(new Finding(excused ? Kind.FORCED : Kind.BROKEN, one));
     }
-    byLast(HistoryChecker.violations(round.hoped()))
+    byLast(HistoryChecker.violations(round.fullHistory()))
         .forEach(
             (last, one) -> {
               Kind kind = classifyUnguaranteed(one);
@@ -160,7 +160,7 @@ final class SessionChecker {
             });
     Collections.reverse(findings);
     long confirmed =
-        round.promised().stream()
+        round.guaranteedHistory().stream()
             .filter(one -> one.kind() == Operation.Kind.PUT && one.outcome() == Outcome.OK)
             .count();
     Map<Kind, Long> found =
@@ -174,7 +174,8 @@ final class SessionChecker {
   }
 
   /**
-   * Classifies an anomaly that breaks no guarantee. Returns null if a local read saw a write before it was confirmed: later reads may legitimately return the older value.
+   * Classifies an anomaly that breaks no guarantee. Returns null if a local read saw a write before
+   * it was confirmed: later reads may legitimately return the older value.
    */
   private static @Nullable Kind classifyUnguaranteed(Violation violation) {
     if (isLocal(last(violation))) {

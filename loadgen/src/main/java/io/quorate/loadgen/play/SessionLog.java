@@ -6,9 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Records the events sent to the page, for offline replay from a single file. Thread-safe.
- */
+/** Records the events sent to the page, for offline replay from a single file. Thread-safe. */
 final class SessionLog {
 
   /** An hour of two kinds of events, twice a second each. */

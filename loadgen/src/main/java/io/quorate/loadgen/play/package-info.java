@@ -1,6 +1,4 @@
-/**
- * The playground: a local cluster with interactive fault injection and a consistency checker.
- */
+/** The playground: a local cluster with interactive fault injection and a consistency checker. */
 @NullMarked
 package io.quorate.loadgen.play;
 

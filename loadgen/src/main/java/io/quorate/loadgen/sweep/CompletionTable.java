@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Which followers completed the quorums, and the links' round trips, in lines of at most 100 columns. */
+/**
+ * Which followers completed the quorums, and the links' round trips, in lines of at most 100
+ * columns.
+ */
 final class CompletionTable {
   private static final int LABEL = 8;
 
@@ -49,7 +52,7 @@ final class CompletionTable {
 
   private static String percentile(Sweep.Link link, double percentile, double micros) {
     double beyond = link.count() * (1 - percentile / 100);
-    String mark = beyond < Sweep.LEAST_SAMPLES_BEYOND ? "~" : "";
+    String mark = beyond < Sweep.MIN_SAMPLES_BEYOND ? "~" : "";
     return mark + String.format(Locale.ROOT, "%.3f", micros / 1e3);
   }
 

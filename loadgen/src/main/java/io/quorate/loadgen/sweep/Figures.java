@@ -49,13 +49,13 @@ public record Figures(double mean, double p50, double p90, double p99, double p9
   }
 
   /** Whether too few samples lie beyond the percentile to rely on it. */
-  public static boolean isFew(Histogram nanos, double percentile) {
-    return beyond(nanos, percentile) < Sweep.LEAST_SAMPLES_BEYOND;
+  public static boolean hasFewSamples(Histogram nanos, double percentile) {
+    return beyond(nanos, percentile) < Sweep.MIN_SAMPLES_BEYOND;
   }
 
   /** A percentile in milliseconds, marked with {@code ~} if it is unreliable. */
-  public static String shown(Histogram nanos, double percentile) {
-    String mark = isFew(nanos, percentile) ? "~" : "";
+  public static String format(Histogram nanos, double percentile) {
+    String mark = hasFewSamples(nanos, percentile) ? "~" : "";
     return mark
         + String.format(
             Locale.ROOT, "%.3f", nanos.getValueAtPercentile(percentile) / NANOS_PER_MILLI);

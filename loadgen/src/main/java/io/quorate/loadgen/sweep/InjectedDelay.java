@@ -1,17 +1,18 @@
 package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Sweep;
-import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Request;
+import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.cluster.DelayRange;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The delay that the leader injects: that of its own configuration, or none for a baseline. A caller that changes the delay must call {@link #restore} afterwards.
+ * The delay that the leader injects: that of its own configuration, or none for a baseline. A
+ * caller that changes the delay must call {@link #restore} afterwards.
  */
 final class InjectedDelay {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
@@ -79,17 +80,14 @@ final class InjectedDelay {
 
   private @Nullable String patch(DelayRange delays) {
     String json = json(delays);
-    Response response = client.ask(leader, Request.patchJson("/v1/config", json), RESPONSE_TIMEOUT);
+    Response response =
+        client.execute(leader, Request.patchJson("/v1/config", json), RESPONSE_TIMEOUT);
     return response.status() == Response.OK
         ? null
         : "PATCH /v1/config " + json + " of " + leader + ": " + response.describe();
   }
 
   private static String json(DelayRange delays) {
-    return "{\"min_delay_ms\":"
-        + delays.leastMs()
-        + ",\"max_delay_ms\":"
-        + delays.greatestMs()
-        + "}";
+    return "{\"min_delay_ms\":" + delays.minMs() + ",\"max_delay_ms\":" + delays.maxMs() + "}";
   }
 }

@@ -34,7 +34,7 @@ public final class ResultTable {
   /** Printed under the table if a percentile is marked. */
   public static final String FEW =
       "~ fewer than "
-          + Sweep.LEAST_SAMPLES_BEYOND
+          + Sweep.MIN_SAMPLES_BEYOND
           + " samples lie beyond this percentile: unreliable";
 
   /** Printed under the table if the rounds have figures of their own. */
@@ -89,7 +89,7 @@ public final class ResultTable {
                 Locale.ROOT,
                 "RATE NOT REACHED: %s: requested %.0f/s in total, %.0f/s of these completed",
                 result.name(),
-                result.rateAsked(),
+                result.targetRate(),
                 result.perSecond()));
       }
     }
@@ -109,9 +109,9 @@ public final class ResultTable {
   private static String row(Sweep.Result result) {
     String delay = result.delay() == Sweep.Delay.NONE ? " no delay" : "";
     return format(
-        Pass.word(result.load()) + delay + (result.complete() ? "" : "*"),
+        Pass.lowerCaseName(result.load()) + delay + (result.complete() ? "" : "*"),
         Integer.toString(result.quorum()),
-        Pass.word(result.operation()),
+        Pass.lowerCaseName(result.operation()),
         result.latency(),
         Sweep.Figure::us,
         1,
@@ -147,7 +147,7 @@ public final class ResultTable {
       boolean few =
           percentile
               && figure != null
-              && figure.beyond() < (long) rounds * Sweep.LEAST_SAMPLES_BEYOND;
+              && figure.beyond() < (long) rounds * Sweep.MIN_SAMPLES_BEYOND;
       cells.add(figure == null ? NONE : cell(value.apply(figure), few));
     }
     cells.add(perSecond);

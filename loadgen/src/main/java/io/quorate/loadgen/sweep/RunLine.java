@@ -28,7 +28,7 @@ public final class RunLine {
   }
 
   /** The progress of the run after this many seconds. */
-  String under(double seconds) {
+  String progress(double seconds) {
     return name() + "  " + done(seconds) + remaining(seconds) + rateAndLatency(recording, seconds);
   }
 
@@ -73,7 +73,7 @@ public final class RunLine {
   }
 
   private static String milliseconds(Histogram nanos, double percentile) {
-    return nanos.getTotalCount() == 0 ? UNKNOWN : Figures.shown(nanos, percentile);
+    return nanos.getTotalCount() == 0 ? UNKNOWN : Figures.format(nanos, percentile);
   }
 
   private String remaining(double seconds) {

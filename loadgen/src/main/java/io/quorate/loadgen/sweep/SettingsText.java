@@ -72,12 +72,14 @@ public final class SettingsText {
                 Locale.ROOT,
                 "open loop, %s/s, %s arrivals, at most %d connections",
                 number(settings.rate()),
-                Pass.word(Objects.requireNonNull(settings.arrivals())),
+                Pass.lowerCaseName(Objects.requireNonNull(settings.arrivals())),
                 settings.connections());
     String reads =
         settings.reads() == 0
             ? "writes"
-            : number(100 * settings.reads()) + " % reads from " + Pass.word(settings.readFrom());
+            : number(100 * settings.reads())
+                + " % reads from "
+                + Pass.lowerCaseName(settings.readFrom());
     String theta = settings.theta() == null ? "" : " (theta " + settings.theta() + ")";
     String bytes =
         settings.minValueBytes() == settings.maxValueBytes()
@@ -93,7 +95,7 @@ public final class SettingsText {
             "%s, %,d %s keys%s, %s",
             reads,
             settings.keys(),
-            Pass.word(settings.keyDistribution()),
+            Pass.lowerCaseName(settings.keyDistribution()),
             theta,
             bytes);
     return List.of(loop, requests);

@@ -1,9 +1,9 @@
 package io.quorate.loadgen.sweep;
 
-import io.quorate.charts.Report;
 import io.quorate.charts.Sweep;
-import io.quorate.charts.SweepFile;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.charts.file.SweepFile;
+import io.quorate.charts.report.Report;
+import io.quorate.loadgen.client.CommandException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -35,11 +35,12 @@ public final class SweepDirectory implements AutoCloseable {
   }
 
   /**
-   * The directory at {@code path}, which need not exist yet: {@link #make} creates it.
+   * The directory at {@code path}, which need not exist yet: {@link #create} creates it.
    *
-   * @throws Refusal as bad input when it is not empty: the files of two sweeps must not mix
+   * @throws CommandException as bad input when it is not empty: the files of two sweeps must not
+   *     mix
    */
-  public static SweepDirectory at(Path path) throws Refusal {
+  public static SweepDirectory at(Path path) throws CommandException {
     if (!Files.isDirectory(path)) {
       return new SweepDirectory(path);
     }
@@ -48,10 +49,10 @@ public final class SweepDirectory implements AutoCloseable {
         return new SweepDirectory(path);
       }
     } catch (IOException failed) {
-      throw Refusal.flag(FLAG, path.toString(), "a directory that can be read: " + failed);
+      throw CommandException.flag(FLAG, path.toString(), "a directory that can be read: " + failed);
     }
     boolean earlier = Files.exists(path.resolve(SweepFile.NAME));
-    throw Refusal.flag(
+    throw CommandException.flag(
         FLAG,
         path.toString(),
         "a new or empty directory; this one holds "
@@ -61,13 +62,14 @@ public final class SweepDirectory implements AutoCloseable {
   /**
    * Creates the directory if it is missing.
    *
-   * @throws Refusal as bad input when it cannot be created
+   * @throws CommandException as bad input when it cannot be created
    */
-  public void make() throws Refusal {
+  public void create() throws CommandException {
     try {
       Files.createDirectories(path);
     } catch (IOException failed) {
-      throw Refusal.flag(FLAG, path.toString(), "a directory that can be created: " + failed);
+      throw CommandException.flag(
+          FLAG, path.toString(), "a directory that can be created: " + failed);
     }
   }
 
@@ -76,7 +78,7 @@ public final class SweepDirectory implements AutoCloseable {
   }
 
   /** Adds the latest round of a result to the log and to the result's percentiles. */
-  void write(SweepResults.Merged result, PassOutcome outcome) throws Refusal {
+  void write(SweepResults.Merged result, PassOutcome outcome) throws CommandException {
     Path file = path.resolve(histogramFile(result.name()));
     try (PrintStream out =
         new PrintStream(Files.newOutputStream(file), false, StandardCharsets.UTF_8)) {
@@ -90,7 +92,7 @@ public final class SweepDirectory implements AutoCloseable {
   }
 
   /** Writes only the sweep's own file, and replaces the one before. */
-  void write(Sweep sweep) throws Refusal {
+  void write(Sweep sweep) throws CommandException {
     Path file = path.resolve(SweepFile.NAME);
     try {
       SweepFile.write(sweep, file);
@@ -100,7 +102,7 @@ public final class SweepDirectory implements AutoCloseable {
   }
 
   /** Writes all files about a sweep that has ended. */
-  void writeReport(Sweep sweep) throws Refusal {
+  void writeReport(Sweep sweep) throws CommandException {
     try {
       Report.write(sweep, path);
     } catch (IOException failed) {
@@ -118,7 +120,7 @@ public final class SweepDirectory implements AutoCloseable {
     return path.toString();
   }
 
-  private static Refusal cannotWrite(Path file, IOException failed) {
-    return Refusal.failed("cannot write " + file + ": " + failed);
+  private static CommandException cannotWrite(Path file, IOException failed) {
+    return CommandException.failed("cannot write " + file + ": " + failed);
   }
 }

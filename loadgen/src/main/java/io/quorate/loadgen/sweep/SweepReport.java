@@ -1,11 +1,11 @@
 package io.quorate.loadgen.sweep;
 
-import io.quorate.charts.ResidualTable;
 import io.quorate.charts.Staleness;
-import io.quorate.charts.StalenessTable;
-import io.quorate.charts.Story;
 import io.quorate.charts.Sweep;
-import io.quorate.loadgen.client.Refusal;
+import io.quorate.charts.summary.Headline;
+import io.quorate.charts.summary.ResidualTable;
+import io.quorate.charts.summary.StalenessTable;
+import io.quorate.loadgen.client.CommandException;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -26,7 +26,7 @@ public final class SweepReport {
   private final Sweep.Machine machine;
   private final SweepResults results;
   private final String startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-  private final Completers completers;
+  private final CompletionTracker completers;
 
   /**
    * @param command the command line
@@ -39,7 +39,7 @@ public final class SweepReport {
       Sweep.Settings settings,
       Sweep.Machine machine,
       SweepResults results,
-      Completers completers) {
+      CompletionTracker completers) {
     this.out = out;
     this.directory = directory;
     this.command = command;
@@ -70,7 +70,7 @@ public final class SweepReport {
   }
 
   /** Adds a pass that has ended, or was cut short. */
-  public void add(PassOutcome outcome) throws Refusal {
+  public void add(PassOutcome outcome) throws CommandException {
     for (SweepResults.Merged changed : results.add(outcome)) {
       directory.write(changed, outcome);
     }
@@ -89,7 +89,7 @@ public final class SweepReport {
       Sweep.@Nullable Proof proof,
       List<Staleness> staleness,
       List<String> failures)
-      throws Refusal {
+      throws CommandException {
     Sweep sweep = sweep(cutShort == null, staleness, proof);
     out.println();
     ResultTable.lines(sweep).forEach(out::println);
@@ -114,7 +114,7 @@ public final class SweepReport {
     }
     directory.writeReport(sweep);
     out.println("results in " + directory);
-    Story.of(sweep).lines().forEach(out::println);
+    Headline.of(sweep).lines().forEach(out::println);
   }
 
   private void print(Sweep.Proof proof) {

@@ -94,7 +94,7 @@ public final class SweepResults {
 
     /** The result's name in files and in the log: no comma, no space. */
     String name() {
-      return pass.name() + "-" + Pass.word(operation);
+      return pass.name() + "-" + Pass.lowerCaseName(operation);
     }
 
     private Sweep.Result result(SweepSettings settings) {

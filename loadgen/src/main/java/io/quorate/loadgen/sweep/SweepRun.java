@@ -2,13 +2,13 @@ package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Staleness;
 import io.quorate.charts.Sweep;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.client.LeaderChangeDetector;
 import io.quorate.loadgen.client.LeaderSearch;
-import io.quorate.loadgen.client.LeaderWatch;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Refusal;
-import io.quorate.loadgen.client.Surroundings;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.load.ArrivalSchedule;
@@ -17,8 +17,8 @@ import io.quorate.loadgen.load.Pass;
 import io.quorate.loadgen.load.PassRecording;
 import io.quorate.loadgen.load.ProgressLine;
 import io.quorate.loadgen.load.Quota;
-import io.quorate.loadgen.load.RunEnd;
-import io.quorate.loadgen.load.RunWatch;
+import io.quorate.loadgen.load.RunMonitor;
+import io.quorate.loadgen.load.RunResult;
 import io.quorate.loadgen.load.StalenessLoad;
 import io.quorate.loadgen.load.Traffic;
 import io.quorate.loadgen.load.WriteLog;
@@ -41,7 +41,7 @@ public final class SweepRun {
   /** Receives the passes as they end. */
   public interface Results {
     /** A pass has ended, or was cut short. */
-    void add(PassOutcome outcome) throws Refusal;
+    void add(PassOutcome outcome) throws CommandException;
   }
 
   private final HttpClient client;
@@ -50,22 +50,22 @@ public final class SweepRun {
   private final List<NodeUrl> followers;
   private final SweepSettings settings;
   private final WriteLog log;
-  private final RunWatch watch;
+  private final RunMonitor watch;
   private final ProgressLine progress;
   private final InjectedDelay delay;
-  private final Completers completers;
+  private final CompletionTracker completers;
   private final List<String> failures = new ArrayList<>();
   private final SplittableRandom arrivalSeeds;
   private final List<String> passesCutShort = new ArrayList<>();
   private final List<Staleness> staleness = new ArrayList<>();
-  private boolean delaySetBack = true;
+  private boolean delayRestored = true;
 
   public SweepRun(
       HttpClient client,
       LeaderSearch.Found found,
       SweepSettings settings,
       WriteLog log,
-      Surroundings context,
+      CommandContext context,
       @Nullable LocalCluster ownCluster) {
     this.client = client;
     leader = found.url();
@@ -76,15 +76,15 @@ public final class SweepRun {
     this.log = log;
     progress = new ProgressLine(context.out(), context.terminal());
     watch =
-        new RunWatch(
+        new RunMonitor(
             context.stop(),
             progress,
-            () -> ownCluster == null ? null : ownCluster.ended(),
-            new LeaderWatch(new LeaderSearch(client, context.stop()), found)::change,
+            () -> ownCluster == null ? null : ownCluster.exitMessage(),
+            new LeaderChangeDetector(new LeaderSearch(client, context.stop()), found)::change,
             settings.timeout().multipliedBy(SILENT_TIMEOUTS).plus(RESPONSE_SLACK));
     delay =
         new InjectedDelay(client, leader, new DelayRange(status.minDelayMs(), status.maxDelayMs()));
-    completers = new Completers(client, leader);
+    completers = new CompletionTracker(client, leader);
     arrivalSeeds = new SplittableRandom(settings.workload().seed());
   }
 
@@ -92,7 +92,7 @@ public final class SweepRun {
    * Runs all passes, and then restores the leader's own injected delay, however they end. Returns
    * why it stopped early, or null if it did not.
    */
-  public @Nullable String measure(List<Pass> passes, Results results) throws Refusal {
+  public @Nullable String measure(List<Pass> passes, Results results) throws CommandException {
     try {
       String cutShort = preload();
       cutShort = cutShort == null ? openingWarmUp(passes.get(0)) : cutShort;
@@ -159,7 +159,7 @@ public final class SweepRun {
    */
   private @Nullable String setDelay(Sweep.Delay wanted) {
     String failure = delay.set(wanted);
-    String ended = failure == null || ownCluster == null ? null : ownCluster.awaitEnded();
+    String ended = failure == null || ownCluster == null ? null : ownCluster.awaitExitMessage();
     return ended == null ? failure : ended;
   }
 
@@ -167,15 +167,15 @@ public final class SweepRun {
   private void restoreDelay() {
     String failure = delay.restore();
     if (failure != null && (settings.nodes() != null || watch.cutShort() == null)) {
-      delaySetBack = false;
+      delayRestored = false;
       progress.print("THE INJECTED DELAY WAS NOT RESTORED: " + failure);
       progress.print("  this command restores it: " + delay.restoreCommand());
     }
   }
 
   /** Whether the leader's original injected delay is in effect again. */
-  public boolean isDelaySetBack() {
-    return delaySetBack;
+  public boolean isDelayRestored() {
+    return delayRestored;
   }
 
   /** Which passes ended before their quota was used up, and why; empty if none did. */
@@ -189,7 +189,7 @@ public final class SweepRun {
   }
 
   /** Which followers completed the quorums, as far as the leader reports it. */
-  public Completers completers() {
+  public CompletionTracker completers() {
     return completers;
   }
 
@@ -199,15 +199,15 @@ public final class SweepRun {
     if (keys == 0) {
       return null;
     }
-    try (Traffic traffic = traffic(SweepSettings.OPENING_LANES, Mix.WRITES, followers.size())) {
+    try (Traffic traffic = traffic(SweepSettings.OPENING_WORKERS, Mix.WRITES, followers.size())) {
       PassRecording unmeasured = new PassRecording();
       Quota quota = Quota.ofWrites(keys);
-      return unmeasured(traffic, traffic.closed(quota, unmeasured), unmeasured, "first writes");
+      return unmeasured(traffic, traffic.closedLoop(quota, unmeasured), unmeasured, "first writes");
     }
   }
 
   private @Nullable String unmeasured(
-      Traffic traffic, CompletableFuture<RunEnd> run, PassRecording recording, String label) {
+      Traffic traffic, CompletableFuture<RunResult> run, PassRecording recording, String label) {
     String cutShort =
         watch.await(
             run,
@@ -221,20 +221,21 @@ public final class SweepRun {
   }
 
   /**
-   * Runs a closed loop on many workers, so that all nodes compile their hot code. But if the user specified a rate on a running cluster, this load does not exceed it.
+   * Runs a closed loop on many workers, so that all nodes compile their hot code. But if the user
+   * specified a rate on a running cluster, this load does not exceed it.
    */
   private @Nullable String openingWarmUp(Pass first) {
     if (settings.warmupLimit().isZero()) {
       return null;
     }
     boolean full = settings.opensAtFullSpeed();
-    int workers = full ? SweepSettings.OPENING_LANES : settings.connections();
+    int workers = full ? SweepSettings.OPENING_WORKERS : settings.connections();
     try (Traffic traffic = traffic(workers, settings.mix(), first.quorum())) {
       PassRecording recording = new PassRecording();
       return warmUp(
           traffic,
           full
-              ? traffic.closed(Quota.UNLIMITED, recording)
+              ? traffic.closedLoop(Quota.UNLIMITED, recording)
               : start(traffic, first, Quota.UNLIMITED, recording),
           recording,
           "warm-up",
@@ -248,7 +249,7 @@ public final class SweepRun {
 
   private @Nullable String warmUp(
       Traffic traffic,
-      CompletableFuture<RunEnd> run,
+      CompletableFuture<RunResult> run,
       PassRecording recording,
       String label,
       WarmUp warmUp) {
@@ -264,7 +265,7 @@ public final class SweepRun {
     return cutShort;
   }
 
-  private @Nullable String pass(Pass pass, Results results) throws Refusal {
+  private @Nullable String pass(Pass pass, Results results) throws CommandException {
     int workers = pass.load() == Sweep.Load.LIGHT ? 1 : settings.connections();
     try (Traffic traffic = traffic(workers, settings.mix(), pass.quorum())) {
       String cutShort = settings.warmupLimit().isZero() ? null : warmUp(traffic, pass);
@@ -284,28 +285,32 @@ public final class SweepRun {
 
   private Traffic traffic(int workers, Mix mix, int quorum) {
     return new Traffic(
-        client, new Traffic.Shape(leader, followers, workers, mix, quorum, settings.timeout()), log);
+        client,
+        new Traffic.Config(leader, followers, workers, mix, quorum, settings.timeout()),
+        log);
   }
 
-  private CompletableFuture<RunEnd> start(
+  private CompletableFuture<RunResult> start(
       Traffic traffic, Pass pass, Quota quota, PassRecording into) {
     Sweep.Arrivals arrivals = settings.arrivals();
     Double rate = settings.rate();
     if (!pass.isOpen() || arrivals == null || rate == null) {
-      return traffic.closed(quota, into);
+      return traffic.closedLoop(quota, into);
     }
-    return traffic.open(new ArrivalSchedule(arrivals, rate, arrivalSeeds.nextLong()), quota, into);
+    return traffic.openLoop(
+        new ArrivalSchedule(arrivals, rate, arrivalSeeds.nextLong()), quota, into);
   }
 
-  private @Nullable String measured(Traffic traffic, Pass pass, Results results) throws Refusal {
+  private @Nullable String measured(Traffic traffic, Pass pass, Results results)
+      throws CommandException {
     PassRecording recording = new PassRecording();
     RunLine line = new RunLine(pass, settings.rounds(), settings.quota(), recording);
     completers.before(pass);
     long startedMillis = System.currentTimeMillis();
     long startNanos = System.nanoTime();
-    CompletableFuture<RunEnd> run = start(traffic, pass, settings.quota(), recording);
+    CompletableFuture<RunResult> run = start(traffic, pass, settings.quota(), recording);
     String cutShort =
-        watch.await(run, recording, pass.label(), line::under, () -> false, traffic::end);
+        watch.await(run, recording, pass.label(), line::progress, () -> false, traffic::end);
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     traffic.close();
     completers.after(pass);
@@ -316,7 +321,7 @@ public final class SweepRun {
     if (cutShort != null) {
       passesCutShort.add(pass.label() + ": " + cutShort);
     }
-    RunEnd end = run.getNow(new RunEnd(seconds, pass.isOpen() ? false : null, cutShort));
+    RunResult end = run.getNow(new RunResult(seconds, pass.isOpen() ? false : null, cutShort));
     PassOutcome outcome =
         new PassOutcome(pass, recording, end.seconds(), end.rateReached(), cutShort, startedMillis);
     results.add(outcome);

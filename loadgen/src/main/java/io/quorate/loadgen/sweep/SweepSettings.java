@@ -48,7 +48,7 @@ public record SweepSettings(
     Duration timeout) {
 
   /** Connections of the first warm-up, if it runs at full speed. */
-  static final int OPENING_LANES = 20;
+  static final int OPENING_WORKERS = 20;
 
   /** Whether the first warm-up may load the cluster with more than the sweep itself does. */
   boolean opensAtFullSpeed() {
@@ -88,15 +88,15 @@ public record SweepSettings(
         ? "none"
         : "first "
             + (opensAtFullSpeed()
-                ? "a closed loop of " + OPENING_LANES + " connections"
+                ? "a closed loop of " + OPENING_WORKERS + " connections"
                 : "the load of the first pass")
             + " for "
-            + Flags.shown(openingWarmup())
+            + Flags.format(openingWarmup())
             + ", then before each pass its own load until three windows of 0.5 s in a row are"
             + (arrivals == Sweep.Arrivals.POISSON
                 ? " as even as random arrivals allow"
                 : " less than 5 % apart")
             + ", at most "
-            + Flags.shown(warmupLimit);
+            + Flags.format(warmupLimit);
   }
 }

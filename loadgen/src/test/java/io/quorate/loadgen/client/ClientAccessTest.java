@@ -16,6 +16,6 @@ final class ClientAccessTest {
 
     ClientAccess access = ClientAccess.read(Map.of("--token-file", file.toString()), Map.of());
 
-    assertThat(access.fields()).isEqualTo("authorization: Bearer secret\r\n");
+    assertThat(access.headers()).isEqualTo("authorization: Bearer secret\r\n");
   }
 }

@@ -31,7 +31,7 @@ final class LeaderSearchTest {
   @Test
   void sweepOfAFollowerMeasuresAndReportsItsLeader() throws IOException {
     first.status = followerStatus("n", leader.url().toString());
-    assertThat(sweep(first.url().toString())).as(commands.complaints()).isZero();
+    assertThat(sweep(first.url().toString())).as(commands.errors()).isZero();
     assertThat(leader.writes.get()).isPositive();
     assertThat(first.writes.get()).isZero();
     assertThat(commands.printed()).startsWith("leader " + leader.url() + ",");
@@ -43,7 +43,7 @@ final class LeaderSearchTest {
   void sweepSkipsAnUnreachableNodeForTheNextInTheList() throws IOException {
     first.status = followerStatus("n", leader.url().toString());
     assertThat(sweep("http://127.0.0.1:" + freePort() + "," + first.url()))
-        .as(commands.complaints())
+        .as(commands.errors())
         .isZero();
     assertThat(leader.writes.get()).isPositive();
   }
@@ -53,7 +53,7 @@ final class LeaderSearchTest {
     String id = leader.url().authority();
     first.status = followerStatus(id, "http://127.0.0.1:" + freePort());
     leader.status = leaderStatus(id, "1");
-    assertThat(drive(first)).as(commands.complaints()).isZero();
+    assertThat(drive(first)).as(commands.errors()).isZero();
     assertThat(commands.printed()).startsWith("leader " + leader.url());
   }
 
@@ -62,7 +62,7 @@ final class LeaderSearchTest {
     first.status = followerStatus("another", leader.url().toString());
     assertThat(drive(first)).isEqualTo(2);
     assertThat(leader.writes.get()).isZero();
-    assertThat(commands.complaints())
+    assertThat(commands.errors())
         .contains("--url: " + first.url() + " is a follower", "its leader is another, not found");
   }
 

@@ -47,7 +47,7 @@ final class NodeUrlTest {
         "",
       })
   void parserAcceptsTheSameUrlsAsTheServer(String text) {
-    HttpUrl url = HttpUrl.parse(text).filter(HttpUrl::isOfNode).orElse(null);
+    HttpUrl url = HttpUrl.parse(text).filter(HttpUrl::isNodeUrl).orElse(null);
     assertThat(NodeUrl.parse(text))
         .isEqualTo(
             url == null ? null : new NodeUrl(url.host(), url.effectivePort(), url.isEncrypted()));

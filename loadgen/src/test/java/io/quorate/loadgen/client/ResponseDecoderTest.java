@@ -27,13 +27,13 @@ final class ResponseDecoderTest implements ResponseDecoder.Receiver {
   }
 
   @Override
-  public void answer(int status, @Nullable KeyVersion version, byte[] body, boolean isLast) {
+  public void onResponse(int status, @Nullable KeyVersion version, byte[] body, boolean isLast) {
     String text = new String(body, StandardCharsets.UTF_8);
     received.add(status + " " + version + " " + text + (isLast ? " last" : ""));
   }
 
   @Override
-  public void unreadable(String why) {
+  public void onMalformed(String why) {
     received.add("unreadable: " + why);
   }
 

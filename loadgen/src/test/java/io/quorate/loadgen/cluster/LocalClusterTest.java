@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.loadgen.FakeNodeMain;
 import io.quorate.loadgen.NodeCommand;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.Refusal;
 import io.quorate.loadgen.client.StatusReader;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.client.Surroundings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -40,14 +40,14 @@ final class LocalClusterTest {
   }
 
   @Test
-  void nodesRunUntilTheClusterIsClosed() throws Refusal, IOException {
+  void nodesRunUntilTheClusterIsClosed() throws CommandException, IOException {
     List<Long> pids;
     try (LocalCluster cluster = start(null)) {
       pids = cluster.nodes().stream().map(NodeProcess::pid).toList();
       assertThat(pids).hasSize(3).allMatch(LocalClusterTest::isRunning);
       assertThat(cluster.followers()).hasSize(2).doesNotContain(cluster.leader());
-      assertThat(cluster.ended()).isNull();
-      assertThat(new StatusReader(client).ownLeader(cluster.leader()).isLeader()).isTrue();
+      assertThat(cluster.exitMessage()).isNull();
+      assertThat(new StatusReader(client).leaderStatus(cluster.leader()).isLeader()).isTrue();
       await()
           .atMost(LIMIT)
           .until(() -> Files.readString(directory.resolve("leader.log")).contains("MIN_DELAY_MS"));
@@ -58,11 +58,12 @@ final class LocalClusterTest {
   }
 
   @Test
-  void clusterReportsAnExitedNodeAndItsLastLine() throws Refusal {
+  void clusterReportsAnExitedNodeAndItsLastLine() throws CommandException {
     try (LocalCluster cluster = start(null)) {
       ProcessHandle.of(cluster.nodes().get(1).pid()).orElseThrow().destroyForcibly();
-      await().atMost(LIMIT).until(() -> cluster.ended() != null);
-      assertThat(cluster.ended()).startsWith("follower-2 ended with status 137, its last line: ");
+      await().atMost(LIMIT).until(() -> cluster.exitMessage() != null);
+      assertThat(cluster.exitMessage())
+          .startsWith("follower-2 ended with status 137, its last line: ");
     }
   }
 
@@ -70,7 +71,7 @@ final class LocalClusterTest {
   void failedStartNamesItsReasonAndLeavesNoNodeRunning() {
     long before = ProcessHandle.current().children().count();
     assertThatThrownBy(() -> start(FakeNodeMain.REFUSING))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(CommandException.class)
         .hasMessage("leader did not start: port 4711 is in use");
     assertThat(ProcessHandle.current().children().count()).isEqualTo(before);
   }
@@ -79,13 +80,13 @@ final class LocalClusterTest {
   void silentLeaderOfAnOwnClusterIsAFailureAndNotBadInput() {
     assertThatThrownBy(() -> start(FakeNodeMain.SILENT))
         .hasMessageContaining(" does not respond: ")
-        .asInstanceOf(InstanceOfAssertFactories.type(Refusal.class))
-        .extracting(Refusal::exitStatus)
-        .isEqualTo(Refusal.FAILED);
+        .asInstanceOf(InstanceOfAssertFactories.type(CommandException.class))
+        .extracting(CommandException::exitStatus)
+        .isEqualTo(CommandException.FAILED);
   }
 
   @Test
-  void eachNodeKeepsItsDataInItsOwnDirectory() throws Refusal {
+  void eachNodeKeepsItsDataInItsOwnDirectory() throws CommandException {
     Path data = directory.resolve("made/for/it");
     try (LocalCluster cluster = start("3", Map.of("FSYNC", "never"), data)) {
       assertThat(cluster.nodes()).extracting(NodeProcess::name).contains("node-0", "node-2");
@@ -100,7 +101,7 @@ final class LocalClusterTest {
   }
 
   @Test
-  void clusterFindsTheNodeThatLedLast() throws Refusal, IOException {
+  void clusterFindsTheNodeThatLedLast() throws CommandException, IOException {
     Path data = directory.resolve("data");
     try (LocalCluster cluster = start(FakeNodeMain.LED_LAST, Map.of(), data)) {
       assertThat(Files.readString(directory.resolve("node-2.log")))
@@ -109,23 +110,23 @@ final class LocalClusterTest {
     }
   }
 
-  private LocalCluster start(@Nullable String writeQuorum) throws Refusal {
+  private LocalCluster start(@Nullable String writeQuorum) throws CommandException {
     return start(writeQuorum, Map.of(), null);
   }
 
   private LocalCluster start(
       @Nullable String writeQuorum, Map<String, String> variables, @Nullable Path data)
-      throws Refusal {
+      throws CommandException {
     DelayRange delays = new DelayRange(0.25, 1);
-    LocalCluster.Shape config =
-        new LocalCluster.Shape(
+    LocalCluster.Config config =
+        new LocalCluster.Config(
             2, writeQuorum, delays, LocalCluster.ANY_PORT, directory, variables, data);
     PrintStream nowhere =
         new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
     return LocalCluster.start(
         config,
         client,
-        new Surroundings(nowhere, false, stop, NodeCommand.of(FakeNodeMain.class.getName())));
+        new CommandContext(nowhere, false, stop, NodeCommand.of(FakeNodeMain.class.getName())));
   }
 
   private static boolean isRunning(long pid) {

@@ -83,7 +83,7 @@ final class ClosedLoopTest {
         Traffic traffic =
             new Traffic(
                 client,
-                new Traffic.Shape(
+                new Traffic.Config(
                     new NodeUrl("127.0.0.1", silent.getLocalPort()),
                     List.of(),
                     1,
@@ -109,8 +109,8 @@ final class ClosedLoopTest {
   @Test
   void readsGoToFollowersAndAreCountedSeparatelyEvenIfTheyFindNothing() {
     Mix mix = new Mix(0.5, Sweep.ReadFrom.FOLLOWERS);
-    Traffic.Shape config =
-        new Traffic.Shape(leader.url(), List.of(follower.url()), 2, mix, 1, LIMIT);
+    Traffic.Config config =
+        new Traffic.Config(leader.url(), List.of(follower.url()), 2, mix, 1, LIMIT);
     try (Traffic traffic = new Traffic(client, config, log)) {
       run(traffic, 50).join();
     }
@@ -155,11 +155,11 @@ final class ClosedLoopTest {
 
   private Traffic traffic(NodeUrl node, int workers) {
     return new Traffic(
-        client, new Traffic.Shape(node, List.of(), workers, Mix.WRITES, 1, LIMIT), log);
+        client, new Traffic.Config(node, List.of(), workers, Mix.WRITES, 1, LIMIT), log);
   }
 
-  private CompletableFuture<RunEnd> run(Traffic traffic, long writes) {
-    return traffic.closed(Quota.ofWrites(writes), recording);
+  private CompletableFuture<RunResult> run(Traffic traffic, long writes) {
+    return traffic.closedLoop(Quota.ofWrites(writes), recording);
   }
 
   private static NodeUrl freeUrl() throws IOException {

@@ -64,7 +64,9 @@ final class RateCheckTest {
     assertThat(check.isReached()).isFalse();
   }
 
-  /** Nodes that sustain this share of the rate, one request after the other, each after a latency. */
+  /**
+   * Nodes that sustain this share of the rate, one request after the other, each after a latency.
+   */
   private static boolean reached(int requests, double share, LongSupplier latencyNanos) {
     RateCheck check = new RateCheck();
     long last = 0;

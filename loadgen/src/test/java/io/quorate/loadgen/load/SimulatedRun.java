@@ -13,30 +13,30 @@ import java.util.function.LongFunction;
  *
  * @param received how many requests reached the node
  */
-record SimulatedRun(RunEnd end, PassRecording recording, long received) {
+record SimulatedRun(RunResult end, PassRecording recording, long received) {
 
   static SimulatedRun open(
       LongFunction<Duration> serviceTime, int workers, double rate, Quota quota) {
     ArrivalSchedule schedule = new ArrivalSchedule(Sweep.Arrivals.CONSTANT, rate, 1);
-    return run(serviceTime, workers, (traffic, into) -> traffic.open(schedule, quota, into));
+    return run(serviceTime, workers, (traffic, into) -> traffic.openLoop(schedule, quota, into));
   }
 
   static SimulatedRun closed(LongFunction<Duration> serviceTime, int workers, Quota quota) {
-    return run(serviceTime, workers, (traffic, into) -> traffic.closed(quota, into));
+    return run(serviceTime, workers, (traffic, into) -> traffic.closedLoop(quota, into));
   }
 
   private static SimulatedRun run(
       LongFunction<Duration> serviceTime,
       int workers,
-      BiFunction<Traffic, PassRecording, CompletableFuture<RunEnd>> start) {
+      BiFunction<Traffic, PassRecording, CompletableFuture<RunResult>> start) {
     try (SimulatedNode node = new SimulatedNode(serviceTime)) {
-      Traffic.Shape config =
-          new Traffic.Shape(node.url(), List.of(), workers, Mix.WRITES, 1, Duration.ofSeconds(5));
+      Traffic.Config config =
+          new Traffic.Config(node.url(), List.of(), workers, Mix.WRITES, 1, Duration.ofSeconds(5));
       Traffic traffic =
           new Traffic(node.client(), config, new WriteLog(Workload.uniform(1, 10, 16)));
       try {
         PassRecording recording = new PassRecording();
-        RunEnd end = node.runUntil(start.apply(traffic, recording));
+        RunResult end = node.runUntil(start.apply(traffic, recording));
         return new SimulatedRun(end, recording, node.requests());
       } finally {
         node.runBlocking(traffic::close);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class WorkloadTest {
   @Test
   void noTwoWritesHaveTheSameValue() {
-    Workload workload = Workload.uniform(7, 100, Workload.LEAST_VALUE_BYTES);
+    Workload workload = Workload.uniform(7, 100, Workload.MIN_VALUE_BYTES);
     Set<String> values = new HashSet<>();
     for (int number = 0; number < 1_000; number++) {
       values.add(Arrays.toString(workload.value(number)));
@@ -46,7 +46,7 @@ final class WorkloadTest {
 
   @Test
   void valueLengthsCoverExactlyTheirRange() {
-    Workload workload = new Workload(5, KeyChoice.uniform(10), 16, 19, 0);
+    Workload workload = new Workload(5, KeyChooser.uniform(10), 16, 19, 0);
     int[] lengths = new int[20];
     for (int number = 0; number < 4_000; number++) {
       lengths[workload.value(number).length]++;
@@ -57,7 +57,7 @@ final class WorkloadTest {
 
   @Test
   void firstWritesFillEveryKeyOnce() {
-    Workload workload = new Workload(5, KeyChoice.zipfian(50, 0.99), 16, 16, 50);
+    Workload workload = new Workload(5, KeyChooser.zipfian(50, 0.99), 16, 16, 50);
     for (int number = 0; number < 50; number++) {
       assertThat(workload.key(number)).isEqualTo(number);
     }

@@ -15,12 +15,12 @@ final class SessionCheckerTest {
   private final Round round = new Round(1);
 
   private void write(String value, long version, boolean guaranteed) {
-    Round.Begun write = round.begin("node", "key", Kind.PUT, value);
+    Round.Invocation write = round.begin("node", "key", Kind.PUT, value);
     round.written(write, Outcome.OK, new Revision(1, version), guaranteed);
   }
 
   private void read(Kind kind, @Nullable String value, long version) {
-    Round.Begun read = round.begin("node", "key", kind, null);
+    Round.Invocation read = round.begin("node", "key", kind, null);
     round.read(read, value, value == null ? null : new Revision(1, version));
   }
 
@@ -71,7 +71,7 @@ final class SessionCheckerTest {
   @Test
   void localReadMayReturnAWriteBeforeItIsConfirmed() {
     write("a", 1, true);
-    Round.Begun open = round.begin("node", "key", Kind.PUT, "b");
+    Round.Invocation open = round.begin("node", "key", Kind.PUT, "b");
     read(Kind.LOCAL_READ, "b", 2);
     read(Kind.CONFIRMED_READ, "a", 1);
     round.written(open, Outcome.OK, new Revision(1, 2), true);
@@ -91,6 +91,6 @@ final class SessionCheckerTest {
     round.begin("node", "key", Kind.PUT, "a");
     read(Kind.CONFIRMED_READ, "a", 1);
     assertFound(0, 0, 0);
-    assertThat(round.isQuiet()).isFalse();
+    assertThat(round.isIdle()).isFalse();
   }
 }

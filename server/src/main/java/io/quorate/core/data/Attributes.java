@@ -24,18 +24,18 @@ public record Attributes(
   public static final Attributes NONE = new Attributes(0, 0, false, 0, null, false);
 
   /** Attributes of a value that expires. */
-  public static Attributes ending(int required, long expiresAtMillis) {
+  public static Attributes expiring(int required, long expiresAtMillis) {
     return new Attributes(required, expiresAtMillis, false, 0, null, false);
   }
 
   /** A copy that expires this much later. */
-  Attributes later(long millis) {
+  Attributes withExpiryShifted(long millis) {
     return new Attributes(
         required, expiresAtMillis + millis, expiry, mutationsAfter, receipt, receiptOnly);
   }
 
   /** A copy for a receipt-only mutation. */
-  Attributes onlyReceipt() {
+  Attributes toReceiptOnly() {
     return new Attributes(required, expiresAtMillis, false, 0, receipt, true);
   }
 

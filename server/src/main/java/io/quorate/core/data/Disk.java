@@ -45,7 +45,7 @@ public interface Disk extends Journal {
     public void stored(Mutation mutation) {}
 
     @Override
-    public void storedTogether(List<Mutation> write) {}
+    public void storedBatch(List<Mutation> write) {}
 
     @Override
     public void skipped(long version) {}
@@ -54,19 +54,19 @@ public interface Disk extends Journal {
     public void voted(Leadership leadership) {}
 
     @Override
-    public void collected(long tombstoneFloor) {}
+    public void tombstonesCollected(long tombstoneFloor) {}
 
     @Override
-    public void installBegun(SnapshotHead head) {}
+    public void installStarted(SnapshotHead head) {}
 
     @Override
-    public void shown(Mutation mutation) {}
+    public void snapshotMutation(Mutation mutation) {}
 
     @Override
-    public void wentInPlace() {}
+    public void switchedToInPlace() {}
 
     @Override
-    public void chunkTaken(int number) {}
+    public void chunkReceived(int number) {}
 
     @Override
     public void installed() {}

@@ -5,20 +5,24 @@ import java.util.List;
 /**
  * The leadership whose epoch a node has entered, and the lineage of the node's state.
  *
- * @param leadership {@link Leadership#NONE} if the node has entered no epoch;
- *     {@link Leadership#isAbandoned abandoned} if it has lost that epoch's state
+ * @param leadership {@link Leadership#NONE} if the node has entered no epoch; {@link
+ *     Leadership#isAbandoned abandoned} if it has lost that epoch's state
  * @param base the version at which the node entered: through it, the node's state equalled the
  *     leader's
- * @param own whether the node is the epoch's leader, or was until it lost its state
+ * @param ledBySelf whether the node is the epoch's leader, or was until it lost its state
  * @param unclean whether confirmed writes may have been lost, in this epoch or an ancestor, through
  *     a forced promotion or an election without disks
- * @param ancestors the earlier leaderships, newest first, at most {@link #MOST_ANCESTORS}
+ * @param ancestors the earlier leaderships, newest first, at most {@link #MAX_ANCESTORS}
  */
 public record EpochState(
-    Leadership leadership, long base, boolean own, boolean unclean, List<Ancestor> ancestors) {
+    Leadership leadership,
+    long base,
+    boolean ledBySelf,
+    boolean unclean,
+    List<Ancestor> ancestors) {
 
   /** How many earlier leaderships are remembered. A node from an older one gets a full snapshot. */
-  public static final int MOST_ANCESTORS = 32;
+  public static final int MAX_ANCESTORS = 32;
 
   /** The state of a node that has entered no epoch. */
   public static final EpochState NONE = new EpochState(Leadership.NONE, 0, false, false, List.of());
@@ -29,7 +33,7 @@ public record EpochState(
 
   /** The state of a node that entered this epoch and then lost its data. Matches no leadership. */
   public EpochState abandoned() {
-    return new EpochState(new Leadership(leadership.epoch(), 0), 0, own, unclean, List.of());
+    return new EpochState(new Leadership(leadership.epoch(), 0), 0, ledBySelf, unclean, List.of());
   }
 
   /** Whether the node has entered this leadership, even if it has lost that state since. */

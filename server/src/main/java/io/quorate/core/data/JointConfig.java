@@ -25,23 +25,24 @@ import java.util.List;
  * @param incoming the voters: bit i is set for node i
  * @param outgoing the voters before the latest change; equal to {@code incoming} once the change is
  *     settled
- * @param learner index of the learner; {@link #NOBODY} if there is none
- * @param replaced the node to remove when the learner is promoted; {@link #NOBODY} if there is none
+ * @param learner index of the learner; {@link #NO_NODE} if there is none
+ * @param replaced the node to remove when the learner is promoted; {@link #NO_NODE} if there is
+ *     none
  */
 public record JointConfig(long epoch, long incoming, long outgoing, int learner, int replaced) {
 
   /** The index that means "no node". */
-  public static final int NOBODY = -1;
+  public static final int NO_NODE = -1;
 
   /** A cluster's initial configuration, in which every node is a voter. */
-  public static JointConfig ofFirst(int nodes) {
+  public static JointConfig initial(int nodes) {
     long all = nodes == Long.SIZE ? -1 : (1L << nodes) - 1;
-    return new JointConfig(0, all, all, NOBODY, NOBODY);
+    return new JointConfig(0, all, all, NO_NODE, NO_NODE);
   }
 
   /** Whether the bit mask contains the node. */
-  public static boolean has(long nodes, int node) {
-    return node != NOBODY && (nodes >> node & 1) != 0;
+  public static boolean contains(long nodes, int node) {
+    return node != NO_NODE && (nodes >> node & 1) != 0;
   }
 
   /** The number of voters. */
@@ -56,21 +57,21 @@ public record JointConfig(long epoch, long incoming, long outgoing, int learner,
 
   /** Whether a change is unsettled, or a learner awaits its promotion. */
   public boolean isChanging() {
-    return !isSettled() || learner != NOBODY;
+    return !isSettled() || learner != NO_NODE;
   }
 
   /** Whether the node is an incoming voter or the learner. */
-  public boolean stays(int node) {
-    return has(incoming, node) || (node != NOBODY && node == learner);
+  public boolean isVoterOrLearner(int node) {
+    return contains(incoming, node) || (node != NO_NODE && node == learner);
   }
 
   /** Whether the node has been removed, and only remains to be notified. */
-  boolean isGone(int node) {
-    return !stays(node) && !has(outgoing, node);
+  boolean isRemoved(int node) {
+    return !isVoterOrLearner(node) && !contains(outgoing, node);
   }
 
   /** A copy that is confirmed by the leadership of this epoch. */
-  JointConfig at(long newEpoch) {
+  JointConfig atEpoch(long newEpoch) {
     return new JointConfig(newEpoch, incoming, outgoing, learner, replaced);
   }
 
@@ -79,13 +80,14 @@ public record JointConfig(long epoch, long incoming, long outgoing, int learner,
   }
 
   /** A copy with the nodes renumbered in this order. Nodes that are not listed are dropped. */
-  JointConfig ordered(List<Integer> nodes) {
+  JointConfig reordered(List<Integer> nodes) {
     long newIncoming = 0;
     long newOutgoing = 0;
     for (int index = 0; index < nodes.size(); index++) {
-      newIncoming |= has(incoming, nodes.get(index)) ? 1L << index : 0;
-      newOutgoing |= has(outgoing, nodes.get(index)) ? 1L << index : 0;
+      newIncoming |= contains(incoming, nodes.get(index)) ? 1L << index : 0;
+      newOutgoing |= contains(outgoing, nodes.get(index)) ? 1L << index : 0;
     }
-    return new JointConfig(epoch, newIncoming, newOutgoing, nodes.indexOf(learner), nodes.indexOf(replaced));
+    return new JointConfig(
+        epoch, newIncoming, newOutgoing, nodes.indexOf(learner), nodes.indexOf(replaced));
   }
 }

@@ -15,7 +15,7 @@ public interface Journal {
   void stored(Mutation mutation);
 
   /** The mutations of one write were applied atomically. */
-  void storedTogether(List<Mutation> write);
+  void storedBatch(List<Mutation> write);
 
   /** The version counts as applied, but nothing was stored, because its key has a newer entry. */
   void skipped(long version);
@@ -24,22 +24,22 @@ public interface Journal {
   void voted(Leadership leadership);
 
   /** Tombstones at or below this version were removed. */
-  void collected(long tombstoneFloor);
+  void tombstonesCollected(long tombstoneFloor);
 
   /** A snapshot began to arrive, and replaces any unfinished one. */
-  void installBegun(SnapshotHead head);
+  void installStarted(SnapshotHead head);
 
   /** The incoming snapshot contains this mutation. */
-  void shown(Mutation mutation);
+  void snapshotMutation(Mutation mutation);
 
   /**
    * The incoming snapshot, including its staged mutations, goes directly into the store from now
    * on.
    */
-  void wentInPlace();
+  void switchedToInPlace();
 
   /** The chunk with this number is complete. */
-  void chunkTaken(int number);
+  void chunkReceived(int number);
 
   /** The incoming snapshot is complete, and the keys that it did not contain were dropped. */
   void installed();

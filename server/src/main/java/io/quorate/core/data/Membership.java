@@ -1,6 +1,6 @@
 package io.quorate.core.data;
 
-import static io.quorate.core.data.JointConfig.NOBODY;
+import static io.quorate.core.data.JointConfig.NO_NODE;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The nodes of a cluster as its leader knows them, and the settings that the next leader inherits.
  *
  * @param urls the peer URLs; leaving and removed nodes come last
- * @param self index of this node; {@link JointConfig#NOBODY} if it was removed from the cluster
+ * @param self index of this node; {@link JointConfig#NO_NODE} if it was removed from the cluster
  * @param writeQuorum the default for writes that specify none
  * @param minDelayNanos lower bound of the injected delay
  * @param maxDelayNanos upper bound of the injected delay
@@ -33,7 +33,7 @@ public record Membership(
   /** A cluster's initial membership. */
   public Membership(
       List<String> urls, int self, int writeQuorum, long minDelayNanos, long maxDelayNanos) {
-    this(urls, self, writeQuorum, minDelayNanos, maxDelayNanos, JointConfig.ofFirst(urls.size()));
+    this(urls, self, writeQuorum, minDelayNanos, maxDelayNanos, JointConfig.initial(urls.size()));
   }
 
   /**
@@ -68,7 +68,7 @@ public record Membership(
   /** The URLs of the other nodes, in the order of their links and follower indexes. */
   public List<String> others() {
     List<String> others = new ArrayList<>(urls);
-    if (self != NOBODY) {
+    if (self != NO_NODE) {
       others.remove(self);
     }
     return others;
@@ -90,28 +90,30 @@ public record Membership(
 
   /** Converts a follower index to an index among the URLs. */
   public int nodeOf(int follower) {
-    return self == NOBODY || follower < self ? follower : follower + 1;
+    return self == NO_NODE || follower < self ? follower : follower + 1;
   }
 
   /** Converts an index among the URLs to a follower index. */
   public int followerOf(int node) {
-    return self == NOBODY || node < self ? node : node - 1;
+    return self == NO_NODE || node < self ? node : node - 1;
   }
 
-  /** The index of the voter or learner at this URL; {@link JointConfig#NOBODY} if there is none. */
+  /**
+   * The index of the voter or learner at this URL; {@link JointConfig#NO_NODE} if there is none.
+   */
   public int find(String url) {
     for (int node = 0; node < urls.size(); node++) {
-      if (config.stays(node) && hostAndPort(urls.get(node)).equals(hostAndPort(url))) {
+      if (config.isVoterOrLearner(node) && hostAndPort(urls.get(node)).equals(hostAndPort(url))) {
         return node;
       }
     }
-    return NOBODY;
+    return NO_NODE;
   }
 
   /** Whether these are the URLs of the other nodes, in any order. */
   public boolean hasOthers(List<String> followers) {
     return followers.size() == others().size()
-        && followers.stream().map(this::find).allMatch(node -> node != NOBODY && node != self);
+        && followers.stream().map(this::find).allMatch(node -> node != NO_NODE && node != self);
   }
 
   /**
@@ -120,9 +122,9 @@ public record Membership(
    *
    * @return the conflict, worded to follow the node's name; null if there is none
    */
-  public @Nullable String misplacedAt(String url) {
+  public @Nullable String addressConflict(String url) {
     int node = find(url);
-    return isRemoved() || node == NOBODY || node == self
+    return isRemoved() || node == NO_NODE || node == self
         ? null
         : "has the DATA_DIR of "
             + urls.get(self)
@@ -132,7 +134,7 @@ public record Membership(
   }
 
   /** Whether the other has the same URLs, voters and learner. */
-  public boolean hasNodesOf(Membership other) {
+  public boolean hasSameNodes(Membership other) {
     return urls.equals(other.urls)
         && config.incoming() == other.config.incoming()
         && config.learner() == other.config.learner();
@@ -140,22 +142,22 @@ public record Membership(
 
   /** Whether this node was removed from the cluster. */
   public boolean isRemoved() {
-    return self == NOBODY;
+    return self == NO_NODE;
   }
 
   /** Whether this node is the learner, or became a voter through a change that is not settled. */
   public boolean isJoining() {
-    return config.stays(self) && !JointConfig.has(config.outgoing(), self);
+    return config.isVoterOrLearner(self) && !JointConfig.contains(config.outgoing(), self);
   }
 
   /** Whether this node is being removed by a change that, as far as it knows, is not settled. */
   public boolean isLeaving() {
-    return !isRemoved() && !config.stays(self);
+    return !isRemoved() && !config.isVoterOrLearner(self);
   }
 
   /** Whether this node is an incoming voter. */
   public boolean isVoter() {
-    return JointConfig.has(config.incoming(), self);
+    return JointConfig.contains(config.incoming(), self);
   }
 
   /** The membership to send to the node at this URL. */
@@ -165,13 +167,13 @@ public record Membership(
 
   /** The membership to send to this node. A removed node gets one in which it has no index. */
   public Membership seenBy(int node) {
-    int seen = node == NOBODY || config.isGone(node) ? NOBODY : node;
+    int seen = node == NO_NODE || config.isRemoved(node) ? NO_NODE : node;
     return new Membership(urls, seen, writeQuorum, minDelayNanos, maxDelayNanos, config);
   }
 
   /** A copy that is confirmed by the leadership of this epoch. */
-  public Membership at(long epoch) {
-    return with(config.at(epoch));
+  public Membership atEpoch(long epoch) {
+    return with(config.atEpoch(epoch));
   }
 
   /** A copy in which the latest change can no longer be undone. */
@@ -180,8 +182,8 @@ public record Membership(
   }
 
   /** A copy without the removed nodes. */
-  public Membership withoutGone() {
-    return reordered(IntStream.range(0, urls.size()).filter(node -> !config.isGone(node)));
+  public Membership withoutRemoved() {
+    return reordered(IntStream.range(0, urls.size()).filter(node -> !config.isRemoved(node)));
   }
 
   private Membership reordered(IntStream nodes) {
@@ -192,25 +194,29 @@ public record Membership(
         writeQuorum,
         minDelayNanos,
         maxDelayNanos,
-        config.ordered(order));
+        config.reordered(order));
   }
 
   /**
    * The first step in adding a node: it joins as a non-voting learner, so that it does not reduce
    * availability while it catches up (Ongaro's dissertation, section 4.2.1).
    *
-   * @param replaced the node to remove when the learner is promoted; {@link JointConfig#NOBODY} if
+   * @param replaced the node to remove when the learner is promoted; {@link JointConfig#NO_NODE} if
    *     there is none
    */
   public Membership withLearner(String url, int replaced) {
-    String leaving = replaced == NOBODY ? "" : urls.get(replaced);
-    Membership current = withoutGone();
+    String leaving = replaced == NO_NODE ? "" : urls.get(replaced);
+    Membership current = withoutRemoved();
     List<String> all = new ArrayList<>(current.urls);
     all.add(url);
     JointConfig old = current.config;
     JointConfig next =
         new JointConfig(
-            old.epoch(), old.incoming(), old.outgoing(), all.size() - 1, current.urls.indexOf(leaving));
+            old.epoch(),
+            old.incoming(),
+            old.outgoing(),
+            all.size() - 1,
+            current.urls.indexOf(leaving));
     return new Membership(all, current.self, writeQuorum, minDelayNanos, maxDelayNanos, next);
   }
 
@@ -218,9 +224,10 @@ public record Membership(
    * The second step in adding a node: the learner becomes a voter, and the node that it replaces is
    * removed.
    */
-  public Membership withLearnerCounting() {
+  public Membership withLearnerPromoted() {
     JointConfig old = config;
-    long without = old.replaced() == NOBODY ? old.incoming() : old.incoming() & ~(1L << old.replaced());
+    long without =
+        old.replaced() == NO_NODE ? old.incoming() : old.incoming() & ~(1L << old.replaced());
     return withVoters(without | 1L << old.learner(), old.replaced());
   }
 
@@ -240,11 +247,12 @@ public record Membership(
         isMajority(writeQuorum, config.size() - 1)
             ? majority(followers)
             : Math.min(writeQuorum, followers);
-    JointConfig next = new JointConfig(config.epoch(), incoming, config.incoming(), NOBODY, NOBODY);
+    JointConfig next =
+        new JointConfig(config.epoch(), incoming, config.incoming(), NO_NODE, NO_NODE);
     IntStream others =
-        IntStream.range(0, urls.size()).filter(node -> node != leaving && !next.isGone(node));
+        IntStream.range(0, urls.size()).filter(node -> node != leaving && !next.isRemoved(node));
     return new Membership(urls, self, quorum, minDelayNanos, maxDelayNanos, next)
-        .reordered(leaving == NOBODY ? others : IntStream.concat(others, IntStream.of(leaving)));
+        .reordered(leaving == NO_NODE ? others : IntStream.concat(others, IntStream.of(leaving)));
   }
 
   /**

@@ -47,15 +47,15 @@ public final class Mutation {
   }
 
   /** A copy that expires this much later; this mutation itself if it never expires. */
-  public Mutation later(long millis) {
+  public Mutation withExpiryShifted(long millis) {
     return millis == 0 || attributes.expiresAtMillis() == 0
         ? this
-        : new Mutation(key, value, epoch, version, attributes.later(millis));
+        : new Mutation(key, value, epoch, version, attributes.withExpiryShifted(millis));
   }
 
   /** A receipt-only copy. This mutation must have a receipt. */
-  public Mutation onlyReceipt() {
-    return new Mutation(key, null, epoch, version, attributes.onlyReceipt());
+  public Mutation toReceiptOnly() {
+    return new Mutation(key, null, epoch, version, attributes.toReceiptOnly());
   }
 
   public long epoch() {
@@ -72,7 +72,7 @@ public final class Mutation {
 
   /** The size that all byte limits charge for this mutation. */
   public int sizeBytes() {
-    return OVERHEAD_BYTES + MutationBytes.sizeBytes(this) - MutationBytes.HEADER_BYTES;
+    return OVERHEAD_BYTES + MutationCodec.sizeBytes(this) - MutationCodec.HEADER_BYTES;
   }
 
   @Override

@@ -10,10 +10,14 @@ import org.jspecify.annotations.Nullable;
  *     null
  * @param revision the key's revision if a condition failed and the key exists; the original write's
  *     if an idempotency key was reused; else null
- * @param place the number of the change whose condition failed, counted from 1; else 0
+ * @param changeNumber the number of the change whose condition failed, counted from 1; else 0
  */
 public record Refusal(
-    Kind kind, String reason, @Nullable String location, @Nullable Revision revision, int place) {
+    Kind kind,
+    String reason,
+    @Nullable String location,
+    @Nullable Revision revision,
+    int changeNumber) {
 
   /** A refusal without a redirect. */
   public Refusal(Kind kind, String reason) {
@@ -25,7 +29,7 @@ public record Refusal(
     return new Refusal(Kind.MOVED, "the leader is at " + url, url, null, 0);
   }
 
-  public static Refusal otherPayload(String id, Revision original) {
+  public static Refusal payloadMismatch(String id, Revision original) {
     return new Refusal(
         Kind.OTHER_PAYLOAD,
         "the idempotency key \""
@@ -38,12 +42,12 @@ public record Refusal(
         0);
   }
 
-  public static Refusal unmet(String reason, @Nullable Revision current) {
+  public static Refusal conditionUnmet(String reason, @Nullable Revision current) {
     return new Refusal(Kind.CONDITION_UNMET, reason, null, current, 0);
   }
 
   /** A copy that names the change whose condition failed, counted from 1. */
-  public Refusal at(int number) {
+  public Refusal forChange(int number) {
     return new Refusal(kind, reason, location, revision, number);
   }
 

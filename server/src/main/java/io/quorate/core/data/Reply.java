@@ -38,7 +38,7 @@ public record Reply(
     @Nullable Membership members) {
 
   /** Describes a node that replied {@link Verdict#FULL}, worded to follow its name. */
-  public static final String NO_ROOM = "has a full disk or store";
+  public static final String NO_CAPACITY = "has a full disk or store";
 
   /** Whether the node accepted the request, or why not. */
   public enum Verdict {
@@ -127,17 +127,17 @@ public record Reply(
   }
 
   /** A copy that marks the node as a leader. */
-  public Reply ofLeader() {
+  public Reply asLeader() {
     return with(true, false, removed, members);
   }
 
   /** A copy that marks the node as a candidate. */
-  public Reply ofCandidate() {
+  public Reply asCandidate() {
     return with(false, true, removed, members);
   }
 
   /** A copy that marks the node as removed from its cluster. */
-  public Reply ofRemoved() {
+  public Reply asRemoved() {
     return with(leading, candidate, true, members);
   }
 
@@ -179,7 +179,7 @@ public record Reply(
    * Whether the node's vote or lease may count towards a quorum: it has the same settings as the
    * requester, has entered an epoch, and still has everything that it acknowledged.
    */
-  public boolean counts() {
+  public boolean isEligible() {
     if (verdict == Verdict.OTHER_MIN_WRITE_QUORUM || verdict == Verdict.OTHER_LEASE) {
       return false;
     }
@@ -187,7 +187,7 @@ public record Reply(
   }
 
   /** Describes the node's data, worded to follow its name. */
-  public String holds() {
+  public String describeData() {
     return isEmpty()
         ? "holds nothing"
         : "holds mutations through " + new Revision(leadership.epoch(), lastVersion);

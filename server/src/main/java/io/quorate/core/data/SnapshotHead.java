@@ -11,7 +11,7 @@ package io.quorate.core.data;
  *     snapshot contains only entries newer than this version, through which the receiver already
  *     has the same state
  * @param tombstoneFloor the sender has removed tombstones at or below this version
- * @param epochState the epoch that the receiver enters, except for {@link EpochState#own}
+ * @param epochState the epoch that the receiver enters, except for {@link EpochState#ledBySelf}
  * @param everyWrite whether the snapshot contains every write after {@code since}, in version
  *     order, instead of the newest entry of each key
  */

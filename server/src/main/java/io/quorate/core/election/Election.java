@@ -1,5 +1,4 @@
 package io.quorate.core.election;
-import io.quorate.core.follower.Follower;
 
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
@@ -7,6 +6,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Outbox;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.LeaderSettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.Lease;
@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  *     +------- LOST -------+----------------------+
  * </pre>
  */
- public final class Election {
+public final class Election {
 
-   public enum Stage {
+  public enum Stage {
     PRE_VOTE,
     VOTING,
     PULLING,
@@ -71,7 +71,7 @@ import org.jspecify.annotations.Nullable;
   private @Nullable StatePull statePull;
   private String reason;
 
-   public Election(
+  public Election(
       ElectionSettings settings,
       NodeState state,
       Follower self,
@@ -91,34 +91,32 @@ import org.jspecify.annotations.Nullable;
     this.progressNanos = nowNanos;
     this.members = members;
     this.electorate =
-        new Electorate(state, self.process(), members, settings.mayBeMissing(), numbers);
+        new Electorate(state, self.process(), members, settings.maxMissingVoters(), numbers);
     this.preVote = new PreVote(settings, electorate, state, self, limits, outbox, nowNanos);
-    this.votes = preVote.grants();
+    this.votes = preVote.votes();
     this.reason = preVote.reason();
   }
 
-   public Stage stage() {
+  public Stage stage() {
     return stage;
   }
 
-   public boolean isPreVote() {
+  public boolean isPreVote() {
     return stage == Stage.PRE_VOTE;
   }
 
-   public ElectionSettings.Cause cause() {
+  public ElectionSettings.Cause cause() {
     return settings.cause();
   }
 
   /** The votes received or, during the pre-vote, expected. */
-   public Tally votes() {
+  public Tally votes() {
     return votes;
   }
 
   /** Why the election is lost, or not won yet. */
-   public String reason() {
-    return awaitsDisk() && state.disk().freeBytes() <= 0
-        ? "this node's disk is full"
-        : reason;
+  public String reason() {
+    return awaitsDisk() && state.disk().freeBytes() <= 0 ? "this node's disk is full" : reason;
   }
 
   /** Whether the election is waiting for this node's log to persist a record. */
@@ -127,7 +125,7 @@ import org.jspecify.annotations.Nullable;
     return stage == Stage.PERSISTING
         || (stage == Stage.VOTING
             && collector != null
-            && is(state.votedFor())
+            && runsFor(state.votedFor())
             && !collector.isSelfPersisted());
   }
 
@@ -135,47 +133,47 @@ import org.jspecify.annotations.Nullable;
    * Whether this node may already serve reads: it has voted for itself, and there is no other node
    * that could have led.
    */
-   public boolean isReadable() {
+  public boolean isReadable() {
     return electorate.isAlone()
-        && electorate.selfCounts()
+        && electorate.isSelfEligible()
         && leadership.epoch() > 0
-        && is(state.votedFor());
+        && runsFor(state.votedFor());
   }
 
   /** A random number from 0 to {@code max}, which is constant within this election. */
-  long draw(long max) {
+  long jitter(long max) {
     return Math.floorMod(settings.leadershipId(), max + 1);
   }
 
-   public boolean is(Leadership other) {
+  public boolean runsFor(Leadership other) {
     return leadership.equals(other);
   }
 
   /** Whether the other leadership's epoch is at or above the one that this candidate runs for. */
-   public boolean isBehind(Leadership other) {
+  public boolean isSupersededBy(Leadership other) {
     return other.epoch() >= leadership.epoch() && leadership.epoch() > 0;
   }
 
   /** Whether the stored initial membership has changed since this election began. */
-   public boolean hasStaleList() {
+  public boolean hasStaleMembership() {
     Membership stored = state.membership();
     return stored != null && stored.config().epoch() == 0 && !stored.urls().equals(members.urls());
   }
 
   /** Whether a current leader has responded. */
-   public boolean hasFoundLeader() {
+  public boolean hasFoundLeader() {
     return electorate.leader() != null;
   }
 
   /** Whether another node leads, or has led since this node did. */
   boolean isReplaced() {
-    return electorate.replacing() != null;
+    return electorate.successor() != null;
   }
 
-   public void tick(long nowNanos) {
+  public void tick(long nowNanos) {
     switch (stage) {
       case PRE_VOTE -> {
-        preVote.ask(nowNanos);
+        preVote.sendRequests(nowNanos);
         decidePreVote(nowNanos);
         if (!settings.automatic()) {
           giveUpWhenStuck(nowNanos);
@@ -236,18 +234,18 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** Aborts the election for an external reason, such as a leader of a later epoch. */
-   public void giveUp(String why) {
+  public void abort(String why) {
     if (stage != Stage.WON) {
       lose(why);
     }
   }
 
   /** Handles the reply to a pre-vote request. */
-   public void onHeartbeatReply(int peer, long number, Reply reply, long nowNanos) {
+  public void onHeartbeatReply(int peer, long number, Reply reply, long nowNanos) {
     Peer from = electorate.peer(peer);
-    boolean expected = from.hears(number);
+    boolean expected = from.acceptReply(number);
     // A non-voter may belong to another cluster, so its membership is ignored.
-    Membership theirs = electorate.votes(from) ? reply.members() : null;
+    Membership theirs = electorate.isVoter(from) ? reply.members() : null;
     boolean isNewer = theirs != null && theirs.config().epoch() > electorate.membersEpoch();
     if (expected && stage == Stage.PRE_VOTE && theirs != null && isNewer) {
       state.storeMembership(theirs);
@@ -263,18 +261,19 @@ import org.jspecify.annotations.Nullable;
   private void decidePreVote(long nowNanos) {
     PreVote.Verdict verdict = preVote.decide(nowNanos);
     reason = preVote.reason();
-    votes = preVote.grants();
+    votes = preVote.votes();
     switch (verdict) {
-      case OPEN -> {}
+      case PENDING -> {}
       case WON -> beginVoting(nowNanos);
       case LOST -> lose(reason);
     }
   }
 
   private void beginVoting(long nowNanos) {
-    newCluster = electorate.isBrandNew();
-    electorate.peers().forEach(Peer::restart);
-    leadership = new Leadership(electorate.latestEpoch() + 1 + skippedEpochs(), settings.leadershipId());
+    newCluster = electorate.isNewCluster();
+    electorate.peers().forEach(Peer::resetBackoff);
+    leadership =
+        new Leadership(electorate.latestEpoch() + 1 + skippedEpochs(), settings.leadershipId());
     voteCollector =
         new VoteCollector(
             settings, leadership, electorate, self, persistence, outbox, limits.heartbeatNanos());
@@ -309,17 +308,17 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** Handles the reply to a vote request. */
-   public void onVoteReply(int peer, long number, Reply reply, long nowNanos) {
+  public void onVoteReply(int peer, long number, Reply reply, long nowNanos) {
     Peer from = electorate.peer(peer);
-    boolean expected = from.hears(number);
+    boolean expected = from.acceptReply(number);
     VoteCollector collector = voteCollector;
     boolean active = stage == Stage.VOTING || stage == Stage.PULLING;
     if (!active || collector == null || !expected) {
       return;
     }
-    boolean alreadyVoted = from.hasGranted(leadership);
+    boolean alreadyVoted = from.hasVotedFor(leadership);
     collector.onReply(from, reply, nowNanos);
-    progressNanos = !alreadyVoted && from.hasGranted(leadership) ? nowNanos : progressNanos;
+    progressNanos = !alreadyVoted && from.hasVotedFor(leadership) ? nowNanos : progressNanos;
     loseIfVoteFailed(collector);
     decideVote(nowNanos);
   }
@@ -329,12 +328,12 @@ import org.jspecify.annotations.Nullable;
     if (stage != Stage.VOTING || collector == null || !collector.isSelfPersisted()) {
       return;
     }
-    List<Peer> voters = collector.counted(nowNanos);
-    votes = electorate.tally(electorate.selfCounts(), voters);
-    reason = electorate.tooFew(votes, "has votes from", peer -> peer.grant);
+    List<Peer> voters = collector.eligibleVoters(nowNanos);
+    votes = electorate.tally(electorate.isSelfEligible(), voters);
+    reason = electorate.describeShortfall(votes, "has votes from", peer -> peer.voteReply);
     boolean waited = settings.hasWaited(stageSinceNanos, limits, nowNanos);
-    boolean enough = newCluster ? collector.allGranted(nowNanos) : votes.isEnough();
-    if (enough ? (collector.allReachedGranted(nowNanos) || waited) : (settings.force() && waited)) {
+    boolean enough = newCluster ? collector.allVoted(nowNanos) : votes.isEnough();
+    if (enough ? (collector.allReachableVoted(nowNanos) || waited) : (settings.force() && waited)) {
       withoutQuorum = !enough;
       statePull = new StatePull(state, self, leadership, voters, outbox);
       enter(Stage.PULLING, nowNanos);
@@ -357,17 +356,21 @@ import org.jspecify.annotations.Nullable;
     if (settings.cause() == ElectionSettings.Cause.MOVED) {
       state.storeMembership(members);
     }
-    if (settings.cause() == ElectionSettings.Cause.MEMBERSHIP_CHANGE || electorate.membersEpoch() > 0) {
+    if (settings.cause() == ElectionSettings.Cause.MEMBERSHIP_CHANGE
+        || electorate.membersEpoch() > 0) {
       // A forced election settles the change, because the outgoing voters may be gone for good.
-      state.storeMembership((withoutQuorum ? members.settled() : members).at(leadership.epoch()));
+      state.storeMembership(
+          (withoutQuorum ? members.settled() : members).atEpoch(leadership.epoch()));
     }
     enter(Stage.PERSISTING, nowNanos);
-    persistence.then(() -> stage = stage == Stage.PERSISTING ? Stage.WON : stage);
+    persistence.afterPersisted(() -> stage = stage == Stage.PERSISTING ? Stage.WON : stage);
   }
 
   /** Only a cluster's first leadership begins at 0, and only its followers may enter it empty. */
   private long base(StatePull pull) {
-    return newCluster ? 0 : Math.max(1, Math.max(electorate.newestVersion(), pull.highest()));
+    return newCluster
+        ? 0
+        : Math.max(1, Math.max(electorate.newestVersion(), pull.highestVersion()));
   }
 
   private boolean isUnclean() {
@@ -379,38 +382,38 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** Handles the reply to a pull. The chunk is null if the peer refused. */
-   public void onPulled(int peer, long number, @Nullable SnapshotChunk chunk, long nowNanos) {
+  public void onPullReply(int peer, long number, @Nullable SnapshotChunk chunk, long nowNanos) {
     Peer from = electorate.peer(peer);
     StatePull pull = statePull;
-    boolean expected = from.hears(number);
+    boolean expected = from.acceptReply(number);
     if (stage != Stage.PULLING || pull == null || !expected) {
       return;
     }
-    if (chunk == null || !pull.awaits(chunk)) {
+    if (chunk == null || !pull.expects(chunk)) {
       lose(from.name + " did not send the requested state");
       return;
     }
-    if (!state.capacity().isFor(chunk)) {
+    if (!state.capacity().fits(chunk)) {
       lose("this node's disk is too full for the state of " + from.name);
       return;
     }
-    pull.take(chunk);
-    from.nextNanos = nowNanos;
+    pull.onChunk(chunk);
+    from.nextRequestNanos = nowNanos;
     progressNanos = nowNanos;
     advancePull(nowNanos);
   }
 
   /** A request to the peer failed or timed out. */
-   public void onLost(int peer) {
+  public void onRequestFailed(int peer) {
     Peer failed = electorate.peer(peer);
-    failed.lost();
+    failed.onRequestFailed();
     if (stage == Stage.PRE_VOTE) {
       failed.lastReply = null;
     }
   }
 
   /** The settings of the leadership that this election has won. */
-   public LeaderSettings won() {
+  public LeaderSettings leaderSettings() {
     StatePull pull = statePull;
     return new LeaderSettings(
         self.process(),
@@ -419,6 +422,6 @@ import org.jspecify.annotations.Nullable;
         state.epochState().unclean(),
         settings.minWriteQuorum(),
         settings.leaseNanos(),
-        newCluster ? electorate.granted() : pull == null ? Set.of() : pull.merged());
+        newCluster ? electorate.votedIncarnations() : pull == null ? Set.of() : pull.merged());
   }
 }

@@ -1,13 +1,13 @@
 package io.quorate.core.election;
 
-import io.quorate.core.election.ElectionSettings.Cause;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
+import io.quorate.core.election.ElectionSettings.Cause;
 import io.quorate.core.state.LeaderLimits;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers, across elections, when and why this node starts its next one without an operator. */
- public final class ElectionSchedule {
+public final class ElectionSchedule {
 
   /** With manual failover, a leader that stepped down runs again after this many link timeouts. */
   private static final int RETURN_TIMEOUTS = 12;
@@ -41,50 +41,50 @@ import org.jspecify.annotations.Nullable;
 
   private long nextMoveNanos;
 
-   public ElectionSchedule(LeaderLimits limits) {
+  public ElectionSchedule(LeaderLimits limits) {
     this.limits = limits;
   }
 
-   public void start(@Nullable Membership movedMembers, long nowNanos) {
+  public void start(@Nullable Membership movedMembers, long nowNanos) {
     moved = movedMembers;
     nextMoveNanos = nowNanos;
     lastDefeatNanos = nowNanos - limits.linkTimeoutNanos();
   }
 
   /** The node led before it restarted, and starts an election at once if it is still a voter. */
-   public void resume(boolean voter, long nowNanos) {
+  public void resume(boolean voter, long nowNanos) {
     ledLast = voter;
     notBeforeNanos = nowNanos;
   }
 
-   public boolean ledLast() {
+  public boolean ledLast() {
     return ledLast;
   }
 
-   public Leadership released() {
+  public Leadership released() {
     return released;
   }
 
-   public boolean isDue(long nowNanos) {
+  public boolean isDue(long nowNanos) {
     return nowNanos >= notBeforeNanos;
   }
 
-   public boolean hasJustLost(long nowNanos) {
+  public boolean hasJustLost(long nowNanos) {
     return nowNanos - lastDefeatNanos < limits.linkTimeoutNanos();
   }
 
   /** The nodes at their new addresses, if an election among them is due; else null. */
-   public @Nullable Membership dueMove(long nowNanos) {
+  public @Nullable Membership dueMove(long nowNanos) {
     return nowNanos >= nextMoveNanos ? moved : null;
   }
 
-   public void onWon() {
+  public void onWon() {
     released = Leadership.NONE;
     ledLast = true;
     moved = null;
   }
 
-   public void onLost(Election election, long nowNanos) {
+  public void onLost(Election election, long nowNanos) {
     Cause cause = election.cause();
     lastDefeatNanos = nowNanos;
     if (cause == Cause.MOVED) {
@@ -96,28 +96,28 @@ import org.jspecify.annotations.Nullable;
             ? limits.heartbeatNanos()
             : limits.linkTimeoutNanos();
     // Jitter keeps two candidates from splitting the vote again (Raft, section 5.2).
-    long jitterNanos = cause == Cause.LED_LAST ? election.draw(pauseNanos) : 0;
+    long jitterNanos = cause == Cause.LED_LAST ? election.jitter(pauseNanos) : 0;
     notBeforeNanos = Math.max(notBeforeNanos, nowNanos + pauseNanos + jitterNanos);
   }
 
-   public void onSteppedDown(boolean automaticFailover, long nowNanos) {
+  public void onSteppedDown(boolean automaticFailover, long nowNanos) {
     ledLast = !automaticFailover;
     notBeforeNanos = ledLast ? nowNanos + RETURN_TIMEOUTS * limits.linkTimeoutNanos() : nowNanos;
   }
 
   /** The node gave up this epoch for a membership change, and runs again if the change fails. */
-   public void onReleased(Leadership ended, long nowNanos) {
+  public void onReleased(Leadership ended, long nowNanos) {
     released = ended;
     ledLast = true;
     notBeforeNanos = nowNanos;
   }
 
   /** The node no longer runs just because it led last. */
-   public void cancelReturn() {
+  public void cancelReturn() {
     ledLast = false;
   }
 
-   public void onFollowing() {
+  public void onFollowing() {
     moved = null;
     ledLast = false;
     released = Leadership.NONE;

@@ -8,15 +8,15 @@ import io.quorate.core.state.LeaderLimits;
  *
  * @param cause why the election was started
  * @param force whether to win without an election quorum, and to ignore leases
- * @param released a leadership that this process gave up, which voids its leases; else
- *     {@link Leadership#NONE}
+ * @param released a leadership that this process gave up, which voids its leases; else {@link
+ *     Leadership#NONE}
  * @param leadershipId random
  * @param durable whether the nodes have disks; without them, confirmed writes may always be lost
  * @param minWriteQuorum the cluster's minimum write quorum
  * @param leaseNanos how long a vote stays valid after it was requested. A node that loses its data
  *     after voting is admitted to an older epoch only after that time
  */
- public record ElectionSettings(
+public record ElectionSettings(
     Cause cause,
     boolean force,
     Leadership released,
@@ -26,7 +26,7 @@ import io.quorate.core.state.LeaderLimits;
     long leaseNanos) {
 
   /** Why a node starts an election. */
-   public enum Cause {
+  public enum Cause {
     /** An operator promoted the node, or the leader is transferring its leadership. */
     PROMOTION,
     /** The leader gave up its epoch to begin the next one with another membership. */
@@ -43,7 +43,7 @@ import io.quorate.core.state.LeaderLimits;
   }
 
   /** At most this many voters may be missing. */
-  int mayBeMissing() {
+  int maxMissingVoters() {
     return cause == Cause.MOVED ? 0 : minWriteQuorum;
   }
 

@@ -1,11 +1,11 @@
 package io.quorate.core.election;
 
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.Revision;
-import io.quorate.core.data.JointConfig;
 import io.quorate.core.state.ElectionQuorum;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
@@ -75,7 +75,7 @@ final class Electorate {
   /** The learner; null if there is none. */
   @Nullable Peer learner() {
     int learner = members.config().learner();
-    return learner == JointConfig.NOBODY ? null : peers.get(members.followerOf(learner));
+    return learner == JointConfig.NO_NODE ? null : peers.get(members.followerOf(learner));
   }
 
   /**
@@ -85,53 +85,54 @@ final class Electorate {
    */
   Tally tally(boolean withSelf, List<Peer> others) {
     JointConfig config = members.config();
-    return tally(config.incoming(), withSelf, others).scarcer(tally(config.outgoing(), withSelf, others));
+    return tally(config.incoming(), withSelf, others)
+        .worse(tally(config.outgoing(), withSelf, others));
   }
 
   private Tally tally(long voters, boolean withSelf, List<Peer> others) {
-    int nodes = withSelf && JointConfig.has(voters, members.self()) ? 1 : 0;
+    int nodes = withSelf && JointConfig.contains(voters, members.self()) ? 1 : 0;
     for (Peer peer : others) {
-      nodes += JointConfig.has(voters, members.nodeOf(peer.follower)) ? 1 : 0;
+      nodes += JointConfig.contains(voters, members.nodeOf(peer.index)) ? 1 : 0;
     }
     return new Tally(nodes, ElectionQuorum.needed(Long.bitCount(voters) - 1, minWriteQuorum));
   }
 
   /** Whether the peer is an incoming or an outgoing voter. */
-  boolean votes(Peer peer) {
-    int node = members.nodeOf(peer.follower);
-    return JointConfig.has(members.config().incoming() | members.config().outgoing(), node);
+  boolean isVoter(Peer peer) {
+    int node = members.nodeOf(peer.index);
+    return JointConfig.contains(members.config().incoming() | members.config().outgoing(), node);
   }
 
   /** Whether the process has the data directory of this node, or of a voter that has responded. */
-  boolean hasSay(ProcessIdentity other) {
+  boolean isVoterProcess(ProcessIdentity other) {
     return other.sharesDataWith(process)
         || peers.stream()
-            .filter(this::votes)
+            .filter(this::isVoter)
             .anyMatch(
                 peer -> peer.lastReply != null && peer.lastReply.process().sharesDataWith(other));
   }
 
-  boolean allAnswered() {
+  boolean allResponded() {
     return peers.stream().allMatch(peer -> peer.lastReply != null);
   }
 
-  boolean allTried() {
+  boolean allRespondedOrFailed() {
     return peers.stream().allMatch(peer -> peer.lastReply != null || peer.failed);
   }
 
   /** Whether every node is known to have never held any data. */
-  boolean isBrandNew() {
+  boolean isNewCluster() {
     return self.isUninitialised() && peers.stream().allMatch(Peer::isUninitialised);
   }
 
   /** Whether this node's own vote counts: it still has everything that it acknowledged. */
-  boolean selfCounts() {
+  boolean isSelfEligible() {
     return self.isComplete() && !self.isUninitialised();
   }
 
   /** Counts the eligible voters that have responded, this node included. */
   Tally reachable() {
-    return tally(selfCounts(), counting(peer -> peer.lastReply, reply -> true));
+    return tally(isSelfEligible(), eligiblePeers(peer -> peer.lastReply, reply -> true));
   }
 
   /**
@@ -141,14 +142,14 @@ final class Electorate {
    * @param released a leadership that this node gave up, which voids its leases
    * @param selfLeftNanos how long a leader still holds a lease from this node
    */
-  Tally free(Leadership released, long selfLeftNanos) {
+  Tally freeToVote(Leadership released, long selfLeftNanos) {
     Peer leader = leader();
     Leadership current =
         leader == null || leader.lastReply == null ? released : leader.lastReply.leadership();
     boolean selfFree = selfLeftNanos == 0 || current.equals(self.votedFor());
     return tally(
-        selfCounts() && selfFree,
-        counting(
+        isSelfEligible() && selfFree,
+        eligiblePeers(
             peer -> peer.lastReply,
             reply -> reply.leaseLeftNanos() == 0 || reply.votedFor().equals(current)));
   }
@@ -159,15 +160,15 @@ final class Electorate {
    *
    * @param replyOf selects the peer's reply to examine
    */
-  List<Peer> counting(Function<Peer, @Nullable Reply> replyOf, Predicate<Reply> filter) {
+  List<Peer> eligiblePeers(Function<Peer, @Nullable Reply> replyOf, Predicate<Reply> filter) {
     List<Peer> eligible = new ArrayList<>();
     Set<Long> disks = new HashSet<>();
     disks.add(process.incarnation());
     for (Peer peer : peers) {
       Reply reply = replyOf.apply(peer);
       if (reply != null
-          && votes(peer)
-          && reply.counts()
+          && isVoter(peer)
+          && reply.isEligible()
           && filter.test(reply)
           && disks.add(reply.process().incarnation())) {
         eligible.add(peer);
@@ -177,7 +178,7 @@ final class Electorate {
   }
 
   /** The names of the peers from which a leader still holds a lease. */
-  String leased() {
+  String leasedNames() {
     return peers.stream()
         .filter(peer -> peer.lastReply != null && peer.lastReply.leaseLeftNanos() > 0)
         .map(peer -> peer.name)
@@ -190,7 +191,7 @@ final class Electorate {
     long epoch = 0;
     for (Peer peer : peers) {
       Reply reply = peer.lastReply;
-      if (reply != null && reply.leading() && !peer.failed && votes(peer)) {
+      if (reply != null && reply.leading() && !peer.failed && isVoter(peer)) {
         if (latest == null || reply.leadership().epoch() > epoch) {
           latest = peer;
           epoch = reply.leadership().epoch();
@@ -201,10 +202,10 @@ final class Electorate {
   }
 
   /** A node that leads, or has entered a later epoch than this node; null when there is none. */
-  @Nullable Peer replacing() {
+  @Nullable Peer successor() {
     for (Peer peer : peers) {
       Reply reply = peer.lastReply;
-      if (reply != null && votes(peer)) {
+      if (reply != null && isVoter(peer)) {
         boolean later = reply.leadership().epoch() > self.epochState().leadership().epoch();
         if (reply.leading() || (!self.isUninitialised() && later)) {
           return peer;
@@ -215,16 +216,16 @@ final class Electorate {
   }
 
   /** The longest round trip among the peers' latest pre-vote replies. */
-  long replyNanos() {
-    return peers.stream().mapToLong(peer -> peer.replyNanos).max().orElse(0);
+  long maxRoundTripNanos() {
+    return peers.stream().mapToLong(peer -> peer.roundTripNanos).max().orElse(0);
   }
 
   /** How many eligible voters are more up to date than this node. The incarnation breaks ties. */
-  int ahead() {
+  int peersAhead() {
     int ahead = 0;
     for (Peer peer : peers) {
       Reply reply = peer.lastReply;
-      if (reply != null && votes(peer) && reply.counts() && isAhead(reply)) {
+      if (reply != null && isVoter(peer) && reply.isEligible() && isAhead(reply)) {
         ahead++;
       }
     }
@@ -262,11 +263,11 @@ final class Electorate {
   }
 
   /** The incarnations of the peers that have replied to a vote request. */
-  Set<Long> granted() {
+  Set<Long> votedIncarnations() {
     Set<Long> incarnations = new HashSet<>();
     for (Peer peer : peers) {
-      if (peer.grant != null) {
-        incarnations.add(peer.grant.process().incarnation());
+      if (peer.voteReply != null) {
+        incarnations.add(peer.voteReply.process().incarnation());
       }
     }
     return incarnations;
@@ -275,30 +276,29 @@ final class Electorate {
   /**
    * Describes a missed quorum: the tally, the voters that are missing, and the risk without them.
    */
-  String tooFew(Tally tally, String verb, Function<Peer, @Nullable Reply> replyOf) {
+  String describeShortfall(Tally tally, String verb, Function<Peer, @Nullable Reply> replyOf) {
     List<String> missing = new ArrayList<>();
     for (Peer peer : peers) {
       Reply reply = replyOf.apply(peer);
-      if (!votes(peer)) {
+      if (!isVoter(peer)) {
         continue;
       }
       if (reply == null) {
-        missing.add(peer.name + " " + peer.silence());
+        missing.add(peer.name + " " + peer.describeSilence());
       } else if (reply.verdict() != Reply.Verdict.ACCEPTED) {
-        missing.add(peer.name + " " + Peer.refusal(reply));
-      } else if (!reply.counts()) {
+        missing.add(peer.name + " " + Peer.describeRefusal(reply));
+      } else if (!reply.isEligible()) {
         missing.add(peer.name + " has lost its data, or never had any");
       }
     }
-    if (!selfCounts()) {
+    if (!isSelfEligible()) {
       missing.add("this node has lost its data, or never had any");
     }
     return "the election needs "
         + tally.needed()
         + (tally.needed() == 1 ? " voter" : " voters")
         + " with intact data"
-        + (self.isUninitialised()
-            ? " (all " + (peers.size() + 1) + " in a new cluster)" : "")
+        + (self.isUninitialised() ? " (all " + (peers.size() + 1) + " in a new cluster)" : "")
         + (", and " + verb + " " + tally.nodes())
         + (missing.isEmpty() ? "" : ": " + String.join(", ", missing))
         + "; without them, confirmed writes that only they hold could be lost";

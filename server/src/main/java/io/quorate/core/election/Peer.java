@@ -8,31 +8,31 @@ import org.jspecify.annotations.Nullable;
 /** A candidate's view of one other node. Owned by {@link Election}. */
 final class Peer {
 
-  final int follower;
+  final int index;
   final String name;
 
   /** The latest reply to a pre-vote request; null if there is none. */
   @Nullable Reply lastReply;
 
   /** The latest reply to a vote request; null if there is none. */
-  @Nullable Reply grant;
+  @Nullable Reply voteReply;
 
   /** Whether the latest request failed or timed out. */
   boolean failed;
 
   /** Number of the latest request. Replies to earlier ones are ignored. */
-  long number;
+  long requestNumber;
 
-  long nextNanos;
+  long nextRequestNanos;
 
   /** When the latest request was sent. */
   long sentNanos;
 
   /** The round-trip time of the latest pre-vote request. */
-  long replyNanos;
+  long roundTripNanos;
 
-  /** When the request was sent that {@link #grant} replies to. */
-  long grantSentNanos;
+  /** When the request was sent that {@link #voteReply} replies to. */
+  long voteRequestedNanos;
 
   private boolean inFlight;
   private boolean tried;
@@ -40,33 +40,33 @@ final class Peer {
   private final RequestNumbers numbers;
 
   Peer(int index, String name, RequestNumbers numbers) {
-    this.follower = index;
+    this.index = index;
     this.name = name;
     this.numbers = numbers;
   }
 
   boolean isIdle(long nowNanos) {
-    return !inFlight && (!tried || nowNanos >= nextNanos);
+    return !inFlight && (!tried || nowNanos >= nextRequestNanos);
   }
 
-  void asks(long nowNanos, long retryNanos) {
+  void onRequestSent(long nowNanos, long retryNanos) {
     inFlight = true;
     tried = true;
-    number = numbers.next();
+    requestNumber = numbers.next();
     sentNanos = nowNanos;
-    nextNanos = nowNanos + retryNanos;
+    nextRequestNanos = nowNanos + retryNanos;
   }
 
   /** If a lease binds the peer, schedules the next request for no later than its expiry. */
   void retryWhenLeaseEnds(Reply reply, long nowNanos) {
     if (reply.leaseLeftNanos() > 0) {
-      nextNanos = Math.min(nextNanos, nowNanos + reply.leaseLeftNanos());
+      nextRequestNanos = Math.min(nextRequestNanos, nowNanos + reply.leaseLeftNanos());
     }
   }
 
   /** Completes the request in flight. Returns false for a stale or duplicate reply. */
-  boolean hears(long replyNumber) {
-    if (!inFlight || replyNumber != number) {
+  boolean acceptReply(long replyNumber) {
+    if (!inFlight || replyNumber != requestNumber) {
       return false;
     }
     inFlight = false;
@@ -74,21 +74,21 @@ final class Peer {
     return true;
   }
 
-  void lost() {
+  void onRequestFailed() {
     inFlight = false;
     failed = true;
   }
 
   /** Allows the next request as soon as the one in flight has completed. */
-  void restart() {
+  void resetBackoff() {
     failed = false;
     tried = false;
   }
 
-  boolean hasGranted(Leadership candidate) {
-    return grant != null
-        && grant.verdict() == Reply.Verdict.ACCEPTED
-        && grant.votedFor().equals(candidate);
+  boolean hasVotedFor(Leadership candidate) {
+    return voteReply != null
+        && voteReply.verdict() == Reply.Verdict.ACCEPTED
+        && voteReply.votedFor().equals(candidate);
   }
 
   boolean isUninitialised() {
@@ -99,20 +99,21 @@ final class Peer {
   }
 
   /** Why there is no reply, worded to follow the peer's name. */
-  String silence() {
+  String describeSilence() {
     return failed ? "does not respond" : "has not responded yet";
   }
 
   /** Why the reply does not count, worded to follow the peer's name. */
-  static String refusal(Reply reply) {
+  static String describeRefusal(Reply reply) {
     return switch (reply.verdict()) {
       case ACCEPTED -> "has no usable data";
       case LEASED -> "is still bound by a leader's lease";
       case OTHER_MIN_WRITE_QUORUM -> "has a different MIN_WRITE_QUORUM";
       case OTHER_LEASE -> "has a different LEASE_MS from this node, or no DATA_DIR";
-      case OTHER_LEADERSHIP -> "has voted for another candidate in epoch " + reply.votedFor().epoch();
+      case OTHER_LEADERSHIP ->
+          "has voted for another candidate in epoch " + reply.votedFor().epoch();
       case OTHER_PROCESS, OTHER_SNAPSHOT -> "has restarted";
-      case FULL -> Reply.NO_ROOM;
+      case FULL -> Reply.NO_CAPACITY;
       case OTHER_MEMBERS -> "has a newer membership";
     };
   }

@@ -1,9 +1,9 @@
 package io.quorate.core.election;
-import io.quorate.core.follower.Follower;
 
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Outbox;
 import io.quorate.core.data.Reply;
+import io.quorate.core.follower.Follower;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Tally;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class PreVote {
 
   enum Verdict {
-    OPEN,
+    PENDING,
     WON,
     LOST
   }
@@ -58,7 +58,7 @@ final class PreVote {
   }
 
   /** The votes that the candidate can expect. */
-  Tally grants() {
+  Tally votes() {
     return votes;
   }
 
@@ -67,13 +67,13 @@ final class PreVote {
     return reason;
   }
 
-  void ask(long nowNanos) {
+  void sendRequests(long nowNanos) {
     for (Peer peer : electorate.peers()) {
       if (peer.isIdle(nowNanos)) {
-        peer.asks(nowNanos, limits.heartbeatNanos());
+        peer.onRequestSent(nowNanos, limits.heartbeatNanos());
         outbox.heartbeat(
-            peer.follower,
-            peer.number,
+            peer.index,
+            peer.requestNumber,
             Heartbeat.preVote(settings.minWriteQuorum(), settings.leaseNanos()));
       }
     }
@@ -81,7 +81,7 @@ final class PreVote {
 
   void onReply(Peer from, Reply reply, long nowNanos) {
     from.lastReply = reply;
-    from.replyNanos = nowNanos - from.sentNanos;
+    from.roundTripNanos = nowNanos - from.sentNanos;
     from.retryWhenLeaseEnds(reply, nowNanos);
   }
 
@@ -89,7 +89,7 @@ final class PreVote {
     Peer successor =
         switch (settings.cause()) {
           case PROMOTION -> null;
-          case LED_LAST, MEMBERSHIP_CHANGE -> electorate.replacing();
+          case LED_LAST, MEMBERSHIP_CHANGE -> electorate.successor();
           case TIMEOUT, MOVED -> electorate.leader();
         };
     if (successor != null && successor.lastReply != null) {
@@ -102,38 +102,41 @@ final class PreVote {
     }
     if (electorate.isLeaving()) {
       reason = "this node is being removed, and only checks whether that has completed";
-      return Verdict.OPEN;
+      return Verdict.PENDING;
     }
     Tally reachable = electorate.reachable();
-    reason = electorate.tooFew(reachable, "can reach", peer -> peer.lastReply);
+    reason = electorate.describeShortfall(reachable, "can reach", peer -> peer.lastReply);
     boolean waited = settings.hasWaited(sinceNanos, limits, nowNanos);
-    if ((!electorate.allTried() && !waited) || !isOwnTurn(nowNanos)) {
-      return Verdict.OPEN;
+    if ((!electorate.allRespondedOrFailed() && !waited) || !isOwnTurn(nowNanos)) {
+      return Verdict.PENDING;
     }
-    boolean waitIsOver = electorate.allAnswered() || waited;
+    boolean waitIsOver = electorate.allResponded() || waited;
     boolean enough = reachable.isEnough();
-    Tally free = electorate.free(settings.released(), self.leaseLeftNanos(nowNanos));
+    Tally free = electorate.freeToVote(settings.released(), self.leaseLeftNanos(nowNanos));
     if (awaitsLearner(nowNanos)) {
-      return Verdict.OPEN;
+      return Verdict.PENDING;
     }
     String rejection = learnerRejection();
     if (rejection != null) {
       reason = rejection;
       return Verdict.LOST;
     }
-    if (electorate.isBrandNew() || (enough && free.isEnough()) || (settings.force() && waitIsOver)) {
+    if (electorate.isNewCluster()
+        || (enough && free.isEnough())
+        || (settings.force() && waitIsOver)) {
       return Verdict.WON;
     }
     if (enough) {
       // Voting for itself would depose the current leader, so wait until a quorum is free to vote.
       votes = free;
       reason = describeLeases();
-      return Verdict.OPEN;
+      return Verdict.PENDING;
     }
     // A membership change waits only briefly for optional voters, but longer for those it needs.
-    boolean mayRespond = !electorate.allTried() && nowNanos - sinceNanos < limits.linkTimeoutNanos();
+    boolean mayRespond =
+        !electorate.allRespondedOrFailed() && nowNanos - sinceNanos < limits.linkTimeoutNanos();
     if (settings.automatic() || !waitIsOver || mayRespond) {
-      return Verdict.OPEN;
+      return Verdict.PENDING;
     }
     votes = reachable;
     return Verdict.LOST;
@@ -157,10 +160,10 @@ final class PreVote {
     }
     Reply reply = learner.lastReply;
     if (reply == null) {
-      return learner.name + " " + learner.silence();
+      return learner.name + " " + learner.describeSilence();
     } else if (reply.verdict() != Reply.Verdict.ACCEPTED) {
-      return learner.name + " " + Peer.refusal(reply);
-    } else if (electorate.hasSay(reply.process())) {
+      return learner.name + " " + Peer.describeRefusal(reply);
+    } else if (electorate.isVoterProcess(reply.process())) {
       return learner.name + " is in this cluster already, under another name";
     } else if (reply.leading()) {
       return learner.name + " is the leader of another cluster";
@@ -183,13 +186,13 @@ final class PreVote {
     long turnNanos =
         Math.min(
             limits.linkTimeoutNanos(),
-            Math.max(limits.heartbeatNanos(), ROUND_TRIPS_TO_WIN * electorate.replyNanos()));
+            Math.max(limits.heartbeatNanos(), ROUND_TRIPS_TO_WIN * electorate.maxRoundTripNanos()));
     long jitterNanos = Math.floorMod(settings.leadershipId(), turnNanos / 2 + 1);
-    return nowNanos - sinceNanos >= electorate.ahead() * turnNanos + jitterNanos;
+    return nowNanos - sinceNanos >= electorate.peersAhead() * turnNanos + jitterNanos;
   }
 
   private String describeLeases() {
-    String others = electorate.leased();
+    String others = electorate.leasedNames();
     String leased = others.isEmpty() ? "this node" : others;
     return settings.automatic()
         ? "the leases from " + leased + " have not expired"

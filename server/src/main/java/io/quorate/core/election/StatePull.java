@@ -1,5 +1,4 @@
 package io.quorate.core.election;
-import io.quorate.core.follower.Follower;
 
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
@@ -7,8 +6,9 @@ import io.quorate.core.data.Outbox;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Pull;
 import io.quorate.core.data.Reply;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.follower.Follower;
 import io.quorate.core.state.NodeState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ final class StatePull {
   }
 
   private static Reply voteOf(Peer peer) {
-    Reply vote = peer.grant;
+    Reply vote = peer.voteReply;
     if (vote == null) {
       throw new IllegalStateException(peer.name + " has not voted");
     }
@@ -80,7 +80,8 @@ final class StatePull {
   }
 
   private static boolean isFurther(Reply reply, Leadership other, long applied) {
-    return Revision.newer(reply.leadership().epoch(), reply.appliedVersion(), other.epoch(), applied);
+    return Revision.newer(
+        reply.leadership().epoch(), reply.appliedVersion(), other.epoch(), applied);
   }
 
   /**
@@ -113,16 +114,16 @@ final class StatePull {
   void tick(long nowNanos, long retryNanos) {
     Part part = parts.peek();
     if (part != null && part.from().isIdle(nowNanos)) {
-      part.from().asks(nowNanos, retryNanos);
+      part.from().onRequestSent(nowNanos, retryNanos);
       outbox.pull(
-          part.from().follower,
-          part.from().number,
+          part.from().index,
+          part.from().requestNumber,
           new Pull(candidate, part.process(), attempt, nextNumber, part.since()));
     }
   }
 
   /** Whether this is the requested chunk. */
-  boolean awaits(SnapshotChunk chunk) {
+  boolean expects(SnapshotChunk chunk) {
     Part part = parts.peek();
     return part != null
         && chunk.number() == nextNumber
@@ -131,12 +132,12 @@ final class StatePull {
   }
 
   /** Applies the requested chunk. */
-  void take(SnapshotChunk chunk) {
+  void onChunk(SnapshotChunk chunk) {
     boolean merge = mergesPlanned;
     if (chunk.number() == 0) {
-      self.begin(chunk.head());
+      self.beginSnapshot(chunk.head());
     }
-    state.incoming().take(chunk);
+    state.incoming().receive(chunk);
     nextNumber++;
     if (chunk.last()) {
       parts.remove();
@@ -148,7 +149,7 @@ final class StatePull {
     }
   }
 
-  long highest() {
+  long highestVersion() {
     return Math.max(highestVersion, state.lastVersion());
   }
 
@@ -165,7 +166,7 @@ final class StatePull {
       ancestors.add(new EpochState.Ancestor(epochState.leadership(), state.applied().through()));
     }
     for (EpochState.Ancestor ancestor : epochState.ancestors()) {
-      if (ancestors.size() < EpochState.MOST_ANCESTORS) {
+      if (ancestors.size() < EpochState.MAX_ANCESTORS) {
         ancestors.add(ancestor);
       }
     }

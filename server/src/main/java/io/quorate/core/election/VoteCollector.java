@@ -1,10 +1,10 @@
 package io.quorate.core.election;
-import io.quorate.core.follower.Follower;
 
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Outbox;
 import io.quorate.core.data.Reply;
+import io.quorate.core.data.VoteRequest;
+import io.quorate.core.follower.Follower;
 import io.quorate.core.state.PersistenceWaits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +75,7 @@ final class VoteCollector {
    * Whether the peer may still vote: it has not responded yet, or is waiting for a lease to expire.
    */
   private static boolean isAwaited(Peer peer) {
-    boolean undecided = peer.grant == null || peer.grant.verdict() == Reply.Verdict.LEASED;
+    boolean undecided = peer.voteReply == null || peer.voteReply.verdict() == Reply.Verdict.LEASED;
     return undecided && !peer.failed;
   }
 
@@ -91,8 +91,8 @@ final class VoteCollector {
 
   private void request(Peer peer, long nowNanos) {
     if (peer.lastReply != null && !isFresh(peer, nowNanos, 2) && peer.isIdle(nowNanos)) {
-      peer.asks(nowNanos, retryNanos);
-      outbox.requestVote(peer.follower, peer.number, request());
+      peer.onRequestSent(nowNanos, retryNanos);
+      outbox.requestVote(peer.index, peer.requestNumber, request());
     }
   }
 
@@ -100,9 +100,9 @@ final class VoteCollector {
    * Whether the peer has voted, for a request no older than the lease divided by {@code divisor}.
    */
   private boolean isFresh(Peer peer, long nowNanos, int divisor) {
-    return peer.hasGranted(candidate)
+    return peer.hasVotedFor(candidate)
         && (settings.leaseNanos() == 0
-            || nowNanos - peer.grantSentNanos <= settings.leaseNanos() / divisor);
+            || nowNanos - peer.voteRequestedNanos <= settings.leaseNanos() / divisor);
   }
 
   private void voteForSelf(long nowNanos) {
@@ -113,7 +113,7 @@ final class VoteCollector {
     } else if (reply.verdict() == Reply.Verdict.ACCEPTED) {
       selfVoted = true;
       ignoredLease |= overridesLease(reply);
-      persistence.then(() -> selfPersisted = true);
+      persistence.afterPersisted(() -> selfPersisted = true);
     }
   }
 
@@ -123,8 +123,8 @@ final class VoteCollector {
 
   /** Handles the reply to a vote request. */
   void onReply(Peer from, Reply reply, long nowNanos) {
-    from.grant = reply;
-    from.grantSentNanos = from.sentNanos;
+    from.voteReply = reply;
+    from.voteRequestedNanos = from.sentNanos;
     from.retryWhenLeaseEnds(reply, nowNanos);
     if (reply.verdict() == Reply.Verdict.ACCEPTED) {
       ignoredLease |= overridesLease(reply);
@@ -134,8 +134,8 @@ final class VoteCollector {
     } else if (reply.verdict() == Reply.Verdict.OTHER_LEADERSHIP
         && reply.votedFor().epoch() >= candidate.epoch()) {
       failure = from.name + " has voted for another candidate in epoch " + reply.votedFor().epoch();
-    } else if (reply.verdict() == Reply.Verdict.OTHER_MEMBERS && electorate.votes(from)) {
-      failure = from.name + " " + Peer.refusal(reply);
+    } else if (reply.verdict() == Reply.Verdict.OTHER_MEMBERS && electorate.isVoter(from)) {
+      failure = from.name + " " + Peer.describeRefusal(reply);
     }
     if (failure == null) {
       request(nowNanos);
@@ -143,18 +143,18 @@ final class VoteCollector {
   }
 
   /** The peers whose votes count. Peers that share a data directory count once. */
-  List<Peer> counted(long nowNanos) {
-    return electorate.counting(
-        peer -> isFresh(peer, nowNanos, 1) ? peer.grant : null, vote -> true);
+  List<Peer> eligibleVoters(long nowNanos) {
+    return electorate.eligiblePeers(
+        peer -> isFresh(peer, nowNanos, 1) ? peer.voteReply : null, vote -> true);
   }
 
   /** Whether every peer has voted. */
-  boolean allGranted(long nowNanos) {
+  boolean allVoted(long nowNanos) {
     return electorate.peers().stream().allMatch(peer -> isFresh(peer, nowNanos, 1));
   }
 
   /** Whether every peer that responded to the pre-vote has voted. */
-  boolean allReachedGranted(long nowNanos) {
+  boolean allReachableVoted(long nowNanos) {
     return electorate.peers().stream()
         .allMatch(peer -> isFresh(peer, nowNanos, 1) || peer.lastReply == null);
   }

@@ -3,7 +3,6 @@ package io.quorate.core.follower;
 import io.quorate.core.data.Append;
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.EpochState;
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
@@ -12,6 +11,7 @@ import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.state.Lease;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.SnapshotInstall;
@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * stored entry, votes, and reports its progress. One thread owns the follower; others only read its
  * {@link Store}.
  *
- * <p>A reply may be sent only once everything appended to the log before it is persisted.
- * {@code PeerRequestHandler} holds it until then.
+ * <p>A reply may be sent only once everything appended to the log before it is persisted. {@code
+ * PeerRequestHandler} holds it until then.
  */
 public final class Follower {
 
@@ -74,7 +74,7 @@ public final class Follower {
     this.minWriteQuorum = minWriteQuorum;
     this.leaseNanos = leaseNanos;
     boolean ledLast =
-        state.epochState().own() && state.epochState().leadership().equals(state.votedFor());
+        state.epochState().ledBySelf() && state.epochState().leadership().equals(state.votedFor());
     this.lease = new Lease(priorLeaseNanos, startNanos, !state.isUninitialised() && !ledLast);
   }
 
@@ -97,7 +97,7 @@ public final class Follower {
   }
 
   /** Compares the settings that all nodes must share; null if they match. */
-   public Reply.@Nullable Verdict difference(int otherQuorum, long otherLeaseNanos) {
+  public Reply.@Nullable Verdict settingsMismatch(int otherQuorum, long otherLeaseNanos) {
     if (otherQuorum != minWriteQuorum) {
       return Reply.Verdict.OTHER_MIN_WRITE_QUORUM;
     }
@@ -151,7 +151,7 @@ public final class Follower {
   }
 
   /** Applies the mutations that are newer, skips the rest, and acknowledges both. */
-   public Reply onAppend(Append append, long nowNanos) {
+  public Reply onAppend(Append append, long nowNanos) {
     Reply refusal = refusal(append.process(), nowNanos);
     if (refusal != null) {
       return refusal;
@@ -161,10 +161,10 @@ public final class Follower {
       return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
     }
     List<Mutation> mutations = append.mutations();
-    if (!state.capacity().isFor(mutations)) {
+    if (!state.capacity().fits(mutations)) {
       return reply(Reply.Verdict.FULL, nowNanos);
     }
-    if (!mutations.isEmpty() && state.incoming().shows(mutations.get(0).version())) {
+    if (!mutations.isEmpty() && state.incoming().supersedes(mutations.get(0).version())) {
       return reply(Reply.Verdict.OTHER_SNAPSHOT, nowNanos);
     }
     for (int begin = 0; begin < mutations.size(); ) {
@@ -187,7 +187,7 @@ public final class Follower {
    * through its version, and has entered its epoch. A snapshot whose version is at or below the
    * applied version is stale and refused: its puts could resurrect deleted keys.
    */
-   public Reply onSnapshot(SnapshotChunk chunk, long nowNanos) {
+  public Reply onSnapshot(SnapshotChunk chunk, long nowNanos) {
     Reply refusal = refusal(chunk.process(), nowNanos);
     if (refusal != null) {
       return refusal;
@@ -196,16 +196,16 @@ public final class Follower {
     if (!head.leadership().equals(state.votedFor())) {
       return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
     }
-    if (!state.capacity().isFor(chunk)) {
+    if (!state.capacity().fits(chunk)) {
       return reply(Reply.Verdict.FULL, nowNanos);
     }
     SnapshotInstall install = state.incoming().install();
     if (chunk.number() == 0 && isNewSnapshot(head, install)) {
-      begin(head);
+      beginSnapshot(head);
       install = state.incoming().install();
     }
-    if (install == null || !install.awaits(chunk)) {
-      boolean duplicate = install != null && install.hasTaken(chunk);
+    if (install == null || !install.expects(chunk)) {
+      boolean duplicate = install != null && install.hasReceived(chunk);
       return reply(duplicate ? Reply.Verdict.ACCEPTED : Reply.Verdict.OTHER_SNAPSHOT, nowNanos);
     }
     receive(chunk);
@@ -216,7 +216,7 @@ public final class Follower {
    * Starts to receive a snapshot. While one replaces the state, local reads are refused, because
    * they could return older data than before.
    */
-   public void begin(SnapshotHead head) {
+  public void beginSnapshot(SnapshotHead head) {
     state.incoming().begin(head);
     caughtUp &= state.isComplete();
   }
@@ -232,7 +232,7 @@ public final class Follower {
   }
 
   private void receive(SnapshotChunk chunk) {
-    state.incoming().take(chunk);
+    state.incoming().receive(chunk);
     if (chunk.last()) {
       updateCaughtUp();
     }
@@ -270,16 +270,16 @@ public final class Follower {
   private void adoptWatermarks(long newConfirmedVersion, long tombstoneFloor) {
     confirmedVersion = Math.max(confirmedVersion, newConfirmedVersion);
     if (hasEntered()) {
-      state.mayCollect(Math.min(tombstoneFloor, state.applied().through()));
+      state.allowCollection(Math.min(tombstoneFloor, state.applied().through()));
     }
   }
 
-   public boolean follows(Leadership leadership) {
+  public boolean follows(Leadership leadership) {
     return following.equals(leadership) && !following.equals(Leadership.NONE);
   }
 
   /** Whether this node has entered the epoch of the leader that it follows. */
-   public boolean hasEntered() {
+  public boolean hasEntered() {
     return state.epochState().leadership().equals(following) && !following.equals(Leadership.NONE);
   }
 
@@ -288,7 +288,7 @@ public final class Follower {
   }
 
   /** A reply with this node's identity and progress. */
-   public Reply reply(Reply.Verdict verdict, long nowNanos) {
+  public Reply reply(Reply.Verdict verdict, long nowNanos) {
     return reply(verdict, new VersionRanges(), nowNanos);
   }
 
@@ -310,31 +310,31 @@ public final class Follower {
         acknowledged);
   }
 
-   public ProcessIdentity process() {
+  public ProcessIdentity process() {
     return process;
   }
 
   /** How long a leader still holds a lease from this node. */
-   public long leaseLeftNanos(long nowNanos) {
+  public long leaseLeftNanos(long nowNanos) {
     return lease.leftNanos(nowNanos);
   }
 
-   public void leaderIsAt(LeaderAddress address) {
+  public void setLeaderAddress(LeaderAddress address) {
     leaderAddress = address;
   }
 
   /** The address of the leader that this node follows; null while it follows none. */
-   public @Nullable LeaderAddress leaderAddress() {
+  public @Nullable LeaderAddress leaderAddress() {
     return following.equals(Leadership.NONE) ? null : leaderAddress;
   }
 
   /** Called when this node becomes the leader. */
-   public void leave() {
+  public void stopFollowing() {
     following = Leadership.NONE;
   }
 
   /** The leader has reported all versions through this one as confirmed. */
-   public long confirmedVersion() {
+  public long confirmedVersion() {
     return confirmedVersion;
   }
 
@@ -344,7 +344,7 @@ public final class Follower {
    * process did. Reads are also refused during an in-place snapshot install, which applies batches
    * key by key.
    */
-   public boolean isCaughtUp() {
+  public boolean isCaughtUp() {
     return caughtUp && state.isComplete() && !state.store().isPartial();
   }
 }

@@ -10,7 +10,7 @@ import io.quorate.core.state.SnapshotReader;
 import org.jspecify.annotations.Nullable;
 
 /** Sends this node's state, chunk by chunk, to the candidate that it voted for. */
- public final class PullServer {
+public final class PullServer {
 
   private final NodeState state;
   private final ProcessIdentity process;
@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
   private Leadership candidate = Leadership.NONE;
   private @Nullable SnapshotReader reader;
 
-   public PullServer(NodeState state, ProcessIdentity process, int chunkBytes) {
+  public PullServer(NodeState state, ProcessIdentity process, int chunkBytes) {
     this.state = state;
     this.process = process;
     this.chunkBytes = chunkBytes;
   }
 
   /** The requested chunk; null when it is not available. */
-   public @Nullable SnapshotChunk answer(Pull pull) {
+  public @Nullable SnapshotChunk serve(Pull pull) {
     if (!pull.process().equals(process) || !pull.leadership().equals(state.votedFor())) {
       return null;
     }
@@ -46,13 +46,13 @@ import org.jspecify.annotations.Nullable;
       return null;
     }
     if (pull.number() == current.number()) {
-      return current.again(process);
+      return current.rebuildLatest(process);
     }
     return pull.number() == current.number() + 1 ? current.nextChunk(process) : null;
   }
 
   private SnapshotHead head(Pull pull) {
-    long since = state.collected() <= pull.since() ? pull.since() : 0;
+    long since = state.tombstoneFloor() <= pull.since() ? pull.since() : 0;
     // What was applied ahead of a gap is not in the history.
     boolean everyWrite =
         since > 0
@@ -63,7 +63,7 @@ import org.jspecify.annotations.Nullable;
         pull.attempt(),
         state.applied().through(),
         since,
-        state.collected(),
+        state.tombstoneFloor(),
         state.epochState(),
         everyWrite);
   }

@@ -2,7 +2,7 @@ package io.quorate.core.leader;
 
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.Key;
-import io.quorate.core.data.MutationBytes;
+import io.quorate.core.data.MutationCodec;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.store.Store;
@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides whether a serving leader accepts a write. Owned by {@link Leader}. */
 final class Admission {
 
-  private static final long LARGEST_DELETE_BYTES =
-      Key.MAX_BYTES + MutationBytes.MOST_OVERHEAD_BYTES;
+  private static final long LARGEST_DELETE_BYTES = Key.MAX_BYTES + MutationCodec.MAX_OVERHEAD_BYTES;
 
   private final Disk disk;
   private final LeaderLimits limits;
@@ -57,7 +56,11 @@ final class Admission {
     if (required < 0 || required > followers.size()) {
       return new Refusal(
           Refusal.Kind.IMPOSSIBLE_QUORUM,
-          "w=" + required + " was requested, but there are only " + followers.size() + " followers");
+          "w="
+              + required
+              + " was requested, but there are only "
+              + followers.size()
+              + " followers");
     }
     if (required > 0 && required < minWriteQuorum) {
       return new Refusal(
@@ -74,7 +77,7 @@ final class Admission {
   }
 
   private @Nullable Refusal checkCapacity(WriteRequest request) {
-    long overheadBytes = (long) MutationBytes.MOST_OVERHEAD_BYTES * request.changes().size();
+    long overheadBytes = (long) MutationCodec.MAX_OVERHEAD_BYTES * request.changes().size();
     if (disk.freeBytes() <= request.sizeBytes() + overheadBytes) {
       return fullDisk();
     }
@@ -109,13 +112,13 @@ final class Admission {
 
   private @Nullable Refusal checkReceiptLimit(WriteRequest request) {
     int kept = writes.store().receipts().size();
-    return request.once() != null && kept >= limits.receipts()
+    return request.idempotency() != null && kept >= limits.receipts()
         ? new Refusal(
             Refusal.Kind.TOO_MANY_RECEIPTS, kept + " idempotency keys are kept, which is the limit")
         : null;
   }
 
-  static Refusal tooManyWait(int waiting) {
+  static Refusal tooManyWaiting(int waiting) {
     return new Refusal(
         Refusal.Kind.TOO_MANY_WAITING,
         waiting + " writes wait for their quorum, which is the limit");
@@ -124,7 +127,7 @@ final class Admission {
   private @Nullable Refusal checkPendingLimits(int required) {
     PendingWrites pending = writes.pending();
     if (writes.waiting() >= limits.waitingWrites()) {
-      return tooManyWait(writes.waiting());
+      return tooManyWaiting(writes.waiting());
     }
     if (pending.sizeBytes() >= limits.pendingBytes()) {
       return new Refusal(

@@ -29,7 +29,7 @@ final class AppendedWrites {
 
   private final PendingWrites pending = new PendingWrites();
   private final UnmetConditions unmet;
-  private final RepeatedWrites duplicates = new RepeatedWrites();
+  private final DuplicateRequests duplicates = new DuplicateRequests();
   private Consumer<Mutation> confirmListener = mutation -> {};
   private final Completions completions;
   private final LeaderLimits limits;
@@ -58,8 +58,8 @@ final class AppendedWrites {
     this.completions = new Completions(followers.size());
     this.voterMask =
         followers.stream()
-            .filter(follower -> follower.counts)
-            .mapToLong(follower -> 1L << follower.follower)
+            .filter(follower -> follower.voter)
+            .mapToLong(follower -> 1L << follower.index)
             .sum();
     this.limits = limits;
   }
@@ -68,16 +68,16 @@ final class AppendedWrites {
    * Whether each condition holds for the newest entry of its key. If one fails, the write is
    * refused as soon as that entry, or a newer one, is confirmed.
    */
-  boolean meets(WriteRequest request) {
+  boolean checkConditions(WriteRequest request) {
     for (int changeNumber = 1; changeNumber <= request.changes().size(); changeNumber++) {
-      if (!meets(request, changeNumber)) {
+      if (!checkConditions(request, changeNumber)) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean meets(WriteRequest request, int changeNumber) {
+  private boolean checkConditions(WriteRequest request, int changeNumber) {
     Change change = request.changes().get(changeNumber - 1);
     if (change.condition().isNone()) {
       return true;
@@ -87,7 +87,9 @@ final class AppendedWrites {
       return true;
     }
     if (newest == null || !isPending(newest)) {
-      request.waiter().refused(UnmetConditions.refusal(store, change.key()).at(changeNumber));
+      request
+          .waiter()
+          .refused(UnmetConditions.refusal(store, change.key()).forChange(changeNumber));
     } else {
       unmet.add(request, changeNumber, newest.version());
     }
@@ -104,8 +106,8 @@ final class AppendedWrites {
    *
    * @return true for a duplicate, which must not be executed
    */
-  boolean repeats(WriteRequest request, Followers followers) {
-    WriteRequest.Once idempotency = request.once();
+  boolean handleDuplicate(WriteRequest request, Followers followers) {
+    WriteRequest.Idempotency idempotency = request.idempotency();
     Mutation original = idempotency == null ? null : store.receipts().find(idempotency.id());
     Receipt receipt = original == null ? null : original.attributes().receipt();
     if (idempotency == null || original == null || receipt == null) {
@@ -114,35 +116,38 @@ final class AppendedWrites {
     boolean inherited = original.epoch() != epoch();
     Write write = inherited ? null : pending.get(original.version());
     if (!receipt.payload().equals(idempotency.payload())) {
-      request.waiter().refused(Refusal.otherPayload(idempotency.id(), original.revision()));
+      request.waiter().refused(Refusal.payloadMismatch(idempotency.id(), original.revision()));
       return true;
     }
     boolean waits =
-        write != null || (inherited && duplicates.lacksQuorum(original, followers, state.epochState()));
+        write != null
+            || (inherited && duplicates.lacksQuorum(original, followers, state.epochState()));
     if (waits && waiting() >= limits.waitingWrites()) {
-      request.waiter().refused(Admission.tooManyWait(waiting()));
+      request.waiter().refused(Admission.tooManyWaiting(waiting()));
       return true;
     }
-    request.waiter().repeats();
+    request.waiter().onDuplicate();
     if (write != null) {
       duplicates.await(write, request);
     } else if (waits) {
       duplicates.awaitHolders(original, request);
     } else {
-      RepeatedWrites.answerConfirmed(original, followers.holding(original.version()), request);
+      DuplicateRequests.completeConfirmed(
+          original, followers.holdersOf(original.version()), request);
     }
     return true;
   }
 
   /** Records which followers hold all inherited writes: bit f is set for follower f. */
-  void takenOverBy(long followers) {
-    duplicates.takenOverBy(followers);
+  void setInheritedHolders(long followers) {
+    duplicates.setInheritedHolders(followers);
   }
 
   /** Assigns the next versions to a write and appends it. */
   Write append(WriteRequest request, long timeMillis) {
     List<Mutation> mutations = Mutations.of(request, epoch(), backlog.last() + 1, timeMillis);
-    Write write = new Write(mutations, request.required(), request.deadlineNanos(), request.waiter());
+    Write write =
+        new Write(mutations, request.required(), request.deadlineNanos(), request.waiter());
     append(write);
     return write;
   }
@@ -155,7 +160,7 @@ final class AppendedWrites {
   Write appendExpiry(Key key, int required, long deadlineNanos) {
     var attributes = new Attributes(required, 0, true, 0, null, false);
     Mutation delete = new Mutation(key, null, epoch(), backlog.last() + 1, attributes);
-    Write write = new Write(List.of(delete), required, deadlineNanos, Waiter.NOBODY);
+    Write write = new Write(List.of(delete), required, deadlineNanos, Waiter.NONE);
     append(write);
     return write;
   }
@@ -197,13 +202,13 @@ final class AppendedWrites {
     if (mutations.size() == 1) {
       store.confirm(mutations.get(0));
     } else {
-      store.confirmTogether(mutations);
+      store.confirmBatch(mutations);
     }
     if (write.required() > 0) {
       completions.count(write.required(), write.completedBy());
     }
     write.confirm();
-    duplicates.onEnd(write, Waiter.Outcome.CONFIRMED);
+    duplicates.onCompleted(write, Waiter.Outcome.CONFIRMED);
     for (Mutation mutation : mutations) {
       unmet.onConfirmed(mutation);
       confirmListener.accept(mutation);
@@ -289,7 +294,7 @@ final class AppendedWrites {
   }
 
   /** Enough followers hold the inherited writes, which are confirmed from now on. */
-  void serve(long epoch) {
+  void startServing(long epoch) {
     serving = true;
     store.serve(epoch);
   }
@@ -313,8 +318,8 @@ final class AppendedWrites {
    * The mutation with this version and the rest of its write; null once the version has left the
    * backlog.
    */
-  @Nullable List<Mutation> kept(long version) {
-    if (!backlog.holds(version)) {
+  @Nullable List<Mutation> fromBacklog(long version) {
+    if (!backlog.contains(version)) {
       return null;
     }
     Write write = pending.covering(version);

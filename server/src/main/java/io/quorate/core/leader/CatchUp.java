@@ -58,13 +58,13 @@ final class CatchUp {
       List<Mutation> write =
           newest != null && follower.next == newest.firstVersion()
               ? newest.mutations()
-              : writes.kept(follower.next);
+              : writes.fromBacklog(follower.next);
       if (write == null) {
         beginSnapshot(follower);
         return;
       }
       if (!follower.acknowledged.contains(follower.next)) {
-        outbox.append(follower.follower, processOf(follower), write);
+        outbox.append(follower.index, processOf(follower), write);
       }
       follower.next += write.size();
     }
@@ -91,10 +91,10 @@ final class CatchUp {
 
   /** Resets the follower's link, which drops everything in flight, including a heartbeat. */
   void openSession(FollowerProgress follower) {
-    follower.heartbeatUnderWay = false;
+    follower.heartbeatInFlight = false;
     follower.heartbeatNumber = numbers.next();
     follower.session++;
-    outbox.openSession(follower.follower, follower.session);
+    outbox.openSession(follower.index, follower.session);
   }
 
   /**
@@ -121,7 +121,7 @@ final class CatchUp {
    * a full snapshot.
    */
   private long incrementalBase(long since) {
-    return writes.state().collected() <= since ? since : 0;
+    return writes.state().tombstoneFloor() <= since ? since : 0;
   }
 
   /**
@@ -140,7 +140,7 @@ final class CatchUp {
             follower.snapshotAttempts,
             writes.lastVersion(),
             since,
-            state.collected(),
+            state.tombstoneFloor(),
             state.epochState(),
             everyWrite);
     SnapshotReader snapshot = new SnapshotReader(state, head, limits.chunkBytes());
@@ -166,7 +166,7 @@ final class CatchUp {
     int expected = reply.install().nextNumber();
     if (expected == snapshot.number()) {
       follower.snapshot = snapshot;
-      outbox.snapshot(follower.follower, snapshot.again(processOf(follower)));
+      outbox.snapshot(follower.index, snapshot.rebuildLatest(processOf(follower)));
     } else if (expected == snapshot.number() + 1) {
       follower.snapshot = snapshot;
       sendNextChunk(follower, snapshot);
@@ -182,11 +182,11 @@ final class CatchUp {
    * newest entry of each key.
    */
   void sendNextChunk(FollowerProgress follower, SnapshotReader snapshot) {
-    if (snapshot.isLost()) {
+    if (snapshot.hasFallenBehind()) {
       beginSnapshot(follower, incrementalBase(snapshot.head().since()), false);
       return;
     }
-    outbox.snapshot(follower.follower, snapshot.nextChunk(processOf(follower)));
+    outbox.snapshot(follower.index, snapshot.nextChunk(processOf(follower)));
   }
 
   /** Counts the follower's new acknowledgements from version {@code first} to {@code last}. */
@@ -195,7 +195,7 @@ final class CatchUp {
     long end = Math.min(last, writes.lastVersion());
     for (long version = Math.max(first, acknowledged.through() + 1); version <= end; version++) {
       if (acknowledged.add(version)) {
-        writes.acknowledge(follower.follower, version);
+        writes.acknowledge(follower.index, version);
       }
     }
     follower.next = Math.max(follower.next, acknowledged.through() + 1);
@@ -212,7 +212,7 @@ final class CatchUp {
     }
     follower.acknowledged.addThrough(version);
     follower.next = Math.max(follower.next, follower.acknowledged.through() + 1);
-    writes.acknowledgeBetween(follower.follower, before, version);
+    writes.acknowledgeBetween(follower.index, before, version);
   }
 
   private static ProcessIdentity processOf(FollowerProgress follower) {

@@ -39,6 +39,6 @@ public record Condition(@Nullable EntityTags match, @Nullable EntityTags noneMat
   }
 
   private static boolean matchesAny(EntityTags tags, @Nullable Entry entry) {
-    return entry != null && !entry.isTombstone() && tags.name(entry.revision());
+    return entry != null && !entry.isTombstone() && tags.matches(entry.revision());
   }
 }

@@ -21,23 +21,23 @@ public final class FollowerProgress {
   /** An interrupted snapshot is discarded once it would have to reread more keys than this. */
   private static final int MAX_KEYS_TO_REREAD = 100_000;
 
-  final int follower;
+  final int index;
   final String name;
 
   /** Whether the follower is an incoming voter. Only voters' acknowledgements and leases count. */
-  boolean counts = true;
+  boolean voter = true;
 
   /** Whether the follower was a voter before the membership change that began this epoch. */
-  boolean countedBefore = true;
+  boolean outgoingVoter = true;
 
   /**
    * Whether the follower has stored this epoch's membership, and so will not vote for a candidate
    * with an older one.
    */
-  boolean knowsMembers;
+  boolean storedMembership;
 
   /** Whether the follower is being removed. It then gets only heartbeats, which notify it. */
-  boolean leaves;
+  boolean leaving;
 
   FollowerState state = FollowerState.PROBING;
 
@@ -47,7 +47,7 @@ public final class FollowerProgress {
   /**
    * The follower's newest revision in its first reply; null if it had lost data or has not replied.
    */
-  @Nullable Revision cameWith;
+  @Nullable Revision initialRevision;
 
   /** When the current process first replied. */
   long processSinceNanos;
@@ -79,7 +79,7 @@ public final class FollowerProgress {
   /** Number of the latest heartbeat. Replies to earlier ones are ignored. */
   long heartbeatNumber;
 
-  boolean heartbeatUnderWay;
+  boolean heartbeatInFlight;
   long heartbeatSentNanos;
 
   /**
@@ -93,7 +93,7 @@ public final class FollowerProgress {
   /** The backoff after the next failure. */
   long retryNanos;
 
-  boolean heard;
+  boolean contacted;
   long lastContactNanos;
 
   /** The latest reply while this leader is still claiming its epoch; else null. */
@@ -107,24 +107,24 @@ public final class FollowerProgress {
   private final ArrayDeque<ProcessIdentity> retiredProcesses = new ArrayDeque<>();
 
   public FollowerProgress(int index, String name, long retryNanos) {
-    this.follower = index;
+    this.index = index;
     this.name = name;
     this.retryNanos = retryNanos;
   }
 
   /** Whether the other process has the same data directory as this follower. */
-  boolean is(ProcessIdentity other) {
+  boolean sharesDataWith(ProcessIdentity other) {
     return (process != null && other.sharesDataWith(process))
         || (lastReply != null && other.sharesDataWith(lastReply.process()));
   }
 
   /** Whether the follower is known not to have acknowledged this write of an earlier epoch. */
-  boolean cameWithout(Revision write) {
-    return cameWith != null && cameWith.compareTo(write) < 0;
+  boolean joinedWithout(Revision write) {
+    return initialRevision != null && initialRevision.compareTo(write) < 0;
   }
 
-  void heardAt(long nowNanos) {
-    heard = true;
+  void recordContact(long nowNanos) {
+    contacted = true;
     lastContactNanos = nowNanos;
   }
 
@@ -132,12 +132,12 @@ public final class FollowerProgress {
     return nowNanos - lastContactNanos > timeoutNanos;
   }
 
-  boolean hasLeft(ProcessIdentity other) {
+  boolean isRetired(ProcessIdentity other) {
     return retiredProcesses.contains(other);
   }
 
   /** Resets the progress for a new process, and retires the previous one for good. */
-  void enterProcess(ProcessIdentity newProcess) {
+  void switchProcess(ProcessIdentity newProcess) {
     if (process != null) {
       retiredProcesses.add(process);
       if (retiredProcesses.size() > MAX_RETIRED_PROCESSES) {
@@ -147,7 +147,7 @@ public final class FollowerProgress {
     if (process == null || process.incarnation() != newProcess.incarnation()) {
       interrupted = null;
       leaseFromNanos = null;
-      knowsMembers = false;
+      storedMembership = false;
     }
     process = newProcess;
     entered = false;

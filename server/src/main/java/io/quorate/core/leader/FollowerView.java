@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastContactNanos the monotonic time of the latest reply; null before the first
  * @param problem why the follower is unusable although it responds; null if it is usable or does
  *     not respond
- * @param learns whether the follower is a learner
+ * @param learner whether the follower is a learner
  */
 public record FollowerView(
     FollowerState state,
@@ -23,4 +23,4 @@ public record FollowerView(
     long inFlight,
     @Nullable Long lastContactNanos,
     @Nullable String problem,
-    boolean learns) {}
+    boolean learner) {}

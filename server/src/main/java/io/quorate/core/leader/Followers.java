@@ -1,8 +1,8 @@
 package io.quorate.core.leader;
 
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.JointConfig;
 import io.quorate.core.state.ElectionQuorum;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.state.SnapshotReader;
@@ -38,7 +38,7 @@ public final class Followers {
     this.minWriteQuorum = minWriteQuorum;
     this.all = List.copyOf(all);
     this.membershipQuorum = membershipQuorum;
-    this.voters = all.stream().filter(follower -> follower.counts).toList();
+    this.voters = all.stream().filter(follower -> follower.voter).toList();
     this.writes = writes;
     this.linkTimeoutNanos = linkTimeoutNanos;
   }
@@ -60,9 +60,9 @@ public final class Followers {
    * Another follower with this process's data directory, or null. One node under two names must
    * count once.
    */
-  @Nullable FollowerProgress twinOf(FollowerProgress follower, ProcessIdentity process) {
+  @Nullable FollowerProgress aliasOf(FollowerProgress follower, ProcessIdentity process) {
     for (FollowerProgress other : all) {
-      if (other != follower && other.is(process)) {
+      if (other != follower && other.sharesDataWith(process)) {
         return other;
       }
     }
@@ -70,10 +70,10 @@ public final class Followers {
   }
 
   /** All followers have acknowledged all versions through this one. */
-  long leastAcknowledged() {
+  long minAcknowledged() {
     long min = writes.lastVersion();
     for (FollowerProgress follower : all) {
-      min = follower.leaves ? min : Math.min(min, follower.acknowledged.through());
+      min = follower.leaving ? min : Math.min(min, follower.acknowledged.through());
     }
     return min;
   }
@@ -95,11 +95,11 @@ public final class Followers {
   }
 
   /** The voters that have entered the epoch and acknowledged this version: bit f is follower f. */
-  long holding(long version) {
+  long holdersOf(long version) {
     long holders = 0;
     for (FollowerProgress follower : voters) {
       boolean holds = follower.entered && follower.acknowledged.contains(version);
-      holders |= holds ? 1L << follower.follower : 0;
+      holders |= holds ? 1L << follower.index : 0;
     }
     return holders;
   }
@@ -111,7 +111,7 @@ public final class Followers {
    */
   boolean missedQuorum(Mutation write) {
     long lacking =
-        voters.stream().filter(follower -> follower.cameWithout(write.revision())).count();
+        voters.stream().filter(follower -> follower.joinedWithout(write.revision())).count();
     int required = write.attributes().required();
     return required <= size() && size() - lacking < required;
   }
@@ -126,20 +126,22 @@ public final class Followers {
   }
 
   /** Whether no candidate with an older membership can win an election. */
-  boolean isChangeKnown() {
+  boolean isMembershipCommitted() {
     return membershipHolders() >= membershipQuorum;
   }
 
   private int membershipHolders() {
     return (int)
-        all.stream().filter(follower -> follower.countedBefore && follower.knowsMembers).count();
+        all.stream()
+            .filter(follower -> follower.outgoingVoter && follower.storedMembership)
+            .count();
   }
 
   /**
    * The latest time such that at least {@code count} voters have replied to a heartbeat sent then
    * or later; null if fewer have replied at all.
    */
-  @Nullable Long heartbeatAnsweredBy(int count) {
+  @Nullable Long leaseStartNanos(int count) {
     List<Long> sent = new ArrayList<>();
     for (FollowerProgress follower : voters) {
       if (follower.leaseFromNanos != null) {
@@ -154,7 +156,7 @@ public final class Followers {
    * How many voters other than {@code except} have replied to a heartbeat sent at this time or
    * later.
    */
-  int heardSince(long sinceNanos, FollowerProgress except) {
+  int respondedSince(long sinceNanos, FollowerProgress except) {
     int responded = 0;
     for (FollowerProgress follower : voters) {
       Long sentNanos = follower.leaseFromNanos;
@@ -192,7 +194,7 @@ public final class Followers {
   public List<FollowerView> views(long nowNanos) {
     List<FollowerView> views = new ArrayList<>();
     for (FollowerProgress follower : all) {
-      if (follower.leaves) {
+      if (follower.leaving) {
         break; // leaving followers come last
       }
       long through = follower.acknowledged.through();
@@ -203,9 +205,9 @@ public final class Followers {
               through,
               writes.lastVersion() - through,
               follower.state == FollowerState.PROBING ? 0 : follower.inFlight(),
-              follower.heard ? follower.lastContactNanos : null,
+              follower.contacted ? follower.lastContactNanos : null,
               follower.problem,
-              !follower.counts));
+              !follower.voter));
     }
     return views;
   }
@@ -222,13 +224,13 @@ public final class Followers {
         && isConnected(follower, nowNanos);
   }
 
-  /** The most up-to-date streaming voter; {@link JointConfig#NOBODY} if there is none. */
+  /** The most up-to-date streaming voter; {@link JointConfig#NO_NODE} if there is none. */
   public int transferTarget(long nowNanos) {
     return all.stream()
-        .filter(follower -> follower.counts && isStreaming(follower.follower, nowNanos))
+        .filter(follower -> follower.voter && isStreaming(follower.index, nowNanos))
         .max(Comparator.comparingLong(follower -> follower.acknowledged.through()))
-        .map(follower -> follower.follower)
-        .orElse(JointConfig.NOBODY);
+        .map(follower -> follower.index)
+        .orElse(JointConfig.NO_NODE);
   }
 
   /** Whether the follower is connected and has acknowledged every write. */
@@ -245,8 +247,8 @@ public final class Followers {
   }
 
   /** The number of followers, including the learner. */
-  public int known() {
-    return (int) all.stream().filter(follower -> !follower.leaves).count();
+  public int sizeWithLearner() {
+    return (int) all.stream().filter(follower -> !follower.leaving).count();
   }
 
   /**
@@ -254,18 +256,18 @@ public final class Followers {
    * negative if they already cannot.
    */
   public int spareNodes(long nowNanos) {
-    return spareNodes(nowNanos, JointConfig.NOBODY);
+    return spareNodes(nowNanos, JointConfig.NO_NODE);
   }
 
   /**
-   * As {@link #spareNodes(long)}, after removing a follower; {@link JointConfig#NOBODY} removes
+   * As {@link #spareNodes(long)}, after removing a follower; {@link JointConfig#NO_NODE} removes
    * none.
    */
   public int spareNodes(long nowNanos, int without) {
     int available = 1;
     int voterCount = 0;
     for (FollowerProgress follower : all) {
-      if (follower.counts && follower.follower != without) {
+      if (follower.voter && follower.index != without) {
         voterCount++;
         available += follower.entered && isConnected(follower, nowNanos) ? 1 : 0;
       }

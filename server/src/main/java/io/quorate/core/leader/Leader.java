@@ -2,18 +2,18 @@ package io.quorate.core.leader;
 
 import io.quorate.core.data.Append;
 import io.quorate.core.data.EpochState;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.MutationBytes;
+import io.quorate.core.data.MutationCodec;
 import io.quorate.core.data.Outbox;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Reply;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.Revision;
-import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
@@ -137,7 +137,7 @@ public final class Leader {
     this.followers =
         new Followers(
             progress,
-            settings.knowingFollowers(state.membership()),
+            settings.membershipQuorum(state.membership()),
             writes,
             limits.linkTimeoutNanos(),
             settings.minWriteQuorum());
@@ -152,10 +152,10 @@ public final class Leader {
     List<FollowerProgress> progress = progress(names, limits);
     JointConfig config = members.config();
     for (FollowerProgress follower : progress) {
-      int node = members.nodeOf(follower.follower);
-      follower.counts = JointConfig.has(config.incoming(), node);
-      follower.countedBefore = JointConfig.has(config.outgoing(), node);
-      follower.leaves = !config.stays(node);
+      int node = members.nodeOf(follower.index);
+      follower.voter = JointConfig.contains(config.incoming(), node);
+      follower.outgoingVoter = JointConfig.contains(config.outgoing(), node);
+      follower.leaving = !config.isVoterOrLearner(node);
     }
     return progress;
   }
@@ -174,13 +174,13 @@ public final class Leader {
       request.waiter().refused(new Refusal(Refusal.Kind.NOT_LEADING, servingState().describe()));
       return;
     }
-    if (writes.repeats(request, followers)) {
+    if (writes.handleDuplicate(request, followers)) {
       return;
     }
     Refusal refusal = admission.refusal(request, nowNanos);
     if (refusal != null) {
       request.waiter().refused(refusal);
-    } else if (writes.meets(request)) {
+    } else if (writes.checkConditions(request)) {
       replicate(writes.append(request, clock.millis(nowNanos)));
     }
   }
@@ -199,7 +199,8 @@ public final class Leader {
     if (!isServing()) {
       return;
     }
-    for (Key expired : state.store().expiries().due(clock.millis(nowNanos), MAX_EXPIRIES_PER_CALL)) {
+    for (Key expired :
+        state.store().expiries().due(clock.millis(nowNanos), MAX_EXPIRIES_PER_CALL)) {
       int required = expiryQuorum(expired);
       if (admission.refusal(required, nowNanos) == null) {
         replicate(writes.appendExpiry(expired, required, nowNanos + limits.linkTimeoutNanos()));
@@ -225,29 +226,29 @@ public final class Leader {
     }
     writes.expire(nowNanos);
     retention.forgetReceipts(clock.millis(nowNanos));
-    lead(nowNanos);
+    advance(nowNanos);
     replicator.tick(nowNanos);
-    retention.collectTombstones(followers.leastAcknowledged(), followers::isNeededBySnapshot);
+    retention.collectTombstones(followers.minAcknowledged(), followers::isNeededBySnapshot);
   }
 
   /** Claims the epoch and starts to serve, each as soon as its preconditions hold. */
-  public void lead(long nowNanos) {
+  public void advance(long nowNanos) {
     if (!claim.isWon() && claim.tryWin()) {
       // Until here the clock follows the followers' time, since a restarted leader may be refused.
-      clock.lead(nowNanos);
+      clock.onBecameLeader(nowNanos);
       state.cluster().propose(claim.leadership().epoch(), claim.leadership().id());
       state.enter(new EpochState(claim.leadership(), 0, true, false, List.of()));
       replicator.heartbeatAll(nowNanos);
     }
     if (!serving
         && claim.isWon()
-        && followers.entered() >= settings.servingFollowers(followers.size())
-        && followers.isChangeKnown()) {
+        && followers.entered() >= settings.servingQuorum(followers.size())
+        && followers.isMembershipCommitted()) {
       serving = true;
       settleMembers();
-      writes.serve(claim.leadership().epoch());
+      writes.startServing(claim.leadership().epoch());
     }
-    writes.takenOverBy(followers.holding(settings.base()));
+    writes.setInheritedHolders(followers.holdersOf(settings.base()));
   }
 
   /**
@@ -263,7 +264,7 @@ public final class Leader {
   /** Handles the reply to a heartbeat. */
   public void onHeartbeatReply(int follower, long heartbeatNumber, Reply reply, long nowNanos) {
     replicator.onHeartbeatReply(follower, heartbeatNumber, reply, nowNanos);
-    lead(nowNanos);
+    advance(nowNanos);
   }
 
   /** This node's log is persisted through this position. */
@@ -277,8 +278,8 @@ public final class Leader {
   }
 
   /** A leadership of a later epoch that a follower has voted for; null if none is known. */
-  public @Nullable Leadership newer() {
-    return replicator.newer();
+  public @Nullable Leadership newerLeadership() {
+    return replicator.newerLeadership();
   }
 
   /**
@@ -287,11 +288,11 @@ public final class Leader {
    * is needed.
    */
   public long readableUntilNanos() {
-    int needed = settings.leaseFollowers(followers.size());
+    int needed = settings.leaseQuorum(followers.size());
     if (needed == 0) {
       return Long.MAX_VALUE;
     }
-    Long sentNanos = followers.heartbeatAnsweredBy(needed);
+    Long sentNanos = followers.leaseStartNanos(needed);
     return sentNanos == null ? Long.MIN_VALUE : sentNanos + settings.leaseNanos();
   }
 
@@ -303,12 +304,12 @@ public final class Leader {
   /** Handles the reply to a snapshot chunk. */
   public void onSnapshotReply(int follower, SnapshotChunk chunk, Reply reply, long nowNanos) {
     replicator.onSnapshotReply(follower, chunk, reply, nowNanos);
-    lead(nowNanos);
+    advance(nowNanos);
   }
 
   /** A request of this session failed or timed out. */
-  public void onLost(int follower, long session, long nowNanos) {
-    replicator.onLost(follower, session, nowNanos);
+  public void onRequestFailed(int follower, long session, long nowNanos) {
+    replicator.onRequestFailed(follower, session, nowNanos);
   }
 
   /** Stops leading. Waiting writes complete with an unknown outcome, and later ones are refused. */
@@ -319,7 +320,7 @@ public final class Leader {
   }
 
   /** Whether no write is waiting for its quorum. */
-  public boolean isQuiet() {
+  public boolean isDrained() {
     return writes.pending().waiting() == 0;
   }
 
@@ -338,9 +339,9 @@ public final class Leader {
 
   /**
    * Passes the mutations from version {@code first} to {@code last} to the sink, as {@link
-   * MutationBytes}. Passes nothing and returns false when the backlog no longer has them all.
+   * MutationCodec}. Passes nothing and returns false when the backlog no longer has them all.
    */
-  public boolean encoded(long first, long last, MutationBytes.Sink sink) {
+  public boolean encoded(long first, long last, MutationCodec.Sink sink) {
     return writes.backlog().encoded(first, last, sink);
   }
 
@@ -379,7 +380,7 @@ public final class Leader {
     if (serving) {
       return ServingState.Basic.SERVING;
     }
-    int needed = settings.servingFollowers(followers.size());
+    int needed = settings.servingQuorum(followers.size());
     return followers.entered() >= needed
         ? followers.awaitingMembership()
         : new ServingState.AwaitingEpoch(claim.leadership().epoch(), followers.entered(), needed);
@@ -394,7 +395,7 @@ public final class Leader {
     PendingWrites pending = writes.pending();
     Write oldest = pending.oldest();
     return new LeaderStatus(
-        followers.leastAcknowledged(),
+        followers.minAcknowledged(),
         oldest == null
             ? null
             : new LeaderStatus.Pending(oldest.last(), oldest.required(), oldest.acknowledgements()),

@@ -1,8 +1,8 @@
 package io.quorate.core.leader;
 
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.JointConfig;
 import io.quorate.core.state.ElectionQuorum;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ public record LeaderSettings(
   }
 
   /** How many followers must have entered the epoch before the leader serves. */
-  int servingFollowers(int followers) {
+  int servingQuorum(int followers) {
     return elected ? Math.min(minWriteQuorum, followers) : 0;
   }
 
@@ -46,20 +46,21 @@ public record LeaderSettings(
    * How many outgoing voters must store a membership change before the leader serves, so that no
    * candidate with the old membership can win.
    */
-  int knowingFollowers(@Nullable Membership members) {
+  int membershipQuorum(@Nullable Membership members) {
     if (members == null || members.config().isSettled()) {
       return 0;
     }
     long outgoing = members.config().outgoing();
-    boolean isLeaderNew = !JointConfig.has(outgoing, members.self());
-    return ElectionQuorum.blocking(Long.bitCount(outgoing) - 1, minWriteQuorum) + (isLeaderNew ? 1 : 0);
+    boolean isLeaderNew = !JointConfig.contains(outgoing, members.self());
+    return ElectionQuorum.blocking(Long.bitCount(outgoing) - 1, minWriteQuorum)
+        + (isLeaderNew ? 1 : 0);
   }
 
   /**
    * How many followers' leases it takes to block every election. The leader itself does not vote
    * while it leads.
    */
-  int leaseFollowers(int followers) {
+  int leaseQuorum(int followers) {
     return leaseNanos == 0 ? 0 : ElectionQuorum.blocking(followers, minWriteQuorum);
   }
 }

@@ -74,7 +74,7 @@ final class LeadershipClaim {
     List<String> holders = new ArrayList<>();
     for (FollowerProgress follower : followers) {
       if (follower.lastReply != null && !follower.lastReply.isEmpty()) {
-        holders.add(follower.name + " " + follower.lastReply.holds());
+        holders.add(follower.name + " " + follower.lastReply.describeData());
       }
     }
     return String.join(", ", holders);

@@ -20,9 +20,11 @@ final class Mutations {
   static List<Mutation> of(WriteRequest request, long epoch, long firstVersion, long timeMillis) {
     List<Change> changes = request.changes();
     int last = changes.size() - 1;
-    WriteRequest.Once idempotency = request.once();
+    WriteRequest.Idempotency idempotency = request.idempotency();
     Receipt receipt =
-        idempotency == null ? null : new Receipt(idempotency.id(), idempotency.payload(), changes.size(), timeMillis);
+        idempotency == null
+            ? null
+            : new Receipt(idempotency.id(), idempotency.payload(), changes.size(), timeMillis);
     if (last == 0) {
       return List.of(
           of(changes.get(0), epoch, firstVersion, request.required(), 0, receipt, timeMillis));
@@ -55,7 +57,8 @@ final class Mutations {
       return new Mutation(change.key(), change.value(), epoch, version);
     }
     long expiresAtMillis = ttlMillis == 0 ? 0 : timeMillis + ttlMillis;
-    var attributes = new Attributes(required, expiresAtMillis, false, mutationsAfter, receipt, false);
+    var attributes =
+        new Attributes(required, expiresAtMillis, false, mutationsAfter, receipt, false);
     return new Mutation(change.key(), change.value(), epoch, version, attributes);
   }
 }

@@ -241,7 +241,7 @@ final class PendingWrites {
   /** Notifies every waiter that the outcome is unknown. */
   void abandon() {
     for (Write write : between(0, Long.MAX_VALUE)) {
-      write.answer(Waiter.Outcome.UNKNOWN);
+      write.complete(Waiter.Outcome.UNKNOWN);
     }
   }
 }

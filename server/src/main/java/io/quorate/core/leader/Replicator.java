@@ -5,8 +5,8 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Outbox;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Reply;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.Lease;
@@ -37,7 +37,7 @@ final class Replicator {
   private final LeaderLimits limits;
   private final LeaderSettings settings;
   private final RequestNumbers numbers;
-  private @Nullable Leadership newer;
+  private @Nullable Leadership newerLeadership;
 
   Replicator(
       LeadershipClaim claim,
@@ -75,12 +75,12 @@ final class Replicator {
           && follower.isSilent(nowNanos, limits.linkTimeoutNanos())) {
         backOff(follower, nowNanos);
       }
-      if (!follower.heartbeatUnderWay && nowNanos >= follower.nextHeartbeatNanos) {
-        follower.heartbeatUnderWay = true;
+      if (!follower.heartbeatInFlight && nowNanos >= follower.nextHeartbeatNanos) {
+        follower.heartbeatInFlight = true;
         follower.heartbeatNumber = numbers.next();
         follower.heartbeatSentNanos = nowNanos;
         follower.nextHeartbeatNanos = nowNanos + limits.heartbeatNanos();
-        outbox.heartbeat(follower.follower, follower.heartbeatNumber, heartbeat(follower.process));
+        outbox.heartbeat(follower.index, follower.heartbeatNumber, heartbeat(follower.process));
       }
     }
   }
@@ -119,11 +119,11 @@ final class Replicator {
 
   void onHeartbeatReply(int index, long heartbeatNumber, Reply reply, long nowNanos) {
     FollowerProgress follower = followers.get(index);
-    if (!follower.heartbeatUnderWay || follower.heartbeatNumber != heartbeatNumber) {
+    if (!follower.heartbeatInFlight || follower.heartbeatNumber != heartbeatNumber) {
       return;
     }
-    follower.heartbeatUnderWay = false;
-    if (follower.hasLeft(reply.process())) {
+    follower.heartbeatInFlight = false;
+    if (follower.isRetired(reply.process())) {
       backOff(follower, nowNanos);
       return;
     }
@@ -133,7 +133,7 @@ final class Replicator {
       follower.problem = duplicate;
       return;
     }
-    follower.heardAt(nowNanos);
+    follower.recordContact(nowNanos);
     follower.problem = null;
     String mismatch = describeMismatch(reply.verdict());
     if (mismatch != null) {
@@ -144,13 +144,13 @@ final class Replicator {
     }
     if (!claim.isWon()) {
       follower.lastReply = reply;
-      follower.problem = reply.isEmpty() ? null : reply.holds();
+      follower.problem = reply.isEmpty() ? null : reply.describeData();
       follower.retryNanos = limits.heartbeatNanos();
       return;
     }
     if (!reply.process().equals(follower.process)) {
-      if (follower.process == null && reply.counts()) {
-        follower.cameWith = new Revision(reply.leadership().epoch(), reply.lastVersion());
+      if (follower.process == null && reply.isEligible()) {
+        follower.initialRevision = new Revision(reply.leadership().epoch(), reply.lastVersion());
       }
       switchProcess(follower, reply.process(), nowNanos);
       // The next heartbeat names this process: only then can it know when it has caught up.
@@ -165,12 +165,12 @@ final class Replicator {
             "follows another leadership, of epoch "
                 + reply.votedFor().epoch()
                 + ", "
-                + reply.holds();
+                + reply.describeData();
       }
       case FULL -> {
         recordLease(follower, reply);
         backOff(follower, nowNanos);
-        follower.problem = Reply.NO_ROOM;
+        follower.problem = Reply.NO_CAPACITY;
       }
       case OTHER_PROCESS,
           OTHER_SNAPSHOT,
@@ -190,7 +190,7 @@ final class Replicator {
     if (process.sharesDataWith(settings.process())) {
       return copyOf("this leader");
     }
-    FollowerProgress alias = followers.twinOf(follower, process);
+    FollowerProgress alias = followers.aliasOf(follower, process);
     if (alias == null) {
       return null;
     }
@@ -223,14 +223,15 @@ final class Replicator {
   private void onAccepted(FollowerProgress follower, Reply reply) {
     follower.retryNanos = limits.heartbeatNanos();
     recordLease(follower, reply);
-    follower.knowsMembers |= reply.counts() && reply.votedFor().equals(claim.leadership());
-    if (follower.leaves) {
+    follower.storedMembership |= reply.isEligible() && reply.votedFor().equals(claim.leadership());
+    if (follower.leaving) {
       return;
     }
     follower.entered = reply.leadership().equals(claim.leadership());
     if (!follower.entered) {
       if (reply.isUninitialised() && !mayEnter(follower, reply.process())) {
-        follower.problem = "has lost its data: it rejoins once other followers confirm that there is no newer leader";
+        follower.problem =
+            "has lost its data: it rejoins once other followers confirm that there is no newer leader";
         return;
       }
       follower.state = FollowerState.CATCHING_UP;
@@ -250,7 +251,7 @@ final class Replicator {
 
   /** With its reply, the follower has promised not to vote for another node during the lease. */
   private static void recordLease(FollowerProgress follower, Reply reply) {
-    if (reply.counts()) {
+    if (reply.isEligible()) {
       follower.leaseFromNanos = follower.heartbeatSentNanos;
     }
   }
@@ -265,27 +266,29 @@ final class Replicator {
     return !settings.elected()
         || settings.unclean()
         || settings.isMerged(process)
-        || (followers.isChangeKnown()
-            && followers.heardSince(sinceNanos, follower)
-                >= settings.leaseFollowers(followers.size()));
+        || (followers.isMembershipCommitted()
+            && followers.respondedSince(sinceNanos, follower)
+                >= settings.leaseQuorum(followers.size()));
   }
 
   /** Records a follower's vote in a later epoch, which means that this leader must step down. */
   private void recordNewerVote(FollowerProgress follower, Reply reply) {
-    if (!follower.leaves && claim.isWon() && reply.votedFor().epoch() > claim.leadership().epoch()) {
-      newer = reply.votedFor();
+    if (!follower.leaving
+        && claim.isWon()
+        && reply.votedFor().epoch() > claim.leadership().epoch()) {
+      newerLeadership = reply.votedFor();
     }
   }
 
   /** A leadership of a later epoch that some follower has voted for; null if none is known. */
-  @Nullable Leadership newer() {
-    return newer;
+  @Nullable Leadership newerLeadership() {
+    return newerLeadership;
   }
 
   /** The follower has a new process, so the old one's acknowledgements no longer count. */
   private void switchProcess(FollowerProgress follower, ProcessIdentity process, long nowNanos) {
-    writes.withdraw(follower.follower);
-    follower.enterProcess(process);
+    writes.withdraw(follower.index);
+    follower.switchProcess(process);
     follower.processSinceNanos = nowNanos;
     resetLink(follower);
   }
@@ -295,7 +298,7 @@ final class Replicator {
     if (!validateReply(follower, reply, nowNanos)) {
       return;
     }
-    follower.heardAt(nowNanos);
+    follower.recordContact(nowNanos);
     VersionRanges acknowledged = reply.acknowledged();
     for (int range = 0; range < acknowledged.size(); range++) {
       catchUp.acknowledge(follower, acknowledged.first(range), acknowledged.last(range));
@@ -309,10 +312,12 @@ final class Replicator {
   void onSnapshotReply(int index, SnapshotChunk chunk, Reply reply, long nowNanos) {
     FollowerProgress follower = followers.get(index);
     SnapshotReader snapshot = follower.snapshot;
-    if (snapshot == null || !snapshot.isLatest(chunk) || !validateReply(follower, reply, nowNanos)) {
+    if (snapshot == null
+        || !snapshot.isLatest(chunk)
+        || !validateReply(follower, reply, nowNanos)) {
       return;
     }
-    follower.heardAt(nowNanos);
+    follower.recordContact(nowNanos);
     if (chunk.last()) {
       follower.snapshot = null;
       follower.entered = true;
@@ -328,7 +333,7 @@ final class Replicator {
    * follower again.
    */
   private boolean validateReply(FollowerProgress follower, Reply reply, long nowNanos) {
-    if (follower.hasLeft(reply.process())) {
+    if (follower.isRetired(reply.process())) {
       return false;
     }
     boolean sameProcess = reply.process().equals(follower.process);
@@ -339,12 +344,12 @@ final class Replicator {
     boolean stale = sameProcess && reply.verdict() == Reply.Verdict.OTHER_PROCESS;
     if (!stale && follower.state != FollowerState.PROBING) {
       backOff(follower, nowNanos);
-      follower.problem = reply.verdict() == Reply.Verdict.FULL ? Reply.NO_ROOM : null;
+      follower.problem = reply.verdict() == Reply.Verdict.FULL ? Reply.NO_CAPACITY : null;
     }
     return false;
   }
 
-  void onLost(int index, long session, long nowNanos) {
+  void onRequestFailed(int index, long session, long nowNanos) {
     FollowerProgress follower = followers.get(index);
     if (session == follower.session) {
       backOff(follower, nowNanos);

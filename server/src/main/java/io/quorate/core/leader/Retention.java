@@ -34,7 +34,7 @@ final class Retention {
     this.store = writes.store();
     this.writes = writes;
     this.limits = limits;
-    this.tombstoneFloor = state.collected();
+    this.tombstoneFloor = state.tombstoneFloor();
     this.receiptTimes = new ReceiptTimes(store.receipts(), limits.receiptMillis(), timeMillis);
   }
 
@@ -49,8 +49,8 @@ final class Retention {
   void collectTombstones(long acknowledgedByAll, LongPredicate neededBySnapshot) {
     tombstoneFloor =
         Math.max(tombstoneFloor, Math.min(acknowledgedByAll, writes.confirmedVersion()));
-    Entry.Deleted oldest = store.deleted().oldest();
-    long excess = Math.min(limits.tombstonesTooMany(store), MAX_DROPPED_PER_CALL);
+    Entry.Tombstone oldest = store.tombstoneList().oldest();
+    long excess = Math.min(limits.excessTombstones(store), MAX_DROPPED_PER_CALL);
     while (oldest != null
         && excess > 0
         && mayDrop(oldest)
@@ -59,15 +59,15 @@ final class Retention {
       oldest = oldest.newer;
       excess--;
     }
-    state.mayCollect(tombstoneFloor);
-    state.collect();
+    state.allowCollection(tombstoneFloor);
+    state.collectTombstones();
   }
 
   /**
    * A tombstone must stay while its delete, or an older write of its key, is pending. That write,
    * once confirmed, would find no newer confirmed entry and resurrect the key.
    */
-  private boolean mayDrop(Entry.Deleted delete) {
+  private boolean mayDrop(Entry.Tombstone delete) {
     return writes.pending().covering(delete.version()) == null
         && !writes.pending().hasOlder(delete.key, delete.version());
   }

@@ -31,7 +31,7 @@ final class UnmetConditions {
 
     private final long seenVersion;
     private final Waiter waiter;
-    private final Deadlines.Place deadline;
+    private final Deadlines.Handle deadline;
 
     Unmet(WriteRequest request, int changeNumber, long seenVersion) {
       this.key = request.changes().get(changeNumber - 1).key();
@@ -91,10 +91,11 @@ final class UnmetConditions {
   static Refusal refusal(Store store, Key key) {
     Entry current = store.confirmed(key);
     if (current == null || current.isTombstone()) {
-      return Refusal.unmet("the condition does not hold: there is no such key", null);
+      return Refusal.conditionUnmet("the condition does not hold: there is no such key", null);
     }
     Revision revision = current.revision();
-    return Refusal.unmet("the condition does not hold: the key is at " + revision, revision);
+    return Refusal.conditionUnmet(
+        "the condition does not hold: the key is at " + revision, revision);
   }
 
   /** Refuses the writes whose deadline has passed. */
@@ -124,6 +125,6 @@ final class UnmetConditions {
     if (ofKey != null && ofKey.remove(unmet) && ofKey.isEmpty()) {
       byKey.remove(unmet.key);
     }
-    unmet.waiter.refused(refusal.at(unmet.changeNumber));
+    unmet.waiter.refused(refusal.forChange(unmet.changeNumber));
   }
 }

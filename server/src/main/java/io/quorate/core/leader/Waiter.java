@@ -9,7 +9,7 @@ import io.quorate.core.data.Refusal;
 public interface Waiter {
 
   /** Ignores the outcome. */
-  Waiter NOBODY =
+  Waiter NONE =
       new Waiter() {
         @Override
         public void completed(Write write, Outcome outcome) {}
@@ -32,7 +32,7 @@ public interface Waiter {
    * The request duplicates an earlier write, and will get that write's outcome. Called at most
    * once, before the outcome.
    */
-  default void repeats() {}
+  default void onDuplicate() {}
 
   /** The write got a version, and the wait for its quorum is over. */
   void completed(Write write, Outcome outcome);

@@ -47,7 +47,7 @@ public final class Write {
   private @Nullable Waiter waiter;
 
   /** The duplicate requests that also wait for this write. */
-  private Set<RepeatedWrites.Repeat> duplicates = Set.of();
+  private Set<DuplicateRequests.Duplicate> duplicates = Set.of();
 
   /**
    * @param mutations at least one, of the same epoch, in version order
@@ -155,16 +155,16 @@ public final class Write {
   }
 
   void confirm() {
-    answer(Waiter.Outcome.CONFIRMED);
+    complete(Waiter.Outcome.CONFIRMED);
   }
 
   void markOverdue() {
     overdue = true;
-    answer(Waiter.Outcome.UNCONFIRMED);
+    complete(Waiter.Outcome.UNCONFIRMED);
   }
 
   /** Notifies the waiter, at most once. */
-  void answer(Waiter.Outcome outcome) {
+  void complete(Waiter.Outcome outcome) {
     Waiter waiting = waiter;
     waiter = null;
     if (waiting != null) {
@@ -173,18 +173,18 @@ public final class Write {
   }
 
   /** A copy of the waiting duplicates, in order of arrival. */
-  List<RepeatedWrites.Repeat> repeats() {
+  List<DuplicateRequests.Duplicate> duplicates() {
     return List.copyOf(duplicates);
   }
 
-  void join(RepeatedWrites.Repeat duplicate) {
+  void addDuplicate(DuplicateRequests.Duplicate duplicate) {
     if (duplicates.isEmpty()) {
       duplicates = new LinkedHashSet<>();
     }
     duplicates.add(duplicate);
   }
 
-  void leave(RepeatedWrites.Repeat duplicate) {
+  void removeDuplicate(DuplicateRequests.Duplicate duplicate) {
     duplicates.remove(duplicate);
   }
 }

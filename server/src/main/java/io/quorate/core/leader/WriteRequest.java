@@ -9,15 +9,19 @@ import org.jspecify.annotations.Nullable;
  * A client's request to write.
  *
  * @param changes at least one, each for a different key; applied atomically
- * @param once identifies the request, so that it is executed once however often it is sent; null if
- *     a retry may be executed again
+ * @param idempotency identifies the request, so that it is executed once however often it is sent;
+ *     null if a retry may be executed again
  * @param required the quorum, in follower acknowledgements; with 0 the write is confirmed at once
  *     and promises nothing
  * @param deadlineNanos when to stop waiting
  * @param waiter receives the outcome
  */
 public record WriteRequest(
-    List<Change> changes, @Nullable Once once, int required, long deadlineNanos, Waiter waiter) {
+    List<Change> changes,
+    @Nullable Idempotency idempotency,
+    int required,
+    long deadlineNanos,
+    Waiter waiter) {
 
   /**
    * Identifies a request that its client may retry.
@@ -25,7 +29,7 @@ public record WriteRequest(
    * @param id the idempotency key, the same for every retry
    * @param payload a digest of the request's content
    */
-  public record Once(String id, Receipt.Payload payload) {}
+  public record Idempotency(String id, Receipt.Payload payload) {}
 
   /** A put, or a delete where the value is null, of one key. */
   public WriteRequest(

@@ -1,12 +1,12 @@
 package io.quorate.core.membership;
-import io.quorate.core.role.TransitionSlot;
-import io.quorate.core.role.RoleManager;
 
-import io.quorate.core.role.RoleState.LeaderRole;
-import io.quorate.core.role.TransitionSlot.Transition;
-import io.quorate.core.data.Membership;
 import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Membership;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.role.RoleManager;
+import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.role.TransitionSlot;
+import io.quorate.core.role.TransitionSlot.Transition;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import java.util.function.Consumer;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *   +---- this node leads again, with the new or the old members; or another node leads -----+
  * </pre>
  */
- public final class MembershipChange {
+public final class MembershipChange {
 
   private enum Stage {
     IDLE,
@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
   /** The next epoch's membership, and the follower, if any, that must catch up first. */
   private record Step(Membership members, int mustCatchUp) {}
 
-  private record PendingRequest(MembershipChangeRequest request, long deadlineNanos, Consumer<TransitionOutcome> callback) {}
+  private record PendingRequest(
+      MembershipChangeRequest request, long deadlineNanos, Consumer<TransitionOutcome> callback) {}
 
   private final RoleManager roles;
   private final NodeState state;
@@ -64,7 +65,7 @@ import org.jspecify.annotations.Nullable;
   /** No step begins before this time. */
   private long notBeforeNanos;
 
-   public MembershipChange(
+  public MembershipChange(
       NodeState state,
       RoleManager roles,
       TransitionSlot slot,
@@ -85,7 +86,7 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** Why the request would be refused now; null if it would be accepted. */
-   public @Nullable String rejection(MembershipChangeRequest request, long nowNanos) {
+  public @Nullable String rejection(MembershipChangeRequest request, long nowNanos) {
     Membership members = state.membership();
     if (!(roles.current() instanceof LeaderRole leading)
         || !leading.isServing()
@@ -100,8 +101,11 @@ import org.jspecify.annotations.Nullable;
         : rules.rejection(request, members, leading.leader(), nowNanos);
   }
 
-   public void begin(
-      MembershipChangeRequest request, long deadlineNanos, Consumer<TransitionOutcome> callback, long nowNanos) {
+  public void begin(
+      MembershipChangeRequest request,
+      long deadlineNanos,
+      Consumer<TransitionOutcome> callback,
+      long nowNanos) {
     String rejection = rejection(request, nowNanos);
     Membership members = state.membership();
     if (members == null || rejection != null) {
@@ -110,7 +114,7 @@ import org.jspecify.annotations.Nullable;
     }
     pending = new PendingRequest(request, deadlineNanos, callback);
     pausedNanos = 0;
-    beginStep(new Step(request.firstStep(members), JointConfig.NOBODY), nowNanos);
+    beginStep(new Step(request.firstStep(members), JointConfig.NO_NODE), nowNanos);
   }
 
   private void beginStep(Step next, long nowNanos) {
@@ -130,7 +134,7 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** Advances the state machine. Runs after each step of the node. */
-   public void advance(long nowNanos) {
+  public void advance(long nowNanos) {
     Step current = step;
     if (current == null) {
       return;
@@ -151,8 +155,8 @@ import org.jspecify.annotations.Nullable;
   }
 
   private static boolean isReady(Step next, Leader serving, long nowNanos) {
-    return serving.isQuiet()
-        && (next.mustCatchUp() == JointConfig.NOBODY
+    return serving.isDrained()
+        && (next.mustCatchUp() == JointConfig.NO_NODE
             || serving.followers().isCaughtUp(next.mustCatchUp(), nowNanos));
   }
 
@@ -167,14 +171,15 @@ import org.jspecify.annotations.Nullable;
     }
     if (waiting.request().isDone(members)) {
       complete(TransitionOutcome.done(state.epochState().leadership().epoch(), pausedNanos));
-    } else if (finished.mustCatchUp() == JointConfig.NOBODY && !members.hasNodesOf(finished.members())) {
+    } else if (finished.mustCatchUp() == JointConfig.NO_NODE
+        && !members.hasSameNodes(finished.members())) {
       complete(TransitionOutcome.refused(roles.reconfigurationFailure()));
     }
     notBeforeNanos = nowNanos;
   }
 
   /** Runs the timers. Call it every few milliseconds to tens of milliseconds. */
-   public void tick(long nowNanos) {
+  public void tick(long nowNanos) {
     advance(nowNanos);
     if (stage == Stage.DRAINING && nowNanos - pausedSinceNanos > limits.linkTimeoutNanos()) {
       endStep(nowNanos);
@@ -202,7 +207,7 @@ import org.jspecify.annotations.Nullable;
       // The node to be removed has become the leader meanwhile, and must transfer leadership first.
       int transferTarget = serving.followers().transferTarget(nowNanos);
       notBeforeNanos = nowNanos + limits.linkTimeoutNanos();
-      if (transferTarget != JointConfig.NOBODY) {
+      if (transferTarget != JointConfig.NO_NODE) {
         switchover.begin(transferTarget, notBeforeNanos, outcome -> {}, nowNanos);
       }
     } else if (next != null) {
@@ -215,20 +220,23 @@ import org.jspecify.annotations.Nullable;
     int learner = members.config().learner();
     PendingRequest waiting = pending;
     // While there is a learner, the only accepted removal is that of the learner.
-    if (learner != JointConfig.NOBODY && (waiting == null || waiting.request().add() != null)) {
+    if (learner != JointConfig.NO_NODE && (waiting == null || waiting.request().add() != null)) {
       int follower = members.followerOf(learner);
       return serving.followers().isStreaming(follower, nowNanos)
-          ? new Step(members.withLearnerCounting(), follower)
+          ? new Step(members.withLearnerPromoted(), follower)
           : null;
     }
     return waiting == null || waiting.request().isDone(members)
         ? null
-        : new Step(waiting.request().firstStep(members), JointConfig.NOBODY);
+        : new Step(waiting.request().firstStep(members), JointConfig.NO_NODE);
   }
 
-  private static TransitionOutcome timedOut(MembershipChangeRequest request, @Nullable Membership members) {
+  private static TransitionOutcome timedOut(
+      MembershipChangeRequest request, @Nullable Membership members) {
     boolean hasLearner =
-        request.add() != null && members != null && members.config().learner() != JointConfig.NOBODY;
+        request.add() != null
+            && members != null
+            && members.config().learner() != JointConfig.NO_NODE;
     return TransitionOutcome.unknown(
         hasLearner
             ? request.add() + " has not caught up yet, and becomes a voter once it has"
@@ -236,7 +244,7 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** This node follows another leader, which continues any unfinished change. */
-   public void onFollowing(long nowNanos) {
+  public void onFollowing(long nowNanos) {
     if (isInProgress()) {
       endStep(nowNanos);
     }
@@ -244,7 +252,7 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** This node stops. */
-   public void stop() {
+  public void stop() {
     complete(TransitionOutcome.unknown("this node is stopping"));
   }
 

@@ -1,7 +1,7 @@
 package io.quorate.core.membership;
 
-import io.quorate.core.data.Membership;
 import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Membership;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,13 +15,13 @@ public record MembershipChangeRequest(@Nullable String add, @Nullable String rem
   /** Whether the membership fulfils this request and is settled. */
   boolean isDone(Membership members) {
     return members.config().isSettled()
-        && (add == null || JointConfig.has(members.config().incoming(), members.find(add)))
-        && (remove == null || members.find(remove) == JointConfig.NOBODY);
+        && (add == null || JointConfig.contains(members.config().incoming(), members.find(add)))
+        && (remove == null || members.find(remove) == JointConfig.NO_NODE);
   }
 
   /** The membership of the next epoch. */
   Membership firstStep(Membership members) {
-    int leaving = remove == null ? JointConfig.NOBODY : members.find(remove);
+    int leaving = remove == null ? JointConfig.NO_NODE : members.find(remove);
     return add == null ? members.without(leaving) : members.withLearner(add, leaving);
   }
 }

@@ -1,7 +1,7 @@
 package io.quorate.core.membership;
 
-import io.quorate.core.data.Membership;
 import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Membership;
 import io.quorate.core.leader.Leader;
 import org.jspecify.annotations.Nullable;
 
@@ -11,16 +11,17 @@ import org.jspecify.annotations.Nullable;
  * @param durable whether the nodes have disks
  * @param minWriteQuorum the minimum write quorum
  */
- public record MembershipRules(boolean durable, int minWriteQuorum) {
+public record MembershipRules(boolean durable, int minWriteQuorum) {
 
   static final String UNDER_WAY = "another membership change is under way";
 
   /** Why the request would be refused now; null if it would be accepted. */
-  @Nullable String rejection(MembershipChangeRequest request, Membership members, Leader leader, long nowNanos) {
+  @Nullable String rejection(
+      MembershipChangeRequest request, Membership members, Leader leader, long nowNanos) {
     JointConfig config = members.config();
-    int leaving = request.remove() == null ? JointConfig.NOBODY : members.find(request.remove());
+    int leaving = request.remove() == null ? JointConfig.NO_NODE : members.find(request.remove());
     boolean removesLearner =
-        request.add() == null && leaving != JointConfig.NOBODY && leaving == config.learner();
+        request.add() == null && leaving != JointConfig.NO_NODE && leaving == config.learner();
     if (removesLearner) {
       return checkElectionQuorum(leader.followers().spareNodes(nowNanos));
     } else if (!durable) {
@@ -28,16 +29,16 @@ import org.jspecify.annotations.Nullable;
     } else if (config.size() == 1) {
       // If this node lost its disk, it would know of no peers, and would start a second cluster.
       return "a single-node cluster cannot change its membership: restore its backup in a new cluster";
-    } else if (config.learner() != JointConfig.NOBODY) {
+    } else if (config.learner() != JointConfig.NO_NODE) {
       return UNDER_WAY
           + ": "
           + Membership.name(members.urls().get(config.learner()))
           + " has not caught up yet";
-    } else if (request.remove() != null && leaving == JointConfig.NOBODY) {
+    } else if (request.remove() != null && leaving == JointConfig.NO_NODE) {
       return "no node of this cluster is at " + request.remove();
-    } else if (request.add() != null && members.find(request.add()) != JointConfig.NOBODY) {
+    } else if (request.add() != null && members.find(request.add()) != JointConfig.NO_NODE) {
       return request.add() + " is in this cluster already";
-    } else if (leaving != JointConfig.NOBODY && leaving == members.self()) {
+    } else if (leaving != JointConfig.NO_NODE && leaving == members.self()) {
       return "this node leads: move the leadership first";
     }
     return request.add() == null

@@ -1,16 +1,16 @@
 package io.quorate.core.membership;
-import io.quorate.core.role.TransitionSlot;
-import io.quorate.core.role.RoleManager;
-import io.quorate.core.follower.LeaderAddress;
 
-import io.quorate.core.role.RoleState.LeaderRole;
-import io.quorate.core.role.TransitionSlot.Transition;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Outbox;
 import io.quorate.core.data.Reply;
+import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.leader.Followers;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.role.RoleManager;
+import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.role.TransitionSlot;
+import io.quorate.core.role.TransitionSlot.Transition;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import java.util.function.Consumer;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * new writes, waits until the target has acknowledged all earlier ones, and invites it to start an
  * election. Once the target leads, the held writes are redirected to it. Owned by {@code Node}.
  */
- public final class Switchover {
+public final class Switchover {
 
   /**
    * A transfer in progress.
@@ -58,7 +58,7 @@ import org.jspecify.annotations.Nullable;
   /** Since when the target is unreachable; null while it is connected. */
   private @Nullable Long unreachableSinceNanos;
 
-   public Switchover(
+  public Switchover(
       RoleManager roles, NodeState state, TransitionSlot slot, Outbox outbox, LeaderLimits limits) {
     this.roles = roles;
     this.state = state;
@@ -67,7 +67,8 @@ import org.jspecify.annotations.Nullable;
     this.limits = limits;
   }
 
-   public void begin(int to, long deadlineNanos, Consumer<TransitionOutcome> callback, long nowNanos) {
+  public void begin(
+      int to, long deadlineNanos, Consumer<TransitionOutcome> callback, long nowNanos) {
     String rejection = rejection(to, nowNanos);
     if (rejection != null) {
       callback.accept(TransitionOutcome.refused(rejection));
@@ -95,7 +96,7 @@ import org.jspecify.annotations.Nullable;
     if (!followers.isConnected(to, nowNanos)) {
       return "the follower is out of reach";
     }
-    if (followers.views(nowNanos).get(to).learns()) {
+    if (followers.views(nowNanos).get(to).learner()) {
       return "the follower is still a learner";
     }
     int spare = followers.spareNodes(nowNanos);
@@ -109,7 +110,7 @@ import org.jspecify.annotations.Nullable;
     return members == null ? null : members.urls().get(members.nodeOf(follower));
   }
 
-   public void tick(long nowNanos) {
+  public void tick(long nowNanos) {
     Transfer current = transfer;
     if (current == null) {
       return;
@@ -128,7 +129,7 @@ import org.jspecify.annotations.Nullable;
               : TransitionOutcome.refused("the follower is out of reach"));
       return;
     } else if (!invited
-        && role.leader().isQuiet()
+        && role.leader().isDrained()
         && role.leader().followers().isCaughtUp(current.to(), nowNanos)) {
       invited = true;
       outbox.invite(current.to(), current.from());
@@ -157,7 +158,7 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** This node stops. */
-   public void stop() {
+  public void stop() {
     Transfer current = transfer;
     if (current != null) {
       complete(current, TransitionOutcome.unknown("this node is stopping"));
@@ -165,7 +166,7 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** Handles the target's reply to the invitation. A refusal aborts the transfer. */
-   public void onInviteReply(Reply reply) {
+  public void onInviteReply(Reply reply) {
     targetIsCandidate = reply.candidate();
     if (reply.verdict() != Reply.Verdict.ACCEPTED) {
       abort("the follower did not take over");
@@ -176,7 +177,7 @@ import org.jspecify.annotations.Nullable;
    * Aborts the transfer if the target's heartbeat replies show that it lost its election. The first
    * such reply is ignored, because it may predate the invitation.
    */
-   public void onHeartbeatReply(int follower, Reply reply) {
+  public void onHeartbeatReply(int follower, Reply reply) {
     Transfer current = transfer;
     if (current == null || follower != current.to() || !targetIsCandidate || reply.candidate()) {
       return;
@@ -195,17 +196,17 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** Completes the transfer once this node follows a leader of a later epoch. */
-   public void onFollowing(Leadership leadership, LeaderAddress leader, long nowNanos) {
+  public void onFollowing(Leadership leadership, LeaderAddress leader, long nowNanos) {
     Transfer current = transfer;
     if (current == null || leadership.epoch() <= current.from().epoch()) {
       return;
     }
     String url = current.toUrl();
-    boolean isOther = url != null && leader.isElsewhere(url);
+    boolean isOther = url != null && leader.differsFrom(url);
     complete(
         current,
         isOther
-            ? TransitionOutcome.refused("another node was elected: " + leader.forClients())
+            ? TransitionOutcome.refused("another node was elected: " + leader.clientUrl())
             : TransitionOutcome.done(leadership.epoch(), nowNanos - current.startedNanos()));
   }
 

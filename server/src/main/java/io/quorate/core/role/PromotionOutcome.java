@@ -6,12 +6,12 @@ import io.quorate.core.data.EpochState;
  * The outcome of a promotion.
  *
  * @param reason why the node does not serve; empty if it does
- * @param grants if refused: the votes that the node got or could expect
+ * @param votes if refused: the votes that the node got or could expect
  * @param needed if refused: the election quorum
  * @param epochState the epoch that the node leads; {@link EpochState#NONE} if it does not
  */
 public record PromotionOutcome(
-    Kind kind, String reason, int grants, int needed, EpochState epochState) {
+    Kind kind, String reason, int votes, int needed, EpochState epochState) {
 
   /** The possible outcomes. */
   public enum Kind {

@@ -1,11 +1,11 @@
 package io.quorate.core.role;
-import io.quorate.core.follower.Follower;
-import io.quorate.core.election.ElectionSettings;
-import io.quorate.core.election.Election;
 
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Outbox;
+import io.quorate.core.election.Election;
+import io.quorate.core.election.ElectionSettings;
+import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.NodeSettings;
@@ -15,7 +15,7 @@ import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.VersionWaits;
 
 /** Creates a node's leader or election, and opens the links for it. */
- public final class RoleFactory {
+public final class RoleFactory {
 
   private final NodeSettings settings;
   private final NodeState state;
@@ -26,7 +26,7 @@ import io.quorate.core.state.VersionWaits;
   private final VersionWaits waits;
   private final RequestNumbers numbers = new RequestNumbers();
 
-   public RoleFactory(
+  public RoleFactory(
       NodeSettings settings,
       NodeState state,
       Follower follower,
@@ -62,7 +62,7 @@ import io.quorate.core.state.VersionWaits;
             numbers,
             nowNanos);
     leader.onConfirmed(waits::confirmed);
-    leader.lead(nowNanos); // at once if there are no followers to poll
+    leader.advance(nowNanos); // at once if there are no followers to poll
     return leader;
   }
 
@@ -105,11 +105,18 @@ import io.quorate.core.state.VersionWaits;
     if (members == null) {
       throw new IllegalStateException("won an election without a stored membership");
     }
-    follower.leave();
-    clock.lead(nowNanos);
+    follower.stopFollowing();
+    clock.onBecameLeader(nowNanos);
     Leader leader =
         Leader.elected(
-            state, members, won.won(), settings.limits(), clock, outbox, numbers, nowNanos);
+            state,
+            members,
+            won.leaderSettings(),
+            settings.limits(),
+            clock,
+            outbox,
+            numbers,
+            nowNanos);
     leader.onPersisted(persistence.persisted());
     leader.onConfirmed(waits::confirmed);
     return leader;

@@ -1,16 +1,16 @@
 package io.quorate.core.role;
-import io.quorate.core.election.ElectionTimer;
-import io.quorate.core.election.ElectionSchedule;
-import io.quorate.core.election.Election;
 
-import io.quorate.core.election.ElectionSettings.Cause;
-import io.quorate.core.role.RoleState.CandidateRole;
-import io.quorate.core.role.RoleState.FollowerRole;
-import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Outbox;
+import io.quorate.core.election.Election;
+import io.quorate.core.election.ElectionSchedule;
+import io.quorate.core.election.ElectionSettings.Cause;
+import io.quorate.core.election.ElectionTimer;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.role.RoleState.CandidateRole;
+import io.quorate.core.role.RoleState.FollowerRole;
+import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.Lease;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Decides when a node changes its role. {@link RoleState} has the diagram. */
- public final class RoleManager {
+public final class RoleManager {
 
   /** A leader steps down when its disk has persisted nothing new for this many link timeouts. */
   private static final int STALL_TIMEOUTS = 3;
@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
   /**
    * @param listener called after each transition
    */
-   public RoleManager(
+  public RoleManager(
       NodeSettings settings,
       NodeState state,
       RoleFactory factory,
@@ -69,7 +69,7 @@ import org.jspecify.annotations.Nullable;
     this.schedule = new ElectionSchedule(settings.limits());
   }
 
-   public RoleState current() {
+  public RoleState current() {
     return role;
   }
 
@@ -82,13 +82,13 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** Chooses the first role. The stored role takes precedence over the configured one. */
-   public void start(long nowNanos) {
+  public void start(long nowNanos) {
     StartupMembership members = StartupMembership.of(settings.configured(), state);
     Membership configured = members.configured();
     Membership stored = members.stored();
     electionTimer.start(nowNanos);
     schedule.start(members.moved(), nowNanos);
-    boolean ledLast = stored != null ? state.epochState().own() : configured != null;
+    boolean ledLast = stored != null ? state.epochState().ledBySelf() : configured != null;
     if (configured != null && !settings.durable()) {
       transitionTo(new LeaderRole(factory.inMemory(configured, nowNanos), nowNanos));
     } else if (ledLast) {
@@ -97,11 +97,12 @@ import org.jspecify.annotations.Nullable;
       }
       schedule.resume(isVoter(), nowNanos);
     } else if (configured != null && stored != null && isAutomatic()) {
-      state.storeMembership(stored.withSettingsOf(configured)); // they apply if this node is elected
+      state.storeMembership(
+          stored.withSettingsOf(configured)); // they apply if this node is elected
     }
   }
 
-   public void tick(long nowNanos) {
+  public void tick(long nowNanos) {
     Membership moved = schedule.dueMove(nowNanos);
     if (role instanceof LeaderRole leading) {
       if (isAutomatic() && isDiskStalled(leading.leader(), nowNanos)) {
@@ -136,7 +137,7 @@ import org.jspecify.annotations.Nullable;
     } else if (electionTimer.hasExpired(nowNanos) && members != null && members.isLeaving()) {
       // A node that is being removed may miss the heartbeat that completes its removal, and later
       // leaders do not contact it. The responses to a pre-vote have the current membership.
-      startElection(Cause.TIMEOUT, false, members.withoutGone(), nowNanos);
+      startElection(Cause.TIMEOUT, false, members.withoutRemoved(), nowNanos);
     }
   }
 
@@ -164,11 +165,11 @@ import org.jspecify.annotations.Nullable;
    * Runs after each step: a candidate may have won or lost, and a leader may serve or have been
    * replaced.
    */
-   public void advance(long nowNanos) {
+  public void advance(long nowNanos) {
     advanceElection(nowNanos);
     if (role instanceof LeaderRole leading) {
       Leader leader = leading.leader();
-      if (leader.settings().elected() && leader.newer() != null) {
+      if (leader.settings().elected() && leader.newerLeadership() != null) {
         stepDown(nowNanos);
       } else if (promotion.isPending() && leader.isServing()) {
         promotion.complete(PromotionOutcome.done(state.epochState()));
@@ -189,7 +190,7 @@ import org.jspecify.annotations.Nullable;
   private void startElection(Cause cause, boolean force, long nowNanos) {
     Membership members = state.membership();
     if (members != null && members.isVoter()) {
-      startElection(cause, force, members.withoutGone(), nowNanos);
+      startElection(cause, force, members.withoutRemoved(), nowNanos);
     }
   }
 
@@ -221,7 +222,7 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** Stops leading, if this node leads. Waiting writes complete with an unknown outcome. */
-   public void stepDown(long nowNanos) {
+  public void stepDown(long nowNanos) {
     if (role instanceof LeaderRole leading) {
       electionTimer.reset(nowNanos);
       schedule.onSteppedDown(isAutomatic(), nowNanos);
@@ -237,7 +238,7 @@ import org.jspecify.annotations.Nullable;
    * Ends this epoch and runs for the next with these members. If that fails, the node runs again
    * with the current ones.
    */
-   public void reconfigure(Membership members, long nowNanos) {
+  public void reconfigure(Membership members, long nowNanos) {
     if (role instanceof LeaderRole leading) {
       Leadership ending = leading.leader().leadership();
       stepDown(nowNanos);
@@ -246,11 +247,11 @@ import org.jspecify.annotations.Nullable;
     }
   }
 
-   public String reconfigurationFailure() {
+  public String reconfigurationFailure() {
     return reconfigurationFailure;
   }
 
-   public void promote(
+  public void promote(
       boolean force, long deadlineNanos, Consumer<PromotionOutcome> callback, long nowNanos) {
     String rejection = promotionRejection(force);
     if (rejection != null) {
@@ -291,7 +292,7 @@ import org.jspecify.annotations.Nullable;
     String reason = serving.isServing() ? "" : serving.describe();
     if (role instanceof CandidateRole candidate) {
       reason = candidate.election().reason();
-      candidate.election().giveUp(reason);
+      candidate.election().abort(reason);
     }
     promotion.complete(PromotionOutcome.timedOut(reason));
   }
@@ -300,32 +301,33 @@ import org.jspecify.annotations.Nullable;
    * The leader transfers its leadership to this node, like TimeoutNow (Ongaro's dissertation,
    * section 3.10).
    */
-   public void onInvited(long nowNanos) {
+  public void onInvited(long nowNanos) {
     if (!promotion.isPending() && !role.isCandidate()) {
       startElection(Cause.PROMOTION, false, nowNanos);
     }
   }
 
   /** This node stepped down for a switchover. It runs again if the target has not taken over. */
-   public void reclaimLeadership(boolean switchoverTimedOut, long nowNanos) {
-    boolean abandoned = settings.durable() ? electionTimer.hasExpired(nowNanos) : switchoverTimedOut;
+  public void reclaimLeadership(boolean switchoverTimedOut, long nowNanos) {
+    boolean abandoned =
+        settings.durable() ? electionTimer.hasExpired(nowNanos) : switchoverTimedOut;
     if (role instanceof FollowerRole && abandoned && !schedule.hasJustLost(nowNanos)) {
       startElection(Cause.LED_LAST, false, nowNanos);
     }
   }
 
   /** This node has accepted a heartbeat of this leadership. */
-   public void onFollowing(Leadership leadership, long nowNanos) {
+  public void onFollowing(Leadership leadership, long nowNanos) {
     electionTimer.reset(nowNanos);
     leaderLost = false;
     schedule.onFollowing();
     if (role instanceof CandidateRole candidate) {
       Election election = candidate.election();
       if (election.cause() != Cause.PROMOTION
-          || election.isBehind(leadership)
+          || election.isSupersededBy(leadership)
           || isRemoved()
-          || election.hasStaleList()) {
-        election.giveUp("epoch " + leadership.epoch() + " has begun");
+          || election.hasStaleMembership()) {
+        election.abort("epoch " + leadership.epoch() + " has begun");
         advanceElection(nowNanos);
         schedule.cancelReturn();
       }
@@ -333,27 +335,29 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** A candidate that has this node's vote has made contact, and gets time to win. */
-   public void onCandidate(long nowNanos) {
+  public void onCandidate(long nowNanos) {
     electionTimer.reset(nowNanos);
     leaderLost = isAutomatic();
     if (role instanceof CandidateRole candidate
         && candidate.election().cause() == Cause.TIMEOUT
         && candidate.election().isPreVote()) {
-      candidate.election().giveUp("another node is a candidate");
+      candidate.election().abort("another node is a candidate");
     }
   }
 
   /** This node may have voted for another node. If so, its own election is lost. */
-   public void onVoted() {
+  public void onVoted() {
     Leadership vote = state.votedFor();
     if (role instanceof CandidateRole candidate
-        && candidate.election().isBehind(vote)
-        && !candidate.election().is(vote)) {
-      candidate.election().giveUp("this node has voted for another candidate in epoch " + vote.epoch());
+        && candidate.election().isSupersededBy(vote)
+        && !candidate.election().runsFor(vote)) {
+      candidate
+          .election()
+          .abort("this node has voted for another candidate in epoch " + vote.epoch());
     }
   }
 
-   public void stop() {
+  public void stop() {
     stopped = true;
     if (role instanceof LeaderRole leading) {
       leading.leader().stop();
@@ -361,12 +365,12 @@ import org.jspecify.annotations.Nullable;
     outbox.close();
   }
 
-   public boolean isStopped() {
+  public boolean isStopped() {
     return stopped;
   }
 
   /** Whether the nodes elect a new leader without an operator. */
-   public boolean isAutomatic() {
+  public boolean isAutomatic() {
     return settings.durable() && settings.automatic().getAsBoolean();
   }
 
@@ -375,12 +379,12 @@ import org.jspecify.annotations.Nullable;
     return members != null && members.isVoter();
   }
 
-   public boolean isRemoved() {
+  public boolean isRemoved() {
     Membership members = state.membership();
     return members != null && members.isRemoved();
   }
 
-   public boolean isElectionFor(Cause cause) {
+  public boolean isElectionFor(Cause cause) {
     return role instanceof CandidateRole candidate && candidate.election().cause() == cause;
   }
 
@@ -389,7 +393,7 @@ import org.jspecify.annotations.Nullable;
    * leader that too few followers respond to does not, like Raft's CheckQuorum. Otherwise a link
    * that fails in one direction could keep the cluster without a working leader.
    */
-   public boolean assertsLeadership(long nowNanos) {
+  public boolean assertsLeadership(long nowNanos) {
     return role instanceof LeaderRole leading
         && leading.leader().isWon()
         && (!isAutomatic()
@@ -398,7 +402,7 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** Whether the nodes are going to elect a leader. */
-   public boolean expectsLeader() {
+  public boolean expectsLeader() {
     return !stopped && isAutomatic() && state.membership() != null && !isRemoved();
   }
 
@@ -407,7 +411,7 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** Whether no leader has made contact for an election timeout, even if this node may not run. */
-   public boolean isLeaderSilent(long nowNanos) {
+  public boolean isLeaderSilent(long nowNanos) {
     return electionTimer.hasExpired(nowNanos);
   }
 
@@ -433,13 +437,13 @@ import org.jspecify.annotations.Nullable;
    * Whether this node leads, is a candidate without an operator's request, or has such an election
    * scheduled.
    */
-   public boolean wantsToLead() {
+  public boolean wantsToLead() {
     return role.isLeader()
         || (role.isCandidate() && !isElectionFor(Cause.PROMOTION))
         || schedule.ledLast();
   }
 
-   public ServingState servingState() {
+  public ServingState servingState() {
     if (stopped) {
       return ServingState.Basic.STOPPING;
     }

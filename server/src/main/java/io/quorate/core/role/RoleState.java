@@ -1,8 +1,8 @@
 package io.quorate.core.role;
-import io.quorate.core.election.Election;
 
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.election.Election;
 import io.quorate.core.leader.Leader;
 import org.jspecify.annotations.Nullable;
 
@@ -48,13 +48,13 @@ public sealed interface RoleState {
 
   default void onVoteReply(int peer, long number, Reply reply, long nowNanos) {}
 
-  default void onPulled(int peer, long number, @Nullable SnapshotChunk chunk, long nowNanos) {}
+  default void onPullReply(int peer, long number, @Nullable SnapshotChunk chunk, long nowNanos) {}
 
   default void onAppendReply(int peer, Reply reply, long nowNanos) {}
 
   default void onSnapshotReply(int peer, SnapshotChunk chunk, Reply reply, long nowNanos) {}
 
-  default void onLost(int peer, long session, long nowNanos) {}
+  default void onRequestFailed(int peer, long session, long nowNanos) {}
 
   default void onPersisted(long position) {}
 
@@ -85,13 +85,13 @@ public sealed interface RoleState {
     }
 
     @Override
-    public void onPulled(int peer, long number, @Nullable SnapshotChunk chunk, long nowNanos) {
-      election.onPulled(peer, number, chunk, nowNanos);
+    public void onPullReply(int peer, long number, @Nullable SnapshotChunk chunk, long nowNanos) {
+      election.onPullReply(peer, number, chunk, nowNanos);
     }
 
     @Override
-    public void onLost(int peer, long session, long nowNanos) {
-      election.onLost(peer);
+    public void onRequestFailed(int peer, long session, long nowNanos) {
+      election.onRequestFailed(peer);
     }
   }
 
@@ -127,8 +127,8 @@ public sealed interface RoleState {
     }
 
     @Override
-    public void onLost(int peer, long session, long nowNanos) {
-      leader.onLost(peer, session, nowNanos);
+    public void onRequestFailed(int peer, long session, long nowNanos) {
+      leader.onRequestFailed(peer, session, nowNanos);
     }
 
     @Override

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
  * The one pending change of leadership that this node has begun. Clients' writes wait while the
  * slot is occupied.
  */
- public final class TransitionSlot {
+public final class TransitionSlot {
 
-   public enum Transition {
+  public enum Transition {
     NONE,
     SWITCHOVER,
     MEMBERSHIP_CHANGE
@@ -16,19 +16,19 @@ import org.jspecify.annotations.Nullable;
 
   private Transition pending = Transition.NONE;
 
-   public Transition pending() {
+  public Transition pending() {
     return pending;
   }
 
-   public boolean isOccupied() {
+  public boolean isOccupied() {
     return pending != Transition.NONE;
   }
 
-   public void occupy(Transition transition) {
+  public void occupy(Transition transition) {
     replace(Transition.NONE, transition);
   }
 
-   public void release(Transition transition) {
+  public void release(Transition transition) {
     replace(transition, Transition.NONE);
   }
 
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** Why no other transition can begin; null if the slot is free. */
-   public @Nullable String rejection() {
+  public @Nullable String rejection() {
     return switch (pending) {
       case NONE -> null;
       case SWITCHOVER -> "a switchover is under way";

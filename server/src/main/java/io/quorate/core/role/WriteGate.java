@@ -1,11 +1,11 @@
 package io.quorate.core.role;
-import io.quorate.core.follower.LeaderAddress;
-import io.quorate.core.follower.Follower;
 
-import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.data.Refusal;
+import io.quorate.core.follower.Follower;
+import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.leader.HeldWrites;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.ServingState;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * follows. During a change of leadership the write is held here, and no later write with the same
  * quorum overtakes it. Owned by {@code Node}.
  */
- public final class WriteGate {
+public final class WriteGate {
 
   private final RoleManager roles;
   private final TransitionSlot slot;
@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
   /** Whether held writes are being released. Writes that arrive meanwhile queue behind them. */
   private boolean releasing;
 
-   public WriteGate(RoleManager roles, TransitionSlot slot, Follower follower, LeaderLimits limits) {
+  public WriteGate(RoleManager roles, TransitionSlot slot, Follower follower, LeaderLimits limits) {
     this.roles = roles;
     this.slot = slot;
     this.follower = follower;
     this.held = new HeldWrites(limits);
   }
 
-   public void put(WriteRequest request, long nowNanos) {
+  public void put(WriteRequest request, long nowNanos) {
     release(nowNanos);
     if (releasing || mustWait(request.required(), nowNanos)) {
       held.hold(request);
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
     if (roles.current() instanceof LeaderRole leading) {
       leading.leader().put(request, nowNanos);
     } else if (address != null) {
-      request.waiter().refused(Refusal.moved(address.forClients()));
+      request.waiter().refused(Refusal.moved(address.clientUrl()));
     } else {
 
       request
@@ -69,25 +69,26 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** The address of the leader that this node follows; null while it knows none. */
-   public @Nullable LeaderAddress leaderAddress() {
+  public @Nullable LeaderAddress leaderAddress() {
     return roles.hasLostLeader() || roles.isRemoved() ? null : follower.leaderAddress();
   }
 
   /** Dispatches the held writes that need not wait any longer. */
-   public void release(long nowNanos) {
+  public void release(long nowNanos) {
     if (releasing || slot.isOccupied() || held.isEmpty() || awaitsElection()) {
       return;
     }
     releasing = true;
     try {
-      held.release(write -> mustWait(write.required(), nowNanos), write -> dispatch(write, nowNanos));
+      held.release(
+          write -> mustWait(write.required(), nowNanos), write -> dispatch(write, nowNanos));
     } finally {
       releasing = false;
     }
   }
 
   /** Deletes expired values, unless writes are held, which such a delete must not overtake. */
-   public void deleteExpired(long nowNanos) {
+  public void deleteExpired(long nowNanos) {
     if (roles.current() instanceof LeaderRole leading
         && !slot.isOccupied()
         && !releasing
@@ -97,7 +98,7 @@ import org.jspecify.annotations.Nullable;
   }
 
   /** Refuses held writes whose deadline has passed. */
-   public void expire(long nowNanos) {
+  public void expire(long nowNanos) {
     if (!held.isEmpty()) {
       ServingState serving = roles.servingState();
       held.expire(

@@ -2,7 +2,7 @@ package io.quorate.core.state;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.MutationBytes;
+import io.quorate.core.data.MutationCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -146,11 +146,11 @@ public final class Backlog {
       newestBegin = last;
       newestEnd = last + mutation.attributes().mutationsAfter();
     }
-    dropBeyond(limitBytes);
+    trimTo(limitBytes);
   }
 
   /** Drops the oldest mutations until the rest fits, or only the newest write is left. */
-  void dropBeyond(long maxBytes) {
+  void trimTo(long maxBytes) {
     while (sizeBytes() > maxBytes && first < newestBegin) {
       droppedBytes = endBytes[slot(first)];
       release(first);
@@ -171,11 +171,11 @@ public final class Backlog {
   }
 
   private void encode(Mutation mutation, int slot) {
-    int bytes = MutationBytes.sizeBytes(mutation);
+    int bytes = MutationCodec.sizeBytes(mutation);
     if (bytes > chunk.array.length - chunkEnd) {
       beginChunk(bytes);
     }
-    MutationBytes.write(chunk.bytes, chunkEnd, mutation);
+    MutationCodec.write(chunk.bytes, chunkEnd, mutation);
     chunk.versions++;
     chunks[slot] = chunk;
     offsets[slot] = chunkEnd;
@@ -206,7 +206,7 @@ public final class Backlog {
   }
 
   /** Drops all versions above this one, which must be retained or be the one before the first. */
-  void cutAfter(long version) {
+  void truncateAfter(long version) {
     if (version < last) {
       appendedBytes = endOf(version);
       for (; last > version; last--) {
@@ -235,27 +235,27 @@ public final class Backlog {
     droppedBytes = appendedBytes;
   }
 
-  public boolean holds(long version) {
+  public boolean contains(long version) {
     return version >= first && version <= last;
   }
 
   /** The mutation of this version, or null if it was dropped, skipped or not appended yet. */
   public @Nullable Mutation get(long version) {
-    Chunk owner = holds(version) ? chunks[slot(version)] : null;
-    return owner == null ? null : MutationBytes.read(owner.bytes, offsets[slot(version)]);
+    Chunk owner = contains(version) ? chunks[slot(version)] : null;
+    return owner == null ? null : MutationCodec.read(owner.bytes, offsets[slot(version)]);
   }
 
   /** The key of this version's mutation; null where {@link #get} returns null. */
   @Nullable Key key(long version) {
-    Chunk owner = holds(version) ? chunks[slot(version)] : null;
-    return owner == null ? null : MutationBytes.readKey(owner.bytes, offsets[slot(version)]);
+    Chunk owner = contains(version) ? chunks[slot(version)] : null;
+    return owner == null ? null : MutationCodec.readKey(owner.bytes, offsets[slot(version)]);
   }
 
   /** Whether there is a mutation of this version whose key has this prefix. */
-  boolean begins(long version, Key prefix) {
-    Chunk owner = holds(version) ? chunks[slot(version)] : null;
+  boolean keyStartsWith(long version, Key prefix) {
+    Chunk owner = contains(version) ? chunks[slot(version)] : null;
     return owner != null
-        && MutationBytes.keyBegins(owner.bytes, offsets[slot(version)], prefix.bytes());
+        && MutationCodec.keyStartsWith(owner.bytes, offsets[slot(version)], prefix.bytes());
   }
 
   /** This mutation and the ones after it in the same write. All of them must be held. */
@@ -279,11 +279,11 @@ public final class Backlog {
 
   /**
    * Passes the mutations from version {@code from} to {@code to} to the sink as {@link
-   * MutationBytes}, in as few pieces as possible. Returns false, and passes nothing, if they are
+   * MutationCodec}, in as few pieces as possible. Returns false, and passes nothing, if they are
    * not all held.
    */
-  public boolean encoded(long from, long to, MutationBytes.Sink sink) {
-    if (!holds(from) || !holds(to)) {
+  public boolean encoded(long from, long to, MutationCodec.Sink sink) {
+    if (!contains(from) || !contains(to)) {
       return false;
     }
     for (long version = from; version <= to; version++) {
@@ -294,8 +294,8 @@ public final class Backlog {
       }
       if (owner != null) {
         int lastBegin = offsets[slot(version)];
-        int end = lastBegin + MutationBytes.sizeBytes(owner.bytes, lastBegin);
-        sink.take(owner.array, begin, end - begin);
+        int end = lastBegin + MutationCodec.sizeBytes(owner.bytes, lastBegin);
+        sink.accept(owner.array, begin, end - begin);
       }
     }
     return true;

@@ -22,10 +22,10 @@ public final class Capacity {
    * Whether the mutations fit on the disk and in the store, if necessary after evicting entries. An
    * empty list always fits, so even a full node can enter an epoch if it lacks nothing.
    */
-  public boolean isFor(List<Mutation> mutations) {
+  public boolean fits(List<Mutation> mutations) {
     long bytes = sizeBytes(mutations);
     if (bytes > 0 && state.disk().freeBytes() > bytes) {
-      make(mutations);
+      evictFor(mutations);
       return fitsInStore(mutations);
     }
     return bytes == 0;
@@ -35,12 +35,12 @@ public final class Capacity {
    * Whether a snapshot chunk fits. For a full snapshot, the first chunk and all staged chunks
    * always fit in memory, because an in-place install can evict old entries.
    */
-  public boolean isFor(SnapshotChunk chunk) {
+  public boolean fits(SnapshotChunk chunk) {
     List<Mutation> mutations = chunk.mutations();
     SnapshotInstall arriving = state.incoming().install();
-    boolean mayEvict = arriving != null && arriving.awaits(chunk) && arriving.mayMakeRoom();
+    boolean mayEvict = arriving != null && arriving.expects(chunk) && arriving.mayEvict();
     if (mayEvict || !chunk.head().isFull()) {
-      return isFor(mutations);
+      return fits(mutations);
     }
     long bytes = sizeBytes(mutations);
     return bytes == 0 || state.disk().freeBytes() > bytes;
@@ -64,13 +64,13 @@ public final class Capacity {
    * During an in-place install, evicts keys that the snapshot has not sent until these mutations
    * fit.
    */
-  void make(List<Mutation> mutations) {
+  void evictFor(List<Mutation> mutations) {
     SnapshotInstall arriving = state.incoming().install();
     if (arriving != null
-        && arriving.mayMakeRoom()
+        && arriving.mayEvict()
         && isRestartedInFull(arriving)
         && !fitsInStore(mutations)) {
-      arriving.makeRoom(state.store(), storeBytes - Store.sizeBytes(mutations));
+      arriving.evict(state.store(), storeBytes - Store.sizeBytes(mutations));
     }
   }
 

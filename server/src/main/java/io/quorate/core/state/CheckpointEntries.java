@@ -27,10 +27,10 @@ public final class CheckpointEntries implements Iterator<Mutation> {
   public CheckpointEntries(StateHead head, Store store) {
     this.tombstones =
         head.lastVersion() > head.appliedVersion()
-            ? store.deleted().above(head.appliedVersion()).iterator()
+            ? store.tombstoneList().above(head.appliedVersion()).iterator()
             : Collections.emptyIterator();
     this.entries = store.entries().iterator();
-    this.receipts = store.receiptsNow().iterator();
+    this.receipts = store.copyOfReceipts().iterator();
   }
 
   @Override

@@ -46,7 +46,7 @@ public final class ClusterClock {
     this.wall = wall;
     this.store = store;
     this.sleptMillis = wall.sleptMillis();
-    WallClock.Known estimate = wall.known(nowNanos);
+    WallClock.Estimate estimate = wall.estimate(nowNanos);
     this.certain = estimate.certain();
     set(wall.millis(nowNanos) + estimate.aheadMillis(), nowNanos);
     setOffset(estimate.aheadMillis());
@@ -54,7 +54,7 @@ public final class ClusterClock {
 
   private void setOffset(long millis) {
     aheadMillis = isSignificant(millis) ? millis : 0;
-    store.endsAreAhead(aheadMillis);
+    store.setClockOffset(aheadMillis);
   }
 
   public long millis(long nowNanos) {
@@ -71,7 +71,7 @@ public final class ClusterClock {
    * Detects a step of the wall clock or a suspension of the machine. Call it every few milliseconds
    * to tens of milliseconds.
    */
-  public void look(long nowNanos) {
+  public void poll(long nowNanos) {
     long wallMillis = wall.millis(nowNanos);
     if (isSignificant(millis(nowNanos) - wallMillis - aheadMillis)) {
       long slept = wall.sleptMillis();
@@ -82,17 +82,17 @@ public final class ClusterClock {
       setOffset(millis(nowNanos) - wallMillis);
     }
     if (certain) {
-      wall.note(millis(nowNanos), aheadMillis, store.expiries().size() > 0);
+      wall.save(millis(nowNanos), aheadMillis, store.expiries().size() > 0);
     }
   }
 
   private static boolean isSignificant(long differenceMillis) {
-    return Math.abs(differenceMillis) >= WallClock.NOTICED_MILLIS;
+    return Math.abs(differenceMillis) >= WallClock.MIN_STEP_MILLIS;
   }
 
   /** This node has become the leader, so its time is the cluster time. */
-  public void lead(long nowNanos) {
-    look(nowNanos);
+  public void onBecameLeader(long nowNanos) {
+    poll(nowNanos);
     certain = true;
   }
 
@@ -100,7 +100,7 @@ public final class ClusterClock {
    * Synchronizes with the send time in a leader's message. Transit can make that time too early,
    * but never too late.
    */
-  public void follow(long clusterMillis, long nowNanos) {
+  public void syncToLeader(long clusterMillis, long nowNanos) {
     long lagMillis = millis(nowNanos) - clusterMillis;
     boolean delayed = lagMillis > 0 && (certain || lagMillis < MAX_DELAY_MILLIS);
     certain = true;
@@ -116,9 +116,9 @@ public final class ClusterClock {
   }
 
   /** Adopts the time of a node that is certain of it, unless this node is certain itself. */
-  public void learn(long clusterMillis, long nowNanos) {
+  public void syncIfUncertain(long clusterMillis, long nowNanos) {
     if (!certain) {
-      follow(clusterMillis, nowNanos);
+      syncToLeader(clusterMillis, nowNanos);
     }
   }
 

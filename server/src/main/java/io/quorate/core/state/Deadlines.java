@@ -8,30 +8,30 @@ import org.jspecify.annotations.Nullable;
 public final class Deadlines<T> {
 
   /** The sort key of an item, which also serves to remove it. */
-  public record Place(long nanos, long number) implements Comparable<Place> {
+  public record Handle(long nanos, long number) implements Comparable<Handle> {
     @Override
-    public int compareTo(Place other) {
+    public int compareTo(Handle other) {
       int byTime = Long.compare(nanos, other.nanos);
       return byTime != 0 ? byTime : Long.compare(number, other.number);
     }
   }
 
-  private final TreeMap<Place, T> earliestFirst = new TreeMap<>();
+  private final TreeMap<Handle, T> earliestFirst = new TreeMap<>();
   private long nextNumber;
 
-  public Place add(long deadlineNanos, T item) {
-    Place handle = new Place(deadlineNanos, nextNumber++);
+  public Handle add(long deadlineNanos, T item) {
+    Handle handle = new Handle(deadlineNanos, nextNumber++);
     earliestFirst.put(handle, item);
     return handle;
   }
 
-  public void remove(Place handle) {
+  public void remove(Handle handle) {
     earliestFirst.remove(handle);
   }
 
   /** An item whose deadline has passed, or null if there is none. The item is not removed. */
   public @Nullable T due(long nowNanos) {
-    Map.Entry<Place, T> earliest = earliestFirst.firstEntry();
+    Map.Entry<Handle, T> earliest = earliestFirst.firstEntry();
     return earliest == null || earliest.getKey().nanos() > nowNanos ? null : earliest.getValue();
   }
 

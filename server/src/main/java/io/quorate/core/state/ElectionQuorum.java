@@ -7,9 +7,9 @@ public final class ElectionQuorum {
 
   /**
    * The votes needed in a cluster of {@code followers} + 1 nodes. An election quorum must intersect
-   * every write quorum, so that some voter has each write that the leader and
-   * {@code minWriteQuorum} followers stored (Howard et al., Flexible Paxos). It must also be a
-   * majority, so that two candidates cannot win the same epoch.
+   * every write quorum, so that some voter has each write that the leader and {@code
+   * minWriteQuorum} followers stored (Howard et al., Flexible Paxos). It must also be a majority,
+   * so that two candidates cannot win the same epoch.
    */
   public static int needed(int followers, int minWriteQuorum) {
     int nodes = followers + 1;

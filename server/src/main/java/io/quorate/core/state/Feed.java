@@ -49,17 +49,17 @@ public final class Feed {
     this.store = store;
     this.restarts = history.restarts();
     this.published = history.backlog().first() - 1;
-    this.publishedRevision = history.tokenAt(published);
+    this.publishedRevision = history.revisionAt(published);
   }
 
   /** Publishes all writes through this version, which must be applied and confirmed. */
-  public void show(long version) {
+  public void publish(long version) {
     handleHistoryRestart();
     if (version > published) {
       long before = published;
       Revision beforeRevision = publishedRevision;
       published = version;
-      publishedRevision = history.tokenAt(version);
+      publishedRevision = history.revisionAt(version);
       if (!waits.isEmpty()) {
         wake(before, beforeRevision);
       }
@@ -70,30 +70,30 @@ public final class Feed {
   private void handleHistoryRestart() {
     if (restarts != history.restarts()) {
       restarts = history.restarts();
-      waits.tellAll(publishedRevision);
+      waits.wakeAll(publishedRevision);
       published = history.backlog().first() - 1;
-      publishedRevision = history.tokenAt(published);
+      publishedRevision = history.revisionAt(published);
     }
   }
 
   private void wake(long before, Revision beforeRevision) {
     if (published - before > MAX_SCANNED || !history.holdsAllAfter(before)) {
-      waits.tellAll(beforeRevision);
+      waits.wakeAll(beforeRevision);
       return;
     }
     Revision previous = beforeRevision;
     for (long version = before + 1; version <= published && !waits.isEmpty(); version++) {
-      Revision revision = history.tokenAt(version);
+      Revision revision = history.revisionAt(version);
       Key key = history.backlog().key(version);
       if (key != null) {
-        waits.tell(key, revision, previous);
+        waits.wake(key, revision, previous);
       }
       previous = revision;
     }
   }
 
   /** The revision after which a new watch starts: all published writes are at or before it. */
-  public Revision now() {
+  public Revision latest() {
     handleHistoryRestart();
     return later(publishedRevision, history.beginning());
   }
@@ -113,10 +113,10 @@ public final class Feed {
     Backlog writes = history.backlog();
     for (long version = writes.first(); version <= writes.last(); version++) {
       if (writes.key(version) != null) {
-        return history.tokenAt(version);
+        return history.revisionAt(version);
       }
     }
-    return new Revision(history.tokenAt(writes.last()).epoch(), writes.last() + 1);
+    return new Revision(history.revisionAt(writes.last()).epoch(), writes.last() + 1);
   }
 
   /**
@@ -125,30 +125,30 @@ public final class Feed {
    *
    * @param maxBytes limit for the bytes of all events but the last
    */
-  public FeedPart next(Revision after, Key prefix, int maxBytes) {
+  public FeedBatch next(Revision after, Key prefix, int maxBytes) {
     handleHistoryRestart();
     if (!history.reachesBackTo(after)) {
-      return new FeedPart(FeedPart.Kind.LOST, List.of(), after);
+      return new FeedBatch(FeedBatch.Kind.LOST, List.of(), after);
     }
-    long version = history.placeOf(after);
+    long version = history.positionOf(after);
     if (version >= published) {
-      return new FeedPart(FeedPart.Kind.CAUGHT_UP, List.of(), later(after, publishedRevision));
+      return new FeedBatch(FeedBatch.Kind.CAUGHT_UP, List.of(), later(after, publishedRevision));
     }
     long end = Math.min(published, version + MAX_SCANNED);
     List<Revision> events = new ArrayList<>();
     long bytes = 0;
     while (version < end && bytes < maxBytes) {
       version++;
-      if (history.backlog().begins(version, prefix)) {
-        events.add(history.tokenAt(version));
+      if (history.backlog().keyStartsWith(version, prefix)) {
+        events.add(history.revisionAt(version));
         bytes += history.backlog().bytesBetween(version - 1, version);
       }
     }
     boolean caughtUp = events.isEmpty() && version == published;
-    return new FeedPart(
-        caughtUp ? FeedPart.Kind.CAUGHT_UP : FeedPart.Kind.MORE,
+    return new FeedBatch(
+        caughtUp ? FeedBatch.Kind.CAUGHT_UP : FeedBatch.Kind.MORE,
         events,
-        later(after, history.tokenAt(version)));
+        later(after, history.revisionAt(version)));
   }
 
   /**
@@ -157,7 +157,7 @@ public final class Feed {
    */
   public @Nullable Mutation read(Revision revision) {
     Mutation write =
-        history.tokenAt(revision.version()).equals(revision)
+        history.revisionAt(revision.version()).equals(revision)
             ? history.backlog().get(revision.version())
             : null;
     return write == null ? null : store.inWallTime(write);
@@ -169,7 +169,7 @@ public final class Feed {
 
   /**
    * Waits until there may be a write after this revision whose key has this prefix. Call it only
-   * right after {@link #next} has returned {@link FeedPart.Kind#CAUGHT_UP}.
+   * right after {@link #next} has returned {@link FeedBatch.Kind#CAUGHT_UP}.
    *
    * @param callback called once, with the revision to continue after; must not call this feed
    */
@@ -185,9 +185,9 @@ public final class Feed {
   /**
    * How many bytes of history may still be dropped before a watch at this revision misses a write.
    */
-  public long margin(Revision after) {
+  public long headroomBytes(Revision after) {
     Backlog writes = history.backlog();
-    return writes.bytesBetween(writes.first() - 1, history.placeOf(after));
+    return writes.bytesBetween(writes.first() - 1, history.positionOf(after));
   }
 
   /**
@@ -195,9 +195,9 @@ public final class Feed {
    *
    * @param maxHeadroom the largest headroom that the watch has had
    */
-  public boolean isLate(Revision after, long maxHeadroom) {
-    long headroom = margin(after);
-    return history.placeOf(after) < published
+  public boolean isFallingBehind(Revision after, long maxHeadroom) {
+    long headroom = headroomBytes(after);
+    return history.positionOf(after) < published
         && headroom < history.limitBytes() / MIN_HEADROOM_DIVISOR
         && headroom < maxHeadroom / 2;
   }

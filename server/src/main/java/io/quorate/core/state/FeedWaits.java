@@ -80,32 +80,32 @@ public final class FeedWaits {
    * @param revision the write's revision
    * @param previous the revision before it, after which the watches continue
    */
-  void tell(Key key, Revision revision, Revision previous) {
+  void wake(Key key, Revision revision, Revision previous) {
     byte[] bytes = key.bytes();
     for (int length : List.copyOf(byLength.headMap(bytes.length, true).keySet())) {
       Map<Key, Set<Waiting>> ofLength = byLength.get(length);
       Key prefix = length == bytes.length ? key : new Key(Arrays.copyOf(bytes, length));
-      tell(ofLength == null ? null : ofLength.get(prefix), revision, previous);
+      wake(ofLength == null ? null : ofLength.get(prefix), revision, previous);
     }
   }
 
-  private static void tell(@Nullable Set<Waiting> watches, Revision revision, Revision previous) {
+  private static void wake(@Nullable Set<Waiting> watches, Revision revision, Revision previous) {
     for (Waiting watch : watches == null ? List.<Waiting>of() : List.copyOf(watches)) {
       if (revision.compareTo(watch.after) > 0) {
-        tell(watch, previous);
+        wake(watch, previous);
       }
     }
   }
 
-  private static void tell(Waiting watch, Revision previous) {
+  private static void wake(Waiting watch, Revision previous) {
     watch.cancel();
     watch.callback.accept(Feed.later(watch.after, previous));
   }
 
   /** Wakes all watches, which continue after this revision. */
-  void tellAll(Revision previous) {
+  void wakeAll(Revision previous) {
     List<Waiting> all = new ArrayList<>();
     byLength.values().forEach(ofLength -> ofLength.values().forEach(all::addAll));
-    all.forEach(watch -> tell(watch, previous));
+    all.forEach(watch -> wake(watch, previous));
   }
 }

@@ -82,7 +82,7 @@ public final class History {
     }
     backlog.append(mutation, required);
     if (aheadBytes > 0) {
-      backlog.dropBeyond(limitBytes - aheadBytes);
+      backlog.trimTo(limitBytes - aheadBytes);
     }
     while (spans.size() > 1 && spans.get(1).base() < backlog.first() - 1) {
       spans.remove(0);
@@ -111,7 +111,7 @@ public final class History {
       ahead.put(mutation.version(), mutation);
       aheadBytes += mutation.sizeBytes();
     }
-    backlog.dropBeyond(limitBytes - aheadBytes);
+    backlog.trimTo(limitBytes - aheadBytes);
     while (sizeBytes() > limitBytes && endOfOldestAhead() < ahead.lastKey()) {
       loseOldestAhead();
     }
@@ -129,7 +129,7 @@ public final class History {
     while (!ahead.isEmpty() && ahead.firstKey() <= end) {
       dropAhead();
     }
-    lose(end);
+    markGap(end);
   }
 
   private Mutation dropAhead() {
@@ -139,7 +139,7 @@ public final class History {
   }
 
   /** Records that this node will miss some writes through this version. */
-  void lose(long through) {
+  void markGap(long through) {
     gapThrough = Math.max(gapThrough, through);
   }
 
@@ -166,11 +166,11 @@ public final class History {
   }
 
   /** Removes the writes above this version, which came from an abandoned snapshot. */
-  void cutAfter(long version) {
+  void truncateAfter(long version) {
     if (version < backlog.first() - 1) {
-      restart(tokenAt(version).epoch(), version);
+      restart(revisionAt(version).epoch(), version);
     } else if (version < backlog.last()) {
-      backlog.cutAfter(version);
+      backlog.truncateAfter(version);
       while (spans.size() > 1 && newest().base() >= version) {
         spans.remove(spans.size() - 1);
       }
@@ -206,11 +206,11 @@ public final class History {
 
   /** The revision after which every write is retained. */
   Revision beginning() {
-    return tokenAt(backlog.first() - 1);
+    return revisionAt(backlog.first() - 1);
   }
 
   /** The revision that the write with this version has, or would have. */
-  Revision tokenAt(long version) {
+  Revision revisionAt(long version) {
     int span = spans.size() - 1;
     while (span > 0 && spans.get(span).base() >= version) {
       span--;
@@ -222,7 +222,7 @@ public final class History {
    * The version just before the first write newer than this revision; beyond all versions if the
    * revision's epoch is later than any here.
    */
-  long placeOf(Revision after) {
+  long positionOf(Revision after) {
     for (int i = 0; i < spans.size(); i++) {
       Span span = spans.get(i);
       if (span.epoch() > after.epoch()) {

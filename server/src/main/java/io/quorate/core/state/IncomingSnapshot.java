@@ -36,14 +36,15 @@ public final class IncomingSnapshot {
     boolean entering = !head.leadership().equals(state.epochState().leadership());
     abandon();
     var prior =
-        new SnapshotInstall.Over(state.isComplete(), state.isUninitialised(), state.isEmpty());
+        new SnapshotInstall.PriorState(
+            state.isComplete(), state.isUninitialised(), state.isEmpty());
     var arriving = new SnapshotInstall(head, state.store(), entering, prior);
     setInstall(arriving);
     if (arriving.isInPlace()) {
       state.setComplete(false);
     }
     containsEveryWrite = head.everyWrite() && head.since() == state.applied().through();
-    state.disk().installBegun(head);
+    state.disk().installStarted(head);
   }
 
   /**
@@ -52,24 +53,24 @@ public final class IncomingSnapshot {
    */
   void abandon() {
     SnapshotInstall abandoned = install;
-    if (abandoned != null && abandoned.replacesAll() && abandoned.over().empty()) {
+    if (abandoned != null && abandoned.replacesAll() && abandoned.priorState().empty()) {
       state.clear();
-      state.setComplete(abandoned.over().complete());
+      state.setComplete(abandoned.priorState().complete());
     }
-    state.history().cutAfter(state.applied().through());
+    state.history().truncateAfter(state.applied().through());
     setInstall(null);
   }
 
   /** Sets the current install. During an in-place install, clients must not read the store. */
   private void setInstall(@Nullable SnapshotInstall arriving) {
     install = arriving;
-    state.store().becomesPartial(arriving != null && arriving.isInPlace());
+    state.store().setPartial(arriving != null && arriving.isInPlace());
   }
 
   /** Receives a chunk of the incoming snapshot. The last chunk completes the install. */
-  public void take(SnapshotChunk chunk) {
-    chunk.mutations().forEach(this::show);
-    takeChunk(chunk.number());
+  public void receive(SnapshotChunk chunk) {
+    chunk.mutations().forEach(this::receiveMutation);
+    endChunk(chunk.number());
     if (chunk.last()) {
       complete();
     }
@@ -78,21 +79,21 @@ public final class IncomingSnapshot {
   /**
    * Receives and journals one mutation, and switches to an in-place install if too much is staged.
    */
-  public void show(Mutation mutation) {
-    takeShown(mutation);
-    state.disk().shown(mutation);
+  public void receiveMutation(Mutation mutation) {
+    addMutation(mutation);
+    state.disk().snapshotMutation(mutation);
     SnapshotInstall arriving = arriving();
     if (!arriving.isInPlace() && arriving.stagedBytes() > stagedBytesLimit) {
-      goInPlace();
+      switchToInPlace();
     }
   }
 
   /** Stages or stores one mutation, without journaling it or checking the staging limit. */
-  void takeShown(Mutation mutation) {
+  void addMutation(Mutation mutation) {
     SnapshotInstall arriving = arriving();
     if (arriving.isInPlace()) {
       arriving.put(mutation, state.store());
-      state.seenThrough(arriving.newestShown());
+      state.advanceLastVersion(arriving.newestReceived());
     } else {
       arriving.stage(mutation);
     }
@@ -102,14 +103,14 @@ public final class IncomingSnapshot {
   }
 
   /** The arriving snapshot is too large to stage, so it is installed in place from now on. */
-  void goInPlace() {
+  void switchToInPlace() {
     SnapshotInstall arriving = arriving();
-    arriving.goInPlace();
+    arriving.switchToInPlace();
     setInstall(arriving);
     state.setComplete(false);
     arriving.putStaged(state.store());
-    state.seenThrough(arriving.newestShown());
-    state.disk().wentInPlace();
+    state.advanceLastVersion(arriving.newestReceived());
+    state.disk().switchedToInPlace();
   }
 
   private SnapshotInstall arriving() {
@@ -121,12 +122,12 @@ public final class IncomingSnapshot {
   }
 
   /** All mutations of the chunk with this number were received. */
-  public void takeChunk(int number) {
+  public void endChunk(int number) {
     SnapshotInstall arriving = install;
     if (arriving != null) {
-      arriving.taken(number);
+      arriving.onChunkReceived(number);
     }
-    state.disk().chunkTaken(number);
+    state.disk().chunkReceived(number);
   }
 
   /**
@@ -141,27 +142,27 @@ public final class IncomingSnapshot {
   public void complete() {
     SnapshotInstall arriving = arriving();
     SnapshotHead head = arriving.head();
-    state.store().becomesPartial(head.isFull() || arriving.isInPlace());
+    state.store().setPartial(head.isFull() || arriving.isInPlace());
     arriving.putStaged(state.store());
     arriving.dropUnseen(state.store());
     if (arriving.replacesAll()) {
-      state.store().receipts().retain(arriving.receiptsShown());
+      state.store().receipts().retain(arriving.receivedReceiptIds());
     }
     setInstall(null);
     EpochState sent = head.epochState();
     EpochState before = state.epochState();
     boolean entering = !sent.leadership().equals(before.leadership());
-    boolean own = before.own() && before.isOf(sent.leadership());
+    boolean own = before.ledBySelf() && before.isOf(sent.leadership());
     boolean fromLeader = head.leadership().equals(state.votedFor());
     state.enterAt(
         new EpochState(sent.leadership(), sent.base(), own, sent.unclean(), sent.ancestors()),
         head.version());
-    state.setComplete(fromLeader || arriving.isOverComplete());
+    state.setComplete(fromLeader || arriving.wasComplete());
     updateHistory(arriving, entering, fromLeader);
-    receivedThrough = Math.max(entering ? 0 : receivedThrough, arriving.newestShown());
-    state.seenThrough(arriving.newestShown());
+    receivedThrough = Math.max(entering ? 0 : receivedThrough, arriving.newestReceived());
+    state.advanceLastVersion(arriving.newestReceived());
     if (head.isFull()) {
-      state.lacksTombstones(fromLeader ? head.version() : head.tombstoneFloor(), entering);
+      state.markTombstonesMissing(fromLeader ? head.version() : head.tombstoneFloor(), entering);
     }
     state.disk().installed();
   }
@@ -177,22 +178,23 @@ public final class IncomingSnapshot {
     if (entering) {
       history.dropAllAhead();
     }
-    if (head.isFull() || (!containsEveryWrite && installed.newestShown() > 0)) {
+    if (head.isFull() || (!containsEveryWrite && installed.newestReceived() > 0)) {
       if (entering) {
         history.restart(epoch, head.version());
       }
-      history.lose(fromLeader ? head.version() : Math.max(head.version(), installed.newestShown()));
+      history.markGap(
+          fromLeader ? head.version() : Math.max(head.version(), installed.newestReceived()));
     }
     containsEveryWrite = false;
     history.advance(epoch, state.applied().through());
   }
 
   /** Runs after an append: ends a snapshot from the same leader that has nothing newer to add. */
-  void endIfLate() {
+  void endIfObsolete() {
     SnapshotInstall current = install;
     if (current != null
         && current.head().leadership().equals(state.epochState().leadership())
-        && current.isLate(state.applied().through())) {
+        && current.isObsolete(state.applied().through())) {
       state.setComplete(true);
       setInstall(null);
     }
@@ -206,14 +208,14 @@ public final class IncomingSnapshot {
   }
 
   /** Marks a gap in the history if a snapshot contained writes above this version. */
-  void loseShownAfter(long version) {
+  void markGapAfter(long version) {
     if (receivedThrough > version) {
-      state.history().lose(receivedThrough);
+      state.history().markGap(receivedThrough);
     }
   }
 
   /** Whether a snapshot is arriving. */
-  public boolean isArriving() {
+  public boolean isInProgress() {
     return install != null;
   }
 
@@ -226,8 +228,8 @@ public final class IncomingSnapshot {
    * Whether a write with this version is stale and must not be applied: the incoming snapshot
    * covers it, and has already evicted keys that such writes alone would not restore.
    */
-  public boolean shows(long version) {
+  public boolean supersedes(long version) {
     SnapshotInstall arriving = install;
-    return arriving != null && arriving.hasDropped() && version <= arriving.head().version();
+    return arriving != null && arriving.hasEvicted() && version <= arriving.head().version();
   }
 }

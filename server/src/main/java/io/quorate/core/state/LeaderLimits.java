@@ -42,7 +42,7 @@ public record LeaderLimits(
   private static final double NEARLY_FULL = 0.9;
 
   /** How many tombstones exceed the limit; all of them if the store is nearly full. */
-  public long tombstonesTooMany(Store store) {
+  public long excessTombstones(Store store) {
     return store.sizeBytes() > NEARLY_FULL * storeBytes
         ? store.tombstones()
         : Math.max(0, store.tombstones() - tombstones);

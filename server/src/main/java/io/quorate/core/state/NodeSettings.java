@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param minWriteQuorum the minimum write quorum
  * @param leaseNanos how long a reply to a heartbeat allows confirmed reads, the same on all nodes;
  *     0 without disks
- * @param owedNanos how long a lease that an earlier process of this node gave may still run; at
- *     least {@code leaseNanos}
+ * @param priorLeaseNanos how long a lease that an earlier process of this node gave may still run;
+ *     at least {@code leaseNanos}
  * @param wall the machine's wall clock
  * @param ids a source of random numbers
  */
@@ -30,7 +30,7 @@ public record NodeSettings(
     BooleanSupplier automatic,
     int minWriteQuorum,
     long leaseNanos,
-    long owedNanos,
+    long priorLeaseNanos,
     LeaderLimits limits,
     WallClock wall,
     LongSupplier ids) {}

@@ -6,8 +6,8 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Reply;
-import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.data.VersionSet;
 import io.quorate.core.identity.StoredIdentity;
@@ -49,7 +49,7 @@ public final class NodeState {
   /**
    * In this epoch, tombstones at or below this version are gone. Never decreases within the epoch.
    */
-  private long collected;
+  private long tombstoneFloor;
 
   /** In this epoch, tombstones at or below this version may be removed, a few at a time. */
   private long collectable;
@@ -93,8 +93,8 @@ public final class NodeState {
 
   /** Journals every change to this disk from now on. The disk's state must have been replayed. */
   public void attach(Disk newDisk) {
-    store.deleted().sort();
-    collectThrough(collected, Integer.MAX_VALUE);
+    store.tombstoneList().sort();
+    collectThrough(tombstoneFloor, Integer.MAX_VALUE);
     disk = newDisk;
   }
 
@@ -111,9 +111,9 @@ public final class NodeState {
     }
     history.restart(epochState.leadership().epoch(), applied.through());
     if (!epochState.isAbandoned()) {
-      history.lose(lastVersion);
+      history.markGap(lastVersion);
     }
-    collected = head.tombstoneFloor();
+    tombstoneFloor = head.tombstoneFloor();
     complete = head.complete();
     membership = head.membership();
   }
@@ -126,7 +126,7 @@ public final class NodeState {
         lastVersion,
         applied.through(),
         applied.above(),
-        collected,
+        tombstoneFloor,
         complete,
         membership);
   }
@@ -154,7 +154,7 @@ public final class NodeState {
     if (write.size() == 1) {
       disk.stored(write.get(0));
     } else {
-      disk.storedTogether(write);
+      disk.storedBatch(write);
     }
   }
 
@@ -165,15 +165,15 @@ public final class NodeState {
     if (write.size() == 1) {
       apply(write.get(0));
     } else if (!applied.contains(write.get(write.size() - 1).version())) {
-      List<Mutation> newer = store.applyTogether(write);
+      List<Mutation> newer = store.applyBatch(write);
       newer.forEach(incoming::applied);
       for (Mutation mutation : write) {
         recordSeen(mutation);
         applied.add(mutation.version());
       }
       history.applied(write, epochState.leadership().epoch(), applied.through());
-      disk.storedTogether(write);
-      incoming.endIfLate();
+      disk.storedBatch(write);
+      incoming.endIfObsolete();
     }
   }
 
@@ -194,27 +194,27 @@ public final class NodeState {
     }
     applied.add(mutation.version());
     history.applied(List.of(mutation), epochState.leadership().epoch(), applied.through());
-    incoming.endIfLate();
+    incoming.endIfObsolete();
   }
 
   /** Records a mutation's version and receipt, whether or not the mutation was stored. */
   private void recordSeen(Mutation mutation) {
-    seenThrough(mutation.version());
+    advanceLastVersion(mutation.version());
     store.receipts().add(mutation);
   }
 
-  void seenThrough(long version) {
+  void advanceLastVersion(long version) {
     lastVersion = Math.max(lastVersion, version);
   }
 
   /** Replays what {@link #apply} did when it skipped a mutation. */
   void skip(long version) {
-    seenThrough(version);
+    advanceLastVersion(version);
     applied.add(version);
-    history.lose(version);
+    history.markGap(version);
     history.advance(epochState.leadership().epoch(), applied.through());
     disk.skipped(version);
-    incoming.endIfLate();
+    incoming.endIfObsolete();
   }
 
   /**
@@ -248,7 +248,7 @@ public final class NodeState {
   /** Enters an epoch whose state through its base is held now. Abandons an arriving snapshot. */
   public void enter(EpochState entered) {
     incoming.abandon();
-    incoming.loseShownAfter(applied.through());
+    incoming.markGapAfter(applied.through());
     if (epochState.isAbandoned()) {
       history.restart(entered.leadership().epoch(), entered.base());
     }
@@ -267,7 +267,7 @@ public final class NodeState {
     }
     epochState = entered;
     applied.addThrough(version);
-    seenThrough(version);
+    advanceLastVersion(version);
     if (Revision.newer(entered.leadership().epoch(), 0, votedFor.epoch(), 0)) {
       votedFor = entered.leadership();
     }
@@ -297,20 +297,22 @@ public final class NodeState {
    *
    * @param entering whether the previous floor belongs to another leadership
    */
-  void lacksTombstones(long floor, boolean entering) {
-    collected = entering ? floor : Math.max(collected, floor);
-    collectable = collected;
+  void markTombstonesMissing(long floor, boolean entering) {
+    tombstoneFloor = entering ? floor : Math.max(tombstoneFloor, floor);
+    collectable = tombstoneFloor;
   }
 
-  /** Allows the next calls of {@link #collect} to remove tombstones at or below the floor. */
-  public void mayCollect(long floor) {
+  /**
+   * Allows the next calls of {@link #collectTombstones} to remove tombstones at or below the floor.
+   */
+  public void allowCollection(long floor) {
     collectable = Math.max(collectable, floor);
   }
 
   /** Removes a bounded number of collectable tombstones, so that the event loop does not stall. */
-  public void collect() {
-    if (collectThrough(collectable, MAX_COLLECTED_PER_CALL) && collectable > collected) {
-      noteCollected(collectable);
+  public void collectTombstones() {
+    if (collectThrough(collectable, MAX_COLLECTED_PER_CALL) && collectable > tombstoneFloor) {
+      recordTombstoneFloor(collectable);
     }
   }
 
@@ -318,21 +320,22 @@ public final class NodeState {
    * During replay, removes all collectable tombstones, provided that writes are applied in order.
    */
   void dropTombstones() {
-    if (complete && !incoming.isArriving()) {
-      store.deleted().sort();
+    if (complete && !incoming.isInProgress()) {
+      store.tombstoneList().sort();
       if (collectThrough(applied.through(), Integer.MAX_VALUE)) {
-        collected = Math.max(collected, applied.through());
+        tombstoneFloor = Math.max(tombstoneFloor, applied.through());
       }
     }
   }
 
   private boolean collectThrough(long floor, int max) {
-    return store.deleted().collectThrough(floor, epochState.leadership().epoch(), max, store) > 0;
+    return store.tombstoneList().collectThrough(floor, epochState.leadership().epoch(), max, store)
+        > 0;
   }
 
-  void noteCollected(long floor) {
-    collected = Math.max(collected, floor);
-    disk.collected(floor);
+  void recordTombstoneFloor(long floor) {
+    tombstoneFloor = Math.max(tombstoneFloor, floor);
+    disk.tombstonesCollected(floor);
   }
 
   public void storeMembership(Membership members) {
@@ -351,7 +354,7 @@ public final class NodeState {
    */
   public long commonVersion(Reply other, boolean merged) {
     long through = other.appliedVersion();
-    if (!other.complete() || other.isUninitialised() || collected > through) {
+    if (!other.complete() || other.isUninitialised() || tombstoneFloor > through) {
       return 0;
     }
     if (other.leadership().equals(epochState.leadership())) {
@@ -422,8 +425,8 @@ public final class NodeState {
     return lastVersion;
   }
 
-  public long collected() {
-    return collected;
+  public long tombstoneFloor() {
+    return tombstoneFloor;
   }
 
   /** All versions through this one are applied. */

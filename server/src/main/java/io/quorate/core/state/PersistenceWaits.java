@@ -25,7 +25,7 @@ public final class PersistenceWaits {
   }
 
   /** Runs the action once everything written to the disk so far is persisted, possibly at once. */
-  public void then(Runnable action) {
+  public void afterPersisted(Runnable action) {
     long position = disk.position();
     if (position <= persisted) {
       action.run();

@@ -16,5 +16,5 @@ public interface Replay extends Journal {
    * The newest stored mutation of a key, or its tombstone; it may be newer than the head. Called
    * after the head and before everything else. A second call for a key replaces the first.
    */
-  void held(Mutation mutation);
+  void checkpointEntry(Mutation mutation);
 }

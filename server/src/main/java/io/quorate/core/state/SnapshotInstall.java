@@ -33,11 +33,11 @@ public final class SnapshotInstall {
    * @param uninitialised whether the node had never entered an epoch
    * @param empty whether the node held nothing
    */
-  record Over(boolean complete, boolean uninitialised, boolean empty) {}
+  record PriorState(boolean complete, boolean uninitialised, boolean empty) {}
 
   private final SnapshotHead head;
   private final boolean entering;
-  private final Over priorState;
+  private final PriorState priorState;
   private boolean inPlace;
 
   /** Number of the next chunk. */
@@ -69,7 +69,7 @@ public final class SnapshotInstall {
   /**
    * @param entering whether the stored data belongs to another leadership
    */
-  SnapshotInstall(SnapshotHead head, Store store, boolean entering, Over priorState) {
+  SnapshotInstall(SnapshotHead head, Store store, boolean entering, PriorState priorState) {
     this.head = head;
     this.entering = entering;
     this.priorState = priorState;
@@ -100,7 +100,7 @@ public final class SnapshotInstall {
     return inPlace;
   }
 
-  Over over() {
+  PriorState priorState() {
     return priorState;
   }
 
@@ -108,11 +108,11 @@ public final class SnapshotInstall {
    * Whether the node was initialised and had everything that it acknowledged when the install
    * began.
    */
-  boolean isOverComplete() {
+  boolean wasComplete() {
     return priorState.complete() && !priorState.uninitialised();
   }
 
-  long newestShown() {
+  long newestReceived() {
     return newestReceived;
   }
 
@@ -120,7 +120,7 @@ public final class SnapshotInstall {
    * Whether the snapshot has nothing new for a node that has applied all versions through this one
    * in the same leadership.
    */
-  boolean isLate(long appliedVersion) {
+  boolean isObsolete(long appliedVersion) {
     return appliedVersion >= (inPlace ? Math.max(newestReceived, head.version()) : head.version());
   }
 
@@ -136,15 +136,15 @@ public final class SnapshotInstall {
     return head.leadership().equals(other.leadership()) && head.attempt() == other.attempt();
   }
 
-  public boolean awaits(SnapshotChunk chunk) {
+  public boolean expects(SnapshotChunk chunk) {
     return is(chunk.head()) && chunk.number() == nextNumber;
   }
 
-  public boolean hasTaken(SnapshotChunk chunk) {
+  public boolean hasReceived(SnapshotChunk chunk) {
     return is(chunk.head()) && chunk.number() < nextNumber;
   }
 
-  void taken(int number) {
+  void onChunkReceived(int number) {
     nextNumber = number + 1;
   }
 
@@ -170,14 +170,14 @@ public final class SnapshotInstall {
 
   /** Puts all staged mutations into the store at once. */
   void putStaged(Store store) {
-    store.applyTogether(List.copyOf(staged.values()));
+    store.applyBatch(List.copyOf(staged.values()));
     stagedReceipts.forEach(store.receipts()::add);
     staged.clear();
     stagedReceipts.clear();
   }
 
   /** Later mutations go directly into the store. {@link #putStaged} must follow. */
-  void goInPlace() {
+  void switchToInPlace() {
     inPlace = true;
   }
 
@@ -223,7 +223,7 @@ public final class SnapshotInstall {
   }
 
   /** The ids of the receipts in the snapshot. */
-  Set<String> receiptsShown() {
+  Set<String> receivedReceiptIds() {
     return receivedReceiptIds;
   }
 
@@ -240,7 +240,7 @@ public final class SnapshotInstall {
   }
 
   /** Whether an in-place install is past its first chunk, so that old entries may be evicted. */
-  boolean mayMakeRoom() {
+  boolean mayEvict() {
     return inPlace && nextNumber > 0;
   }
 
@@ -248,7 +248,7 @@ public final class SnapshotInstall {
    * Evicts keys that the snapshot has not sent yet, until the store is within this size or no such
    * key is left. The snapshot restores those that it contains.
    */
-  void makeRoom(Store store, long maxBytes) {
+  void evict(Store store, long maxBytes) {
     Iterator<Key> next = unseen.iterator();
     while (store.sizeBytes() > maxBytes && next.hasNext()) {
       drop(next.next(), store);
@@ -261,7 +261,7 @@ public final class SnapshotInstall {
   }
 
   /** Whether entries were evicted before the install completed. */
-  boolean hasDropped() {
+  boolean hasEvicted() {
     return hasEvicted;
   }
 }

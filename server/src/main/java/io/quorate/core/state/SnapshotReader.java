@@ -116,7 +116,7 @@ public final class SnapshotReader {
   }
 
   /** Rebuilds the newest chunk, for a receiver that still holds the same data. */
-  public SnapshotChunk again(ProcessIdentity process) {
+  public SnapshotChunk rebuildLatest(ProcessIdentity process) {
     SnapshotChunk chunk = latest;
     if (chunk == null) {
       return nextChunk(process);
@@ -128,8 +128,8 @@ public final class SnapshotReader {
   }
 
   /** Whether the next version to read has left the history. */
-  public boolean isLost() {
-    return head.everyWrite() && nextVersion <= head.version() && !writes.holds(nextVersion);
+  public boolean hasFallenBehind() {
+    return head.everyWrite() && nextVersion <= head.version() && !writes.contains(nextVersion);
   }
 
   public SnapshotChunk nextChunk(ProcessIdentity process) {
@@ -186,7 +186,7 @@ public final class SnapshotReader {
           read.add(newest);
         }
       }
-      for (Mutation receipt : store.receiptsNow()) {
+      for (Mutation receipt : store.copyOfReceipts()) {
         if (receipt.version() > head.since()) {
           read.add(receipt);
         }

@@ -38,6 +38,13 @@ public record StateHead(
             epochState.unclean(),
             epochState.ancestors());
     return new StateHead(
-        notOwn, votedFor, lastVersion, appliedVersion, appliedAbove, tombstoneFloor, complete, null);
+        notOwn,
+        votedFor,
+        lastVersion,
+        appliedVersion,
+        appliedAbove,
+        tombstoneFloor,
+        complete,
+        null);
   }
 }

@@ -30,7 +30,7 @@ final class StateReplay implements Replay {
     Store store = state.store();
     if (limits != null
         && store.tombstones() > collectionThreshold
-        && limits.tombstonesTooMany(store) > 0) {
+        && limits.excessTombstones(store) > 0) {
       state.dropTombstones();
       collectionThreshold = 2 * store.tombstones();
     }
@@ -42,7 +42,7 @@ final class StateReplay implements Replay {
   }
 
   @Override
-  public void held(Mutation mutation) {
+  public void checkpointEntry(Mutation mutation) {
     if (mutation.attributes().receiptOnly()) {
       state.store().receipts().add(mutation);
     } else {
@@ -53,15 +53,15 @@ final class StateReplay implements Replay {
 
   @Override
   public void stored(Mutation mutation) {
-    if (!state.incoming().shows(mutation.version())) {
+    if (!state.incoming().supersedes(mutation.version())) {
       state.apply(mutation);
       dropTombstones();
     }
   }
 
   @Override
-  public void storedTogether(List<Mutation> write) {
-    if (!state.incoming().shows(write.get(0).version())) {
+  public void storedBatch(List<Mutation> write) {
+    if (!state.incoming().supersedes(write.get(0).version())) {
       state.apply(write);
       dropTombstones();
     }
@@ -69,7 +69,7 @@ final class StateReplay implements Replay {
 
   @Override
   public void skipped(long version) {
-    if (!state.incoming().shows(version)) {
+    if (!state.incoming().supersedes(version)) {
       state.skip(version);
     }
   }
@@ -81,29 +81,29 @@ final class StateReplay implements Replay {
 
   /** The tombstones are removed at the end of the replay, when all of them are known. */
   @Override
-  public void collected(long tombstoneFloor) {
-    state.noteCollected(tombstoneFloor);
+  public void tombstonesCollected(long tombstoneFloor) {
+    state.recordTombstoneFloor(tombstoneFloor);
   }
 
   @Override
-  public void installBegun(SnapshotHead head) {
+  public void installStarted(SnapshotHead head) {
     state.incoming().begin(head);
   }
 
   @Override
-  public void shown(Mutation mutation) {
-    state.capacity().make(List.of(mutation));
-    state.incoming().takeShown(mutation);
+  public void snapshotMutation(Mutation mutation) {
+    state.capacity().evictFor(List.of(mutation));
+    state.incoming().addMutation(mutation);
   }
 
   @Override
-  public void wentInPlace() {
-    state.incoming().goInPlace();
+  public void switchedToInPlace() {
+    state.incoming().switchToInPlace();
   }
 
   @Override
-  public void chunkTaken(int number) {
-    state.incoming().takeChunk(number);
+  public void chunkReceived(int number) {
+    state.incoming().endChunk(number);
   }
 
   @Override

@@ -13,7 +13,7 @@ public record Tally(int nodes, int needed) {
   }
 
   /** The tally that is further from its quorum. */
-  public Tally scarcer(Tally other) {
+  public Tally worse(Tally other) {
     return other.nodes - other.needed < nodes - needed ? other : this;
   }
 }

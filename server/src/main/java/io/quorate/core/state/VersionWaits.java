@@ -17,10 +17,10 @@ public final class VersionWaits {
   /** One reader. */
   public final class Waiting {
     private final Revision revision;
-    private final Consumer<Reached> callback;
-    private final Deadlines.Place deadline;
+    private final Consumer<VersionWaitOutcome> callback;
+    private final Deadlines.Handle deadline;
 
-    private Waiting(Revision revision, long deadlineNanos, Consumer<Reached> callback) {
+    private Waiting(Revision revision, long deadlineNanos, Consumer<VersionWaitOutcome> callback) {
       this.revision = revision;
       this.callback = callback;
       this.deadline = deadlines.add(deadlineNanos, this);
@@ -31,7 +31,7 @@ public final class VersionWaits {
       remove(this);
     }
 
-    private void complete(Reached outcome) {
+    private void complete(VersionWaitOutcome outcome) {
       remove(this);
       callback.accept(outcome);
     }
@@ -54,7 +54,7 @@ public final class VersionWaits {
   }
 
   /** Registers a callback, which is called once unless the wait is cancelled. */
-  public Waiting add(Revision revision, long deadlineNanos, Consumer<Reached> callback) {
+  public Waiting add(Revision revision, long deadlineNanos, Consumer<VersionWaitOutcome> callback) {
     Waiting waiting = new Waiting(revision, deadlineNanos, callback);
     byRevision.computeIfAbsent(revision, key -> new LinkedHashSet<>()).add(waiting);
     return waiting;
@@ -74,7 +74,7 @@ public final class VersionWaits {
   public void reached(Revision through) {
     Map.Entry<Revision, Set<Waiting>> first = byRevision.firstEntry();
     while (first != null && first.getKey().compareTo(through) <= 0) {
-      there(first.getKey());
+      completeAt(first.getKey());
       first = byRevision.firstEntry();
     }
   }
@@ -82,22 +82,22 @@ public final class VersionWaits {
   /** The node leads, and this write is confirmed. */
   public void confirmed(Mutation mutation) {
     if (!isEmpty()) {
-      there(mutation.revision());
+      completeAt(mutation.revision());
     }
   }
 
   /** Completes the waits for exactly this revision. */
-  void there(Revision revision) {
+  void completeAt(Revision revision) {
     Set<Waiting> same = byRevision.get(revision);
     while (same != null && !same.isEmpty()) {
-      same.iterator().next().complete(Reached.YES);
+      same.iterator().next().complete(VersionWaitOutcome.REACHED);
     }
   }
 
   /** Times out the waits whose deadline has passed; {@link Long#MAX_VALUE} times out all. */
   public void expire(long nowNanos) {
     for (Waiting due = deadlines.due(nowNanos); due != null; due = deadlines.due(nowNanos)) {
-      due.complete(Reached.NOT_IN_TIME);
+      due.complete(VersionWaitOutcome.TIMED_OUT);
     }
   }
 }

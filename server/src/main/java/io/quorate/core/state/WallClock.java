@@ -7,7 +7,7 @@ package io.quorate.core.state;
 public interface WallClock {
 
   /** A smaller difference may come from a message's transit or from a clock being corrected. */
-  long NOTICED_MILLIS = 500;
+  long MIN_STEP_MILLIS = 500;
 
   /** The wall time at this moment of the monotonic clock, in milliseconds since 1970. */
   long millis(long nowNanos);
@@ -21,8 +21,8 @@ public interface WallClock {
   }
 
   /** This machine's estimate of the cluster time before another node has sent it. */
-  default Known known(long nowNanos) {
-    return new Known(0, false);
+  default Estimate estimate(long nowNanos) {
+    return new Estimate(0, false);
   }
 
   /**
@@ -32,7 +32,7 @@ public interface WallClock {
    *     negligible
    * @param hasExpiringValues whether any value depends on the cluster time
    */
-  default void note(long clusterMillis, long aheadMillis, boolean hasExpiringValues) {}
+  default void save(long clusterMillis, long aheadMillis, boolean hasExpiringValues) {}
 
   /**
    * A new process's estimate of the cluster time.
@@ -40,5 +40,5 @@ public interface WallClock {
    * @param aheadMillis how far the cluster time is ahead of this clock
    * @param certain whether the offset was measured, so that no other node knows it better
    */
-  record Known(long aheadMillis, boolean certain) {}
+  record Estimate(long aheadMillis, boolean certain) {}
 }

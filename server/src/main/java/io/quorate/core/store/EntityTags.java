@@ -7,10 +7,10 @@ import java.util.List;
  * The revisions that an {@code If-Match} or {@code If-None-Match} condition names.
  *
  * @param any whether every revision matches
- * @param tokens the matching revisions, unless every one does
+ * @param revisions the matching revisions, unless every one does
  * @param weak whether there were weak tags, which never match; the error response mentions them
  */
-public record EntityTags(boolean any, List<Revision> tokens, boolean weak) {
+public record EntityTags(boolean any, List<Revision> revisions, boolean weak) {
 
   /** Matches every revision. */
   public static final EntityTags ANY = new EntityTags(true, List.of());
@@ -19,7 +19,7 @@ public record EntityTags(boolean any, List<Revision> tokens, boolean weak) {
     this(any, tokens, false);
   }
 
-  public boolean name(Revision revision) {
-    return any || tokens.contains(revision);
+  public boolean matches(Revision revision) {
+    return any || revisions.contains(revision);
   }
 }

@@ -32,7 +32,7 @@ public class Entry {
   /** The entry that this mutation creates; {@code epoch} is the mutation's. */
   static Entry of(Mutation mutation, Epoch epoch) {
     if (mutation.value() == null) {
-      return new Deleted(mutation, epoch);
+      return new Tombstone(mutation, epoch);
     }
     return mutation.attributes().expiresAtMillis() == 0
         ? new Entry(mutation.value(), epoch, mutation.version())
@@ -67,7 +67,7 @@ public class Entry {
 
   /**
    * The newest entry of the key that reached its quorum, possibly a tombstone; null if none did. It
-   * may be {@link Veiled}.
+   * may be {@link Placeholder}.
    */
   @Nullable Entry confirmed() {
     return confirmed;
@@ -101,15 +101,15 @@ public class Entry {
   }
 
   /** A tombstone, which is also a node in its store's list of {@link Tombstones}. */
-  public static final class Deleted extends Entry {
+  public static final class Tombstone extends Entry {
 
     /** The same object as in the store's map; valid while the store holds this entry. */
     public Key key;
 
-    @Nullable Deleted older;
-    public @Nullable Deleted newer;
+    @Nullable Tombstone older;
+    public @Nullable Tombstone newer;
 
-    Deleted(Mutation mutation, Epoch epoch) {
+    Tombstone(Mutation mutation, Epoch epoch) {
       super(null, epoch, mutation.version());
       this.key = mutation.key();
     }
@@ -138,7 +138,7 @@ public class Entry {
 
     @Override
     Attributes attributes() {
-      return Attributes.ending(required, expiresAtMillis);
+      return Attributes.expiring(required, expiresAtMillis);
     }
   }
 
@@ -147,12 +147,12 @@ public class Entry {
    * readers see the previous entry. Right afterwards, the store's owner replaces the placeholder
    * with the new entry.
    */
-  static final class Veiled extends Entry {
+  static final class Placeholder extends Entry {
     private final Entry now;
     private final @Nullable Entry before;
     private final long generation;
 
-    Veiled(Entry now, @Nullable Entry before, long generation) {
+    Placeholder(Entry now, @Nullable Entry before, long generation) {
       super(now.value, now.epoch, now.version);
       this.now = now;
       this.before = before;

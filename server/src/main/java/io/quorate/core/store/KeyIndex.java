@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class KeyIndex {
 
   /** The maximum number of children or keys in a node. */
-  static final int MOST = 64;
+  static final int MAX_FANOUT = 64;
 
   private static final Leaf EMPTY = new Leaf(new Key[0]);
 
@@ -40,7 +40,7 @@ final class KeyIndex {
   }
 
   /** The index's instance of this key, which must be present. */
-  Key own(Key key) {
+  Key intern(Key key) {
     return root.intern(key);
   }
 
@@ -54,7 +54,9 @@ final class KeyIndex {
     root.walk(from, visitor);
   }
 
-  /** Invariant: at most {@link #MOST} children or keys, and at least one except in the root. */
+  /**
+   * Invariant: at most {@link #MAX_FANOUT} children or keys, and at least one except in the root.
+   */
   private sealed interface Node {
 
     /** The number of children or keys. */
@@ -119,7 +121,7 @@ final class KeyIndex {
       System.arraycopy(keys, 0, grown, 0, at);
       grown[at] = key;
       System.arraycopy(keys, at, grown, at + 1, keys.length - at);
-      if (grown.length <= MOST) {
+      if (grown.length <= MAX_FANOUT) {
         return new Node[] {new Leaf(grown)};
       }
       int half = grown.length / 2;
@@ -197,7 +199,7 @@ final class KeyIndex {
     public Node[] with(Key key) {
       int at = floorIndex(lows, key);
       Inner grown = replacing(at, at + 1, children[at].with(key));
-      if (grown.size() <= MOST) {
+      if (grown.size() <= MAX_FANOUT) {
         return new Node[] {grown};
       }
       int half = grown.size() / 2;
@@ -224,7 +226,7 @@ final class KeyIndex {
      * Neighbours merge if they fill at most half a node, so any two together fill more than half.
      */
     private static boolean shouldMerge(Node node, Node next) {
-      return node.size() + next.size() <= MOST / 2;
+      return node.size() + next.size() <= MAX_FANOUT / 2;
     }
 
     @Override

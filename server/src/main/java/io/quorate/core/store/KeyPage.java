@@ -21,7 +21,7 @@ public record KeyPage(List<Item> items, @Nullable Key next) {
    * not listed, so this bounds the time for a page however many there are in a row. Such a page is
    * shorter than its limit, or even empty.
    */
-  public static final int MOST_LOOKED_AT = 4_000;
+  public static final int MAX_SCANNED = 4_000;
 
   /** The maximum number of attempts to read a page while batches interfere. */
   private static final int MAX_ATTEMPTS = 4;
@@ -34,7 +34,7 @@ public record KeyPage(List<Item> items, @Nullable Key next) {
   public record Item(Key key, Entry entry) {}
 
   /** Which of a key's two entries is listed. */
-  public enum Shown {
+  public enum Visibility {
     NEWEST,
     CONFIRMED
   }
@@ -47,12 +47,12 @@ public record KeyPage(List<Item> items, @Nullable Key next) {
    * @param limit the maximum number of keys, at least 1
    * @return null if a batch interfered with every attempt, or the store was partial
    */
-  public static @Nullable KeyPage atOneMoment(
-      Store store, Key prefix, Key after, int limit, Shown visibility) {
+  public static @Nullable KeyPage readAtomically(
+      Store store, Key prefix, Key after, int limit, Visibility visibility) {
     for (int tries = 0; tries < MAX_ATTEMPTS; tries++) {
-      long generation = store.moment();
+      long generation = store.generation();
       KeyPage page = of(store, prefix, after, limit, visibility);
-      if (!store.isPartial() && store.moment() == generation) {
+      if (!store.isPartial() && store.generation() == generation) {
         return page;
       }
     }
@@ -60,7 +60,7 @@ public record KeyPage(List<Item> items, @Nullable Key next) {
   }
 
   /** Reads a page on any thread. Batches are atomic only if the store's owner calls this method. */
-  public static KeyPage of(Store store, Key prefix, Key after, int limit, Shown visibility) {
+  public static KeyPage of(Store store, Key prefix, Key after, int limit, Visibility visibility) {
     PageReader reader = new PageReader(store, prefix, limit, visibility);
     Key from = after.bytes().length == 0 ? after : new Key(successor(after.bytes()));
     store.walk(prefix.compareTo(from) > 0 ? prefix : from, reader);
@@ -77,13 +77,13 @@ public record KeyPage(List<Item> items, @Nullable Key next) {
     private final Store store;
     private final byte[] prefix;
     private final int limit;
-    private final Shown visibility;
+    private final Visibility visibility;
     private final List<Item> items = new ArrayList<>();
     private int scanned;
     private @Nullable Key last;
     private @Nullable Key next;
 
-    PageReader(Store store, Key prefix, int limit, Shown visibility) {
+    PageReader(Store store, Key prefix, int limit, Visibility visibility) {
       this.store = store;
       this.prefix = prefix.bytes();
       this.limit = limit;
@@ -95,13 +95,13 @@ public record KeyPage(List<Item> items, @Nullable Key next) {
       if (!beginsWithPrefix(key.bytes())) {
         return false;
       }
-      if (items.size() == limit || scanned == MOST_LOOKED_AT) {
+      if (items.size() == limit || scanned == MAX_SCANNED) {
         next = last;
         return false;
       }
       scanned++;
       last = key;
-      Entry entry = visibility == Shown.CONFIRMED ? store.confirmed(key) : store.newest(key);
+      Entry entry = visibility == Visibility.CONFIRMED ? store.confirmed(key) : store.newest(key);
       if (entry != null && !entry.isTombstone()) {
         items.add(new Item(key, entry));
       }

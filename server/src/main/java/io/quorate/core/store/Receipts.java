@@ -65,7 +65,7 @@ public final class Receipts {
     if (receipt == null) {
       return;
     }
-    Mutation kept = mutation.attributes().receiptOnly() ? mutation : mutation.onlyReceipt();
+    Mutation kept = mutation.attributes().receiptOnly() ? mutation : mutation.toReceiptOnly();
     Mutation held = byId.put(receipt.id(), kept);
     if (held != null) {
       oldestFirst.remove(new Position(held, receipt));

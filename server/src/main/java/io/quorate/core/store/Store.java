@@ -42,8 +42,8 @@ public final class Store {
   private final ConcurrentHashMap<Key, Entry> entries = new ConcurrentHashMap<>();
 
   /**
-   * The keys in order. Invariant between two calls by the owner: exactly the keys of
-   * {@link #entries}.
+   * The keys in order. Invariant between two calls by the owner: exactly the keys of {@link
+   * #entries}.
    */
   private final KeyIndex index = new KeyIndex();
 
@@ -51,7 +51,7 @@ public final class Store {
   private final Expiries expiries = new Expiries();
 
   /** The tombstones in the order they were applied. Only the owner uses it. */
-  private final Tombstones deleted = new Tombstones();
+  private final Tombstones tombstoneList = new Tombstones();
 
   /** The receipts of idempotent writes. Only the owner uses them. */
   private final Receipts receipts = new Receipts();
@@ -100,14 +100,14 @@ public final class Store {
 
   /** Resolves a placeholder to the entry that is visible now. */
   private @Nullable Entry resolve(@Nullable Entry found) {
-    return found instanceof Entry.Veiled inBatch ? inBatch.at(generation) : found;
+    return found instanceof Entry.Placeholder inBatch ? inBatch.at(generation) : found;
   }
 
   /**
    * A sequence number for batches. If it is the same before and after reading several keys, no
    * batch came in between; single writes may have.
    */
-  public long moment() {
+  public long generation() {
     return generation;
   }
 
@@ -129,7 +129,7 @@ public final class Store {
     return partial;
   }
 
-  public void becomesPartial(boolean now) {
+  public void setPartial(boolean now) {
     if (partial != now) {
       nextGeneration();
       partial = now;
@@ -198,7 +198,10 @@ public final class Store {
   }
 
   private static long sizeBytes(Key key, int valueBytes, boolean expires) {
-    return ENTRY_OVERHEAD_BYTES + key.bytes().length + valueBytes + (expires ? EXPIRY_OVERHEAD_BYTES : 0);
+    return ENTRY_OVERHEAD_BYTES
+        + key.bytes().length
+        + valueBytes
+        + (expires ? EXPIRY_OVERHEAD_BYTES : 0);
   }
 
   /** Converts an expiry time to the machine's current wall clock. */
@@ -208,14 +211,14 @@ public final class Store {
 
   /** The same mutation, with its expiry time converted to the machine's current wall clock. */
   public Mutation inWallTime(Mutation mutation) {
-    return mutation.later(-clockOffsetMillis);
+    return mutation.withExpiryShifted(-clockOffsetMillis);
   }
 
-  long endsAheadMillis() {
+  long clockOffsetMillis() {
     return clockOffsetMillis;
   }
 
-  public void endsAreAhead(long millis) {
+  public void setClockOffset(long millis) {
     clockOffsetMillis = millis;
   }
 
@@ -243,7 +246,7 @@ public final class Store {
   }
 
   /** Releases a copy that is no longer read. Only the owner may call this method. */
-  public void end(StoreCopy released) {
+  public void releaseCopy(StoreCopy released) {
     copies = copies.stream().filter(copy -> copy != released).toList();
   }
 
@@ -267,7 +270,7 @@ public final class Store {
    *
    * @return the applied mutations
    */
-  public List<Mutation> applyTogether(List<Mutation> write) {
+  public List<Mutation> applyBatch(List<Mutation> write) {
     List<Mutation> newer = new ArrayList<>();
     List<Entry> created = new ArrayList<>();
     for (Mutation mutation : write) {
@@ -316,7 +319,7 @@ public final class Store {
   }
 
   /** As {@link #confirm(Mutation)}, atomically for a batch. */
-  public void confirmTogether(List<Mutation> write) {
+  public void confirmBatch(List<Mutation> write) {
     write.forEach(mutation -> confirm(mutation, true));
     nextGeneration();
     for (Mutation mutation : write) {
@@ -335,7 +338,8 @@ public final class Store {
     Entry confirmed = confirmed(held);
     if (confirmed == null || confirmed.isOlderThan(mutation)) {
       Entry visible = held.is(mutation) ? held : entryOf(mutation);
-      held.setConfirmed(inBatch ? new Entry.Veiled(visible, confirmed, generation + 1) : visible);
+      held.setConfirmed(
+          inBatch ? new Entry.Placeholder(visible, confirmed, generation + 1) : visible);
     }
   }
 
@@ -363,7 +367,7 @@ public final class Store {
       entries.remove(key);
       index.remove(key);
       expiries.replaced(key, held, null);
-      deleted.replaced(key, held, null);
+      tombstoneList.replaced(key, held, null);
       count(key, held, -1);
     }
   }
@@ -410,11 +414,11 @@ public final class Store {
     } else {
       count(key, held, -1);
       if (entry.isTombstone() || entry.expiresAtMillis() != 0) {
-        interned = index.own(key); // the same object as in the index, to save memory
+        interned = index.intern(key); // the same object as in the index, to save memory
       }
     }
     expiries.replaced(interned, held, entry);
-    deleted.replaced(interned, held, entry);
+    tombstoneList.replaced(interned, held, entry);
     count(key, entry, 1);
   }
 
@@ -423,7 +427,8 @@ public final class Store {
     for (int i = 0; i < created.size(); i++) {
       Key key = mutations.get(i).key();
       Entry held = entries.get(key);
-      replace(key, held, created.get(i), new Entry.Veiled(created.get(i), held, generation + 1));
+      replace(
+          key, held, created.get(i), new Entry.Placeholder(created.get(i), held, generation + 1));
     }
     nextGeneration();
     for (int i = 0; i < created.size(); i++) {
@@ -432,8 +437,8 @@ public final class Store {
   }
 
   /** Tombstones in the order they were applied. Only the owner uses it. */
-  public Tombstones deleted() {
-    return deleted;
+  public Tombstones tombstoneList() {
+    return tombstoneList;
   }
 
   /** When values expire. Only the owner uses it. */
@@ -445,7 +450,7 @@ public final class Store {
    * A copy of the receipts, see {@link Attributes#receiptOnly}, oldest first. Only the owner calls
    * it.
    */
-  public List<Mutation> receiptsNow() {
+  public List<Mutation> copyOfReceipts() {
     return receipts.all();
   }
 

@@ -43,9 +43,9 @@ public final class StoreCopy implements Iterator<Mutation> {
 
   StoreCopy(Store store, long limitBytes) {
     this.limitBytes = limitBytes;
-    this.clockOffsetMillis = store.endsAheadMillis();
+    this.clockOffsetMillis = store.clockOffsetMillis();
     this.entries = store.entries().iterator();
-    this.receipts = store.receiptsNow().iterator();
+    this.receipts = store.copyOfReceipts().iterator();
   }
 
   /** The owner is about to replace its entry of the key. */
@@ -64,7 +64,7 @@ public final class StoreCopy implements Iterator<Mutation> {
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
   private void keep(Key key, @Nullable Entry held) {
-    if (isOverfull()) {
+    if (hasOverflowed()) {
       return;
     }
     if (changed.putIfAbsent(key, Optional.ofNullable(held)) == null) {
@@ -77,7 +77,7 @@ public final class StoreCopy implements Iterator<Mutation> {
    * Whether more has changed than may be saved. The copy is then useless, and anything read since
    * this method last returned false may be wrong.
    */
-  public boolean isOverfull() {
+  public boolean hasOverflowed() {
     return keptBytes > limitBytes;
   }
 
@@ -115,6 +115,6 @@ public final class StoreCopy implements Iterator<Mutation> {
     }
     Mutation found = next;
     next = null;
-    return found.later(-clockOffsetMillis);
+    return found.withExpiryShifted(-clockOffsetMillis);
   }
 }

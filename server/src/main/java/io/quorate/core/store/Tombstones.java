@@ -13,23 +13,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Tombstones {
 
-  private Entry.@Nullable Deleted oldest;
-  private Entry.@Nullable Deleted newest;
+  private Entry.@Nullable Tombstone oldest;
+  private Entry.@Nullable Tombstone newest;
   private int size;
 
   /** The store now holds {@code now} for this key instead of {@code before}. */
   void replaced(Key key, @Nullable Entry before, @Nullable Entry now) {
-    if (before instanceof Entry.Deleted gone) {
+    if (before instanceof Entry.Tombstone gone) {
       remove(gone);
     }
-    if (now instanceof Entry.Deleted delete) {
+    if (now instanceof Entry.Tombstone delete) {
       delete.key = key;
       add(delete);
     }
   }
 
-  private void add(Entry.Deleted delete) {
-    Entry.Deleted before = newest;
+  private void add(Entry.Tombstone delete) {
+    Entry.Tombstone before = newest;
     delete.older = before;
     if (before == null) {
       oldest = delete;
@@ -40,9 +40,9 @@ public final class Tombstones {
     size++;
   }
 
-  private void remove(Entry.Deleted gone) {
-    Entry.Deleted before = gone.older;
-    Entry.Deleted after = gone.newer;
+  private void remove(Entry.Tombstone gone) {
+    Entry.Tombstone before = gone.older;
+    Entry.Tombstone after = gone.newer;
     if (before == null) {
       oldest = after;
     } else {
@@ -60,15 +60,15 @@ public final class Tombstones {
 
   /** Sorts the tombstones by epoch and version. */
   public void sort() {
-    List<Entry.Deleted> all = new ArrayList<>(size);
-    for (Entry.Deleted each = oldest; each != null; each = each.newer) {
+    List<Entry.Tombstone> all = new ArrayList<>(size);
+    for (Entry.Tombstone each = oldest; each != null; each = each.newer) {
       all.add(each);
     }
     all.sort(Comparator.comparingLong(Entry::epoch).thenComparingLong(Entry::version));
     oldest = null;
     newest = null;
     size = 0;
-    for (Entry.Deleted each : all) {
+    for (Entry.Tombstone each : all) {
       each.newer = null;
       add(each);
     }
@@ -77,7 +77,7 @@ public final class Tombstones {
   /** Copies the tombstones above this version. Walks the whole list. */
   public List<Mutation> above(long version) {
     List<Mutation> found = new ArrayList<>();
-    for (Entry.Deleted each = oldest; each != null; each = each.newer) {
+    for (Entry.Tombstone each = oldest; each != null; each = each.newer) {
       if (each.version() > version) {
         found.add(each.toMutation(each.key));
       }
@@ -99,7 +99,7 @@ public final class Tombstones {
    */
   public int collectThrough(long floor, long epoch, int max, Store store) {
     int collected = 0;
-    for (Entry.Deleted next = oldest;
+    for (Entry.Tombstone next = oldest;
         next != null && next.version() <= floor && next.epoch() <= epoch && collected < max;
         next = oldest) {
       store.remove(next.key, next.epoch(), next.version());
@@ -109,7 +109,7 @@ public final class Tombstones {
   }
 
   /** The first tombstone in the list, or null if there is none. */
-  public Entry.@Nullable Deleted oldest() {
+  public Entry.@Nullable Tombstone oldest() {
     return oldest;
   }
 }

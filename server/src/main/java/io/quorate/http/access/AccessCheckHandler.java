@@ -9,9 +9,9 @@ import io.quorate.http.exchange.Exchange;
 @Sharable
 public final class AccessCheckHandler extends ChannelInboundHandlerAdapter {
 
-  private final Guard guard;
+  private final AccessControl guard;
 
-  public AccessCheckHandler(Guard guard) {
+  public AccessCheckHandler(AccessControl guard) {
     this.guard = guard;
   }
 

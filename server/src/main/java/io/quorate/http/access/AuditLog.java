@@ -3,7 +3,7 @@ package io.quorate.http.access;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.NetUtil;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.text.PercentCode;
+import io.quorate.http.text.PercentEncoding;
 import java.net.InetAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +19,7 @@ public final class AuditLog {
   private AuditLog() {}
 
   /** Logs a completed request with its response status. */
-  public static void answered(Exchange exchange, HttpResponseStatus status) {
+  public static void completed(Exchange exchange, HttpResponseStatus status) {
     String name = exchange.login().name();
     LOG.info(
         "{} at {}: {}: {}",
@@ -34,7 +34,7 @@ public final class AuditLog {
   }
 
   private static String operation(Exchange exchange) {
-    return exchange.method() + " " + PercentCode.shown(exchange.target().path());
+    return exchange.method() + " " + PercentEncoding.excerpt(exchange.target().path());
   }
 
   private static String address(Exchange exchange) {

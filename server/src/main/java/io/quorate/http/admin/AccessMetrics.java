@@ -11,7 +11,7 @@ final class AccessMetrics {
 
   private AccessMetrics() {}
 
-  static List<MetricSnapshot> of(Credentials.Standing access, HttpCounts counts) {
+  static List<MetricSnapshot> of(Credentials.SecurityStatus access, HttpCounts counts) {
     MetricFamilies families = new MetricFamilies();
     Long days = access.daysLeft();
     families.gauge(

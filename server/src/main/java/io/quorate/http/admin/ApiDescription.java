@@ -3,8 +3,8 @@ package io.quorate.http.admin;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -18,7 +18,7 @@ public final class ApiDescription {
 
   private ApiDescription() {}
 
-  public static void show(Exchange exchange) {
+  public static void serve(Exchange exchange) {
     exchange.respond(Response.of(HttpResponseStatus.OK, YAML, Unpooled.wrappedBuffer(TEXT)));
   }
 

@@ -1,13 +1,13 @@
 package io.quorate.http.admin;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.text.Faults;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.QuorumRange;
+import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Settings;
 import java.io.IOException;
@@ -22,7 +22,7 @@ public final class ConfigActions {
     this.leader = leader;
   }
 
-  public void show(Exchange exchange) {
+  public void get(Exchange exchange) {
     exchange.respond(toResponse(leader.settings(), leader.followerIds()));
   }
 
@@ -33,7 +33,7 @@ public final class ConfigActions {
   private void change(Exchange exchange, byte[] patch) {
     Settings before = leader.settings();
     QuorumRange range = new QuorumRange(leader.followers(), leader.minWriteQuorum());
-    Faults errors = new Faults();
+    ValidationErrors errors = new ValidationErrors();
     Settings settings = SettingsPatch.apply(patch, before, range, leader.followerIds(), errors);
     if (errors.any()) {
       exchange.refuse(errors);
@@ -48,9 +48,9 @@ public final class ConfigActions {
   private void onChangeResult(
       Exchange exchange, byte[] patch, LeaderReplica.Change change, Settings settings) {
     switch (change) {
-      case MADE -> exchange.respond(toResponse(settings, leader.followerIds()));
+      case APPLIED -> exchange.respond(toResponse(settings, leader.followerIds()));
       // A concurrent patch won, so apply this one again on top of it.
-      case OTHERS_IN_FORCE -> change(exchange, patch);
+      case CONFLICT -> change(exchange, patch);
       case NOT_LEADING -> exchange.refuse(Problem.unavailable("this node no longer leads"));
     }
   }
@@ -66,10 +66,10 @@ public final class ConfigActions {
     JsonText.millis(json, "min_delay_ms", settings.minDelayNanos());
     JsonText.millis(json, "max_delay_ms", settings.maxDelayNanos());
     JsonText.millis(json, "write_timeout_ms", settings.writeTimeoutNanos());
-    if (!settings.ownDelays().isEmpty()) {
+    if (!settings.delayOverrides().isEmpty()) {
       json.writeObjectFieldStart("followers");
       for (int follower = 0; follower < followerIds.size(); follower++) {
-        Settings.Delay override = settings.ownDelays().get(follower);
+        Settings.Delay override = settings.delayOverrides().get(follower);
         if (override != null) {
           json.writeObjectFieldStart(followerIds.get(follower));
           JsonText.millis(json, "min_delay_ms", override.minNanos());

@@ -2,12 +2,12 @@ package io.quorate.http.admin;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.text.Faults;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
+import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.Convergence;
 import io.quorate.replication.api.LeaderReplica;
 import java.io.IOException;
@@ -29,12 +29,12 @@ public final class ConvergenceAction implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    Faults errors = new Faults();
+    ValidationErrors errors = new ValidationErrors();
     long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, errors);
     if (errors.any()) {
       exchange.refuse(errors);
     } else {
-      AsyncResponse.answer(
+      AsyncResponse.respond(
           exchange, leader.convergence(timeoutNanos), result -> Response.json(json(result)));
     }
   }

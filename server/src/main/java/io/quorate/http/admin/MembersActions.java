@@ -1,13 +1,13 @@
 package io.quorate.http.admin;
 
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.text.Faults;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
-import io.quorate.http.text.PercentCode;
+import io.quorate.http.text.PercentEncoding;
+import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.LeaderReplica.Members;
@@ -29,8 +29,8 @@ public final class MembersActions {
   }
 
   /** Responds with all members. */
-  public void show(Exchange exchange) {
-    AsyncResponse.answer(exchange, leader.members(), members -> Response.json(json(members)));
+  public void list(Exchange exchange) {
+    AsyncResponse.respond(exchange, leader.members(), members -> Response.json(json(members)));
   }
 
   private static byte[] json(Members members) {
@@ -42,7 +42,7 @@ public final class MembersActions {
             json.writeStartObject();
             json.writeStringField("id", member.id());
             json.writeStringField("url", member.url());
-            json.writeStringField("role", member.part().name().toLowerCase(Locale.ROOT));
+            json.writeStringField("role", member.role().name().toLowerCase(Locale.ROOT));
             json.writeEndObject();
           }
           json.writeEndArray();
@@ -51,24 +51,24 @@ public final class MembersActions {
 
   /** Adds a node, removes one, or both. */
   public void change(Exchange exchange) {
-    Faults errors = new Faults();
+    ValidationErrors errors = new ValidationErrors();
     String add = exchange.query().parameter("add", errors);
     String remove = exchange.query().parameter("remove", errors);
     long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, errors);
-    Optional<HttpUrl> url = HttpUrl.parse(add).filter(HttpUrl::isOfNode);
+    Optional<HttpUrl> url = HttpUrl.parse(add).filter(HttpUrl::isNodeUrl);
     if (add.isEmpty() && remove.isEmpty()) {
       errors.badRequest(
           "add and remove are missing; set add to the URL of a new node, or remove to the id or URL of a member");
     } else if (!add.isEmpty() && url.isEmpty()) {
       errors.badRequest(
           "add="
-              + PercentCode.shown(add)
+              + PercentEncoding.excerpt(add)
               + ": add takes an http or https URL without a path, such as http://host:8080");
     }
     if (errors.any()) {
       exchange.refuse(errors);
     } else {
-      AsyncResponse.answer(
+      AsyncResponse.respond(
           exchange,
           leader.changeMembers(url.orElse(null), remove.isEmpty() ? null : remove, timeoutNanos),
           result -> toResponse(exchange, remove, result));
@@ -76,7 +76,7 @@ public final class MembersActions {
   }
 
   private static Response toResponse(Exchange exchange, String remove, Transition result) {
-    if (result instanceof Transition.Reformed reformed) {
+    if (result instanceof Transition.Reconfigured reformed) {
       return Response.json(
           JsonText.object(
               json -> {
@@ -92,7 +92,8 @@ public final class MembersActions {
     }
     if (result instanceof Transition.UnknownTarget unknown) {
       return exchange.refusal(
-          Problem.badRequest("remove=" + PercentCode.shown(remove) + ": " + unknown.reason()));
+          Problem.badRequest(
+              "remove=" + PercentEncoding.excerpt(remove) + ": " + unknown.reason()));
     }
     throw new IllegalStateException("unexpected result of a membership change: " + result);
   }

@@ -10,11 +10,11 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorate.access.Credentials;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
-import io.quorate.http.text.Accepted;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.text.AcceptHeader;
 import io.quorate.replication.api.Background;
 import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.Replica;
@@ -48,11 +48,11 @@ public final class MetricsAction implements Action {
   @Override
   public void handle(Exchange exchange) {
     boolean openMetrics =
-        Accepted.prefers(
+        AcceptHeader.prefers(
             exchange.headers().getAll(HttpHeaderNames.ACCEPT),
             "application/openmetrics-text",
             "text/plain");
-    AsyncResponse.answer(
+    AsyncResponse.respond(
         exchange,
         replica
             .measures()
@@ -62,8 +62,8 @@ public final class MetricsAction implements Action {
 
   private Response render(Measures measures, boolean openMetrics) throws IOException {
     List<MetricSnapshot> all = new ArrayList<>(RequestMetrics.of(counts));
-    all.addAll(NodeMetrics.of(measures, replica.unready().isEmpty()));
-    all.addAll(AccessMetrics.of(credentials.standing(), counts));
+    all.addAll(NodeMetrics.of(measures, replica.notReadyReason().isEmpty()));
+    all.addAll(AccessMetrics.of(credentials.status(), counts));
     all.addAll(RuntimeMetrics.now());
     ExpositionFormats formats = ExpositionFormats.init();
     ExpositionFormatWriter writer =

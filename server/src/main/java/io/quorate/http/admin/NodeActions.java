@@ -2,15 +2,15 @@ package io.quorate.http.admin;
 
 import io.quorate.access.Credentials;
 import io.quorate.core.data.Key;
-import io.quorate.http.access.Guard;
-import io.quorate.http.exchange.Response;
+import io.quorate.http.access.AccessControl;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.text.Faults;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
-import io.quorate.http.text.PercentCode;
+import io.quorate.http.text.PercentEncoding;
+import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.NodeServices.Alteration;
 import io.quorate.replication.api.NodeStatus;
@@ -36,14 +36,14 @@ public final class NodeActions {
   }
 
   public void status(Exchange exchange) {
-    AsyncResponse.answer(
+    AsyncResponse.respond(
         exchange,
         replica.status(),
-        status -> Response.json(StatusText.of(status, credentials.standing())));
+        status -> Response.json(StatusJson.of(status, credentials.status())));
   }
 
   public void digest(Exchange exchange) {
-    AsyncResponse.answer(exchange, replica.node().digest(), digest -> Response.json(json(digest)));
+    AsyncResponse.respond(exchange, replica.node().digest(), digest -> Response.json(json(digest)));
   }
 
   private static byte[] json(StoreDigest digest) {
@@ -64,16 +64,19 @@ public final class NodeActions {
 
   /** Reports readiness. Only authorized callers get the reason. */
   public void ready(Exchange exchange) {
-    Faults errors = new Faults();
+    ValidationErrors errors = new ValidationErrors();
     long maxLag = Parameters.maxLag(exchange.query(), errors);
-    Optional<String> reason = replica.unready();
+    Optional<String> reason = replica.notReadyReason();
     if (errors.any()) {
       exchange.refuse(errors);
     } else if (reason.isPresent()) {
-      exchange.refuse(Problem.unavailable(Guard.mayKnow(exchange) ? reason.get() : NOT_READY));
+      exchange.refuse(
+          Problem.unavailable(AccessControl.maySeeStatus(exchange) ? reason.get() : NOT_READY));
     } else {
-      AsyncResponse.answer(
-          exchange, replica.status(), status -> ready(status, maxLag, Guard.mayKnow(exchange)));
+      AsyncResponse.respond(
+          exchange,
+          replica.status(),
+          status -> ready(status, maxLag, AccessControl.maySeeStatus(exchange)));
     }
   }
 
@@ -110,8 +113,8 @@ public final class NodeActions {
 
   /** Corrupts stored data. Served only if fault injection is enabled. */
   public void alter(Exchange exchange) {
-    Faults errors = new Faults();
-    Key key = PercentCode.key(exchange.query().encodedParameter("key"), errors);
+    ValidationErrors errors = new ValidationErrors();
+    Key key = PercentEncoding.key(exchange.query().encodedParameter("key"), errors);
     if (errors.any()) {
       exchange.refuse(errors);
       return;
@@ -119,17 +122,19 @@ public final class NodeActions {
     String what = exchange.query().encodedParameter("what");
     for (Alteration alteration : Alteration.values()) {
       if (alteration.name().toLowerCase(Locale.ROOT).equals(what)) {
-        AsyncResponse.answer(exchange, replica.node().alter(key, alteration), NodeActions::altered);
+        AsyncResponse.respond(
+            exchange, replica.node().alter(key, alteration), NodeActions::altered);
         return;
       }
     }
     exchange.refuse(
-        Problem.badRequest("what=" + PercentCode.shown(what) + ": what takes byte or version"));
+        Problem.badRequest(
+            "what=" + PercentEncoding.excerpt(what) + ": what takes byte or version"));
   }
 
   /** Cuts or restores the link to a peer. Served only if fault injection is enabled. */
   public void cut(Exchange exchange) {
-    Faults errors = new Faults();
+    ValidationErrors errors = new ValidationErrors();
     String to = exchange.query().parameter("to", errors);
     String cut = exchange.query().parameter("cut", errors);
     Optional<HttpUrl> url = HttpUrl.parse(to == null ? "" : to);
@@ -141,7 +146,8 @@ public final class NodeActions {
     if (errors.any() || url.isEmpty()) {
       exchange.refuse(errors);
     } else {
-      AsyncResponse.answer(exchange, replica.node().cut(url.get(), "true".equals(cut)), done -> ok());
+      AsyncResponse.respond(
+          exchange, replica.node().cut(url.get(), "true".equals(cut)), done -> ok());
     }
   }
 

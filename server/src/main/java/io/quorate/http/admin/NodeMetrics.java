@@ -50,7 +50,7 @@ final class NodeMetrics {
   }
 
   private void leadership(boolean ready) {
-    NodeStatus.Standing state = status.standing();
+    NodeStatus.ElectionStatus state = status.election();
     families.gauge(
         "quorate_leader",
         "1 if this node is the leader or a candidate, 0 if it is a follower.",
@@ -138,7 +138,9 @@ final class NodeMetrics {
         "quorate_replication_round_trip_seconds",
         "Time from writing a batch to the socket to its reply, without injected delay.",
         leader.followers().stream()
-            .map(follower -> new Timed(follower.roundTrips(), Labels.of("follower", follower.address())))
+            .map(
+                follower ->
+                    new Timed(follower.roundTrips(), Labels.of("follower", follower.address())))
             .toList());
   }
 
@@ -192,7 +194,7 @@ final class NodeMetrics {
     families.gauge(
         "quorate_log_room_bytes",
         "Bytes of writes that are guaranteed to fit in the log; 0 while the disk is full.",
-        log.roomBytes());
+        log.freeBytes());
     families.gauge(
         "quorate_log_unsettled_bytes",
         "Bytes appended to the log and not yet persisted.",
@@ -206,6 +208,6 @@ final class NodeMetrics {
     families.histogram(
         "quorate_log_force_seconds",
         "Duration of log fsyncs.",
-        List.of(new Timed(counts.forces(), Labels.EMPTY)));
+        List.of(new Timed(counts.fsyncs(), Labels.EMPTY)));
   }
 }

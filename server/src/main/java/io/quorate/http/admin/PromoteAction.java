@@ -2,13 +2,13 @@ package io.quorate.http.admin;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.text.Faults;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
+import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.Replica;
 import io.quorate.replication.api.Transition;
 import java.util.concurrent.TimeUnit;
@@ -27,19 +27,21 @@ public final class PromoteAction implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    Faults errors = new Faults();
+    ValidationErrors errors = new ValidationErrors();
     boolean force = Parameters.flag(exchange.query(), "force", errors);
     long timeoutNanos = Parameters.timeoutNanos(exchange.query(), DEFAULT_TIMEOUT_NANOS, errors);
     if (errors.any()) {
       exchange.refuse(errors);
     } else {
-      AsyncResponse.answer(
-          exchange, replica.node().promote(force, timeoutNanos), result -> toResponse(exchange, result));
+      AsyncResponse.respond(
+          exchange,
+          replica.node().promote(force, timeoutNanos),
+          result -> toResponse(exchange, result));
     }
   }
 
   private static Response toResponse(Exchange exchange, Transition result) {
-    if (result instanceof Transition.Done done) {
+    if (result instanceof Transition.Promoted done) {
       return Response.json(json(done));
     }
     if (result instanceof Transition.Refused refused) {
@@ -57,10 +59,10 @@ public final class PromoteAction implements Action {
     Problem problem = Problem.of(HttpResponseStatus.CONFLICT, refused.reason());
     return refused.needed() == 0
         ? problem
-        : problem.number("grants", refused.grants()).number("needed", refused.needed());
+        : problem.number("grants", refused.votes()).number("needed", refused.needed());
   }
 
-  private static byte[] json(Transition.Done done) {
+  private static byte[] json(Transition.Promoted done) {
     return JsonText.object(
         json -> {
           json.writeStringField("id", done.id());

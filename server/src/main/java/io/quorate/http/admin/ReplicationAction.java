@@ -4,12 +4,12 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.text.PercentCode;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.text.PercentEncoding;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeServices.ReplicationResponse;
 import io.quorate.replication.api.Replica;
@@ -27,9 +27,9 @@ public final class ReplicationAction implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    exchange.traffic().noteLeader();
+    exchange.traffic().markUsedByLeader();
     String path = exchange.target().path().substring(Paths.REPLICATION.length());
-    AsyncResponse.answer(
+    AsyncResponse.respond(
         exchange,
         replica
             .node()
@@ -50,7 +50,8 @@ public final class ReplicationAction implements Action {
     if (status.equals(HttpResponseStatus.NOT_FOUND)) {
       reply.body().release();
       return exchange.refusal(
-          Problem.notFound("there is nothing at " + PercentCode.shown(Paths.REPLICATION + path)));
+          Problem.notFound(
+              "there is nothing at " + PercentEncoding.excerpt(Paths.REPLICATION + path)));
     }
     if (status.equals(HttpResponseStatus.BAD_REQUEST)) {
       reply.body().release();

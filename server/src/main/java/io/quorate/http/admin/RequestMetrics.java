@@ -23,17 +23,19 @@ final class RequestMetrics {
     families.counter(
         "quorate_writes",
         "PUT and DELETE requests for keys, and batches, by the outcome reported to the client.",
-        byOutcome(counts, RequestKind.WRITE, RequestOutcome::ofWrite));
+        byOutcome(counts, RequestKind.WRITE, RequestOutcome::writeLabel));
     families.counter(
         "quorate_reads",
         "GET and HEAD requests for keys, by the outcome reported to the client.",
-        byOutcome(counts, RequestKind.READ, RequestOutcome::ofRead));
+        byOutcome(counts, RequestKind.READ, RequestOutcome::readLabel));
     families.counter("quorate_refusals", "Refused requests, by kind and reason.", refusals(counts));
     families.histogram(
         "quorate_write_duration_seconds",
         "Time from receiving a write that got a version to its response, by quorum.",
         counts.writes().entrySet().stream()
-            .map(entry -> new Timed(entry.getValue(), Labels.of("w", Integer.toString(entry.getKey()))))
+            .map(
+                entry ->
+                    new Timed(entry.getValue(), Labels.of("w", Integer.toString(entry.getKey()))))
             .toList());
     families.gauge(
         "quorate_connections",
@@ -50,7 +52,7 @@ final class RequestMetrics {
       HttpCounts counts, RequestKind kind, Function<RequestOutcome, String> outcome) {
     Map<String, Long> byOutcome = new TreeMap<>();
     for (RequestOutcome result : RequestOutcome.values()) {
-      byOutcome.merge(outcome.apply(result), counts.answers(kind, result), Long::sum);
+      byOutcome.merge(outcome.apply(result), counts.responses(kind, result), Long::sum);
     }
     return byOutcome.entrySet().stream()
         .map(entry -> Sample.of(entry.getValue(), "outcome", entry.getKey()))
@@ -64,7 +66,11 @@ final class RequestMetrics {
         if (result.isRefusal()) {
           samples.add(
               Sample.of(
-                  counts.answers(kind, result), "request", kind.word(), "reason", result.word()));
+                  counts.responses(kind, result),
+                  "request",
+                  kind.label(),
+                  "reason",
+                  result.label()));
         }
       }
     }

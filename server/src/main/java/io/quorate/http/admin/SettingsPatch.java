@@ -3,11 +3,11 @@ package io.quorate.http.admin;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import io.quorate.http.text.Faults;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
-import io.quorate.http.text.PercentCode;
+import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.QuorumRange;
+import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.Settings;
 import java.io.CharConversionException;
 import java.io.IOException;
@@ -19,8 +19,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses a settings patch: a JSON object with any of {@code write_quorum}, {@code
- * min_delay_ms}, {@code max_delay_ms}, {@code write_timeout_ms} and {@code followers}, which maps follower ids to delay overrides. The entire patch is rejected if any field is invalid, unknown or duplicated.
+ * Parses a settings patch: a JSON object with any of {@code write_quorum}, {@code min_delay_ms},
+ * {@code max_delay_ms}, {@code write_timeout_ms} and {@code followers}, which maps follower ids to
+ * delay overrides. The entire patch is rejected if any field is invalid, unknown or duplicated.
  */
 final class SettingsPatch {
 
@@ -30,7 +31,7 @@ final class SettingsPatch {
 
   private final QuorumRange range;
   private final List<String> followerIds;
-  private final Faults errors;
+  private final ValidationErrors errors;
   private int writeQuorum;
   private long minDelayNanos;
   private long maxDelayNanos;
@@ -41,10 +42,10 @@ final class SettingsPatch {
   private final Map<Integer, Settings.@Nullable Delay> patched = new HashMap<>();
 
   private SettingsPatch(
-      Settings current, QuorumRange range, List<String> followerIds, Faults errors) {
+      Settings current, QuorumRange range, List<String> followerIds, ValidationErrors errors) {
     this.range = range;
     this.followerIds = followerIds;
-    this.ownDelays = new HashMap<>(current.ownDelays());
+    this.ownDelays = new HashMap<>(current.delayOverrides());
     this.errors = errors;
     this.writeQuorum = current.writeQuorum();
     this.minDelayNanos = current.minDelayNanos();
@@ -58,7 +59,11 @@ final class SettingsPatch {
    * @param followerIds in configuration order
    */
   static Settings apply(
-      byte[] patch, Settings current, QuorumRange range, List<String> followerIds, Faults errors) {
+      byte[] patch,
+      Settings current,
+      QuorumRange range,
+      List<String> followerIds,
+      ValidationErrors errors) {
     SettingsPatch settings = new SettingsPatch(current, range, followerIds, errors);
     try (JsonParser parser = JsonText.FACTORY.createParser(patch)) {
       settings.read(parser);
@@ -126,7 +131,7 @@ final class SettingsPatch {
       case "followers" -> followers(parser, token);
       default ->
           errors.badRequest(
-              PercentCode.shown(name)
+              PercentEncoding.excerpt(name)
                   + " is not a setting; the settings are write_quorum, min_delay_ms, max_delay_ms,"
                   + " write_timeout_ms and followers");
     }
@@ -142,7 +147,7 @@ final class SettingsPatch {
       int follower = followerIds.indexOf(id);
       if (follower < 0) {
         errors.badRequest(
-            PercentCode.shown(id)
+            PercentEncoding.excerpt(id)
                 + " is no follower; "
                 + (followerIds.isEmpty()
                     ? "this leader has none"
@@ -173,7 +178,7 @@ final class SettingsPatch {
         case "max_delay_ms" -> maxNanos = delayNanos(parser, name, value);
         default ->
             errors.badRequest(
-                PercentCode.shown(name)
+                PercentEncoding.excerpt(name)
                     + " is not a setting of a follower; it has min_delay_ms and max_delay_ms");
       }
     }
@@ -193,8 +198,8 @@ final class SettingsPatch {
     } else if (token == JsonToken.VALUE_STRING && text.equals("all")) {
       number = range.followers();
     }
-    if (!range.takes(number)) {
-      invalid(parser, "write_quorum", range.numbers() + ", \"majority\" or \"all\"");
+    if (!range.contains(number)) {
+      invalid(parser, "write_quorum", range.describe() + ", \"majority\" or \"all\"");
     }
     return (int) number;
   }
@@ -217,6 +222,12 @@ final class SettingsPatch {
 
   private void invalid(JsonParser parser, String name, String expected) throws IOException {
     errors.badRequest(
-        name + "=" + PercentCode.shown(parser.getText()) + ": " + name + " takes " + expected);
+        name
+            + "="
+            + PercentEncoding.excerpt(parser.getText())
+            + ": "
+            + name
+            + " takes "
+            + expected);
   }
 }

@@ -4,11 +4,11 @@ import io.netty.buffer.ByteBuf;
 import io.netty.util.AsciiString;
 import io.quorate.core.state.ServingState;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.AsyncResponse;
+import io.quorate.http.exchange.EmptyBodyParts;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.NoParts;
 import io.quorate.http.exchange.Problem;
+import io.quorate.http.exchange.Response;
 import io.quorate.replication.api.BodyParts;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.LeaderReplica;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotAction implements Action {
 
   /** Each snapshot scans the entire store, so more concurrent ones would only slow each other. */
-  public static final int MOST_AT_A_TIME = 2;
+  public static final int MAX_CONCURRENT = 2;
 
   private static final long WAIT_SECONDS = 5;
   private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
@@ -46,7 +46,7 @@ public final class SnapshotAction implements Action {
   private final Semaphore permits;
 
   /**
-   * @param permits permits for {@link #MOST_AT_A_TIME} snapshots
+   * @param permits permits for {@link #MAX_CONCURRENT} snapshots
    */
   public SnapshotAction(Replica replica, Semaphore permits) {
     this.replica = replica;
@@ -71,12 +71,12 @@ public final class SnapshotAction implements Action {
               ? "this node was removed from its cluster"
               : "this follower has not caught up with its leader: its data is incomplete");
     } else if (exchange.isHead()) {
-      exchange.respond(response(NoParts.INSTANCE));
+      exchange.respond(response(EmptyBodyParts.INSTANCE));
     } else if (permits.tryAcquire()) {
       begin(exchange);
     } else {
       exchange.refuse(
-          Problem.unavailable(MOST_AT_A_TIME + " snapshots are being sent, which is the limit"));
+          Problem.unavailable(MAX_CONCURRENT + " snapshots are being sent, which is the limit"));
     }
   }
 
@@ -120,12 +120,14 @@ public final class SnapshotAction implements Action {
         replica instanceof FollowerReplica follower ? follower.leaderUrl() : Optional.empty();
     exchange.refuse(
         Problem.unavailable(
-            reason + "; send the request to the leader" + leader.map(url -> " at " + url).orElse("")));
+            reason
+                + "; send the request to the leader"
+                + leader.map(url -> " at " + url).orElse("")));
   }
 
   /** A snapshot stream that releases its permit on the first close. */
-  private record PermitHoldingStream(SnapshotStream snapshot, Semaphore permits, AtomicBoolean closed)
-      implements SnapshotStream {
+  private record PermitHoldingStream(
+      SnapshotStream snapshot, Semaphore permits, AtomicBoolean closed) implements SnapshotStream {
 
     PermitHoldingStream(SnapshotStream snapshot, Semaphore permits) {
       this(snapshot, permits, new AtomicBoolean());

@@ -1,14 +1,14 @@
 package io.quorate.http.admin;
 
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.text.Faults;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
-import io.quorate.http.text.PercentCode;
+import io.quorate.http.text.PercentEncoding;
+import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Transition;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +27,7 @@ public final class SwitchoverAction implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    Faults errors = new Faults();
+    ValidationErrors errors = new ValidationErrors();
     String to = exchange.query().parameter("to", errors);
     if (to.isEmpty()) {
       errors.badRequest("to is missing; it takes the id or the URL of a follower");
@@ -36,13 +36,15 @@ public final class SwitchoverAction implements Action {
     if (errors.any()) {
       exchange.refuse(errors);
     } else {
-      AsyncResponse.answer(
-          exchange, leader.switchOver(to, timeoutNanos), result -> toResponse(exchange, to, result));
+      AsyncResponse.respond(
+          exchange,
+          leader.switchOver(to, timeoutNanos),
+          result -> toResponse(exchange, to, result));
     }
   }
 
   private static Response toResponse(Exchange exchange, String to, Transition result) {
-    if (result instanceof Transition.Moved moved) {
+    if (result instanceof Transition.Transferred moved) {
       return Response.json(json(moved));
     }
     if (result instanceof Transition.Refused refused) {
@@ -53,12 +55,12 @@ public final class SwitchoverAction implements Action {
     }
     if (result instanceof Transition.UnknownTarget unknown) {
       return exchange.refusal(
-          Problem.badRequest("to=" + PercentCode.shown(to) + ": " + unknown.reason()));
+          Problem.badRequest("to=" + PercentEncoding.excerpt(to) + ": " + unknown.reason()));
     }
     throw new IllegalStateException("unexpected result of a switchover: " + result);
   }
 
-  private static byte[] json(Transition.Moved moved) {
+  private static byte[] json(Transition.Transferred moved) {
     return JsonText.object(
         json -> {
           json.writeStringField("from", moved.from());

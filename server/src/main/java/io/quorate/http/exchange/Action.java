@@ -15,7 +15,7 @@ public interface Action {
   }
 
   /** Returns the rejection that the head alone justifies, or null if the body is needed. */
-  default @Nullable Response refusedWithoutBody(Exchange exchange) {
+  default @Nullable Response earlyRejection(Exchange exchange) {
     return null;
   }
 
@@ -29,7 +29,7 @@ public interface Action {
     }
 
     @Override
-    default Response refusedWithoutBody(Exchange exchange) {
+    default Response earlyRejection(Exchange exchange) {
       return refusal(exchange);
     }
   }

@@ -50,13 +50,17 @@ public final class AllowedOrigins {
     Map<String, AsciiString> named = new LinkedHashMap<>();
     for (String part : text.split(",", -1)) {
       Optional<String> origin =
-          HttpUrl.parse(part.strip()).filter(url -> url.path().isEmpty()).map(AllowedOrigins::serialize);
+          HttpUrl.parse(part.strip())
+              .filter(url -> url.path().isEmpty())
+              .map(AllowedOrigins::serialize);
       if (origin.isEmpty()) {
         return Optional.empty();
       }
       named.put(origin.get(), fields(origin.get()));
     }
-    return named.size() > MAX_ORIGINS ? Optional.empty() : Optional.of(new AllowedOrigins(false, named));
+    return named.size() > MAX_ORIGINS
+        ? Optional.empty()
+        : Optional.of(new AllowedOrigins(false, named));
   }
 
   /** Serializes an origin as browsers do: in lower case and without the default port. */
@@ -73,12 +77,12 @@ public final class AllowedOrigins {
   }
 
   /** Returns the CORS headers that every response has, regardless of origin. */
-  public AsciiString ofAll() {
+  public AsciiString commonHeaders() {
     return any ? ANY : named.isEmpty() ? AsciiString.EMPTY_STRING : VARY;
   }
 
   /** Returns the CORS headers specific to this request's origin, which may be none. */
-  public AsciiString of(Exchange exchange) {
+  public AsciiString headersFor(Exchange exchange) {
     String origin = named.isEmpty() ? null : exchange.headers().get(HttpHeaderNames.ORIGIN);
     return origin == null
         ? AsciiString.EMPTY_STRING
@@ -86,13 +90,13 @@ public final class AllowedOrigins {
   }
 
   /** Whether the request's origin may send credentials. */
-  public boolean trust(Exchange exchange) {
+  public boolean allowsCredentials(Exchange exchange) {
     String origin = exchange.headers().get(HttpHeaderNames.ORIGIN);
     return origin != null && named.containsKey(origin);
   }
 
   /** Whether the request's origin is allowed. */
-  public boolean allow(Exchange exchange) {
+  public boolean allows(Exchange exchange) {
     String origin = exchange.headers().get(HttpHeaderNames.ORIGIN);
     return origin != null && (any || named.containsKey(origin));
   }

@@ -13,7 +13,7 @@ public final class AsyncResponse {
   private AsyncResponse() {}
 
   /** Responds with the result, mapped by {@code toResponse}. */
-  public static <T> void answer(
+  public static <T> void respond(
       Exchange exchange, CompletionStage<T> stage, Function<T, Response> toResponse) {
     then(exchange, stage, result -> exchange.respond(toResponse.apply(result)));
   }

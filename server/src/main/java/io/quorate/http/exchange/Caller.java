@@ -39,7 +39,9 @@ public final class Caller {
    * @param localAddress null if the connection has none
    */
   public Caller(
-      Credentials credentials, @Nullable SocketAddress address, @Nullable SocketAddress localAddress) {
+      Credentials credentials,
+      @Nullable SocketAddress address,
+      @Nullable SocketAddress localAddress) {
     this.credentials = credentials;
     this.address = address;
     this.localAddress = localAddress;
@@ -56,7 +58,7 @@ public final class Caller {
   }
 
   /** Whether the caller has presented a node certificate. */
-  public boolean isCertified() {
+  public boolean hasNodeCertificate() {
     return certified;
   }
 
@@ -67,7 +69,7 @@ public final class Caller {
 
   /** Returns the identity for a request without an Authorization header. */
   public Login login() {
-    return certified ? Login.NODE : credentials.stranger();
+    return certified ? Login.NODE : credentials.anonymous();
   }
 
   /**
@@ -99,7 +101,7 @@ public final class Caller {
    */
   Login login(List<String> values, boolean forwarded) {
     if (values.isEmpty()) {
-      return forwarded ? credentials.stranger() : login();
+      return forwarded ? credentials.anonymous() : login();
     }
     if (values.size() > 1) {
       return Login.UNKNOWN;
@@ -109,7 +111,7 @@ public final class Caller {
   }
 
   /** Returns the last Authorization value that was looked up. The array must not be modified. */
-  public byte[] shown() {
+  public byte[] lastAuthorization() {
     return lastAuthorization;
   }
 

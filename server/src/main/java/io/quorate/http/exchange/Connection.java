@@ -9,7 +9,7 @@ public interface Connection {
   void complete(Exchange exchange, Response response);
 
   /** Sends 100 Continue once all earlier responses are written. */
-  void askForBody();
+  void sendContinue();
 
   /** Closes the connection without responding to pending requests. Call on its event loop. */
   void hangUp();

@@ -9,10 +9,10 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.quorate.access.Login;
 import io.quorate.core.data.Key;
-import io.quorate.http.text.Faults;
-import io.quorate.http.text.PercentCode;
+import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.Query;
-import io.quorate.http.text.Target;
+import io.quorate.http.text.RequestTarget;
+import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.NodeServices;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One request and its eventual response. Owned by the connection's event loop; only {@link #response} may
- * be called from other threads.
+ * One request and its eventual response. Owned by the connection's event loop; only {@link
+ * #response} may be called from other threads.
  */
 public final class Exchange {
 
@@ -36,7 +36,7 @@ public final class Exchange {
   private final @Nullable HttpRequest head;
 
   /** Set only for a fast-path request, as are {@link #fastPathKey} and {@link #fastPathQuery}. */
-  private final PlainRequest.@Nullable Form form;
+  private final FastPathRequest.@Nullable Form form;
 
   private final @Nullable Key fastPathKey;
   private final Query fastPathQuery;
@@ -46,7 +46,7 @@ public final class Exchange {
   private final List<String> authorizations;
   private final @Nullable String fastPathCluster;
 
-  private @Nullable Target target;
+  private @Nullable RequestTarget target;
   private Routes.@Nullable Match match;
   private byte[] body = NO_BODY;
 
@@ -79,7 +79,7 @@ public final class Exchange {
   }
 
   /** Wraps a fast-path request, which already has its body and route. */
-  public Exchange(Connection connection, PlainRequest request) {
+  public Exchange(Connection connection, FastPathRequest request) {
     this.connection = connection;
     this.method = request.form().method();
     this.head = null;
@@ -88,7 +88,7 @@ public final class Exchange {
     this.fastPathQuery = request.query();
     this.fastPathCluster = request.cluster();
     this.keepAlive = true;
-    this.declaredLength = request.form().bodied() ? request.body().length : -1;
+    this.declaredLength = request.form().hasBody() ? request.body().length : -1;
     this.match = request.form().match();
     this.login = request.login();
     this.authorizations =
@@ -124,10 +124,11 @@ public final class Exchange {
     return head == null ? fastPathCluster : head.headers().get(NodeServices.CLUSTER);
   }
 
-  public Target target() {
-    Target cached = target;
+  public RequestTarget target() {
+    RequestTarget cached = target;
     if (cached == null) {
-      cached = form == null ? Target.of(head().uri()) : form.target(fastPathKey, fastPathQuery);
+      cached =
+          form == null ? RequestTarget.of(head().uri()) : form.target(fastPathKey, fastPathQuery);
       target = cached;
     }
     return cached;
@@ -139,7 +140,7 @@ public final class Exchange {
    *
    * @param url the node's URL, without a trailing slash
    */
-  public String at(String url) {
+  public String locationAt(String url) {
     return target().at(caller().isEncrypted() ? url.replaceFirst("^http:", "https:") : url);
   }
 
@@ -148,10 +149,10 @@ public final class Exchange {
   }
 
   /** Returns the key that follows {@link Paths#KEYS} in the path. */
-  public Key key(Faults errors) {
+  public Key key(ValidationErrors errors) {
     Key cached = fastPathKey;
     return cached == null
-        ? PercentCode.key(target().path().substring(Paths.KEYS.length()), errors)
+        ? PercentEncoding.key(target().path().substring(Paths.KEYS.length()), errors)
         : cached;
   }
 
@@ -169,7 +170,7 @@ public final class Exchange {
   }
 
   /** Whether the client supports chunked encoding. If not, closing the connection ends the body. */
-  public boolean takesChunks() {
+  public boolean supportsChunked() {
     return head == null || head.protocolVersion().isKeepAliveDefault();
   }
 
@@ -184,17 +185,17 @@ public final class Exchange {
   }
 
   /** Whether this is a key-value request, as opposed to a peer or administrative request. */
-  public boolean isOfKeys() {
+  public boolean isKeyValueRequest() {
     if (form != null) {
-      return form.keyed();
+      return form.hasKey();
     }
     String path = target().path();
     return path.startsWith(Paths.KEY_LIST) || path.equals(Paths.BATCH);
   }
 
   /** Whether this is a peer request. */
-  public boolean isOfNode() {
-    return form == null ? target().path().startsWith(Paths.REPLICATION) : !form.keyed();
+  public boolean isPeerRequest() {
+    return form == null ? target().path().startsWith(Paths.REPLICATION) : !form.hasKey();
   }
 
   public void match(Routes.Match found) {
@@ -211,9 +212,9 @@ public final class Exchange {
   }
 
   /** Returns the request's kind for metrics; {@code OTHER} if it was rejected before routing. */
-  public RequestKind asked() {
+  public RequestKind kind() {
     Routes.Match found = match;
-    return found == null ? RequestKind.OTHER : found.asked();
+    return found == null ? RequestKind.OTHER : found.kind();
   }
 
   public void body(byte[] content) {
@@ -275,11 +276,11 @@ public final class Exchange {
   }
 
   /** Responds with the first validation error. */
-  public void refuse(Faults errors) {
+  public void refuse(ValidationErrors errors) {
     respond(refusal(errors));
   }
 
-  public Response refusal(Faults errors) {
+  public Response refusal(ValidationErrors errors) {
     return refusal(Problem.of(errors.status(), errors.detail()));
   }
 
@@ -287,7 +288,8 @@ public final class Exchange {
   public void fail(Throwable cause) {
     LOG.error("{} {} failed", method, target().path(), cause);
     Problem problem = Problem.internal();
-    respond((isWrite() ? problem.outcome(Problem.Outcome.UNKNOWN) : problem).toResponse().closing());
+    respond(
+        (isWrite() ? problem.outcome(Problem.Outcome.UNKNOWN) : problem).toResponse().closing());
   }
 
   /** Responds with a problem. For a write, the outcome is {@code not_applied}. */
@@ -300,9 +302,9 @@ public final class Exchange {
   }
 
   /** Sends 100 Continue once all earlier responses are written. */
-  public void askForBody() {
+  public void sendContinue() {
     awaitsContinue = true;
-    connection.askForBody();
+    connection.sendContinue();
   }
 
   public boolean awaitsContinue() {
@@ -315,12 +317,12 @@ public final class Exchange {
   }
 
   /** Records when the request was first dispatched, so that waiting counts against its timeout. */
-  public void waitsSince(long startNanos) {
+  public void markWaitStart(long startNanos) {
     waitStartNanos = startNanos;
   }
 
   /** Returns when the request's timeout started: now, unless the request has already waited. */
-  public long takenNanos(long nowNanos) {
+  public long startNanos(long nowNanos) {
     return waitStartNanos == 0 ? nowNanos : waitStartNanos;
   }
 
@@ -337,11 +339,11 @@ public final class Exchange {
     }
   }
 
-  public @Nullable Response known() {
+  public @Nullable Response response() {
     return response;
   }
 
-  public void know(Response result) {
+  public void setResponse(Response result) {
     response = result;
   }
 }

@@ -18,7 +18,10 @@ public final class HttpCounts {
   private final Map<RequestKind, Map<RequestOutcome, LongAdder>> responses =
       new EnumMap<>(RequestKind.class);
 
-  /** Write latencies, indexed by quorum; null for unused quorums. Written by the leader's event loop. */
+  /**
+   * Write latencies, indexed by quorum; null for unused quorums. Written by the leader's event
+   * loop.
+   */
   private final AtomicReferenceArray<Durations> writes =
       new AtomicReferenceArray<>(Leader.MAX_FOLLOWERS + 1);
 
@@ -44,11 +47,11 @@ public final class HttpCounts {
   }
 
   /** Counts one response. */
-  public void answered(RequestKind kind, RequestOutcome outcome) {
+  public void countResponse(RequestKind kind, RequestOutcome outcome) {
     counter(kind, outcome).increment();
   }
 
-  public long answers(RequestKind kind, RequestOutcome outcome) {
+  public long responses(RequestKind kind, RequestOutcome outcome) {
     return counter(kind, outcome).sum();
   }
 
@@ -56,8 +59,10 @@ public final class HttpCounts {
     return Objects.requireNonNull(Objects.requireNonNull(responses.get(kind)).get(outcome));
   }
 
-  /** Records the latency of a write that was assigned a version. Call on the leader's event loop. */
-  public void written(int required, long nanos) {
+  /**
+   * Records the latency of a write that was assigned a version. Call on the leader's event loop.
+   */
+  public void recordWrite(int required, long nanos) {
     Durations durations = writes.getPlain(required);
     if (durations == null) {
       durations = new Durations();

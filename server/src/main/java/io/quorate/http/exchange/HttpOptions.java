@@ -17,11 +17,11 @@ import java.util.concurrent.TimeUnit;
  * @param timeouts client timeouts
  * @param maxRequests maximum pending requests on all connections, beyond which key-value requests
  *     get 429
- * @param maxAnswerBytes maximum unread response bytes on all connections, beyond which key-value
+ * @param maxResponseBytes maximum unread response bytes on all connections, beyond which key-value
  *     requests get 503
  * @param watching watch options
  * @param origins the CORS policy
- * @param testDoor whether the fault injection endpoints under {@code /v1/test/} are served
+ * @param faultInjection whether the fault injection endpoints under {@code /v1/test/} are served
  */
 public record HttpOptions(
     int maxValueBytes,
@@ -33,18 +33,18 @@ public record HttpOptions(
     int maxPipelinedRequests,
     Timeouts timeouts,
     int maxRequests,
-    long maxAnswerBytes,
+    long maxResponseBytes,
     Watching watching,
     AllowedOrigins origins,
-    boolean testDoor) {
+    boolean faultInjection) {
 
   /**
    * Watch options.
    *
-   * @param most maximum open watches, beyond which the response is 503
+   * @param maxWatches maximum open watches, beyond which the response is 503
    * @param heartbeatNanos idle time after which a watch gets a heartbeat
    */
-  public record Watching(int most, long heartbeatNanos) {
+  public record Watching(int maxWatches, long heartbeatNanos) {
 
     /** The defaults of a node. */
     public static final Watching DEFAULT = new Watching(1000, TimeUnit.SECONDS.toNanos(5));
@@ -58,9 +58,9 @@ public record HttpOptions(
    * @param headNanos from the first byte of a head to its last
    * @param bodyNanos from the first byte of a body to its last; ten times as long for requests
    *     under {@code /v1/replication/}
-   * @param answerNanos how long a client may go without reading any of its pending responses
+   * @param responseNanos how long a client may go without reading any of its pending responses
    */
-  public record Timeouts(long idleNanos, long headNanos, long bodyNanos, long answerNanos) {
+  public record Timeouts(long idleNanos, long headNanos, long bodyNanos, long responseNanos) {
 
     /** The defaults of a node. */
     public static final Timeouts DEFAULT =
@@ -90,7 +90,8 @@ public record HttpOptions(
       int maxInitialLineBytes,
       int maxHeaderBytes,
       int maxConnections,
-      int maxPipelinedRequests, boolean faultInjection) {
+      int maxPipelinedRequests,
+      boolean faultInjection) {
     this(
         maxValueBytes,
         maxReplicationBytes,
@@ -103,12 +104,13 @@ public record HttpOptions(
         MAX_REQUESTS,
         Runtime.getRuntime().maxMemory() / RESPONSES_HEAP_SHARE,
         Watching.DEFAULT,
-        AllowedOrigins.NONE, faultInjection);
+        AllowedOrigins.NONE,
+        faultInjection);
   }
 
   /** Returns a copy with other timeouts. */
   public HttpOptions with(Timeouts other) {
-    return with(other, maxRequests, maxAnswerBytes);
+    return with(other, maxRequests, maxResponseBytes);
   }
 
   /** Returns a copy with other timeouts and node-wide limits. */
@@ -118,12 +120,12 @@ public record HttpOptions(
 
   /** Returns a copy with other watch options. */
   public HttpOptions with(Watching other) {
-    return with(timeouts, maxRequests, maxAnswerBytes, other, origins);
+    return with(timeouts, maxRequests, maxResponseBytes, other, origins);
   }
 
   /** Returns a copy with other allowed origins. */
   public HttpOptions with(AllowedOrigins other) {
-    return with(timeouts, maxRequests, maxAnswerBytes, watching, other);
+    return with(timeouts, maxRequests, maxResponseBytes, watching, other);
   }
 
   private HttpOptions with(
@@ -145,6 +147,6 @@ public record HttpOptions(
         responseBytes,
         otherWatching,
         otherOrigins,
-        testDoor);
+        faultInjection);
   }
 }

@@ -2,7 +2,7 @@ package io.quorate.http.exchange;
 
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.util.AsciiString;
-import io.quorate.http.text.PercentCode;
+import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.Query;
 import java.util.List;
 
@@ -25,18 +25,18 @@ public final class IgnoredParameters {
   /** Returns the header line with its CRLF, or an empty string if no parameter was ignored. */
   public static AsciiString field(Exchange exchange) {
     Query query = exchange.query();
-    if (exchange.asked() != RequestKind.WRITE || query.isEmpty()) {
+    if (exchange.kind() != RequestKind.WRITE || query.isEmpty()) {
       return AsciiString.EMPTY_STRING;
     }
     boolean isBatch = exchange.method().equals(HttpMethod.POST);
-    List<String> ignored = query.namesBut(isBatch ? BATCH_PARAMETERS : KEY_PARAMETERS);
+    List<String> ignored = query.namesExcept(isBatch ? BATCH_PARAMETERS : KEY_PARAMETERS);
     return ignored.isEmpty() ? AsciiString.EMPTY_STRING : Response.field(NAME, join(ignored));
   }
 
   private static String join(List<String> names) {
     StringBuilder text = new StringBuilder();
     for (String name : names) {
-      String printable = PercentCode.printable(name).replace(",", "%2C");
+      String printable = PercentEncoding.printable(name).replace(",", "%2C");
       if (text.length() + printable.length() > MAX_CHARACTERS) {
         return text.append(text.isEmpty() ? "..." : ", ...").toString();
       }

@@ -78,7 +78,7 @@ public final class Problem {
   }
 
   /** Sets the outcome for metrics, for a status that has several causes. */
-  public Problem counted(RequestOutcome as) {
+  public Problem countedAs(RequestOutcome as) {
     countedAs = as;
     return this;
   }
@@ -88,7 +88,7 @@ public final class Problem {
     return this;
   }
 
-  public Problem token(String name, Revision revision) {
+  public Problem revision(String name, Revision revision) {
     texts.put(name, revision.toString());
     return this;
   }
@@ -122,7 +122,8 @@ public final class Problem {
               }
             });
     Response response =
-        Response.of(status, Response.PROBLEM_JSON, Unpooled.wrappedBuffer(body)).counted(countedAs);
+        Response.of(status, Response.PROBLEM_JSON, Unpooled.wrappedBuffer(body))
+            .countedAs(countedAs);
     for (Map.Entry<AsciiString, String> header : headers.entrySet()) {
       response = response.with(Response.field(header.getKey(), header.getValue()));
     }

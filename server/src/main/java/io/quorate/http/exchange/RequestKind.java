@@ -20,7 +20,7 @@ public enum RequestKind {
   }
 
   /** Returns the metric label value. */
-  public String word() {
+  public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 }

@@ -84,12 +84,12 @@ public enum RequestOutcome {
   }
 
   /** Returns the metric label value. */
-  public String word() {
+  public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 
   /** Returns the outcome label for a write, in the API's terms. */
-  public String ofWrite() {
+  public String writeLabel() {
     return switch (this) {
       case OK -> "confirmed";
       case UNCONFIRMED -> "unconfirmed";
@@ -99,7 +99,7 @@ public enum RequestOutcome {
   }
 
   /** Returns the outcome label for a read. */
-  public String ofRead() {
+  public String readLabel() {
     return switch (this) {
       case OK -> "found";
       case NOT_MODIFIED -> "not_modified";

@@ -99,7 +99,7 @@ public record Response(
   }
 
   /** Returns a copy with another outcome for metrics. */
-  Response counted(RequestOutcome as) {
+  Response countedAs(RequestOutcome as) {
     return new Response(status, contentType, etag, fields, body, parts, closes, as);
   }
 

@@ -23,23 +23,23 @@ public final class Routes {
   /**
    * A matched route.
    *
-   * @param needs the required permission
+   * @param permission the required permission
    * @param maxBodyBytes maximum body size
    * @param budget memory budget for the body; null if the body is discarded
-   * @param asked the request kind for metrics
+   * @param kind the request kind for metrics
    */
   public record Match(
-      Needs needs,
+      Permission permission,
       Action action,
       int maxBodyBytes,
-      @Nullable ReceivedBytes budget,
-      RequestKind asked) {
+      @Nullable BodyBudget budget,
+      RequestKind kind) {
 
     /** Returns this route, without a budget if the action needs no body given these headers. */
     public Match of(HttpHeaders headers) {
       return budget == null || action.readsBody(headers)
           ? this
-          : new Match(needs, action, maxBodyBytes, null, asked);
+          : new Match(permission, action, maxBodyBytes, null, kind);
     }
   }
 
@@ -66,12 +66,12 @@ public final class Routes {
   }
 
   /** Adds a route for GET and HEAD. */
-  public Routes get(String path, Needs needs, Action action) {
+  public Routes get(String path, Permission needs, Action action) {
     return on(HttpMethod.GET, path, needs, action).on(HttpMethod.HEAD, path, needs, action);
   }
 
   /** Adds a route that ignores the body. */
-  public Routes on(HttpMethod method, String path, Needs needs, Action action) {
+  public Routes on(HttpMethod method, String path, Permission needs, Action action) {
     RequestKind kind = RequestKind.of(method, path);
     return on(method, path, new Match(needs, action, maxBodyBytes, null, kind));
   }
@@ -81,26 +81,26 @@ public final class Routes {
    *
    * @param budget null if the action ignores the body
    */
-  public Routes taking(
+  public Routes withBody(
       HttpMethod method,
       String path,
-      Needs needs,
+      Permission needs,
       Action action,
       int bodyBytes,
-      @Nullable ReceivedBytes budget) {
+      @Nullable BodyBudget budget) {
     RequestKind kind = RequestKind.of(method, path);
     return on(method, path, new Match(needs, action, bodyBytes, budget, kind));
   }
 
   /** Adds a route for all methods of one path. The body is ignored. */
-  public Routes at(String path, Needs needs, Action action) {
+  public Routes at(String path, Permission needs, Action action) {
     anyMethod.put(path, new Match(needs, action, maxBodyBytes, null, RequestKind.OTHER));
     return this;
   }
 
   /** Sets the action for all other paths. The body is ignored. */
   public Routes otherwise(Action action) {
-    fallback = new Match(Needs.NOTHING, action, maxBodyBytes, null, RequestKind.OTHER);
+    fallback = new Match(Permission.NOTHING, action, maxBodyBytes, null, RequestKind.OTHER);
     return this;
   }
 
@@ -147,21 +147,21 @@ public final class Routes {
 
   private Match rejecting(Function<Exchange, Problem> problem) {
     Action.Refusing action = exchange -> exchange.refusal(problem.apply(exchange));
-    return new Match(Needs.NOTHING, action, maxBodyBytes, null, RequestKind.OTHER);
+    return new Match(Permission.NOTHING, action, maxBodyBytes, null, RequestKind.OTHER);
   }
 
   /** Returns the required permissions by path and method. {@code *} means any method. */
-  public Map<String, Map<String, Needs>> needs() {
-    Map<String, Map<String, Needs>> all = new TreeMap<>();
+  public Map<String, Map<String, Permission>> permissions() {
+    Map<String, Map<String, Permission>> all = new TreeMap<>();
     for (Map<String, Map<HttpMethod, Match>> paths : List.of(exact, prefixes)) {
       paths.forEach(
           (path, methods) ->
               methods.forEach(
                   (method, match) ->
                       all.computeIfAbsent(path, p -> new LinkedHashMap<>())
-                          .put(method.name(), match.needs())));
+                          .put(method.name(), match.permission())));
     }
-    anyMethod.forEach((path, match) -> all.put(path, Map.of("*", match.needs())));
+    anyMethod.forEach((path, match) -> all.put(path, Map.of("*", match.permission())));
     return all;
   }
 }

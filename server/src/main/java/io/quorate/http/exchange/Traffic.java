@@ -7,7 +7,7 @@ public final class Traffic {
   private boolean usedByLeader;
 
   /** Counts a request head, or a body part that was received or is about to be sent. */
-  public void notePart() {
+  public void countPart() {
     parts++;
   }
 
@@ -16,11 +16,11 @@ public final class Traffic {
   }
 
   /** Marks the connection as a leader's. Leaders use some of their connections rarely. */
-  public void noteLeader() {
+  public void markUsedByLeader() {
     usedByLeader = true;
   }
 
-  public boolean isOfLeader() {
+  public boolean isUsedByLeader() {
     return usedByLeader;
   }
 }

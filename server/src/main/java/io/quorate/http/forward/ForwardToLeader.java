@@ -1,13 +1,13 @@
 package io.quorate.http.forward;
 
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.ReceivedBytes;
-import io.quorate.http.keys.ToLeader;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.keys.RedirectToLeader;
 import io.quorate.http.request.BodyLimitHandler;
-import io.quorate.http.text.Faults;
 import io.quorate.http.text.Parameters;
+import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.FollowerReplica;
 import org.jspecify.annotations.Nullable;
 
@@ -18,24 +18,24 @@ import org.jspecify.annotations.Nullable;
 public final class ForwardToLeader implements Action {
 
   private final FollowerReplica follower;
-  private final ToLeader redirect;
+  private final RedirectToLeader redirect;
   private final LeaderConnections connections;
-  private final ReceivedBytes bodies;
+  private final BodyBudget bodies;
 
   /**
    * @param bodies memory budget for the bodies of forwarded requests
    */
   public ForwardToLeader(
-      FollowerReplica follower, LeaderConnections connections, ReceivedBytes bodies) {
+      FollowerReplica follower, LeaderConnections connections, BodyBudget bodies) {
     this.follower = follower;
-    this.redirect = new ToLeader(follower);
+    this.redirect = new RedirectToLeader(follower);
     this.connections = connections;
     this.bodies = bodies;
   }
 
   @Override
   public void handle(Exchange exchange) {
-    if (ForwardedHeaders.areIn(exchange.headers())) {
+    if (ForwardedHeaders.isForwarded(exchange.headers())) {
       redirect.handle(exchange); // prevents forwarding loops
       return;
     }
@@ -45,16 +45,19 @@ public final class ForwardToLeader implements Action {
     }
     // The leader rejects an invalid timeout, so errors are ignored here.
     long timeoutNanos =
-        Parameters.timeoutNanos(exchange.query(), follower.defaultTimeoutNanos(), new Faults());
+        Parameters.timeoutNanos(
+            exchange.query(), follower.defaultTimeoutNanos(), new ValidationErrors());
     long now = System.nanoTime();
-    long startNanos = exchange.takenNanos(now);
+    long startNanos = exchange.startNanos(now);
     new ForwardedRequest(
             exchange, startNanos + timeoutNanos, startNanos != now, follower, connections, bodies)
-        .find();
+        .sendToLeader();
   }
 
   @Override
-  public @Nullable Response refusedWithoutBody(Exchange exchange) {
-    return ForwardedHeaders.areIn(exchange.headers()) ? redirect.refusedWithoutBody(exchange) : null;
+  public @Nullable Response earlyRejection(Exchange exchange) {
+    return ForwardedHeaders.isForwarded(exchange.headers())
+        ? redirect.earlyRejection(exchange)
+        : null;
   }
 }

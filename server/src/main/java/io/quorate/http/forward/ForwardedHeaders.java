@@ -10,9 +10,9 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.AsciiString;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.RequestOutcome;
+import io.quorate.http.exchange.Response;
 import io.quorate.replication.api.BodyParts;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -61,7 +61,7 @@ final class ForwardedHeaders {
   private ForwardedHeaders() {}
 
   /** Whether another node has already forwarded the request. */
-  static boolean areIn(HttpHeaders headers) {
+  static boolean isForwarded(HttpHeaders headers) {
     return headers.getAll(HttpHeaderNames.VIA).stream().anyMatch(via -> via.contains(VIA));
   }
 
@@ -99,7 +99,7 @@ final class ForwardedHeaders {
   }
 
   /** Builds the client's response from the leader's, with a complete or a streamed body. */
-  static Response answer(HttpResponse head, ByteBuf body, @Nullable BodyParts parts) {
+  static Response response(HttpResponse head, ByteBuf body, @Nullable BodyParts parts) {
     AsciiString fields = AsciiString.EMPTY_STRING;
     for (Map.Entry<String, String> field : head.headers()) {
       String name = field.getKey().toLowerCase(Locale.ROOT);

@@ -5,13 +5,13 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.quorate.core.follower.LeaderAddress;
-import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.exchange.ReceivedBytes;
 import io.quorate.http.exchange.RequestOutcome;
-import io.quorate.http.keys.ToLeader;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.keys.RedirectToLeader;
 import io.quorate.http.text.Query;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.LeaderSearch;
@@ -55,7 +55,7 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
   private final FollowerReplica follower;
   private final LeaderSearch search;
   private final LeaderConnections connections;
-  private final ReceivedBytes bodies;
+  private final BodyBudget bodies;
   private final EventLoop loop;
 
   /** Identifies the current attempt. Results of earlier attempts are ignored. */
@@ -88,7 +88,7 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
       boolean waited,
       FollowerReplica follower,
       LeaderConnections connections,
-      ReceivedBytes bodies) {
+      BodyBudget bodies) {
     this.exchange = exchange;
     this.body = exchange.body();
     this.deadlineNanos = deadlineNanos;
@@ -102,35 +102,35 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
   }
 
   /** Sends the request to the leader as soon as one is known. */
-  void find() {
+  void sendToLeader() {
     if (done) {
       return;
     }
     Optional<LeaderAddress> found = search.found();
     if (found.isPresent()) {
-      String url = found.get().forNodes();
+      String url = found.get().peerUrl();
       if (url == null && mayBeApplied) {
         giveUp("has been replaced");
       } else if (url == null) {
         finish();
-        new ToLeader(follower).handle(exchange);
+        new RedirectToLeader(follower).handle(exchange);
       } else {
         sendTo(url);
       }
-    } else if (search.isPromising() && remainingNanos() > 0) {
+    } else if (search.expectsLeader() && remainingNanos() > 0) {
       waited = true;
       search.await(remainingNanos()).whenCompleteAsync(this::afterLeaderWait, loop);
     } else if (mayBeApplied) {
       giveUp("no leader is known");
     } else {
       finish();
-      exchange.respond(ToLeader.unknown(exchange, follower));
+      exchange.respond(RedirectToLeader.noLeader(exchange, follower));
     }
   }
 
   private void afterLeaderWait(@Nullable Object next, @Nullable Throwable rejected) {
     if (rejected == null) {
-      find();
+      sendToLeader();
     } else if (!done) {
       giveUp("too many requests are waiting for a leader");
     }
@@ -144,20 +144,21 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
     leaderUrl = url;
     int thisAttempt = ++attempt;
     schedulePoll(thisAttempt, false);
-    connections.take(
+    connections.acquire(
         loop,
         url,
         exchange.target().path().equals(Paths.FIGURES),
         (acquired, failure) -> {
           if (done || attempt != thisAttempt) {
             if (acquired != null) {
-              acquired.giveBack();
+              acquired.returnToPool();
             }
           } else if (acquired == null) {
             retryLater("cannot be reached");
           } else {
             connection = acquired;
-            acquired.send(ForwardedHeaders.request(exchange, target(), acquired.host(), body), this);
+            acquired.send(
+                ForwardedHeaders.request(exchange, target(), acquired.host(), body), this);
           }
         });
   }
@@ -169,7 +170,7 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
     }
     StringBuilder query = new StringBuilder();
     for (String pair : exchange.query().text().split("&", -1)) {
-      if (!pair.isEmpty() && !new Query(pair).namesBut(List.of("timeout")).isEmpty()) {
+      if (!pair.isEmpty() && !new Query(pair).namesExcept(List.of("timeout")).isEmpty()) {
         query.append(pair).append('&');
       }
     }
@@ -191,10 +192,14 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
     if (done || attempt != thisAttempt) {
       return;
     }
-    long graceNanos = exchange.isOfKeys() ? GRACE_NANOS : LONG_GRACE_NANOS;
+    long graceNanos = exchange.isKeyValueRequest() ? GRACE_NANOS : LONG_GRACE_NANOS;
     boolean late = remainingNanos() + graceNanos < 0;
     boolean replaced =
-        search.found().map(LeaderAddress::forNodes).filter(url -> !url.equals(leaderUrl)).isPresent();
+        search
+            .found()
+            .map(LeaderAddress::peerUrl)
+            .filter(url -> !url.equals(leaderUrl))
+            .isPresent();
     // Only the former leader knows the outcome of a request that cannot be resent.
     boolean abandon = replacedAtLastPoll && replaced && (connection == null || mayResend());
     if (!late && !abandon) {
@@ -211,7 +216,7 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
   }
 
   @Override
-  public void answered(Response response) {
+  public void onResponse(Response response) {
     connection = null;
     if (done) {
       response.release();
@@ -234,7 +239,7 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
   }
 
   @Override
-  public void broken(String reason) {
+  public void onFailure(String reason) {
     connection = null;
     if (done) {
       return;
@@ -253,7 +258,8 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
 
   /** Only writes of keys honor an idempotency key. */
   private boolean mayResend() {
-    return isRead() || (exchange.isOfKeys() && exchange.headers().contains(IDEMPOTENCY_KEY));
+    return isRead()
+        || (exchange.isKeyValueRequest() && exchange.headers().contains(IDEMPOTENCY_KEY));
   }
 
   /** Retries after a backoff, unless the deadline has passed. */
@@ -264,7 +270,7 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
       giveUp(reason);
       return;
     }
-    loop.schedule(this::find, backoffMillis, TimeUnit.MILLISECONDS);
+    loop.schedule(this::sendToLeader, backoffMillis, TimeUnit.MILLISECONDS);
     backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
   }
 
@@ -274,8 +280,11 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
     Problem problem = Problem.unavailable(leader + ": " + reason);
     exchange.respond(
         mayBeApplied
-            ? problem.outcome(Problem.Outcome.UNKNOWN).counted(RequestOutcome.UNKNOWN).toResponse()
-            : exchange.refusal(problem.counted(RequestOutcome.NOT_LEADING)));
+            ? problem
+                .outcome(Problem.Outcome.UNKNOWN)
+                .countedAs(RequestOutcome.UNKNOWN)
+                .toResponse()
+            : exchange.refusal(problem.countedAs(RequestOutcome.NOT_LEADING)));
   }
 
   /** Handles a client disconnect. The leader still executes whatever it has received. */

@@ -1,7 +1,7 @@
 package io.quorate.http.forward;
 
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.ReceivedBytes;
+import io.quorate.http.exchange.BodyBudget;
 
 /**
  * What a node needs to forward requests to the leader.
@@ -10,7 +10,7 @@ import io.quorate.http.exchange.ReceivedBytes;
  *     unless they opt in
  * @param connections connections to the leader
  * @param bodies memory budget for the bodies of forwarded requests
- * @param presentRole dispatches a request again if this node has lost leadership since it arrived
+ * @param currentRole dispatches a request again if this node has lost leadership since it arrived
  */
 public record Forwarding(
-    boolean always, LeaderConnections connections, ReceivedBytes bodies, Action presentRole) {}
+    boolean always, LeaderConnections connections, BodyBudget bodies, Action currentRole) {}

@@ -16,8 +16,8 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.quorate.http.exchange.EmptyBodyParts;
 import io.quorate.http.exchange.Response;
-import io.quorate.http.exchange.NoParts;
 import io.quorate.replication.api.BodyParts;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -32,13 +32,13 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
   interface Receiver {
 
     /** The leader responded. A large body may still be streaming. */
-    void answered(Response response);
+    void onResponse(Response response);
 
     /** The request failed without a response. The leader may have executed it. */
-    void broken(String reason);
+    void onFailure(String reason);
 
     /** Larger bodies are streamed instead of buffered. */
-    default int mostBytesAtOnce() {
+    default int maxBufferedBytes() {
       return 64 << 10;
     }
   }
@@ -107,7 +107,7 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
   }
 
   /** Returns the connection to its pool unused. */
-  void giveBack() {
+  void returnToPool() {
     release.accept(reset());
   }
 
@@ -122,9 +122,9 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     open.close();
     release.accept(open);
     if (aborted != null) {
-      aborted.breakOff(reason);
+      aborted.abort(reason);
     } else if (waiting != null) {
-      waiting.broken(reason);
+      waiting.onFailure(reason);
     }
   }
 
@@ -164,7 +164,8 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     }
   }
 
-  private void onContent(ChannelHandlerContext ctx, HttpResponse responseHead, HttpContent content) {
+  private void onContent(
+      ChannelHandlerContext ctx, HttpResponse responseHead, HttpContent content) {
     boolean last = content instanceof LastHttpContent;
     StreamedBody body = streaming;
     if (body != null) {
@@ -172,13 +173,13 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     } else {
       buffered.writeBytes(content.content());
       boolean events = responseHead.headers().get(HttpHeaderNames.CONTENT_TYPE, "").equals(EVENTS);
-      int maxBytes = receiver == null ? 0 : receiver.mostBytesAtOnce();
+      int maxBytes = receiver == null ? 0 : receiver.maxBufferedBytes();
       if (!last && (events || buffered.readableBytes() > maxBytes)) {
         body = new StreamedBody(ctx.channel(), length(responseHead), events, this::fail);
         body.add(buffered);
         buffered = Unpooled.EMPTY_BUFFER;
         streaming = body;
-        deliver(ForwardedHeaders.answer(responseHead, Unpooled.EMPTY_BUFFER, body));
+        deliver(ForwardedHeaders.response(responseHead, Unpooled.EMPTY_BUFFER, body));
       }
     }
     if (last) {
@@ -188,7 +189,9 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
 
   private void finish(HttpResponse responseHead, @Nullable StreamedBody body) {
     Response complete =
-        body == null ? ForwardedHeaders.answer(responseHead, buffered.retain(), headBody(responseHead)) : null;
+        body == null
+            ? ForwardedHeaders.response(responseHead, buffered.retain(), headBody(responseHead))
+            : null;
     Receiver waiting = receiver;
     Channel open = reset();
     open.config().setAutoRead(true); // backpressure may have turned it off
@@ -201,13 +204,13 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     if (body != null) {
       body.end();
     } else if (waiting != null && complete != null) {
-      waiting.answered(complete);
+      waiting.onResponse(complete);
     }
   }
 
   /** A HEAD response declares a length but has no body. */
   private @Nullable BodyParts headBody(HttpResponse responseHead) {
-    return method.equals(HttpMethod.HEAD) ? new NoParts(length(responseHead)) : null;
+    return method.equals(HttpMethod.HEAD) ? new EmptyBodyParts(length(responseHead)) : null;
   }
 
   private static long length(HttpResponse responseHead) {
@@ -218,12 +221,13 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
     Receiver waiting = receiver;
     receiver = null;
     if (waiting != null) {
-      waiting.answered(responseHead);
+      waiting.onResponse(responseHead);
     }
   }
 
   private void recordKeepAlive(HttpResponse responseHead) {
-    Matcher timeout = KEEP_ALIVE_TIMEOUT.matcher(responseHead.headers().get(HttpHeaderValues.KEEP_ALIVE, ""));
+    Matcher timeout =
+        KEEP_ALIVE_TIMEOUT.matcher(responseHead.headers().get(HttpHeaderValues.KEEP_ALIVE, ""));
     keepAliveUntilNanos =
         System.nanoTime()
             + (timeout.find() ? TimeUnit.SECONDS.toNanos(Long.parseLong(timeout.group(1))) : 0);

@@ -47,7 +47,7 @@ public final class LeaderConnections {
 
   private final Class<? extends Channel> channelType;
   private final Credentials credentials;
-  private final PlatformNames resolver;
+  private final PlatformResolverGroup resolver;
   private final long timeoutNanos;
 
   /** When to retry TLS with each plaintext peer, by URL. */
@@ -69,7 +69,7 @@ public final class LeaderConnections {
       Class<? extends Channel> channelType, Credentials credentials, long timeoutNanos) {
     this.channelType = channelType;
     this.credentials = credentials;
-    this.resolver = new PlatformNames(new NameResolver(timeoutNanos));
+    this.resolver = new PlatformResolverGroup(new NameResolver(timeoutNanos));
     this.timeoutNanos = timeoutNanos;
   }
 
@@ -79,14 +79,16 @@ public final class LeaderConnections {
    * @param endless whether the response is an unbounded stream
    * @param callback receives the connection or the failure, on {@code loop}
    */
-  void take(
+  void acquire(
       EventLoop loop,
       String url,
       boolean endless,
       BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> callback) {
     Long plainUntil = plainUntilNanos.get(url);
     boolean plain = plainUntil != null && plainUntil - System.nanoTime() > 0;
-    acquire(new PoolKey(loop, url, endless, mustEncrypt(url) || (credentials.triesToEncrypt() && !plain)),
+    acquire(
+        new PoolKey(
+            loop, url, endless, mustEncrypt(url) || (credentials.triesToEncrypt() && !plain)),
         callback);
   }
 
@@ -126,7 +128,7 @@ public final class LeaderConnections {
               if (handshake.isSuccess()) {
                 callback.accept(handlerOf(opened), null);
               } else {
-                handlerOf(opened).giveBack();
+                handlerOf(opened).returnToPool();
                 if (handshake.cause() instanceof NotSslRecordException && !mustEncrypt(key.url())) {
                   plainUntilNanos.put(key.url(), System.nanoTime() + PLAINTEXT_NANOS);
                   acquire(new PoolKey(key.loop(), key.url(), key.endless(), false), callback);
@@ -177,7 +179,7 @@ public final class LeaderConnections {
                 .addLast(
                     new HttpClientCodec(
                         new HttpDecoderConfig().setMaxChunkSize(MAX_CHUNK_BYTES), false, true))
-                .addLast(new LeaderConnectionHandler(url.hostField(), pools.get(key)::release));
+                .addLast(new LeaderConnectionHandler(url.hostHeader(), pools.get(key)::release));
           }
         },
         new ChannelHealthChecker() {

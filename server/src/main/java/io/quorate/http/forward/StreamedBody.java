@@ -3,7 +3,7 @@ package io.quorate.http.forward;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.quorate.replication.api.BodyParts;
-import io.quorate.replication.api.BrokenOffException;
+import io.quorate.replication.api.StreamAbortedException;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -71,7 +71,7 @@ final class StreamedBody implements BodyParts {
     deliver();
   }
 
-  void breakOff(String reason) {
+  void abort(String reason) {
     abortReason = reason;
     end();
   }
@@ -93,7 +93,8 @@ final class StreamedBody implements BodyParts {
     } else if (abortReason == null) {
       waiting.complete(null);
     } else {
-      waiting.completeExceptionally(new BrokenOffException("the leader's response: " + abortReason));
+      waiting.completeExceptionally(
+          new StreamAbortedException("the leader's response: " + abortReason));
     }
   }
 
@@ -152,7 +153,7 @@ final class StreamedBody implements BodyParts {
   }
 
   @Override
-  public void giveUp() {
+  public void abandon() {
     CompletableFuture<@Nullable ByteBuf> waiting = pendingRead;
     pendingRead = null;
     if (waiting != null) {

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * @param keys the items' keys, in item order, which is also version order
  * @param weak the 1-based positions of the items whose {@code if_match} has weak tags
  */
-record BatchResponses(List<Key> keys, Set<Integer> weak) implements WritingClient.Words {
+record BatchResponses(List<Key> keys, Set<Integer> weak) implements WriteResponder.ResponseFormat {
 
   static BatchResponses of(List<Change> changes) {
     List<Key> keys = changes.stream().map(Change::key).toList();
@@ -62,7 +62,8 @@ record BatchResponses(List<Key> keys, Set<Integer> weak) implements WritingClien
 
   @Override
   public Problem refused(Refusal refusal, Exchange exchange) {
-    Problem problem = WriteResponses.refused(refusal, exchange, weak.contains(refusal.place()));
-    return refusal.place() == 0 ? problem : problem.number("item", refusal.place());
+    Problem problem =
+        WriteResponses.refused(refusal, exchange, weak.contains(refusal.changeNumber()));
+    return refusal.changeNumber() == 0 ? problem : problem.number("item", refusal.changeNumber());
   }
 }

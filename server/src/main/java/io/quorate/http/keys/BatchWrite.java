@@ -2,12 +2,12 @@ package io.quorate.http.keys;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.quorate.core.leader.Change;
-import io.quorate.http.access.Guard;
+import io.quorate.http.access.AccessControl;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
-import io.quorate.http.text.Faults;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,39 +35,39 @@ public final class BatchWrite implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    Faults errors = new Faults();
-    WriteTerms options = parseHead(exchange, errors);
+    ValidationErrors errors = new ValidationErrors();
+    WriteOptions options = parseHead(exchange, errors);
     List<Change> changes =
-        errors.any() ? List.of() : BatchBody.read(exchange.body(), maxValueBytes, errors);
+        errors.any() ? List.of() : BatchParser.read(exchange.body(), maxValueBytes, errors);
     if (errors.any()) {
       exchange.refuse(errors);
       return;
     }
     if (!changes.stream().allMatch(change -> exchange.login().covers(change.key()))) {
-      exchange.respond(Guard.outside(exchange));
+      exchange.respond(AccessControl.outsidePrefix(exchange));
       return;
     }
-    long now = exchange.takenNanos(System.nanoTime());
-    WritingClient responder =
-        new WritingClient(
+    long now = exchange.startNanos(System.nanoTime());
+    WriteResponder responder =
+        new WriteResponder(
             exchange, options.responses(BatchResponses.of(changes)), counts, now, currentRole);
     leader.write(options.request(changes, now, responder));
   }
 
   @Override
-  public @Nullable Response refusedWithoutBody(Exchange exchange) {
-    Faults errors = new Faults();
+  public @Nullable Response earlyRejection(Exchange exchange) {
+    ValidationErrors errors = new ValidationErrors();
     parseHead(exchange, errors);
     return errors.any() ? exchange.refusal(errors) : null;
   }
 
-  private WriteTerms parseHead(Exchange exchange, Faults errors) {
+  private WriteOptions parseHead(Exchange exchange, ValidationErrors errors) {
     if (exchange.headers().contains(HttpHeaderNames.IF_MATCH)
         || exchange.headers().contains(HttpHeaderNames.IF_NONE_MATCH)) {
       errors.badRequest(
           "If-Match and If-None-Match apply to a single key; in a batch, use if_match and"
               + " if_none_match of the items");
     }
-    return WriteTerms.of(exchange, leader, errors);
+    return WriteOptions.of(exchange, leader, errors);
   }
 }

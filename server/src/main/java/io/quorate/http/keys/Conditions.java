@@ -6,9 +6,9 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.store.EntityTags;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.text.Faults;
 import io.quorate.http.text.Parameters;
-import io.quorate.http.text.PercentCode;
+import io.quorate.http.text.PercentEncoding;
+import io.quorate.http.text.ValidationErrors;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ final class Conditions {
 
   private Conditions() {}
 
-  static Condition of(Exchange exchange, Faults errors) {
+  static Condition of(Exchange exchange, ValidationErrors errors) {
     HttpHeaders headers = exchange.headers();
     if (headers.isEmpty()) {
       return Condition.NONE;
@@ -45,7 +45,7 @@ final class Conditions {
    * @param weakComparison whether a weak tag matches like the strong one
    */
   private static @Nullable EntityTags tags(
-      HttpHeaders headers, CharSequence name, boolean weakComparison, Faults errors) {
+      HttpHeaders headers, CharSequence name, boolean weakComparison, ValidationErrors errors) {
     List<String> fields = headers.getAll(name);
     if (fields.isEmpty()) {
       return null;
@@ -56,7 +56,7 @@ final class Conditions {
       errors.badRequest(
           display(name)
               + ": "
-              + PercentCode.shown(text)
+              + PercentEncoding.excerpt(text)
               + ": it takes * or entity tags in quotation marks, such as \"1.42\", separated by"
               + " commas");
     }
@@ -93,7 +93,7 @@ final class Conditions {
         }
         nonEmpty = true;
         if (!weak || weakComparison) {
-          Parameters.token(text.substring(open + 1, close)).ifPresent(revisions::add);
+          Parameters.revision(text.substring(open + 1, close)).ifPresent(revisions::add);
         }
         unmatched |= weak && !weakComparison;
         at = skipSpace(text, close + 1);

@@ -2,12 +2,12 @@ package io.quorate.http.keys;
 
 import io.quorate.core.store.Entry;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
-import io.quorate.http.text.Faults;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.text.Parameters.Consistency;
+import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.Replica;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ public final class FollowerRead implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    Faults errors = new Faults();
+    ValidationErrors errors = new ValidationErrors();
     ReadRequest read =
         ReadRequest.of(exchange, Consistency.LOCAL, follower.defaultTimeoutNanos(), errors);
     if (errors.any()) {
@@ -33,7 +33,7 @@ public final class FollowerRead implements Action {
     } else if (read.consistency() == Consistency.CONFIRMED) {
       toLeader.handle(exchange);
     } else {
-      MinVersion.answer(exchange, follower, read, () -> read(exchange, read));
+      MinVersion.respondWhenReached(exchange, follower, read, () -> read(exchange, read));
     }
   }
 
@@ -49,7 +49,7 @@ public final class FollowerRead implements Action {
             replica instanceof FollowerReplica follower && follower.isRemoved()
                 ? "this node was removed from its cluster"
                 : "this follower has not caught up with its leader since its start or its last full resync")
-        .counted(RequestOutcome.NOT_LEVEL)
+        .countedAs(RequestOutcome.NOT_LEVEL)
         .toResponse();
   }
 }

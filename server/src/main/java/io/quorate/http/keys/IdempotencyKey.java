@@ -8,8 +8,8 @@ import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.store.EntityTags;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.text.Faults;
-import io.quorate.http.text.PercentCode;
+import io.quorate.http.text.PercentEncoding;
+import io.quorate.http.text.ValidationErrors;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -30,7 +30,7 @@ final class IdempotencyKey {
   private IdempotencyKey() {}
 
   /** Returns the idempotency key, if the request has one. */
-  static Optional<String> of(Exchange exchange, Faults errors) {
+  static Optional<String> of(Exchange exchange, ValidationErrors errors) {
     List<String> fields =
         exchange.headers().isEmpty() ? List.of() : exchange.headers().getAll(HEADER);
     if (fields.isEmpty()) {
@@ -41,7 +41,7 @@ final class IdempotencyKey {
     return fields.size() > 1 || id.isEmpty() || id.length() > Receipt.MAX_ID_LENGTH || !isVisible
         ? errors.badRequest(
             "Idempotency-Key: "
-                + PercentCode.shown(String.join(",", fields))
+                + PercentEncoding.excerpt(String.join(",", fields))
                 + ": it takes 1 to "
                 + Receipt.MAX_ID_LENGTH
                 + " visible ASCII characters, once",
@@ -50,8 +50,8 @@ final class IdempotencyKey {
   }
 
   /** Returns the key with the digest of these changes, or null if there is no key. */
-  static WriteRequest.@Nullable Once mark(Optional<String> id, List<Change> changes) {
-    return id.isEmpty() ? null : new WriteRequest.Once(id.get(), payload(changes));
+  static WriteRequest.@Nullable Idempotency withDigest(Optional<String> id, List<Change> changes) {
+    return id.isEmpty() ? null : new WriteRequest.Idempotency(id.get(), payload(changes));
   }
 
   private static Receipt.Payload payload(List<Change> changes) {
@@ -83,7 +83,7 @@ final class IdempotencyKey {
     }
     return tags.any()
         ? "*"
-        : String.join(",", tags.tokens().stream().map(Revision::toString).toList());
+        : String.join(",", tags.revisions().stream().map(Revision::toString).toList());
   }
 
   private static MessageDigest sha256() {

@@ -3,11 +3,11 @@ package io.quorate.http.keys;
 import io.quorate.core.data.Key;
 import io.quorate.core.store.KeyPage;
 import io.quorate.core.store.Store;
-import io.quorate.http.text.Faults;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Parameters.Consistency;
-import io.quorate.http.text.PercentCode;
+import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.Query;
+import io.quorate.http.text.ValidationErrors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,20 +18,20 @@ import org.jspecify.annotations.Nullable;
  */
 record KeyListRequest(Key prefix, Key after, int limit, Consistency consistency) {
 
-  static final int MOST_KEYS = 1000;
+  static final int MAX_LIMIT = 1000;
   private static final int DEFAULT_LIMIT = 100;
 
-  static KeyListRequest of(Query query, Consistency defaultConsistency, Faults errors) {
+  static KeyListRequest of(Query query, Consistency defaultConsistency, ValidationErrors errors) {
     return new KeyListRequest(
-        Parameters.bound(query, "prefix", errors),
-        Parameters.bound(query, "after", errors),
+        Parameters.keyOrPrefix(query, "prefix", errors),
+        Parameters.keyOrPrefix(query, "after", errors),
         limit(query, errors),
         Parameters.consistency(query, defaultConsistency, errors));
   }
 
   /** Reads a consistent page optimistically. Null if writes interfered or the store is partial. */
-  @Nullable KeyPage pageAtOneMoment(Store store) {
-    return KeyPage.atOneMoment(store, prefix, after, limit, visibility());
+  @Nullable KeyPage tryConsistentPage(Store store) {
+    return KeyPage.readAtomically(store, prefix, after, limit, visibility());
   }
 
   /** Reads the page from a store that is not being modified. */
@@ -39,20 +39,22 @@ record KeyListRequest(Key prefix, Key after, int limit, Consistency consistency)
     return KeyPage.of(store, prefix, after, limit, visibility());
   }
 
-  private KeyPage.Shown visibility() {
-    return consistency == Consistency.LOCAL ? KeyPage.Shown.NEWEST : KeyPage.Shown.CONFIRMED;
+  private KeyPage.Visibility visibility() {
+    return consistency == Consistency.LOCAL
+        ? KeyPage.Visibility.NEWEST
+        : KeyPage.Visibility.CONFIRMED;
   }
 
-  private static int limit(Query query, Faults errors) {
+  private static int limit(Query query, ValidationErrors errors) {
     String text = query.parameter("limit", errors);
     long number = text.isEmpty() ? DEFAULT_LIMIT : Parameters.number(text);
-    return number >= 1 && number <= MOST_KEYS
+    return number >= 1 && number <= MAX_LIMIT
         ? (int) number
         : errors.badRequest(
             "limit="
-                + PercentCode.shown(text)
+                + PercentEncoding.excerpt(text)
                 + ": limit takes a number of keys, 1 to "
-                + MOST_KEYS,
+                + MAX_LIMIT,
             0);
   }
 }

@@ -2,9 +2,9 @@ package io.quorate.http.keys;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.store.KeyPage;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.replication.api.Replica;
 import java.util.Optional;
@@ -20,12 +20,15 @@ final class KeyListResponse {
    * the optimistic read, the page is read on the event loop that owns the store.
    */
   static void read(
-      Exchange exchange, Replica replica, KeyListRequest request, Function<KeyPage, Response> toResponse) {
-    KeyPage page = request.pageAtOneMoment(replica.store());
+      Exchange exchange,
+      Replica replica,
+      KeyListRequest request,
+      Function<KeyPage, Response> toResponse) {
+    KeyPage page = request.tryConsistentPage(replica.store());
     if (page != null) {
       exchange.respond(toResponse.apply(page));
     } else {
-      AsyncResponse.answer(
+      AsyncResponse.respond(
           exchange,
           replica
               .node()

@@ -9,14 +9,14 @@ import io.quorate.core.data.Key;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.text.Accepted;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.text.AcceptHeader;
 import io.quorate.http.text.JsonText;
-import io.quorate.http.text.LargeObject;
-import io.quorate.http.text.PercentCode;
-import io.quorate.http.text.ValueText;
+import io.quorate.http.text.JsonValueEncoder;
+import io.quorate.http.text.LargeJsonObject;
+import io.quorate.http.text.PercentEncoding;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ public final class KeyResponses {
       VARY.concat(Response.field(AsciiString.cached("x-content-type-options"), "nosniff"));
 
   /** Larger values are converted to JSON incrementally while they are sent. */
-  public static final int MOST_BYTES_AT_ONCE = 64 << 10;
+  public static final int MAX_UNSTREAMED_BYTES = 64 << 10;
 
   /** JSON produced per event loop task: well under a millisecond, as there may be many readers. */
   private static final int PIECE_BYTES = 48 << 10;
@@ -66,9 +66,9 @@ public final class KeyResponses {
     if (entry == null || value == null) {
       return Problem.notFound("this node has no such key").toResponse().with(VARY);
     }
-    boolean json = Accepted.json(exchange.headers().getAll(HttpHeaderNames.ACCEPT));
-    if (json && value.length > MOST_BYTES_AT_ONCE) {
-      return Response.ofParts(Response.JSON, new Pieces(largeJson(key, entry, value, store)))
+    boolean json = AcceptHeader.prefersJson(exchange.headers().getAll(HttpHeaderNames.ACCEPT));
+    if (json && value.length > MAX_UNSTREAMED_BYTES) {
+      return Response.ofParts(Response.JSON, new IteratorBody(largeJson(key, entry, value, store)))
           .of(entry.revision())
           .with(VALUE_HEADERS);
     }
@@ -89,14 +89,15 @@ public final class KeyResponses {
         });
   }
 
-  private static LargeObject largeJson(Key key, Entry entry, byte[] value, Store store) {
-    return new LargeObject(
-        JsonText.beginning(json -> json.writeStringField("key", key.toString())),
-        new ValueText(value, PIECE_BYTES),
-        JsonText.ending(json -> writeMetadata(json, entry, store)));
+  private static LargeJsonObject largeJson(Key key, Entry entry, byte[] value, Store store) {
+    return new LargeJsonObject(
+        JsonText.objectPrefix(json -> json.writeStringField("key", key.toString())),
+        new JsonValueEncoder(value, PIECE_BYTES),
+        JsonText.objectSuffix(json -> writeMetadata(json, entry, store)));
   }
 
-  private static void writeMetadata(JsonGenerator json, Entry entry, Store store) throws IOException {
+  private static void writeMetadata(JsonGenerator json, Entry entry, Store store)
+      throws IOException {
     json.writeNumberField("version", entry.version());
     json.writeNumberField("epoch", entry.epoch());
     if (entry.expiresAtMillis() != 0) {
@@ -106,7 +107,7 @@ public final class KeyResponses {
 
   /** Writes the value as {@code value} if it is UTF-8, otherwise as {@code value_base64}. */
   public static void value(JsonGenerator json, byte[] value) throws IOException {
-    if (PercentCode.isUtf8(value)) {
+    if (PercentEncoding.isUtf8(value)) {
       json.writeFieldName("value");
       json.writeString(new String(value, StandardCharsets.UTF_8));
     } else {

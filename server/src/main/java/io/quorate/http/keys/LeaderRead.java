@@ -4,14 +4,14 @@ import io.quorate.core.data.Key;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Entry;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
-import io.quorate.http.text.Faults;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Parameters.Consistency;
+import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import java.util.Optional;
 
@@ -26,7 +26,7 @@ public final class LeaderRead implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    Faults errors = new Faults();
+    ValidationErrors errors = new ValidationErrors();
     ReadRequest read =
         ReadRequest.of(exchange, Consistency.CONFIRMED, leader.defaultTimeoutNanos(), errors);
     if (errors.any()) {
@@ -39,14 +39,15 @@ public final class LeaderRead implements Action {
   }
 
   private void read(Exchange exchange, ReadRequest read) {
-    MinVersion.answer(exchange, leader, read, () -> readAndCheck(exchange, read));
+    MinVersion.respondWhenReached(exchange, leader, read, () -> readAndCheck(exchange, read));
   }
 
   /** Defers a read until a leader is serving, during an election or just after this node won it. */
   static void whenServing(Exchange exchange, LeaderReplica leader, Runnable reading) {
     long timeoutNanos =
-        Parameters.timeoutNanos(exchange.query(), leader.defaultTimeoutNanos(), new Faults());
-    exchange.waitsSince(System.nanoTime());
+        Parameters.timeoutNanos(
+            exchange.query(), leader.defaultTimeoutNanos(), new ValidationErrors());
+    exchange.markWaitStart(System.nanoTime());
     AsyncResponse.then(
         exchange,
         leader
@@ -74,7 +75,7 @@ public final class LeaderRead implements Action {
   /** Returns the 503 for a read that this serving state does not allow. */
   static Response refused(ServingState serving) {
     return Problem.unavailable(serving.describe())
-        .counted(
+        .countedAs(
             serving == ServingState.Basic.LEASE_EXPIRED
                 ? RequestOutcome.NO_LEASE
                 : RequestOutcome.NOT_LEADING)

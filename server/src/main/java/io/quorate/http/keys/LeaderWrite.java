@@ -6,12 +6,12 @@ import io.quorate.core.data.Key;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
-import io.quorate.http.text.Faults;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.text.Parameters;
-import io.quorate.http.text.PercentCode;
+import io.quorate.http.text.PercentEncoding;
+import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderWrite implements Action {
 
   /** The parsed head of a write. */
-  private record WriteHead(Key key, Condition condition, long ttlMillis, WriteTerms options) {}
+  private record WriteHead(Key key, Condition condition, long ttlMillis, WriteOptions options) {}
 
   private final LeaderReplica leader;
   private final HttpCounts counts;
   private final @Nullable Action currentRole;
-  private final WritingClient.Words defaultFormat;
-  private final WritingClient.Words weakTagFormat;
+  private final WriteResponder.ResponseFormat defaultFormat;
+  private final WriteResponder.ResponseFormat weakTagFormat;
 
   /**
    * @param currentRole dispatches a request again after a role change; null if clients are
@@ -42,7 +42,7 @@ public final class LeaderWrite implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    Faults errors = new Faults();
+    ValidationErrors errors = new ValidationErrors();
     WriteHead head = parseHead(exchange, errors);
     if (errors.any()) {
       exchange.refuse(errors);
@@ -55,31 +55,31 @@ public final class LeaderWrite implements Action {
     boolean delete = exchange.method().equals(HttpMethod.DELETE);
     byte[] value = delete ? null : exchange.body();
     Change change = new Change(head.key(), value, head.condition(), head.ttlMillis());
-    long now = exchange.takenNanos(System.nanoTime());
-    WritingClient.Words format =
+    long now = exchange.startNanos(System.nanoTime());
+    WriteResponder.ResponseFormat format =
         head.options().responses(head.condition().matchIsWeak() ? weakTagFormat : defaultFormat);
-    WritingClient responder = new WritingClient(exchange, format, counts, now, currentRole);
+    WriteResponder responder = new WriteResponder(exchange, format, counts, now, currentRole);
     leader.write(head.options().request(List.of(change), now, responder));
   }
 
   @Override
-  public @Nullable Response refusedWithoutBody(Exchange exchange) {
-    Faults errors = new Faults();
+  public @Nullable Response earlyRejection(Exchange exchange) {
+    ValidationErrors errors = new ValidationErrors();
     parseHead(exchange, errors);
     return errors.any() ? exchange.refusal(errors) : null;
   }
 
-  private WriteHead parseHead(Exchange exchange, Faults errors) {
+  private WriteHead parseHead(Exchange exchange, ValidationErrors errors) {
     boolean put = exchange.method().equals(HttpMethod.PUT);
     String range = exchange.headers().get(HttpHeaderNames.CONTENT_RANGE);
     if (range != null && put) {
       errors.badRequest(
           "Content-Range: "
-              + PercentCode.shown(range)
+              + PercentEncoding.excerpt(range)
               + ": a PUT replaces the whole value, not a part");
     }
     Key key = exchange.key(errors);
-    WriteTerms options = WriteTerms.of(exchange, leader, errors);
+    WriteOptions options = WriteOptions.of(exchange, leader, errors);
     Condition condition = Conditions.of(exchange, errors);
     long ttlMillis = Parameters.ttlMillis(exchange.query(), errors);
     if (ttlMillis > 0 && !put) {

@@ -2,12 +2,12 @@ package io.quorate.http.keys;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.data.Revision;
-import io.quorate.core.state.Reached;
-import io.quorate.http.exchange.Response;
+import io.quorate.core.state.VersionWaitOutcome;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
+import io.quorate.http.exchange.Response;
 import io.quorate.replication.api.Replica;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -18,7 +18,7 @@ final class MinVersion {
   private MinVersion() {}
 
   /** Responds once this node has reached {@code min_version}, or immediately if none is given. */
-  static void answer(
+  static void respondWhenReached(
       Exchange exchange, Replica replica, ReadRequest read, Supplier<Response> reading) {
     if (read.minVersion().isEmpty()) {
       exchange.respond(reading.get());
@@ -26,28 +26,32 @@ final class MinVersion {
     }
     Revision revision = read.minVersion().get();
     long now = System.nanoTime();
-    long remainingNanos = Math.max(0, read.timeoutNanos() - (now - exchange.takenNanos(now)));
-    CompletableFuture<Reached> awaited = replica.node().awaitVersion(revision, remainingNanos);
+    long remainingNanos = Math.max(0, read.timeoutNanos() - (now - exchange.startNanos(now)));
+    CompletableFuture<VersionWaitOutcome> awaited =
+        replica.node().awaitVersion(revision, remainingNanos);
     exchange.whenDropped(() -> awaited.cancel(false));
-    AsyncResponse.answer(
+    AsyncResponse.respond(
         exchange,
         awaited,
-        reached -> reached == Reached.YES ? reading.get() : missing(reached, revision).toResponse());
+        reached ->
+            reached == VersionWaitOutcome.REACHED
+                ? reading.get()
+                : missing(reached, revision).toResponse());
   }
 
-  private static Problem missing(Reached reached, Revision revision) {
-    if (reached == Reached.LOST) {
+  private static Problem missing(VersionWaitOutcome reached, Revision revision) {
+    if (reached == VersionWaitOutcome.LOST) {
       return Problem.of(
           HttpResponseStatus.GONE,
           "min_version="
               + revision
               + " was lost when the cluster was restored from an older backup; read without it");
     }
-    return reached == Reached.TOO_MANY_WAIT
+    return reached == VersionWaitOutcome.TOO_MANY_WAITERS
         ? Problem.unavailable("too many reads are waiting for a min_version already")
         : Problem.of(
                 HttpResponseStatus.GATEWAY_TIMEOUT,
                 "this node did not reach min_version=" + revision + " in time")
-            .counted(RequestOutcome.NOT_REACHED);
+            .countedAs(RequestOutcome.NOT_REACHED);
   }
 }

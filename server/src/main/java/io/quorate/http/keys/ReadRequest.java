@@ -4,10 +4,10 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Condition;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.text.Faults;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.http.text.Query;
+import io.quorate.http.text.ValidationErrors;
 import java.util.Optional;
 
 /**
@@ -28,7 +28,10 @@ record ReadRequest(
    * @param defaultTimeoutNanos used if the request specifies no timeout
    */
   static ReadRequest of(
-      Exchange exchange, Consistency defaultConsistency, long defaultTimeoutNanos, Faults errors) {
+      Exchange exchange,
+      Consistency defaultConsistency,
+      long defaultTimeoutNanos,
+      ValidationErrors errors) {
     Key key = exchange.key(errors);
     Condition condition = Conditions.of(exchange, errors);
     Query query = exchange.query();

@@ -3,14 +3,14 @@ package io.quorate.http.keys;
 import io.quorate.access.Login;
 import io.quorate.core.data.Revision;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Problem;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
-import io.quorate.http.text.PercentCode;
+import io.quorate.http.text.PercentEncoding;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.WriteReport;
 import java.util.Optional;
@@ -27,15 +27,16 @@ public final class WriteReports implements Action {
   @Override
   public void handle(Exchange exchange) {
     String text = exchange.target().path().substring(Paths.WRITES.length());
-    Optional<Revision> revision = Parameters.token(text);
+    Optional<Revision> revision = Parameters.revision(text);
     if (revision.isEmpty()) {
       exchange.refuse(
           Problem.notFound(
-              PercentCode.shown(text) + " is not a valid revision; use epoch.version, such as 1.42"));
+              PercentEncoding.excerpt(text)
+                  + " is not a valid revision; use epoch.version, such as 1.42"));
       return;
     }
     Login login = exchange.login();
-    AsyncResponse.answer(
+    AsyncResponse.respond(
         exchange,
         leader.find(revision.get()),
         found -> toResponse(revision.get(), found.filter(report -> login.covers(report.key()))));

@@ -11,12 +11,12 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.Write;
 import io.quorate.core.store.Store;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Paths;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
-import io.quorate.http.text.AsciiText;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.text.AsciiBuilder;
 import io.quorate.http.text.JsonText;
 
 /** Builds the responses to writes, as described in docs/api/failed-writes.md. */
@@ -46,8 +46,8 @@ final class WriteResponses {
    *
    * @param weak whether the condition has weak tags
    */
-  static WritingClient.Words ofKey(Store store, boolean weak) {
-    return new WritingClient.Words() {
+  static WriteResponder.ResponseFormat ofKey(Store store, boolean weak) {
+    return new WriteResponder.ResponseFormat() {
       @Override
       public byte[] confirmed(Write write) {
         return json(write, store);
@@ -61,12 +61,13 @@ final class WriteResponses {
   }
 
   /**
-   * Returns the response to a write that was assigned a version. Call on the leader's event loop, which
-   * owns the write.
+   * Returns the response to a write that was assigned a version. Call on the leader's event loop,
+   * which owns the write.
    *
    * @param format produces the body for a confirmed write
    */
-  static Response answered(Write write, Waiter.Outcome outcome, WritingClient.Words format) {
+  static Response completed(
+      Write write, Waiter.Outcome outcome, WriteResponder.ResponseFormat format) {
     return switch (outcome) {
       case CONFIRMED -> confirmed(write, format);
       case UNCONFIRMED -> unconfirmed(write);
@@ -98,10 +99,10 @@ final class WriteResponses {
     boolean namesWeakTag = weak && refusal.kind() == Refusal.Kind.CONDITION_UNMET;
     Problem problem =
         Problem.of(status, namesWeakTag ? refusal.reason() + WEAK_TAG : refusal.reason())
-            .counted(outcomeOf(refusal));
+            .countedAs(outcomeOf(refusal));
     String location = refusal.location();
     if (location != null) {
-      problem.header(HttpHeaderNames.LOCATION, exchange.at(location));
+      problem.header(HttpHeaderNames.LOCATION, exchange.locationAt(location));
     }
     Revision revision = refusal.revision();
     if (revision == null) {
@@ -128,7 +129,7 @@ final class WriteResponses {
     };
   }
 
-  private static Response confirmed(Write write, WritingClient.Words format) {
+  private static Response confirmed(Write write, WriteResponder.ResponseFormat format) {
     return new Response(
         HttpResponseStatus.OK,
         Response.JSON,
@@ -159,7 +160,7 @@ final class WriteResponses {
             Problem.unavailable(
                 "this node stopped leading before the quorum confirmed the write; the write may or may not survive"),
             Problem.Outcome.UNKNOWN)
-        .counted(RequestOutcome.UNKNOWN)
+        .countedAs(RequestOutcome.UNKNOWN)
         .toResponse();
   }
 
@@ -175,7 +176,7 @@ final class WriteResponses {
   /** Built by hand, because it is most of what a loaded leader sends. */
   private static byte[] json(Write write, Store store) {
     Mutation mutation = write.last();
-    AsciiText text = AsciiText.begin().add(KEY).add(quoted(mutation.key()));
+    AsciiBuilder text = AsciiBuilder.begin().add(KEY).add(quoted(mutation.key()));
     text.add(VERSION).add(mutation.version()).add(EPOCH).add(mutation.epoch());
     text.add(ACKS).add(write.acknowledgements()).add(REQUIRED).add(write.required());
     long expiresAtMillis = mutation.attributes().expiresAtMillis();

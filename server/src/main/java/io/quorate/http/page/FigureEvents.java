@@ -6,7 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.quorate.access.Credentials;
 import io.quorate.http.admin.ConfigActions;
-import io.quorate.http.admin.StatusText;
+import io.quorate.http.admin.StatusJson;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.watch.WatchLimiter;
@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  *         {"token":"1.17","w":3,"ack_us":[412,null,530]}, ... ]}
  * </pre>
  *
- * {@code ack_us} has each follower's acknowledgement latency in microseconds, in the order of the status. A null means no acknowledgement within three seconds.
+ * {@code ack_us} has each follower's acknowledgement latency in microseconds, in the order of the
+ * status. A null means no acknowledgement within three seconds.
  */
 final class FigureEvents implements BodyParts {
 
@@ -40,7 +41,7 @@ final class FigureEvents implements BodyParts {
   private final LeaderReplica leader;
   private final Credentials credentials;
   private final EventLoop loop;
-  private final WatchLimiter.Place permit;
+  private final WatchLimiter.Permit permit;
   private boolean started;
 
   /** Cursor into the sampled writes. Negative before the first event, which contains no writes. */
@@ -53,12 +54,15 @@ final class FigureEvents implements BodyParts {
   private final Runnable unregister;
 
   FigureEvents(
-      LeaderReplica leader, Credentials credentials, Exchange exchange, WatchLimiter.Place permit) {
+      LeaderReplica leader,
+      Credentials credentials,
+      Exchange exchange,
+      WatchLimiter.Permit permit) {
     this.leader = leader;
     this.credentials = credentials;
     this.loop = exchange.loop();
     this.permit = permit;
-    this.unregister = credentials.whileInForce(exchange.login(), () -> ended = true);
+    this.unregister = credentials.onRevocation(exchange.login(), () -> ended = true);
   }
 
   @Override
@@ -94,7 +98,7 @@ final class FigureEvents implements BodyParts {
         JsonText.object(
             generator -> {
               generator.writeObjectFieldStart("status");
-              StatusText.write(generator, status, credentials.standing());
+              StatusJson.write(generator, status, credentials.status());
               generator.writeEndObject();
               generator.writeObjectFieldStart("config");
               ConfigActions.write(generator, leader.settings(), leader.followerIds());
@@ -110,7 +114,7 @@ final class FigureEvents implements BodyParts {
 
   private static void write(JsonGenerator json, SampledWrite write) throws IOException {
     json.writeStartObject();
-    json.writeStringField("token", write.token().toString());
+    json.writeStringField("token", write.revision().toString());
     json.writeNumberField("w", write.required());
     json.writeArrayFieldStart("ack_us");
     for (long nanos : write.ackNanos()) {
@@ -140,13 +144,13 @@ final class FigureEvents implements BodyParts {
 
   @Override
   public void readerMayBeGone() {
-    permit.offer(() -> ended = true);
+    permit.markEvictable(() -> ended = true);
   }
 
   @Override
   public void close() {
     ended = true;
     unregister.run();
-    permit.leave();
+    permit.release();
   }
 }

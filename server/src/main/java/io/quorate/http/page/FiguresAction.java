@@ -3,8 +3,8 @@ package io.quorate.http.page;
 import io.quorate.access.Credentials;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;
+import io.quorate.http.exchange.EmptyBodyParts;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.NoParts;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.watch.WatchAction;
 import io.quorate.http.watch.WatchLimiter;
@@ -32,17 +32,18 @@ public final class FiguresAction implements Action {
   @Override
   public void handle(Exchange exchange) {
     if (exchange.isHead()) {
-      exchange.respond(WatchAction.events(NoParts.INSTANCE));
+      exchange.respond(WatchAction.events(EmptyBodyParts.INSTANCE));
       return;
     }
     AsyncResponse.then(
         exchange,
-        limiter.take(),
+        limiter.acquire(),
         acquired ->
             acquired.ifPresentOrElse(
                 permit ->
                     exchange.respond(
-                        WatchAction.events(new FigureEvents(leader, credentials, exchange, permit))),
+                        WatchAction.events(
+                            new FigureEvents(leader, credentials, exchange, permit))),
                 () -> exchange.refuse(Problem.unavailable("too many watches are open"))));
   }
 }

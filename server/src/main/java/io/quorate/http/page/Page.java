@@ -4,10 +4,10 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.text.Accepted;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.text.AcceptHeader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -44,10 +44,11 @@ public final class Page {
   private Page() {}
 
   /** Serves the page to clients that prefer HTML. Other clients get 404. */
-  public static void show(Exchange exchange) {
+  public static void serve(Exchange exchange) {
     boolean isRead = exchange.method().equals(HttpMethod.GET) || exchange.isHead();
     if (isRead
-        && Accepted.prefers(exchange.headers().getAll("accept"), "text/html", "application/json")) {
+        && AcceptHeader.prefers(
+            exchange.headers().getAll("accept"), "text/html", "application/json")) {
       exchange.respond(file(INDEX).with(POLICY));
     } else {
       exchange.refuse(Problem.notFound("there is nothing at /"));
@@ -55,7 +56,7 @@ public final class Page {
   }
 
   /** Serves one of the page's assets. */
-  public static void showFile(Exchange exchange) {
+  public static void serveFile(Exchange exchange) {
     String path = exchange.target().path();
     String name = path.substring(FILES.length());
     if (name.matches("[a-z-]+\\.[a-z]+") && Page.class.getResource(name) != null) {
@@ -66,7 +67,8 @@ public final class Page {
   }
 
   private static Response file(String name) {
-    AsciiString type = TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), Response.OCTETS);
+    AsciiString type =
+        TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), Response.OCTETS);
     byte[] bytes = CACHE.computeIfAbsent(name, Page::read);
     return Response.of(HttpResponseStatus.OK, type, Unpooled.wrappedBuffer(bytes));
   }

@@ -6,9 +6,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.quorate.http.exchange.Response;
+import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.ReceivedBytes;
+import io.quorate.http.exchange.Response;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +34,7 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
   private int length;
 
   /** The budget that {@link #reservedBytes} is charged to. */
-  private @Nullable ReceivedBytes budget;
+  private @Nullable BodyBudget budget;
 
   /** Invariant: at least the length of {@link #body}; 0 while there is no {@link #current}. */
   private int reservedBytes;
@@ -106,7 +106,7 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
 
   private static Response malformed(Exchange exchange, @Nullable Throwable cause) {
     return exchange.refusal(
-        BrokenRequest.problem(cause, "the body is not framed as RFC 9112 requires"));
+        InvalidRequestException.problem(cause, "the body is not framed as RFC 9112 requires"));
   }
 
   /** Appends these bytes. Returns the rejection if they exceed a limit, otherwise null. */
@@ -136,7 +136,7 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
    * buffer.
    */
   private boolean grow(int bytes) {
-    ReceivedBytes from = budget;
+    BodyBudget from = budget;
     if (from == null) {
       return true;
     }
@@ -151,7 +151,7 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
   private void drop() {
     current = null;
     body = EMPTY;
-    ReceivedBytes from = budget;
+    BodyBudget from = budget;
     if (from != null) {
       from.release(reservedBytes);
     }

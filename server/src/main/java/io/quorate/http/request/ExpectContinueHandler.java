@@ -6,10 +6,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.text.PercentCode;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.text.PercentEncoding;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ public final class ExpectContinueHandler extends ChannelInboundHandlerAdapter {
         return;
       }
       if (expected != null && exchange.announcesBody()) {
-        exchange.askForBody();
+        exchange.sendContinue();
       }
     }
     ctx.fireChannelRead(message);
@@ -41,8 +41,8 @@ public final class ExpectContinueHandler extends ChannelInboundHandlerAdapter {
       return exchange.refusal(
           Problem.of(
               HttpResponseStatus.EXPECTATION_FAILED,
-              "Expect: " + PercentCode.shown(expected) + ": it takes 100-continue"));
+              "Expect: " + PercentEncoding.excerpt(expected) + ": it takes 100-continue"));
     }
-    return exchange.match().action().refusedWithoutBody(exchange);
+    return exchange.match().action().earlyRejection(exchange);
   }
 }

@@ -14,8 +14,8 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.text.HostName;
-import io.quorate.http.text.PercentCode;
-import io.quorate.http.text.Target;
+import io.quorate.http.text.PercentEncoding;
+import io.quorate.http.text.RequestTarget;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,8 @@ public final class HeadValidationHandler extends ChannelInboundHandlerAdapter {
     if (problem == null) {
       ctx.fireChannelRead(message);
     } else {
-      ((Exchange) message).respond(problem.outcome(Problem.Outcome.NOT_APPLIED).toResponse().closing());
+      ((Exchange) message)
+          .respond(problem.outcome(Problem.Outcome.NOT_APPLIED).toResponse().closing());
     }
   }
 
@@ -48,13 +49,13 @@ public final class HeadValidationHandler extends ChannelInboundHandlerAdapter {
     if (head.uri().indexOf('#') >= 0) {
       return Problem.badRequest(
           "the target "
-              + PercentCode.shown(head.uri())
+              + PercentEncoding.excerpt(head.uri())
               + " contains a #; write it percent-encoded, as %23");
     }
-    if (!Target.mayBe(head.method(), head.uri())) {
+    if (!RequestTarget.isValid(head.method(), head.uri())) {
       return Problem.badRequest(
           "the target "
-              + PercentCode.shown(head.uri())
+              + PercentEncoding.excerpt(head.uri())
               + " is not valid; it must be a path, or http:// or https:// with a host and a path");
     }
     return validateHeaders(version, head.headers());
@@ -66,10 +67,10 @@ public final class HeadValidationHandler extends ChannelInboundHandlerAdapter {
       return Problem.badRequest("the request has " + hosts + " Host fields; it must have one");
     }
     String host = headers.get(HttpHeaderNames.HOST);
-    if (host != null && !HostName.is(host)) {
+    if (host != null && !HostName.isValid(host)) {
       return Problem.badRequest(
           "Host: "
-              + PercentCode.shown(host)
+              + PercentEncoding.excerpt(host)
               + ": it takes a host, optionally with a colon and a port");
     }
     String coding = headers.get(HttpHeaderNames.TRANSFER_ENCODING);
@@ -78,7 +79,7 @@ public final class HeadValidationHandler extends ChannelInboundHandlerAdapter {
             || !HttpHeaderValues.CHUNKED.contentEqualsIgnoreCase(coding.trim()))) {
       return Problem.of(
           HttpResponseStatus.NOT_IMPLEMENTED,
-          "Transfer-Encoding " + PercentCode.shown(coding) + ": only chunked is supported");
+          "Transfer-Encoding " + PercentEncoding.excerpt(coding) + ": only chunked is supported");
     }
     return null;
   }
@@ -99,6 +100,6 @@ public final class HeadValidationHandler extends ChannelInboundHandlerAdapter {
           HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE,
           "the header fields are longer than this node accepts");
     }
-    return BrokenRequest.problem(cause, "the request is not valid HTTP/1.1 (RFC 9112)");
+    return InvalidRequestException.problem(cause, "the request is not valid HTTP/1.1 (RFC 9112)");
   }
 }

@@ -16,18 +16,18 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.AsciiString;
 import io.quorate.http.exchange.Caller;
+import io.quorate.http.exchange.FastPathRequest;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Paths;
-import io.quorate.http.exchange.PlainRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes requests, and can be paused between two of them. Input then stays undecoded, so a
  * connection at its request limit buffers at most one read. A complete fast-path request is emitted
- * as a {@link PlainRequest}, and any other as Netty's usual messages. A request fails if Netty's
- * decoder fails, if {@link LineRules} or {@link ChunkLines} rejects it, or if it times out. Nothing
- * is decoded after a failed request.
+ * as a {@link FastPathRequest}, and any other as Netty's usual messages. A request fails if Netty's
+ * decoder fails, if {@link LineValidator} or {@link ChunkLineValidator} rejects it, or if it times
+ * out. Nothing is decoded after a failed request.
  */
 public final class RequestDecoder extends HttpRequestDecoder {
 
@@ -43,16 +43,16 @@ public final class RequestDecoder extends HttpRequestDecoder {
     DISCARDING
   }
 
-  private final Serving currentRoutes;
+  private final CurrentRoutes currentRoutes;
   private final Caller caller;
-  private final LineRules validator = new LineRules();
-  private final ReceiveTime timeout;
+  private final LineValidator validator = new LineValidator();
+  private final ReceiveTimeout timeout;
   private @Nullable ChannelHandlerContext context;
   private boolean paused;
   private State state = State.NEXT_REQUEST;
 
   /** Validates the current body; null unless it is chunked. */
-  private @Nullable ChunkLines chunkLines;
+  private @Nullable ChunkLineValidator chunkLines;
 
   /** Whether the current body comes from a peer. */
   private boolean fromPeer;
@@ -60,7 +60,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
   /** The input shutdown event, deferred while paused. */
   private @Nullable Object deferredShutdown;
 
-  public RequestDecoder(Serving currentRoutes, HttpOptions options, Caller caller) {
+  public RequestDecoder(CurrentRoutes currentRoutes, HttpOptions options, Caller caller) {
     super(
         new HttpDecoderConfig()
             .setMaxInitialLineLength(options.maxInitialLineBytes())
@@ -72,7 +72,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
             .setUseRfc9112TransferEncoding(true));
     this.currentRoutes = currentRoutes;
     this.caller = caller;
-    this.timeout = new ReceiveTime(options.timeouts(), this::giveUp);
+    this.timeout = new ReceiveTimeout(options.timeouts(), this::failPartialRequest);
   }
 
   @Override
@@ -110,7 +110,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
     switch (state) {
       case HEAD -> timeout.head(ctx);
       case BODY -> timeout.body(ctx, fromPeer);
-      case NEXT_REQUEST, BODY_START, DISCARDING -> timeout.none();
+      case NEXT_REQUEST, BODY_START, DISCARDING -> timeout.cancel();
     }
   }
 
@@ -127,7 +127,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
     if (state == State.NEXT_REQUEST && (decodeFastPath(buffer, out) || skipEmptyLine(buffer))) {
       return;
     }
-    BrokenRequest error = validate(buffer);
+    InvalidRequestException error = validate(buffer);
     if (error != null) {
       buffer.skipBytes(buffer.readableBytes());
       out.add(failed(error));
@@ -136,7 +136,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
     int before = out.size();
     int start = buffer.readerIndex();
     super.decode(ctx, buffer, out);
-    ChunkLines lines = chunkLines;
+    ChunkLineValidator lines = chunkLines;
     if (lines != null) {
       lines.decoded(buffer.readerIndex() - start);
     }
@@ -146,11 +146,11 @@ public final class RequestDecoder extends HttpRequestDecoder {
   }
 
   private boolean decodeFastPath(ByteBuf buffer, List<Object> out) {
-    PlainRequest request = currentRoutes.now().plainRequests().read(buffer, caller);
+    FastPathRequest request = currentRoutes.get().fastPath().read(buffer, caller);
     if (request == null) {
       return false;
     }
-    timeout.none();
+    timeout.cancel();
     out.add(request);
     return true;
   }
@@ -167,18 +167,18 @@ public final class RequestDecoder extends HttpRequestDecoder {
   }
 
   /** Validates the input before Netty's decoder reads it. Returns the error, or null. */
-  private @Nullable BrokenRequest validate(ByteBuf buffer) {
+  private @Nullable InvalidRequestException validate(ByteBuf buffer) {
     if (state == State.NEXT_REQUEST) {
       state = State.HEAD;
       validator.beginHead();
-      if (LineRules.isLineEnd(buffer)) {
-        return BrokenRequest.malformed(LineRules.LINE_END);
+      if (LineValidator.isLineEnd(buffer)) {
+        return InvalidRequestException.malformed(LineValidator.LINE_END);
       }
     } else if (state == State.BODY_START) {
       state = State.BODY;
     }
-    ChunkLines lines = chunkLines;
-    BrokenRequest error = lines == null ? null : lines.fault(buffer);
+    ChunkLineValidator lines = chunkLines;
+    InvalidRequestException error = lines == null ? null : lines.validate(buffer);
     return error == null ? validator.begin(buffer) : error;
   }
 
@@ -188,18 +188,18 @@ public final class RequestDecoder extends HttpRequestDecoder {
     } else if (decoded instanceof LastHttpContent) {
       state = State.NEXT_REQUEST;
       chunkLines = null;
-      timeout.none();
+      timeout.cancel();
     } else if (decoded instanceof HttpRequest head) {
       state = State.BODY_START;
       validator.beginTrailers();
-      chunkLines = HttpUtil.isTransferEncodingChunked(head) ? new ChunkLines() : null;
+      chunkLines = HttpUtil.isTransferEncodingChunked(head) ? new ChunkLineValidator() : null;
       fromPeer = head.uri().startsWith(Paths.REPLICATION);
-      timeout.none();
+      timeout.cancel();
     }
   }
 
   /** Creates the failed request or content that replaces the next message, and stops decoding. */
-  private HttpObject failed(BrokenRequest error) {
+  private HttpObject failed(InvalidRequestException error) {
     HttpObject failed =
         state == State.HEAD
             ? createInvalidMessage()
@@ -210,7 +210,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
   }
 
   /** Fails the partially received request. Returns false if there is none. */
-  public boolean giveUp(BrokenRequest error) {
+  public boolean failPartialRequest(InvalidRequestException error) {
     ChannelHandlerContext ctx = context;
     if (ctx == null || state == State.NEXT_REQUEST || state == State.DISCARDING) {
       return false;
@@ -240,7 +240,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
 
   @Override
   protected HttpMessage createMessage(String[] requestLine) throws Exception {
-    LineRules.version(requestLine[2]);
+    LineValidator.version(requestLine[2]);
     return super.createMessage(requestLine);
   }
 
@@ -272,13 +272,13 @@ public final class RequestDecoder extends HttpRequestDecoder {
 
   @Override
   public void channelInactive(ChannelHandlerContext ctx) throws Exception {
-    timeout.none();
+    timeout.cancel();
     super.channelInactive(ctx);
   }
 
   @Override
   protected void handleTransferEncodingChunkedWithContentLength(HttpMessage message) {
-    throw BrokenRequest.malformed(
+    throw InvalidRequestException.malformed(
         "the request has both Content-Length and Transfer-Encoding; send only one of them");
   }
 }

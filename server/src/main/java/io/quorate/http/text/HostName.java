@@ -5,7 +5,8 @@ import io.netty.util.NetUtil;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Validates the host in a Host header or request target (RFC 9112, section 3.2, and RFC 3986, section 3.2.2).
+ * Validates the host in a Host header or request target (RFC 9112, section 3.2, and RFC 3986,
+ * section 3.2.2).
  *
  * <pre>
  *  host    = ( name / "[" IPv6 address "]" ) [ ":" *digit ]
@@ -38,7 +39,7 @@ public final class HostName {
   }
 
   /** Whether the entire text is a valid host. */
-  public static boolean is(String text) {
+  public static boolean isValid(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
     return end(bytes, 0, bytes.length) == bytes.length;
   }
@@ -76,7 +77,7 @@ public final class HostName {
   }
 
   private static boolean isHex(byte b) {
-    return PercentCode.hexDigit(AsciiString.b2c(b)) >= 0;
+    return PercentEncoding.hexDigit(AsciiString.b2c(b)) >= 0;
   }
 
   private static int endOfAddress(byte[] bytes, int start, int limit) {

@@ -54,7 +54,8 @@ public final class JsonText {
   private static byte[] escapeLineBreaks(byte[] json) {
     for (int i = 0; i < json.length; i++) {
       if (json[i] < 0 && isLineEnd(json, i)) {
-        return escapeLineBreaks(new String(json, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
+        return escapeLineBreaks(new String(json, StandardCharsets.UTF_8))
+            .getBytes(StandardCharsets.UTF_8);
       }
     }
     return json;
@@ -81,14 +82,14 @@ public final class JsonText {
   }
 
   /** Returns the start of an object, which ends with a comma instead of a brace. */
-  public static byte[] beginning(Part fields) {
+  public static byte[] objectPrefix(Part fields) {
     byte[] text = object(fields);
     text[text.length - 1] = ',';
     return text;
   }
 
   /** Returns the end of an object, which starts with a comma instead of a brace. */
-  public static byte[] ending(Part fields) {
+  public static byte[] objectSuffix(Part fields) {
     byte[] text = object(fields);
     text[0] = ',';
     return text;

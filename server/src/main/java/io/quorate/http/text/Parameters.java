@@ -23,7 +23,8 @@ public final class Parameters {
   }
 
   /** {@code w}: how many followers must acknowledge a write. */
-  public static int quorum(Query query, QuorumRange range, int defaultQuorum, Faults errors) {
+  public static int quorum(
+      Query query, QuorumRange range, int defaultQuorum, ValidationErrors errors) {
     String text = query.parameter("w", errors);
     long number =
         switch (text) {
@@ -32,57 +33,61 @@ public final class Parameters {
           case "all" -> range.followers();
           default -> number(text);
         };
-    if (range.takes(number)) {
+    if (range.contains(number)) {
       return (int) number;
     }
     String sent =
         text.isEmpty()
             ? "w is not set, which means " + defaultQuorum
-            : "w=" + PercentCode.shown(text);
+            : "w=" + PercentEncoding.excerpt(text);
     return errors.badRequest(
-        sent + ": w takes " + range.numbers() + ", majority or all", defaultQuorum);
+        sent + ": w takes " + range.describe() + ", majority or all", defaultQuorum);
   }
 
   /** A parameter that is {@code true} or {@code false}; false if omitted. */
-  public static boolean flag(Query query, String name, Faults errors) {
+  public static boolean flag(Query query, String name, ValidationErrors errors) {
     String text = query.parameter(name, errors);
     return switch (text) {
       case "true" -> true;
       case "", "false" -> false;
       default ->
           errors.badRequest(
-              name + "=" + PercentCode.shown(text) + ": " + name + " takes true or false", false);
+              name + "=" + PercentEncoding.excerpt(text) + ": " + name + " takes true or false",
+              false);
     };
   }
 
   /** {@code timeout}, in nanoseconds. */
-  public static long timeoutNanos(Query query, long defaultNanos, Faults errors) {
+  public static long timeoutNanos(Query query, long defaultNanos, ValidationErrors errors) {
     String text = query.parameter("timeout", errors);
     if (text.isEmpty()) {
       return defaultNanos;
     }
-    OptionalLong nanos = TimeText.timeoutNanos(text);
+    OptionalLong nanos = DurationParser.timeoutNanos(text);
     return nanos.isPresent()
         ? nanos.getAsLong()
         : errors.badRequest(
-            "timeout=" + PercentCode.shown(text) + ": timeout takes " + TimeText.TIMEOUT,
+            "timeout="
+                + PercentEncoding.excerpt(text)
+                + ": timeout takes "
+                + DurationParser.TIMEOUT,
             defaultNanos);
   }
 
   /** {@code ttl}: after how many milliseconds a value expires; 0 if omitted. */
-  public static long ttlMillis(Query query, Faults errors) {
+  public static long ttlMillis(Query query, ValidationErrors errors) {
     String text = query.parameter("ttl", errors);
     return text.isEmpty() ? 0 : ttlMillis(text, errors);
   }
 
   /** The milliseconds in the text of a {@code ttl}. */
-  public static long ttlMillis(String text, Faults errors) {
-    long millis = TimeText.millis(text);
+  public static long ttlMillis(String text, ValidationErrors errors) {
+    long millis = DurationParser.millis(text);
     return millis > 0 && millis <= MAX_TTL_MILLIS
         ? millis
         : errors.badRequest(
             "ttl="
-                + PercentCode.shown(text)
+                + PercentEncoding.excerpt(text)
                 + ": ttl takes a number with its unit, such as 500ms or 30s, above 0 and up to "
                 + MAX_TTL_MILLIS / 1000
                 + "s",
@@ -90,7 +95,8 @@ public final class Parameters {
   }
 
   /** {@code consistency} of a read. */
-  public static Consistency consistency(Query query, Consistency defaultConsistency, Faults errors) {
+  public static Consistency consistency(
+      Query query, Consistency defaultConsistency, ValidationErrors errors) {
     String text = query.parameter("consistency", errors);
     return switch (text) {
       case "" -> defaultConsistency;
@@ -98,33 +104,35 @@ public final class Parameters {
       case "local" -> Consistency.LOCAL;
       default ->
           errors.badRequest(
-              "consistency=" + PercentCode.shown(text) + ": consistency takes confirmed or local",
+              "consistency="
+                  + PercentEncoding.excerpt(text)
+                  + ": consistency takes confirmed or local",
               defaultConsistency);
     };
   }
 
   /** {@code max_lag}, in versions; unlimited if omitted. */
-  public static long maxLag(Query query, Faults errors) {
+  public static long maxLag(Query query, ValidationErrors errors) {
     String text = query.parameter("max_lag", errors);
     long number = text.isEmpty() ? Long.MAX_VALUE : number(text);
     return number >= 0
         ? number
         : errors.badRequest(
             "max_lag="
-                + PercentCode.shown(text)
+                + PercentEncoding.excerpt(text)
                 + ": max_lag takes a number of versions, 0 or more",
             0L);
   }
 
   /** {@code min_version}: the revision that this node must reach; empty if omitted. */
-  public static Optional<Revision> minVersion(Query query, Faults errors) {
-    return token(query, "min_version", errors);
+  public static Optional<Revision> minVersion(Query query, ValidationErrors errors) {
+    return revision(query, "min_version", errors);
   }
 
   /** Parses a revision parameter; empty if omitted. */
-  public static Optional<Revision> token(Query query, String name, Faults errors) {
+  public static Optional<Revision> revision(Query query, String name, ValidationErrors errors) {
     String text = query.parameter(name, errors);
-    return text.isEmpty() ? Optional.empty() : token(name, name + "=", text, errors);
+    return text.isEmpty() ? Optional.empty() : revision(name, name + "=", text, errors);
   }
 
   /**
@@ -133,13 +141,14 @@ public final class Parameters {
    * @param name the header or field that holds the revision
    * @param errorPrefix precedes the value in the error message
    */
-  public static Optional<Revision> token(String name, String errorPrefix, String text, Faults errors) {
-    Optional<Revision> revision = token(text);
+  public static Optional<Revision> revision(
+      String name, String errorPrefix, String text, ValidationErrors errors) {
+    Optional<Revision> revision = revision(text);
     return revision.isPresent()
         ? revision
         : errors.badRequest(
             errorPrefix
-                + PercentCode.shown(text)
+                + PercentEncoding.excerpt(text)
                 + ": "
                 + name
                 + " takes a revision such as 1.42: epoch and version",
@@ -147,20 +156,20 @@ public final class Parameters {
   }
 
   /** Parses a revision in canonical form, without leading zeros. Empty for any other text. */
-  public static Optional<Revision> token(String text) {
+  public static Optional<Revision> revision(String text) {
     return Revision.parse(text).filter(revision -> revision.toString().equals(text));
   }
 
   /** Parses a key or key prefix. Returns an empty key if the parameter is omitted or empty. */
-  public static Key bound(Query query, String name, Faults errors) {
+  public static Key keyOrPrefix(Query query, String name, ValidationErrors errors) {
     String encoded = query.encodedOnce(name, errors);
-    byte[] bytes = PercentCode.decode(encoded);
+    byte[] bytes = PercentEncoding.decode(encoded);
     String problem;
     if (bytes == null) {
       problem = "is not percent-encoded: each % needs two hexadecimal digits";
     } else if (bytes.length > Key.MAX_BYTES) {
       problem = "has " + bytes.length + " bytes";
-    } else if (!PercentCode.isUtf8(bytes)) {
+    } else if (!PercentEncoding.isUtf8(bytes)) {
       problem = "is not UTF-8";
     } else {
       return new Key(bytes);
@@ -168,13 +177,13 @@ public final class Parameters {
     return errors.badRequest(
         name
             + "="
-            + PercentCode.shown(encoded)
+            + PercentEncoding.excerpt(encoded)
             + " "
             + problem
             + "; "
             + name
             + " takes up to 512 bytes of UTF-8",
-        PercentCode.NO_KEY);
+        PercentEncoding.NO_KEY);
   }
 
   /** Parses an unsigned decimal number. Returns -1 for other text and for too many digits. */

@@ -20,16 +20,16 @@ public record Query(String text) {
   /**
    * Returns a parameter's decoded value, or "" if missing. An empty or repeated one is an error.
    */
-  public String parameter(String name, Faults errors) {
-    return PercentCode.text(encodedOnce(name, false, errors));
+  public String parameter(String name, ValidationErrors errors) {
+    return PercentEncoding.text(encodedOnce(name, false, errors));
   }
 
   /** Returns a parameter's value, still percent-encoded, or "" if it is missing or empty. */
-  String encodedOnce(String name, Faults errors) {
+  String encodedOnce(String name, ValidationErrors errors) {
     return encodedOnce(name, true, errors);
   }
 
-  private String encodedOnce(String name, boolean mayBeEmpty, Faults errors) {
+  private String encodedOnce(String name, boolean mayBeEmpty, ValidationErrors errors) {
     String found = "";
     boolean seen = false;
     for (int start = 0; start < text.length(); ) {
@@ -64,7 +64,7 @@ public record Query(String text) {
   }
 
   /** Returns all parameter names except the known ones, undecoded. */
-  public List<String> namesBut(List<String> known) {
+  public List<String> namesExcept(List<String> known) {
     List<String> others = List.of();
     for (int start = 0; start < text.length(); ) {
       int end = endOfPair(start);
@@ -107,6 +107,6 @@ public record Query(String text) {
       return true;
     }
     String sent = length > name.length() ? text.substring(start, end) : "";
-    return sent.indexOf('%') >= 0 && PercentCode.text(sent).equalsIgnoreCase(name);
+    return sent.indexOf('%') >= 0 && PercentEncoding.text(sent).equalsIgnoreCase(name);
   }
 }

@@ -5,13 +5,13 @@ import io.netty.util.AsciiString;
 import io.quorate.access.Credentials;
 import io.quorate.core.data.Revision;
 import io.quorate.http.exchange.Action;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.AsyncResponse;
+import io.quorate.http.exchange.EmptyBodyParts;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.http.exchange.NoParts;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.text.Faults;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.BodyParts;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.Replica;
@@ -49,16 +49,16 @@ public final class WatchAction implements Action {
 
   @Override
   public void handle(Exchange exchange) {
-    Faults errors = new Faults();
+    ValidationErrors errors = new ValidationErrors();
     WatchRequest request = WatchRequest.of(exchange, errors);
     if (errors.any()) {
       exchange.refuse(errors);
     } else if (exchange.isHead()) {
-      exchange.respond(events(NoParts.INSTANCE));
+      exchange.respond(events(EmptyBodyParts.INSTANCE));
     } else {
       AsyncResponse.then(
           exchange,
-          limiter.take(),
+          limiter.acquire(),
           acquired ->
               acquired.ifPresentOrElse(
                   permit -> begin(exchange, request, permit), () -> refuse(exchange)));
@@ -66,29 +66,31 @@ public final class WatchAction implements Action {
   }
 
   private void refuse(Exchange exchange) {
-    exchange.refuse(Problem.unavailable(options.most() + " watches are open, which is the limit"));
+    exchange.refuse(
+        Problem.unavailable(options.maxWatches() + " watches are open, which is the limit"));
   }
 
-  private void begin(Exchange exchange, WatchRequest request, WatchLimiter.Place permit) {
+  private void begin(Exchange exchange, WatchRequest request, WatchLimiter.Permit permit) {
     CompletionStage<WatchStart> starting =
         replica
             .node()
             .watch(request.after().orElse(null), request.prefix(), options.heartbeatNanos(), texts);
     starting.whenComplete(
         (start, failure) -> {
-          if (!(start instanceof WatchStart.Begun)) {
-            permit.leave();
+          if (!(start instanceof WatchStart.Started)) {
+            permit.release();
           }
         });
-    AsyncResponse.answer(exchange, starting, start -> toResponse(exchange, start, permit));
+    AsyncResponse.respond(exchange, starting, start -> toResponse(exchange, start, permit));
   }
 
-  private Response toResponse(Exchange exchange, WatchStart start, WatchLimiter.Place permit) {
-    if (start instanceof WatchStart.Begun begun) {
+  private Response toResponse(Exchange exchange, WatchStart start, WatchLimiter.Permit permit) {
+    if (start instanceof WatchStart.Started begun) {
       Runnable unregister =
-          credentials.whileInForce(
+          credentials.onRevocation(
               exchange.login(), () -> begun.stream().end("the client's token was revoked"));
-      return events(new WatchEvents(begun.stream(), begun.after(), exchange.loop(), permit, unregister));
+      return events(
+          new WatchEvents(begun.stream(), begun.after(), exchange.loop(), permit, unregister));
     }
     return gone(((WatchStart.Gone) start).oldest()).toResponse();
   }
@@ -109,6 +111,6 @@ public final class WatchAction implements Action {
                 + oldest
                 + ", the oldest version that it has, or without from= and Last-Event-ID for new"
                 + " writes only")
-        .token("oldest", oldest);
+        .revision("oldest", oldest);
   }
 }

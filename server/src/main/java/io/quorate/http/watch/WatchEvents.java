@@ -17,7 +17,7 @@ final class WatchEvents implements BodyParts {
 
   private final WatchStream stream;
   private final Executor loop;
-  private final WatchLimiter.Place permit;
+  private final WatchLimiter.Permit permit;
   private final Runnable onClose;
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -33,12 +33,16 @@ final class WatchEvents implements BodyParts {
    * @param onClose run when the watch is closed
    */
   WatchEvents(
-      WatchStream stream, Revision after, Executor loop, WatchLimiter.Place permit, Runnable onClose) {
+      WatchStream stream,
+      Revision after,
+      Executor loop,
+      WatchLimiter.Permit permit,
+      Runnable onClose) {
     this.stream = stream;
     this.loop = loop;
     this.permit = permit;
     this.onClose = onClose;
-    this.opening = Unpooled.wrappedBuffer(EventText.comment("watching after " + after, after));
+    this.opening = Unpooled.wrappedBuffer(EventEncoder.comment("watching after " + after, after));
   }
 
   @Override
@@ -58,10 +62,10 @@ final class WatchEvents implements BodyParts {
       return events.text();
     }
     if (part instanceof WatchPart.Alive alive) {
-      return Unpooled.wrappedBuffer(EventText.of(alive));
+      return Unpooled.wrappedBuffer(EventEncoder.of(alive));
     }
     ended = true;
-    return Unpooled.wrappedBuffer(EventText.of((WatchPart.Cut) part));
+    return Unpooled.wrappedBuffer(EventEncoder.of((WatchPart.Cut) part));
   }
 
   /** The limit of open watches also limits the memory that they hold. */
@@ -77,11 +81,12 @@ final class WatchEvents implements BodyParts {
 
   @Override
   public void readerMayBeGone() {
-    permit.offer(() -> stream.end("the client closed its side, and another client needs the watch slot"));
+    permit.markEvictable(
+        () -> stream.end("the client closed its side, and another client needs the watch slot"));
   }
 
   @Override
-  public void giveUp() {
+  public void abandon() {
     stream.end("the client is not reading");
   }
 
@@ -90,7 +95,7 @@ final class WatchEvents implements BodyParts {
     if (closed.compareAndSet(false, true)) {
       stream.close();
       onClose.run();
-      permit.leave();
+      permit.release();
     }
   }
 }

@@ -21,7 +21,7 @@ public final class WatchLimiter {
   private static final long WAIT_MILLIS = 1000;
 
   /** An acquired permit. */
-  public final class Place {
+  public final class Permit {
 
     private boolean released;
 
@@ -29,7 +29,7 @@ public final class WatchLimiter {
     private Runnable onEvict = () -> {};
 
     /** Releases the permit. Idempotent. */
-    public void leave() {
+    public void release() {
       synchronized (WatchLimiter.this) {
         if (released) {
           return;
@@ -42,7 +42,7 @@ public final class WatchLimiter {
     }
 
     /** Lets another client evict this watch, in which case {@code endWatch} is run. */
-    public void offer(Runnable endWatch) {
+    public void markEvictable(Runnable endWatch) {
       synchronized (WatchLimiter.this) {
         if (released) {
           return;
@@ -56,15 +56,17 @@ public final class WatchLimiter {
 
   /** A client waiting for a permit. */
   private static final class Waiter {
-    final CompletableFuture<Optional<Place>> permit = new CompletableFuture<>();
+    final CompletableFuture<Optional<Permit>> permit = new CompletableFuture<>();
   }
 
   private final int maxWatches;
 
-  /** Invariant: at most {@link #maxWatches}. This field and the next two are guarded by this object. */
+  /**
+   * Invariant: at most {@link #maxWatches}. This field and the next two are guarded by this object.
+   */
   private int inUse;
 
-  private final Set<Place> evictable = new LinkedHashSet<>();
+  private final Set<Permit> evictable = new LinkedHashSet<>();
   private final Set<Waiter> waiters = new LinkedHashSet<>();
 
   public WatchLimiter(int maxWatches) {
@@ -72,7 +74,7 @@ public final class WatchLimiter {
   }
 
   /** Acquires a permit. Empty if none becomes available within a second. */
-  public CompletionStage<Optional<Place>> take() {
+  public CompletionStage<Optional<Permit>> acquire() {
     if (maxWatches == 0) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
@@ -108,16 +110,16 @@ public final class WatchLimiter {
         if (inUse < maxWatches) {
           inUse++;
         } else {
-          Place oldest = evictable.iterator().next();
+          Permit oldest = evictable.iterator().next();
           evictable.remove(oldest);
           oldest.released = true;
           onEvict = oldest.onEvict;
         }
       }
       onEvict.run();
-      Place permit = new Place();
+      Permit permit = new Permit();
       if (!waiter.permit.complete(Optional.of(permit))) {
-        permit.leave();
+        permit.release();
       }
     }
   }

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.quorate.http.exchange.Traffic;
 import io.quorate.replication.api.BodyParts;
-import io.quorate.replication.api.BrokenOffException;
+import io.quorate.replication.api.StreamAbortedException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +24,7 @@ final class ChunkedResponseWriter {
 
   private final ChannelHandlerContext ctx;
   private final BodyParts parts;
-  private final Outgoing writer;
+  private final ResponseWriter writer;
   private final Traffic traffic;
 
   /** Whether a part has been requested and has not arrived. */
@@ -33,7 +33,8 @@ final class ChunkedResponseWriter {
   /** Whether no further parts are requested. */
   private boolean ended;
 
-  ChunkedResponseWriter(ChannelHandlerContext ctx, BodyParts parts, Outgoing writer, Traffic traffic) {
+  ChunkedResponseWriter(
+      ChannelHandlerContext ctx, BodyParts parts, ResponseWriter writer, Traffic traffic) {
     this.ctx = ctx;
     this.parts = parts;
     this.writer = writer;
@@ -41,12 +42,12 @@ final class ChunkedResponseWriter {
   }
 
   /** Whether the writer is waiting for the source rather than for the client. */
-  boolean isAsking() {
+  boolean isAwaitingPart() {
     return awaitingPart;
   }
 
   /** Requests the next part if the channel is writable. */
-  void goOn() {
+  void requestNextPart() {
     if (awaitingPart || ended || !ctx.channel().isWritable()) {
       return;
     }
@@ -60,7 +61,8 @@ final class ChunkedResponseWriter {
 
   /**
    * Handles each part in a separate task, so that other connections are served in between. This
-   * needs a scheduled task: ordinary tasks run for up to a second before the event loop polls for I/O.
+   * needs a scheduled task: ordinary tasks run for up to a second before the event loop polls for
+   * I/O.
    */
   private void schedulePart(@Nullable ByteBuf part, @Nullable Throwable failure) {
     try {
@@ -89,16 +91,16 @@ final class ChunkedResponseWriter {
       end();
       writer.lastChunk(ctx);
     } else {
-      traffic.notePart();
+      traffic.countPart();
       writer.chunk(ctx, part);
       writer.flush(ctx);
-      goOn();
+      requestNextPart();
     }
   }
 
   private static void log(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    if (cause instanceof BrokenOffException) {
+    if (cause instanceof StreamAbortedException) {
       LOG.warn("a streamed response broke off: {}", cause.getMessage());
     } else {
       LOG.error("a streamed response broke off", failure);
@@ -106,7 +108,7 @@ final class ChunkedResponseWriter {
   }
 
   /** Called when the client has shut down its output. */
-  void readerMayBeGone() {
+  void onInputShutdown() {
     parts.readerMayBeGone();
   }
 
@@ -119,7 +121,7 @@ final class ChunkedResponseWriter {
   void drop() {
     if (!ended) {
       end();
-      parts.giveUp();
+      parts.abandon();
     }
   }
 

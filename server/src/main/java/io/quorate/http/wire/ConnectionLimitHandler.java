@@ -8,10 +8,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.AttributeKey;
 import io.netty.util.ReferenceCountUtil;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Problem;
-import io.quorate.http.text.AsciiText;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.text.AsciiBuilder;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -39,7 +39,8 @@ public final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
    * @param waitNanos how long to wait for the first request of a connection beyond the limit; 0 to
    *     respond immediately
    */
-  public ConnectionLimitHandler(int maxConnections, long waitNanos, Framing framing, HttpCounts counts) {
+  public ConnectionLimitHandler(
+      int maxConnections, long waitNanos, Framing framing, HttpCounts counts) {
     this.framing = framing;
     this.maxConnections = maxConnections;
     this.waitNanos = waitNanos;
@@ -89,8 +90,9 @@ public final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
 
   private ByteBuf refusal() {
     Response response =
-        Problem.unavailable(maxConnections + " connections are open, which is the limit").toResponse();
-    AsciiText head = AsciiText.begin();
+        Problem.unavailable(maxConnections + " connections are open, which is the limit")
+            .toResponse();
+    AsciiBuilder head = AsciiBuilder.begin();
     framing.closingHead(head, response);
     return Unpooled.wrappedBuffer(Unpooled.wrappedBuffer(head.toBytes()), response.body());
   }

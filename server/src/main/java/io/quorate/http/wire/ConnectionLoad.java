@@ -12,7 +12,7 @@ import io.netty.channel.ChannelOutboundBuffer;
 final class ConnectionLoad {
 
   private final NodeLoad load;
-  private final StalledClient stallDetector;
+  private final StalledClientDetector stallDetector;
 
   /** This connection's contribution to the node's totals. */
   private int requests;
@@ -36,18 +36,18 @@ final class ConnectionLoad {
    */
   ConnectionLoad(NodeLoad load, long stallTimeoutNanos) {
     this.load = load;
-    this.stallDetector = new StalledClient(stallTimeoutNanos, this::countUnsent);
+    this.stallDetector = new StalledClientDetector(stallTimeoutNanos, this::countUnsent);
   }
 
   /** Records bytes written to the channel but not yet flushed. */
-  void handOver(long bytes) {
-    stallDetector.handOver(bytes);
+  void recordWritten(long bytes) {
+    stallDetector.recordWritten(bytes);
   }
 
   /** Sets how many bytes of the current response are not yet written to the channel. */
-  void behind(long bytes) {
+  void setUnwritten(long bytes) {
     if (!ended) {
-      load.addAnswerBytes(bytes - unwrittenBytes);
+      load.addResponseBytes(bytes - unwrittenBytes);
       unwrittenBytes = bytes;
     }
   }
@@ -56,13 +56,13 @@ final class ConnectionLoad {
    * @param open requests whose response is pending or queued behind another
    * @param held bytes of the queued responses
    */
-  void open(int open, long held) {
+  void setPending(int open, long held) {
     if (open != requests && !ended) {
       load.addRequests(open - requests);
       requests = open;
     }
     if (held != heldBytes && !ended) {
-      load.addAnswerBytes(held - heldBytes);
+      load.addResponseBytes(held - heldBytes);
       heldBytes = held;
     }
   }
@@ -100,7 +100,7 @@ final class ConnectionLoad {
 
   private void count(long unsent) {
     if (unsent != unsentBytes && !ended) {
-      load.addAnswerBytes(shared(unsent) - shared(unsentBytes));
+      load.addResponseBytes(shared(unsent) - shared(unsentBytes));
       unsentBytes = unsent;
     }
   }
@@ -110,10 +110,10 @@ final class ConnectionLoad {
   }
 
   /** Exempts this many unsent bytes from the node's totals. */
-  void own(long bytes) {
+  void exempt(long bytes) {
     long before = shared(unsentBytes);
     exemptBytes = bytes;
-    load.addAnswerBytes(shared(unsentBytes) - before);
+    load.addResponseBytes(shared(unsentBytes) - before);
   }
 
   private static long unsent(ChannelHandlerContext ctx) {
@@ -123,8 +123,8 @@ final class ConnectionLoad {
 
   /** Removes a closed connection's contribution. */
   void end() {
-    open(0, 0);
-    behind(0);
+    setPending(0, 0);
+    setUnwritten(0);
     count(0);
     ended = true;
     stallDetector.end();

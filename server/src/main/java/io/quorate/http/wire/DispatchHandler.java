@@ -2,8 +2,8 @@ package io.quorate.http.wire;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.ReceivedBytes;
 import io.quorate.http.request.BodyLimitHandler;
 import io.quorate.replication.api.Fatal;
 import java.io.IOException;
@@ -45,7 +45,7 @@ public final class DispatchHandler extends ChannelInboundHandlerAdapter {
    * Dispatches a request whose body arrived in one read, charging the body to the budget meanwhile.
    */
   static void dispatchReceived(Exchange exchange) {
-    ReceivedBytes budget = exchange.match().budget();
+    BodyBudget budget = exchange.match().budget();
     int length = exchange.body().length;
     if (budget == null || length == 0) {
       dispatch(exchange);

@@ -6,11 +6,11 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.quorate.core.data.Revision;
 import io.quorate.http.exchange.AllowedOrigins;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.IgnoredParameters;
-import io.quorate.http.text.AsciiText;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.text.AsciiBuilder;
 import io.quorate.replication.api.BodyParts;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -40,7 +40,7 @@ public final class Framing {
   private static final AsciiString CLOSE_END = CLOSE.concat(LINE_END);
 
   /** A complete 100 Continue. */
-  static final AsciiString GO_ON = AsciiString.cached("HTTP/1.1 100 Continue\r\n\r\n");
+  static final AsciiString CONTINUE = AsciiString.cached("HTTP/1.1 100 Continue\r\n\r\n");
 
   /** Terminates a chunked body. */
   static final AsciiString LAST_CHUNK = AsciiString.cached("0\r\n\r\n");
@@ -66,8 +66,9 @@ public final class Framing {
   private final AllowedOrigins origins;
 
   public Framing(HttpOptions options) {
-    AsciiString always = NO_STORE.concat(options.origins().ofAll());
-    this.keepAliveSuffix = always.concat(keepAlive(options.timeouts().idleNanos())).concat(LINE_END);
+    AsciiString always = NO_STORE.concat(options.origins().commonHeaders());
+    this.keepAliveSuffix =
+        always.concat(keepAlive(options.timeouts().idleNanos())).concat(LINE_END);
     this.closeSuffix = always.concat(CLOSE_END);
     this.origins = options.origins();
   }
@@ -77,7 +78,8 @@ public final class Framing {
    * first. The header allows only whole seconds.
    */
   private static AsciiString keepAlive(long idleNanos) {
-    AsciiString keepAliveSuffix = Response.field(HttpHeaderNames.CONNECTION, HttpHeaderValues.KEEP_ALIVE);
+    AsciiString keepAliveSuffix =
+        Response.field(HttpHeaderNames.CONNECTION, HttpHeaderValues.KEEP_ALIVE);
     long seconds = TimeUnit.NANOSECONDS.toSeconds(idleNanos - idleNanos / 10);
     return idleNanos < TimeUnit.SECONDS.toNanos(1)
         ? keepAliveSuffix
@@ -92,23 +94,24 @@ public final class Framing {
    * Encodes the response head for this request, including the final empty line. Peers get no
    * keep-alive or cache headers: they manage their own connections, and no cache is between them.
    */
-  void head(AsciiText text, Exchange exchange, Response response, boolean last) {
-    statusAndHeaders(text, response, exchange.takesChunks());
+  void head(AsciiBuilder text, Exchange exchange, Response response, boolean last) {
+    statusAndHeaders(text, response, exchange.supportsChunked());
     text.add(IgnoredParameters.field(exchange)).add(date());
-    if (exchange.isOfNode()) {
+    if (exchange.isPeerRequest()) {
       text.add(last ? CLOSE_END : LINE_END);
     } else {
-      text.add(origins.of(exchange)).add(last ? closeSuffix : keepAliveSuffix);
+      text.add(origins.headersFor(exchange)).add(last ? closeSuffix : keepAliveSuffix);
     }
   }
 
   /** Encodes the head of an unsolicited response, after which the connection is closed. */
-  void closingHead(AsciiText text, Response response) {
+  void closingHead(AsciiBuilder text, Response response) {
     statusAndHeaders(text, response, true);
     text.add(closeSuffix);
   }
 
-  private static void statusAndHeaders(AsciiText text, Response response, boolean supportsChunked) {
+  private static void statusAndHeaders(
+      AsciiBuilder text, Response response, boolean supportsChunked) {
     HttpResponseStatus status = response.status();
     if (status.equals(HttpResponseStatus.OK)) {
       text.add(OK_LINE);

@@ -8,16 +8,16 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
+import io.quorate.http.access.AccessControl;
 import io.quorate.http.access.AuditLog;
-import io.quorate.http.access.Guard;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.Connection;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.FastPathRequest;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.http.exchange.PlainRequest;
 import io.quorate.http.exchange.Problem;
+import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Traffic;
 import io.quorate.http.request.RequestDecoder;
 import java.util.concurrent.RejectedExecutionException;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * reading.
  *
  * <p>Wraps each request head in an {@link Exchange} for the next handlers, and passes body content
- * on unchanged. A {@link PlainRequest} is dispatched directly. Responses that complete during a
+ * on unchanged. A {@link FastPathRequest} is dispatched directly. Responses that complete during a
  * read are flushed together when the read completes, and later ones once per event loop iteration.
  * Completing a response never resumes reading synchronously, because the caller may be in the
  * middle of a state change.
@@ -40,17 +40,17 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   private final RequestDecoder decoder;
   private final Traffic traffic;
   private final Caller caller;
-  private final Guard guard;
+  private final AccessControl guard;
   private final NodeLoad nodeLoad;
   private final ConnectionLoad load;
-  private final OpenRequests pending;
+  private final PendingRequests pending;
   private final HttpCounts counts;
   private @Nullable ChannelHandlerContext context;
 
   /** The newest request, until its body is complete. */
   private @Nullable Exchange receiving;
 
-  private final Outgoing writer;
+  private final ResponseWriter writer;
 
   private final Runnable drain = this::drain;
   private boolean readingBatch;
@@ -69,7 +69,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
       RequestDecoder decoder,
       Traffic traffic,
       Caller caller,
-      Guard guard,
+      AccessControl guard,
       NodeLoad nodeLoad,
       Framing framing,
       HttpOptions options,
@@ -79,10 +79,10 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     this.caller = caller;
     this.guard = guard;
     this.nodeLoad = nodeLoad;
-    this.load = new ConnectionLoad(nodeLoad, options.timeouts().answerNanos());
-    this.pending = new OpenRequests(options.maxPipelinedRequests());
+    this.load = new ConnectionLoad(nodeLoad, options.timeouts().responseNanos());
+    this.pending = new PendingRequests(options.maxPipelinedRequests());
     this.counts = counts;
-    this.writer = new Outgoing(framing, traffic, load, this::onStreamEnd);
+    this.writer = new ResponseWriter(framing, traffic, load, this::onStreamEnd);
   }
 
   @Override
@@ -98,8 +98,8 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
       ReferenceCountUtil.release(message);
       return;
     }
-    traffic.notePart();
-    if (message instanceof PlainRequest request) {
+    traffic.countPart();
+    if (message instanceof FastPathRequest request) {
       Exchange exchange = new Exchange(this, request);
       pending.add(exchange);
       dispatchFastPath(exchange);
@@ -133,7 +133,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   }
 
   private static boolean startsRequest(Object message) {
-    return message instanceof PlainRequest || message instanceof HttpRequest;
+    return message instanceof FastPathRequest || message instanceof HttpRequest;
   }
 
   private void pauseIfDue(ChannelHandlerContext ctx) {
@@ -144,7 +144,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   }
 
   private boolean mustPause(ChannelHandlerContext ctx) {
-    return pending.isFull() || !writer.isTaken(ctx);
+    return pending.isFull() || !writer.isWritable(ctx);
   }
 
   @Override
@@ -162,20 +162,20 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     if (ctx.channel().isWritable() && decoder.isPaused()) {
       scheduleDrain(ctx);
     }
-    writer.goOnWithParts();
+    writer.resumeParts();
     ctx.fireChannelWritabilityChanged();
   }
 
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
     if (event instanceof ChannelInputShutdownEvent) {
-      if (receiving != null && receiving.known() == null) {
+      if (receiving != null && receiving.response() == null) {
         pending.remove(receiving);
         receiving = null;
         ignoresInput = true;
       }
       inputShutdown = true;
-      writer.readerMayBeGone();
+      writer.onInputShutdown();
       closeAfterLast();
     }
     ctx.fireUserEventTriggered(event);
@@ -220,7 +220,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   }
 
   /** Whether a complete request is waiting for this node rather than for the client. */
-  boolean awaitsAnswer() {
+  boolean awaitsResponse() {
     return writer.isSendingParts()
         ? writer.awaitsPart()
         : pending.size() > (receiving == null ? 0 : 1);
@@ -274,19 +274,19 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   }
 
   private void completeInLoop(ChannelHandlerContext ctx, Exchange exchange, Response response) {
-    if (exchange.known() != null) {
+    if (exchange.response() != null) {
       response.release();
       return;
     }
-    counts.answered(exchange.asked(), response.outcome());
+    counts.countResponse(exchange.kind(), response.outcome());
     if (exchange.isAudited()) {
-      AuditLog.answered(exchange, response.status());
+      AuditLog.completed(exchange, response.status());
     }
     if (!ctx.channel().isActive()) {
       response.release();
       return;
     }
-    pending.know(exchange, response);
+    pending.setResponse(exchange, response);
     ignoresInput |= response.closes();
     if (readingBatch) {
       writeReadyResponses(ctx);
@@ -296,7 +296,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   }
 
   @Override
-  public void askForBody() {
+  public void sendContinue() {
     ChannelHandlerContext ctx = context;
     if (ctx != null && ctx.channel().isActive()) {
       writeReadyResponses(ctx);
@@ -341,16 +341,16 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
 
   private void flushResponses(ChannelHandlerContext ctx) {
     writer.flush(ctx);
-    load.open(pending.size(), pending.heldBytes());
+    load.setPending(pending.size(), pending.heldBytes());
   }
 
   private void writeReadyResponses(ChannelHandlerContext ctx) {
     for (Exchange first = next(); first != null; first = next()) {
-      Response response = first.known();
+      Response response = first.response();
       if (response == null) {
         if (first.awaitsContinue()) {
           first.stopAwaiting();
-          writer.goOn(ctx);
+          writer.writeContinue(ctx);
         }
         return;
       }
@@ -358,11 +358,11 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
       boolean last =
           response.closes()
               || !first.keepAlive()
-              || (response.parts() != null && !first.takesChunks())
+              || (response.parts() != null && !first.supportsChunked())
               || (closing && pending.isEmpty());
       writer.add(ctx, first, response, last);
       if (inputShutdown) {
-        writer.readerMayBeGone();
+        writer.onInputShutdown();
       }
       if (last) {
         closing = true;

@@ -3,7 +3,7 @@ package io.quorate.http.wire;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.quorate.http.exchange.Traffic;
-import io.quorate.http.request.BrokenRequest;
+import io.quorate.http.request.InvalidRequestException;
 import io.quorate.http.request.RequestDecoder;
 
 /**
@@ -36,7 +36,8 @@ public final class IdleCloseHandler extends ChannelInboundHandlerAdapter {
   /**
    * @param idleNanos how long a connection may idle
    */
-  public IdleCloseHandler(RequestDecoder decoder, HttpPipeliningHandler pipelining, Traffic traffic, long idleNanos) {
+  public IdleCloseHandler(
+      RequestDecoder decoder, HttpPipeliningHandler pipelining, Traffic traffic, long idleNanos) {
     this.decoder = decoder;
     this.pipelining = pipelining;
     this.traffic = traffic;
@@ -57,12 +58,12 @@ public final class IdleCloseHandler extends ChannelInboundHandlerAdapter {
 
   /** Whether the connection may stay open; closes it if not. */
   private boolean isInUse(ChannelHandlerContext ctx) {
-    boolean busy = pipelining.awaitsAnswer() || pipelining.isSending(ctx);
+    boolean busy = pipelining.awaitsResponse() || pipelining.isSending(ctx);
     boolean received = traffic.parts() != partsSeen;
     partsSeen = traffic.parts();
     idleChecks = busy ? 0 : received ? 1 : idleChecks + 1;
-    if (idleChecks > (traffic.isOfLeader() ? LINK_CHECKS : CHECKS)
-        && (decoder.giveUp(idle()) || !mayBeUsedAgain())) {
+    if (idleChecks > (traffic.isUsedByLeader() ? LINK_CHECKS : CHECKS)
+        && (decoder.failPartialRequest(idle()) || !mayBeUsedAgain())) {
       ctx.close();
       return false;
     }
@@ -74,7 +75,8 @@ public final class IdleCloseHandler extends ChannelInboundHandlerAdapter {
     return traffic.parts() > 0 && idleChecks <= KEEP_ALIVE_CHECKS;
   }
 
-  private static BrokenRequest idle() {
-    return BrokenRequest.late("the rest of the request did not arrive within the idle timeout");
+  private static InvalidRequestException idle() {
+    return InvalidRequestException.timedOut(
+        "the rest of the request did not arrive within the idle timeout");
   }
 }

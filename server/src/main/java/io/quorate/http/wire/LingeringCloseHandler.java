@@ -40,7 +40,7 @@ public final class LingeringCloseHandler extends ChannelDuplexHandler {
   }
 
   /** Closes a stalled connection immediately and discards its unsent data. */
-  static void cut(Channel channel) {
+  static void abort(Channel channel) {
     ChannelHandlerContext first = channel.pipeline().context(LingeringCloseHandler.class);
     if (first == null) {
       channel.close();
@@ -50,16 +50,16 @@ public final class LingeringCloseHandler extends ChannelDuplexHandler {
   }
 
   /**
-   * For a body delimited by closing the connection: until {@link #whole} is called, any close is a
-   * reset, even if this process dies, so that the client cannot mistake a truncated body for a
-   * complete one.
+   * For a body delimited by closing the connection: until {@link #bodyComplete} is called, any
+   * close is a reset, even if this process dies, so that the client cannot mistake a truncated body
+   * for a complete one.
    */
-  static void resetUnlessWhole(Channel channel) {
+  static void resetUnlessComplete(Channel channel) {
     channel.config().setOption(ChannelOption.SO_LINGER, 0);
   }
 
   /** Restores the normal close if the body was sent completely. */
-  static void whole(Future<?> sent) {
+  static void bodyComplete(Future<?> sent) {
     if (sent.isSuccess()) {
       ((ChannelFuture) sent).channel().config().setOption(ChannelOption.SO_LINGER, -1);
     }

@@ -3,9 +3,9 @@ package io.quorate.http.wire;
 import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
+import io.quorate.http.exchange.Response;
 
 /** Rejects requests that exceed the node-wide limits, before their bodies are read. */
 @Sharable

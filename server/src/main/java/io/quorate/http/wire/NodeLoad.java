@@ -23,14 +23,14 @@ public final class NodeLoad {
 
   public NodeLoad(HttpOptions options) {
     this.maxRequests = options.maxRequests();
-    this.maxResponseBytes = options.maxAnswerBytes();
+    this.maxResponseBytes = options.maxResponseBytes();
   }
 
   void addRequests(int delta) {
     requests.addAndGet(delta);
   }
 
-  void addAnswerBytes(long delta) {
+  void addResponseBytes(long delta) {
     responseBytes.addAndGet(delta);
   }
 
@@ -38,7 +38,7 @@ public final class NodeLoad {
   @Nullable Problem refusal(Exchange exchange) {
     boolean tooManyRequests = requests.get() >= maxRequests;
     boolean tooManyBytes = responseBytes.get() >= maxResponseBytes;
-    if (!(tooManyRequests || tooManyBytes) || !exchange.isOfKeys()) {
+    if (!(tooManyRequests || tooManyBytes) || !exchange.isKeyValueRequest()) {
       return null;
     }
     return tooManyRequests
@@ -49,6 +49,6 @@ public final class NodeLoad {
                 "responses of "
                     + maxResponseBytes
                     + " bytes are waiting for clients to read them, which is the limit")
-            .counted(RequestOutcome.ANSWERS_FULL);
+            .countedAs(RequestOutcome.ANSWERS_FULL);
   }
 }

@@ -7,8 +7,8 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AllowedOrigins;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Response;
 import java.util.regex.Pattern;
 
 /**
@@ -31,10 +31,10 @@ final class Preflight implements Action {
   }
 
   /** Whether the request is a preflight from an allowed origin. */
-  boolean is(Exchange exchange) {
+  boolean matches(Exchange exchange) {
     return exchange.method().equals(HttpMethod.OPTIONS)
         && exchange.headers().contains(HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD)
-        && origins.allow(exchange);
+        && origins.allows(exchange);
   }
 
   @Override

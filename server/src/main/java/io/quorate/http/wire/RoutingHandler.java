@@ -5,35 +5,35 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.http.exchange.Needs;
+import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.RequestKind;
 import io.quorate.http.exchange.Routes;
-import io.quorate.http.request.Serving;
+import io.quorate.http.request.CurrentRoutes;
 
 /** Matches a request to its route, which also determines the body size limit. */
 @Sharable
 public final class RoutingHandler extends ChannelInboundHandlerAdapter {
 
-  private final Serving currentRoutes;
+  private final CurrentRoutes currentRoutes;
   private final Preflight preflight;
   private final Routes.Match preflightRoute;
 
-  public RoutingHandler(Serving currentRoutes, HttpOptions options) {
+  public RoutingHandler(CurrentRoutes currentRoutes, HttpOptions options) {
     this.currentRoutes = currentRoutes;
     this.preflight = new Preflight(options.origins());
     this.preflightRoute =
         new Routes.Match(
-            Needs.NOTHING, preflight, options.maxValueBytes(), null, RequestKind.OTHER);
+            Permission.NOTHING, preflight, options.maxValueBytes(), null, RequestKind.OTHER);
   }
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
     if (message instanceof Exchange exchange) {
       exchange.match(
-          preflight.is(exchange)
+          preflight.matches(exchange)
               ? preflightRoute
               : currentRoutes
-                  .now()
+                  .get()
                   .routes()
                   .find(exchange.method(), exchange.target().path())
                   .of(exchange.headers()));

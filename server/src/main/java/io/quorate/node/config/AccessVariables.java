@@ -11,26 +11,26 @@ final class AccessVariables {
 
   private AccessVariables() {}
 
-  static Credentials.Settings read(Environment environment) throws WrongVariableException {
+  static Credentials.Settings read(Environment environment) throws InvalidVariableException {
     Optional<Path> certificate = environment.path(Variable.TLS_CERT);
     Optional<Path> key = environment.path(Variable.TLS_KEY);
     if (certificate.isPresent() != key.isPresent()) {
-      throw new WrongVariableException(
+      throw new InvalidVariableException(
           certificate.isPresent() ? Variable.TLS_KEY : Variable.TLS_CERT, "");
     }
     Tls tls = tls(environment, certificate.isPresent());
     Optional<Path> authority = environment.path(Variable.TLS_CA);
     Optional<Path> tokens = environment.path(Variable.CLUSTER_TOKEN_FILE);
-    String token = environment.given(Variable.CLUSTER_TOKEN).orElse("");
+    String token = environment.get(Variable.CLUSTER_TOKEN).orElse("");
     if (tokens.isPresent() && !token.isEmpty()) {
-      throw new WrongVariableException(Variable.CLUSTER_TOKEN_FILE, tokens.get().toString());
+      throw new InvalidVariableException(Variable.CLUSTER_TOKEN_FILE, tokens.get().toString());
     }
     Optional<Path> accounts = environment.path(Variable.AUTH_FILE);
     boolean authenticatesNodes =
         tokens.isPresent() || !token.isEmpty() || (tls != Tls.OFF && authority.isPresent());
     if (accounts.isPresent() && !authenticatesNodes) {
       // Anyone who can impersonate a node can read and change everything.
-      throw new WrongVariableException(Variable.AUTH_FILE, accounts.get().toString());
+      throw new InvalidVariableException(Variable.AUTH_FILE, accounts.get().toString());
     }
     boolean tlsEnabled = tls != Tls.OFF;
     return new Credentials.Settings(
@@ -43,8 +43,9 @@ final class AccessVariables {
         accounts.orElse(null));
   }
 
-  private static Tls tls(Environment environment, boolean hasCertificate) throws WrongVariableException {
-    Optional<String> given = environment.given(Variable.TLS);
+  private static Tls tls(Environment environment, boolean hasCertificate)
+      throws InvalidVariableException {
+    Optional<String> given = environment.get(Variable.TLS);
     if (given.isEmpty()) {
       return hasCertificate ? Tls.REQUIRED : Tls.OFF;
     }
@@ -54,6 +55,6 @@ final class AccessVariables {
         return tls;
       }
     }
-    throw new WrongVariableException(Variable.TLS, given.get());
+    throw new InvalidVariableException(Variable.TLS, given.get());
   }
 }

@@ -24,27 +24,27 @@ public final class Environment {
     this.values = values;
   }
 
-  public Optional<String> given(Variable variable) {
+  public Optional<String> get(Variable variable) {
     return Optional.ofNullable(values.get(variable.name()))
         .map(String::strip)
         .filter(value -> !value.isEmpty());
   }
 
   /** A file or a directory. */
-  Optional<Path> path(Variable variable) throws WrongVariableException {
-    Optional<String> given = given(variable);
+  Optional<Path> path(Variable variable) throws InvalidVariableException {
+    Optional<String> given = get(variable);
     try {
       return given.map(Path::of);
     } catch (InvalidPathException invalidPath) {
-      throw new WrongVariableException(variable, given.orElse(""));
+      throw new InvalidVariableException(variable, given.orElse(""));
     }
   }
 
   String text(Variable variable) {
-    return given(variable).orElse(variable.preset);
+    return get(variable).orElse(variable.defaultValue);
   }
 
-  long number(Variable variable, long min, long max) throws WrongVariableException {
+  long number(Variable variable, long min, long max) throws InvalidVariableException {
     String text = text(variable);
     try {
       long number = Long.parseLong(text);
@@ -54,17 +54,17 @@ public final class Environment {
     } catch (NumberFormatException notANumber) {
       // refused below, like a number out of bounds
     }
-    throw new WrongVariableException(variable, text);
+    throw new InvalidVariableException(variable, text);
   }
 
   /** A number of bytes that has no fixed default. */
-  long bytes(Variable variable, long defaultBytes) throws WrongVariableException {
-    return given(variable).isEmpty() ? defaultBytes : number(variable, MIN_BYTES, MAX_BYTES);
+  long bytes(Variable variable, long defaultBytes) throws InvalidVariableException {
+    return get(variable).isEmpty() ? defaultBytes : number(variable, MIN_BYTES, MAX_BYTES);
   }
 
   /** Decimal milliseconds as nanoseconds, rounded down. */
   long millisAsNanos(Variable variable, BigDecimal minMillis, BigDecimal maxMillis)
-      throws WrongVariableException {
+      throws InvalidVariableException {
     String text = text(variable);
     if (text.matches("[0-9]{1,9}(\\.[0-9]{1,9})?")) {
       BigDecimal millis = new BigDecimal(text);
@@ -72,48 +72,48 @@ public final class Environment {
         return millis.multiply(NANOS_PER_MILLI).longValue();
       }
     }
-    throw new WrongVariableException(variable, text);
+    throw new InvalidVariableException(variable, text);
   }
 
-  boolean flag(Variable variable) throws WrongVariableException {
+  boolean flag(Variable variable) throws InvalidVariableException {
     return switch (text(variable).toLowerCase(Locale.ROOT)) {
       case "true" -> true;
       case "false" -> false;
-      default -> throw new WrongVariableException(variable, text(variable));
+      default -> throw new InvalidVariableException(variable, text(variable));
     };
   }
 
   /** A URL where other nodes reach a node: http or https, without a path. */
-  Optional<HttpUrl> nodeUrl(Variable variable) throws WrongVariableException {
+  Optional<HttpUrl> nodeUrl(Variable variable) throws InvalidVariableException {
     Optional<HttpUrl> url = clientUrl(variable);
-    if (url.isPresent() && !url.get().isOfNode()) {
-      throw new WrongVariableException(variable, text(variable));
+    if (url.isPresent() && !url.get().isNodeUrl()) {
+      throw new InvalidVariableException(variable, text(variable));
     }
     return url;
   }
 
   /** A URL where clients reach a node, perhaps through a proxy: http or https. */
-  Optional<HttpUrl> clientUrl(Variable variable) throws WrongVariableException {
-    Optional<String> text = given(variable);
+  Optional<HttpUrl> clientUrl(Variable variable) throws InvalidVariableException {
+    Optional<String> text = get(variable);
     Optional<HttpUrl> url = text.flatMap(HttpUrl::parse);
     if (text.isPresent() && url.isEmpty()) {
-      throw new WrongVariableException(variable, text.get());
+      throw new InvalidVariableException(variable, text.get());
     }
     return url;
   }
 
   /** Comma-separated URLs of nodes, all different. */
-  List<HttpUrl> nodeUrls(Variable variable, int maxCount) throws WrongVariableException {
+  List<HttpUrl> nodeUrls(Variable variable, int maxCount) throws InvalidVariableException {
     List<HttpUrl> urls = new ArrayList<>();
-    String text = given(variable).orElse("");
+    String text = get(variable).orElse("");
     for (String part : text.isEmpty() ? new String[0] : text.split(",", -1)) {
       urls.add(
           HttpUrl.parse(part.strip())
-              .filter(HttpUrl::isOfNode)
-              .orElseThrow(() -> new WrongVariableException(variable, text)));
+              .filter(HttpUrl::isNodeUrl)
+              .orElseThrow(() -> new InvalidVariableException(variable, text)));
     }
     if (urls.size() > maxCount || urls.stream().distinct().count() < urls.size()) {
-      throw new WrongVariableException(variable, text);
+      throw new InvalidVariableException(variable, text);
     }
     return urls;
   }

@@ -17,12 +17,13 @@ public final class HttpVariables {
 
   private HttpVariables() {}
 
-  static HttpOptions http(Environment environment) throws WrongVariableException {
+  static HttpOptions http(Environment environment) throws InvalidVariableException {
     HttpOptions defaults = HttpOptions.DEFAULT;
-    HeapShares budget = HeapShares.ofThisNode();
+    HeapBudget budget = HeapBudget.ofThisNode();
     return new HttpOptions(
             budget.valueBytes(DiskVariables.valueBytes(environment)),
-            budget.replicationBytes(defaults.maxReplicationBytes() + DiskVariables.MOST_VALUE_BYTES),
+            budget.replicationBytes(
+                defaults.maxReplicationBytes() + DiskVariables.VALUE_BYTES_LIMIT),
             defaults.maxInitialLineBytes(),
             defaults.maxHeaderBytes(),
             (int) environment.number(Variable.MAX_CONNECTIONS, 1, 1_000_000),
@@ -31,7 +32,7 @@ public final class HttpVariables {
         .with(
             timeouts(environment),
             (int) environment.number(Variable.MAX_REQUESTS, 1, 1 << 24),
-            environment.bytes(Variable.MAX_ANSWER_BYTES, defaults.maxAnswerBytes()))
+            environment.bytes(Variable.MAX_ANSWER_BYTES, defaults.maxResponseBytes()))
         .with(
             new HttpOptions.Watching(
                 (int) environment.number(Variable.MAX_WATCHES, 0, 1_000_000),
@@ -39,16 +40,16 @@ public final class HttpVariables {
         .with(origins(environment));
   }
 
-  private static AllowedOrigins origins(Environment environment) throws WrongVariableException {
-    String text = environment.given(Variable.ALLOWED_ORIGINS).orElse("");
+  private static AllowedOrigins origins(Environment environment) throws InvalidVariableException {
+    String text = environment.get(Variable.ALLOWED_ORIGINS).orElse("");
     return text.isEmpty()
         ? AllowedOrigins.NONE
         : AllowedOrigins.parse(text)
-            .orElseThrow(() -> new WrongVariableException(Variable.ALLOWED_ORIGINS, text));
+            .orElseThrow(() -> new InvalidVariableException(Variable.ALLOWED_ORIGINS, text));
   }
 
   private static HttpOptions.Timeouts timeouts(Environment environment)
-      throws WrongVariableException {
+      throws InvalidVariableException {
     return new HttpOptions.Timeouts(
         nanos(environment, Variable.IDLE_TIMEOUT_MS, MIN_POLLED_TIMEOUT_MILLIS),
         nanos(environment, Variable.HEADER_TIMEOUT_MS, 1),
@@ -57,7 +58,7 @@ public final class HttpVariables {
   }
 
   private static long nanos(Environment environment, Variable variable, int minMillis)
-      throws WrongVariableException {
+      throws InvalidVariableException {
     return TimeUnit.MILLISECONDS.toNanos(environment.number(variable, minMillis, MAX_MILLIS));
   }
 }

@@ -7,12 +7,12 @@ public enum LogFormat {
   TEXT,
   JSON;
 
-  public static LogFormat read(Environment environment) throws WrongVariableException {
+  public static LogFormat read(Environment environment) throws InvalidVariableException {
     String text = environment.text(Variable.LOG_FORMAT);
     return switch (text.toLowerCase(Locale.ROOT)) {
       case "text" -> TEXT;
       case "json" -> JSON;
-      default -> throw new WrongVariableException(Variable.LOG_FORMAT, text);
+      default -> throw new InvalidVariableException(Variable.LOG_FORMAT, text);
     };
   }
 }

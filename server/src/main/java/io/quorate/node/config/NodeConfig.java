@@ -24,13 +24,15 @@ import java.util.concurrent.TimeUnit;
  *
  * @param nodeId empty: host and port
  * @param nodeUrl where other nodes reach this node; empty: derived from the node's id
- * @param advertiseUrl where clients reach this node; not used for replication; empty: the node's URL
+ * @param advertiseUrl where clients reach this node; not used for replication; empty: the node's
+ *     URL
  * @param spareFor nodes of the cluster for which this node is a spare; may be empty
- * @param handsOver whether this node transfers leadership before it stops
+ * @param transfersLeadershipOnStop whether this node transfers leadership before it stops
  * @param settings for a leader of {@code followerUrls}; a promoted follower takes over those of the
  *     previous leader
  * @param leaseNanos how long a follower's response lets its leader serve confirmed reads
- * @param automaticFailover whether the nodes elect a new leader automatically; empty: the cluster's setting
+ * @param automaticFailover whether the nodes elect a new leader automatically; empty: the cluster's
+ *     setting
  * @param forwardsToLeader whether a follower forwards requests to the leader; otherwise, it
  *     redirects clients
  * @param dataDirectory empty: in memory only
@@ -47,7 +49,7 @@ public record NodeConfig(
     List<HttpUrl> clusterUrls,
     List<HttpUrl> followerUrls,
     List<HttpUrl> spareFor,
-    boolean handsOver,
+    boolean transfersLeadershipOnStop,
     int minWriteQuorum,
     Settings settings,
     LeaderLimits limits,
@@ -71,7 +73,8 @@ public record NodeConfig(
   private static final int WINDOW_VERSIONS = 16_384;
 
   /**
-   * Catch-up sends copies of entries. The windows of all followers together use at most an eighth of the heap.
+   * Catch-up sends copies of entries. The windows of all followers together use at most an eighth
+   * of the heap.
    */
   private static final long MAX_WINDOW_BYTES = 32L << 20;
 
@@ -81,15 +84,13 @@ public record NodeConfig(
   /** Two heartbeats may be lost before a follower is considered lost. */
   private static final int HEARTBEATS_PER_TIMEOUT = 4;
 
-  /**
-   * Bounds how long it takes to detect a recovered follower, however long the link timeout is.
-   */
+  /** Bounds how long it takes to detect a recovered follower, however long the link timeout is. */
   private static final long MAX_HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private static final long MAX_RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** Reads and checks all variables, even LOG_FORMAT, which the logging has already read itself. */
-  public static NodeConfig read(Environment environment) throws WrongVariableException {
+  public static NodeConfig read(Environment environment) throws InvalidVariableException {
     List<HttpUrl> cluster = cluster(environment);
     Optional<HttpUrl> ownUrl = environment.nodeUrl(Variable.NODE_URL);
     boolean isFirst = !cluster.isEmpty() && ownUrl.filter(cluster.get(0)::equals).isPresent();
@@ -130,67 +131,67 @@ public record NodeConfig(
   }
 
   /** The initial members from CLUSTER_URLS; empty if that variable is not set. */
-  private static List<HttpUrl> cluster(Environment environment) throws WrongVariableException {
+  private static List<HttpUrl> cluster(Environment environment) throws InvalidVariableException {
     List<HttpUrl> urls = environment.nodeUrls(Variable.CLUSTER_URLS, Leader.MAX_FOLLOWERS + 1);
     boolean isCompatible =
-        environment.given(Variable.NODE_URL).isPresent()
-            && environment.given(Variable.ROLE).isEmpty()
-            && environment.given(Variable.FOLLOWER_URLS).isEmpty();
+        environment.get(Variable.NODE_URL).isPresent()
+            && environment.get(Variable.ROLE).isEmpty()
+            && environment.get(Variable.FOLLOWER_URLS).isEmpty();
     if (urls.size() == 1 || (!urls.isEmpty() && !isCompatible)) {
-      throw new WrongVariableException(
+      throw new InvalidVariableException(
           Variable.CLUSTER_URLS, environment.text(Variable.CLUSTER_URLS));
     }
     return urls;
   }
 
-  private static List<HttpUrl> spareFor(Environment environment) throws WrongVariableException {
+  private static List<HttpUrl> spareFor(Environment environment) throws InvalidVariableException {
     List<HttpUrl> urls = environment.nodeUrls(Variable.SPARE_FOR, Leader.MAX_FOLLOWERS + 1);
     if (!urls.isEmpty() && environment.path(Variable.DATA_DIR).isEmpty()) {
-      throw new WrongVariableException(Variable.SPARE_FOR, environment.text(Variable.SPARE_FOR));
+      throw new InvalidVariableException(Variable.SPARE_FOR, environment.text(Variable.SPARE_FOR));
     }
     return urls;
   }
 
-  private static Role role(Environment environment) throws WrongVariableException {
+  private static Role role(Environment environment) throws InvalidVariableException {
     String text = environment.text(Variable.ROLE);
     return switch (text.toLowerCase(Locale.ROOT)) {
       case "leader" -> Role.LEADER;
       case "follower" -> Role.FOLLOWER;
-      default -> throw new WrongVariableException(Variable.ROLE, text);
+      default -> throw new InvalidVariableException(Variable.ROLE, text);
     };
   }
 
-  private static Optional<String> nodeId(Environment environment) throws WrongVariableException {
-    Optional<String> id = environment.given(Variable.NODE_ID);
+  private static Optional<String> nodeId(Environment environment) throws InvalidVariableException {
+    Optional<String> id = environment.get(Variable.NODE_ID);
     if (id.isPresent() && !isNodeId(environment, id.get())) {
-      throw new WrongVariableException(Variable.NODE_ID, id.get());
+      throw new InvalidVariableException(Variable.NODE_ID, id.get());
     }
     return id;
   }
 
   /**
-   * An id is printable ASCII. Without NODE_URL the id also has to be host and port, as other nodes then
-   * use it to reach this one.
+   * An id is printable ASCII. Without NODE_URL the id also has to be host and port, as other nodes
+   * then use it to reach this one.
    */
   private static boolean isNodeId(Environment environment, String id)
-      throws WrongVariableException {
+      throws InvalidVariableException {
     return id.matches("[!-~]{1,255}")
         && (environment.nodeUrl(Variable.NODE_URL).isPresent() || isHostAndPort(id));
   }
 
   private static boolean isHostAndPort(String id) {
     return HttpUrl.parse("http://" + id)
-        .filter(url -> url.isOfNode() && url.port() > 0)
+        .filter(url -> url.isNodeUrl() && url.port() > 0)
         .isPresent();
   }
 
-  private static String bindAddress(Environment environment) throws WrongVariableException {
+  private static String bindAddress(Environment environment) throws InvalidVariableException {
     String address = environment.text(Variable.BIND_ADDRESS);
     try {
       InetAddress.getByName(address);
       return address;
     } catch (UnknownHostException unknown) {
-      throw new WrongVariableException(Variable.BIND_ADDRESS, address);
+      throw new InvalidVariableException(Variable.BIND_ADDRESS, address);
     }
   }
 
@@ -198,33 +199,33 @@ public record NodeConfig(
    * By default, half of the processors: the log, the compiler and the garbage collector need some,
    * too.
    */
-  private static int eventLoops(Environment environment) throws WrongVariableException {
+  private static int eventLoops(Environment environment) throws InvalidVariableException {
     int half = Runtime.getRuntime().availableProcessors() / 2;
     return environment.text(Variable.EVENT_LOOPS).equalsIgnoreCase("auto")
         ? Math.min(Math.max(half, 1), MAX_AUTO_EVENT_LOOPS)
         : (int) environment.number(Variable.EVENT_LOOPS, 1, 64);
   }
 
-  private static String transport(Environment environment) throws WrongVariableException {
+  private static String transport(Environment environment) throws InvalidVariableException {
     String text = environment.text(Variable.TRANSPORT).toLowerCase(Locale.ROOT);
     if (!List.of("auto", "epoll", "io_uring", "nio").contains(text)) {
-      throw new WrongVariableException(Variable.TRANSPORT, text);
+      throw new InvalidVariableException(Variable.TRANSPORT, text);
     }
     return text;
   }
 
   private static Settings settings(Environment environment, Role role, int followers)
-      throws WrongVariableException {
+      throws InvalidVariableException {
     long minDelay =
         environment.millisAsNanos(Variable.MIN_DELAY_MS, BigDecimal.ZERO, MAX_DELAY_MILLIS);
     long maxDelay =
         environment.millisAsNanos(Variable.MAX_DELAY_MS, BigDecimal.ZERO, MAX_DELAY_MILLIS);
     if (maxDelay < minDelay) {
       Variable invalid =
-          environment.given(Variable.MAX_DELAY_MS).isPresent()
+          environment.get(Variable.MAX_DELAY_MS).isPresent()
               ? Variable.MAX_DELAY_MS
               : Variable.MIN_DELAY_MS;
-      throw new WrongVariableException(invalid, environment.text(invalid));
+      throw new InvalidVariableException(invalid, environment.text(invalid));
     }
     long timeoutMillis = environment.number(Variable.WRITE_TIMEOUT_MS, 1, 3_600_000);
     return new Settings(
@@ -236,14 +237,14 @@ public record NodeConfig(
 
   /** A follower does not know how many followers there are, and accepts any number. */
   private static int writeQuorum(Environment environment, Role role, int followers)
-      throws WrongVariableException {
+      throws InvalidVariableException {
     String text = environment.text(Variable.WRITE_QUORUM);
     int max = role == Role.LEADER ? followers : Leader.MAX_FOLLOWERS;
     boolean named = text.equals(MAJORITY) || text.equals(ALL);
     int quorum =
         named ? quorum(text, followers) : (int) environment.number(Variable.WRITE_QUORUM, 0, max);
     if (quorum > 0 && quorum < minWriteQuorum(environment, role, followers)) {
-      throw new WrongVariableException(Variable.WRITE_QUORUM, text);
+      throw new InvalidVariableException(Variable.WRITE_QUORUM, text);
     }
     return quorum;
   }
@@ -258,45 +259,45 @@ public record NodeConfig(
 
   /** A leader without followers accepts only 1, although that quorum is unreachable. */
   private static int minWriteQuorum(Environment environment, Role role, int followers)
-      throws WrongVariableException {
+      throws InvalidVariableException {
     int max = role == Role.LEADER ? Math.max(1, followers) : Leader.MAX_FOLLOWERS;
     return (int) environment.number(Variable.MIN_WRITE_QUORUM, 1, max);
   }
 
-  private static long leaseNanos(Environment environment) throws WrongVariableException {
+  private static long leaseNanos(Environment environment) throws InvalidVariableException {
     Variable given =
-        environment.given(Variable.LEASE_MS).isPresent()
+        environment.get(Variable.LEASE_MS).isPresent()
             ? Variable.LEASE_MS
             : Variable.LINK_TIMEOUT_MS;
     return TimeUnit.MILLISECONDS.toNanos(environment.number(given, 50, 600_000));
   }
 
   private static Optional<Boolean> automaticFailover(Environment environment)
-      throws WrongVariableException {
-    Optional<String> given = environment.given(Variable.FAILOVER);
+      throws InvalidVariableException {
+    Optional<String> given = environment.get(Variable.FAILOVER);
     if (given.isEmpty()) {
       return Optional.empty();
     }
     boolean automatic = given.get().equalsIgnoreCase("automatic");
     boolean durable = environment.path(Variable.DATA_DIR).isPresent();
     if (automatic ? !durable : !given.get().equalsIgnoreCase("manual")) {
-      throw new WrongVariableException(Variable.FAILOVER, given.get());
+      throw new InvalidVariableException(Variable.FAILOVER, given.get());
     }
     return Optional.of(automatic);
   }
 
-  private static boolean forwardsToLeader(Environment environment) throws WrongVariableException {
+  private static boolean forwardsToLeader(Environment environment) throws InvalidVariableException {
     String text = environment.text(Variable.FOLLOWER_WRITES);
     return switch (text.toLowerCase(Locale.ROOT)) {
       case "forward" -> true;
       case "redirect" -> false;
-      default -> throw new WrongVariableException(Variable.FOLLOWER_WRITES, text);
+      default -> throw new InvalidVariableException(Variable.FOLLOWER_WRITES, text);
     };
   }
 
   private static LeaderLimits limits(Environment environment, int followers)
-      throws WrongVariableException {
-    HeapShares budget = HeapShares.ofThisNode();
+      throws InvalidVariableException {
+    HeapBudget budget = HeapBudget.ofThisNode();
     long heapBytes = budget.heapBytes();
     int valueBytes = budget.valueBytes(DiskVariables.valueBytes(environment));
     long linkTimeout =
@@ -310,7 +311,7 @@ public record NodeConfig(
         WINDOW_VERSIONS,
         Math.min(MAX_WINDOW_BYTES, heapBytes / 8 / Math.max(1, followers)),
         CHUNK_BYTES,
-        environment.given(Variable.MAX_TOMBSTONES).isEmpty()
+        environment.get(Variable.MAX_TOMBSTONES).isEmpty()
             ? budget.tombstones()
             : (int) environment.number(Variable.MAX_TOMBSTONES, 0, 1_000_000_000),
         (int) environment.number(Variable.MAX_IDEMPOTENCY_KEYS, 0, 1 << 24),

@@ -1,7 +1,7 @@
 package io.quorate.node.config;
 
-import io.quorate.core.data.Membership;
 import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Membership;
 import io.quorate.core.state.NodeState;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Role;
@@ -17,7 +17,10 @@ public final class StoredMembers {
 
   private StoredMembers() {}
 
-  /** Whether the configured list, and with it the write quorum, is ignored because its length differs from the stored one. */
+  /**
+   * Whether the configured list, and with it the write quorum, is ignored because its length
+   * differs from the stored one.
+   */
   public static boolean ignoresList(NodeConfig config, NodeState state) {
     Membership stored = state.isUninitialised() ? null : state.membership();
     return stored != null
@@ -26,7 +29,8 @@ public final class StoredMembers {
   }
 
   /**
-   * Returns why the node must not start with these variables, and logs a warning if they are ignored.
+   * Returns why the node must not start with these variables, and logs a warning if they are
+   * ignored.
    *
    * @param nodeUrl where other nodes reach this one
    */
@@ -39,11 +43,11 @@ public final class StoredMembers {
       return Optional.empty();
     }
     // A URL derived from the host name may be the same on all machines.
-    String misplaced = config.nodeUrl().isPresent() ? stored.misplacedAt(nodeUrl) : null;
+    String misplaced = config.nodeUrl().isPresent() ? stored.addressConflict(nodeUrl) : null;
     if (misplaced != null) {
       return Optional.of("DATA_DIR: this node " + misplaced);
     }
-    List<String> others = stored.withoutGone().others();
+    List<String> others = stored.withoutRemoved().others();
     if (config.role() == Role.LEADER && config.followerUrls().isEmpty() && !others.isEmpty()) {
       // The default write quorum would be 0, and the cluster would adopt it.
       return Optional.of(
@@ -57,8 +61,11 @@ public final class StoredMembers {
     }
     List<String> followers = config.followerUrls().stream().map(HttpUrl::toString).toList();
     boolean listDiffers =
-        config.role() == Role.LEADER && stored.config().epoch() == 0 && !stored.hasOthers(followers);
-    if (listDiffers || (config.nodeUrl().isPresent() && stored.find(nodeUrl) == JointConfig.NOBODY)) {
+        config.role() == Role.LEADER
+            && stored.config().epoch() == 0
+            && !stored.hasOthers(followers);
+    if (listDiffers
+        || (config.nodeUrl().isPresent() && stored.find(nodeUrl) == JointConfig.NO_NODE)) {
       LOG.warn(
           "DATA_DIR has the nodes {}, and NODE_URL, CLUSTER_URLS or FOLLOWER_URLS names others; {}",
           String.join(",", stored.urls()),

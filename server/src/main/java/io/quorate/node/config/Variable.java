@@ -3,7 +3,8 @@ package io.quorate.node.config;
 /**
  * The environment variables that a node reads.
  *
- * <p>{@code --help} prints each variable's description, accepted values and default. Error messages quote the accepted values.
+ * <p>{@code --help} prints each variable's description, accepted values and default. Error messages
+ * quote the accepted values.
  */
 public enum Variable {
   ROLE(
@@ -177,8 +178,7 @@ public enum Variable {
       "auto",
       "auto or 1 to 64",
       "threads that serve connections; auto is one for every two processors, and at most 8"),
-  TRANSPORT(
-      "auto", "auto, epoll, io_uring or nio", "Netty transport; auto prefers epoll to nio"),
+  TRANSPORT("auto", "auto, epoll, io_uring or nio", "Netty transport; auto prefers epoll to nio"),
   STOP_TIMEOUT_MS("5000", "0 to 600000", "how long a stopping node waits for requests in progress"),
   LOG_FORMAT("text", "text or json", "format of the log on standard error"),
   EXIT_ON_STDIN_CLOSE(
@@ -186,13 +186,13 @@ public enum Variable {
   TEST_DOOR(
       "false", "true or false", "enables /v1/test, which corrupts stored values; for tests only");
 
-  public final String preset;
-  public final String takes;
-  public final String meaning;
+  public final String defaultValue;
+  public final String accepts;
+  public final String description;
 
   Variable(String defaultValue, String accepts, String description) {
-    this.preset = defaultValue;
-    this.takes = accepts;
-    this.meaning = description;
+    this.defaultValue = defaultValue;
+    this.accepts = accepts;
+    this.description = description;
   }
 }

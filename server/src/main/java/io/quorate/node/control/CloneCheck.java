@@ -1,10 +1,10 @@
 package io.quorate.node.control;
-import io.quorate.http.forward.OwnRequest;
-import io.quorate.http.forward.LeaderConnections;
 
 import com.fasterxml.jackson.core.JsonParser;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpMethod;
+import io.quorate.http.forward.InternalRequest;
+import io.quorate.http.forward.LeaderConnections;
 import io.quorate.http.text.JsonText;
 import io.quorate.replication.api.Identity;
 import java.io.IOException;
@@ -15,9 +15,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that this node's data directory is a clone of a running node's. No leader contacts a clone, so the clone would start an election under the original's identity, without the writes that the original has acknowledged since. Runs on the core's event loop.
+ * Detects that this node's data directory is a clone of a running node's. No leader contacts a
+ * clone, so the clone would start an election under the original's identity, without the writes
+ * that the original has acknowledged since. Runs on the core's event loop.
  *
- * @param unreachedUrl the URL that the node's data belongs to, while no leader contacts this node; otherwise null
+ * @param unreachedUrl the URL that the node's data belongs to, while no leader contacts this node;
+ *     otherwise null
  * @param found receives the reason why this node must stop
  */
 public record CloneCheck(
@@ -52,7 +55,7 @@ public record CloneCheck(
 
   private void check(String url, Runnable then) {
     long sentMillis = identity.uptimeMillis();
-    new OwnRequest(
+    new InternalRequest(
             HttpMethod.GET,
             "/v1/status",
             "",
@@ -72,7 +75,10 @@ public record CloneCheck(
     loop.schedule(this::poll, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Whether the status shows the same data in another process. This process would report an uptime between that at the request and the current one. */
+  /**
+   * Whether the status shows the same data in another process. This process would report an uptime
+   * between that at the request and the current one.
+   */
   private boolean isOfOriginal(String status, long sentMillis) {
     boolean sameData = false;
     boolean otherProcess = false;

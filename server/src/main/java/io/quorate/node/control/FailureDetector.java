@@ -3,7 +3,8 @@ package io.quorate.node.control;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a {@link SpareController} treats a node as failed. Counts consecutive polls instead of elapsed time, because the node may have been up while no poll succeeded.
+ * Decides when a {@link SpareController} treats a node as failed. Counts consecutive polls instead
+ * of elapsed time, because the node may have been up while no poll succeeded.
  */
 final class FailureDetector {
 
@@ -25,7 +26,7 @@ final class FailureDetector {
   }
 
   /** Records that the leader of this epoch cannot reach the node. Returns whether to act now. */
-  boolean endsWith(long epoch, String url) {
+  boolean recordMiss(long epoch, String url) {
     Suspect suspect = new Suspect(epoch, url);
     consecutivePolls = suspect.equals(last) ? consecutivePolls + 1 : 1;
     boolean failed = consecutivePolls > (toleratedPolls << doublings);
@@ -34,7 +35,7 @@ final class FailureDetector {
   }
 
   /** Backs off after the leader refused a change, because each attempt may stall writes. */
-  void refused() {
+  void backOff() {
     doublings = Math.min(doublings + 1, MAX_DOUBLINGS);
   }
 

@@ -1,13 +1,13 @@
 package io.quorate.node.control;
-import io.quorate.http.forward.OwnRequest;
-import io.quorate.http.forward.LeaderConnections;
 
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.data.Membership;
+import io.quorate.core.follower.LeaderAddress;
 import io.quorate.http.exchange.Paths;
+import io.quorate.http.forward.InternalRequest;
+import io.quorate.http.forward.LeaderConnections;
 import io.quorate.http.text.JsonText;
 import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.HttpUrl;
@@ -21,7 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pushes the write quorum and delays that the configured leader was started with to the current leader. Restarting the configured leader with new values thus changes them even if another node has been elected. Confined to one event loop.
+ * Pushes the write quorum and delays that the configured leader was started with to the current
+ * leader. Restarting the configured leader with new values thus changes them even if another node
+ * has been elected. Confined to one event loop.
  */
 public final class SettingsPusher {
 
@@ -77,20 +79,23 @@ public final class SettingsPusher {
   }
 
   /** Sends the settings as soon as a leader is known, unless this node is the leader. */
-  public void tell() {
+  public void schedulePush() {
     loop.schedule(this::poll, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private void poll() {
     Optional<LeaderAddress> found = search.found();
     if (found.isEmpty()) {
-      tell();
+      schedulePush();
       return;
     }
-    String url = found.get().forNodes();
+    String url = found.get().peerUrl();
     if (url != null && !HttpUrl.areSame(url, ownUrl) && failover.isAutomatic()) {
-      new OwnRequest(
-              HttpMethod.PATCH, Paths.CONFIG, patch, (status, body) -> onResponse(url, status, body))
+      new InternalRequest(
+              HttpMethod.PATCH,
+              Paths.CONFIG,
+              patch,
+              (status, body) -> onResponse(url, status, body))
           .send(url, connections, loop);
     }
   }
@@ -101,7 +106,7 @@ public final class SettingsPusher {
     } else if (PERMANENT_FAILURES.contains(status)) {
       LOG.warn("leader {} refused this node's settings: {}", leaderUrl, body);
     } else {
-      tell(); // the target is no longer the leader
+      schedulePush(); // the target is no longer the leader
     }
   }
 }

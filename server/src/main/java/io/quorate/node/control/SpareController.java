@@ -1,12 +1,12 @@
 package io.quorate.node.control;
-import io.quorate.http.forward.OwnRequest;
-import io.quorate.http.forward.LeaderConnections;
 
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringEncoder;
 import io.quorate.http.exchange.Paths;
+import io.quorate.http.forward.InternalRequest;
+import io.quorate.http.forward.LeaderConnections;
 import io.quorate.replication.api.HttpUrl;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls a cluster while no leader contacts this node, and requests to replace a member that stays unreachable. Once this node is a member, the controller only requests the removal of a failed learner, which would block all other membership changes. The requests are those an operator would send, so a false positive costs a copy of the data but never a write. Confined to the core's event loop.
+ * Polls a cluster while no leader contacts this node, and requests to replace a member that stays
+ * unreachable. Once this node is a member, the controller only requests the removal of a failed
+ * learner, which would block all other membership changes. The requests are those an operator would
+ * send, so a false positive costs a copy of the data but never a write. Confined to the core's
+ * event loop.
  */
 public final class SpareController {
 
@@ -61,14 +65,15 @@ public final class SpareController {
     this.ownUrl = ownUrl;
     this.failureDetector =
         new FailureDetector(
-            Math.max(1, TimeUnit.NANOSECONDS.toMillis(LOST_LEASES * leaseNanos) / POLL_INTERVAL_MILLIS));
+            Math.max(
+                1, TimeUnit.NANOSECONDS.toMillis(LOST_LEASES * leaseNanos) / POLL_INTERVAL_MILLIS));
     this.settled = settled;
     this.connections = connections;
     this.loop = loop;
   }
 
   /** Polls for as long as the node runs, because this node may itself be replaced later. */
-  public void watch() {
+  public void schedulePoll() {
     loop.schedule(this::poll, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
@@ -77,7 +82,7 @@ public final class SpareController {
       failureDetector.reset();
       failedPolls = 0;
       lastLogged = "";
-      watch();
+      schedulePoll();
     } else {
       fetchStatus(cluster.get(urlIndex), this::findLeader);
     }
@@ -99,45 +104,46 @@ public final class SpareController {
       return;
     }
     failedPolls = 0;
-    StatusView.Follower suspect = view.lostFor(ownUrl).orElse(null);
+    StatusView.Follower suspect = view.removalCandidate(ownUrl).orElse(null);
     if (suspect == null) {
       failureDetector.reset();
-      if (!view.has(ownUrl)) {
+      if (!view.hasFollower(ownUrl)) {
         logOnce("no node needs replacing in the cluster of " + leader);
       }
     }
-    if (suspect != null && failureDetector.endsWith(view.epoch(), suspect.url())) {
+    if (suspect != null && failureDetector.recordMiss(view.epoch(), suspect.url())) {
       replace(leader, suspect);
     } else {
-      watch();
+      schedulePoll();
     }
   }
 
   private void replace(HttpUrl leader, StatusView.Follower suspect) {
     QueryStringEncoder request = new QueryStringEncoder(Paths.MEMBERS);
     request.addParam("remove", suspect.url());
-    if (!suspect.learns()) {
+    if (!suspect.learner()) {
       request.addParam("add", ownUrl);
     }
     // If this node needs longer to catch up, the leader continues the change after the timeout.
-    request.addParam("timeout", OwnRequest.LIMIT_SECONDS / 2 + "s");
-    new OwnRequest(
+    request.addParam("timeout", InternalRequest.TIMEOUT_SECONDS / 2 + "s");
+    new InternalRequest(
             HttpMethod.POST,
             leader.path() + request,
             "",
             (status, body) -> {
               if (status.equals(HttpResponseStatus.CONFLICT)) {
-                failureDetector.refused();
+                failureDetector.backOff();
               }
-              String action = suspect.learns() ? "requested removal of learner " : "requested to replace ";
+              String action =
+                  suspect.learner() ? "requested removal of learner " : "requested to replace ";
               logOnce(action + suspect.url() + ": " + summarize(status, body));
-              watch();
+              schedulePoll();
             })
         .send(leader.toString(), connections, loop);
   }
 
   private void fetchStatus(HttpUrl node, Consumer<String> then) {
-    new OwnRequest(
+    new InternalRequest(
             HttpMethod.GET,
             node.path() + Paths.STATUS,
             "",
@@ -157,7 +163,7 @@ public final class SpareController {
       logOnce(reason);
     }
     urlIndex = (urlIndex + 1) % cluster.size();
-    watch();
+    schedulePoll();
   }
 
   private static String summarize(HttpResponseStatus status, String body) {

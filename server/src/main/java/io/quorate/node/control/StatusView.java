@@ -23,7 +23,7 @@ record StatusView(long epoch, @Nullable HttpUrl leader, @Nullable List<Follower>
    *
    * @param lost whether the leader is probing the follower instead of replicating to it
    */
-  record Follower(String url, boolean lost, boolean learns) {}
+  record Follower(String url, boolean lost, boolean learner) {}
 
   /** Parses a response to {@code GET /v1/status}. Any other text yields a view without a leader. */
   static StatusView read(String status) {
@@ -68,20 +68,27 @@ record StatusView(long epoch, @Nullable HttpUrl leader, @Nullable List<Follower>
   }
 
   /** Whether the node at this URL is a follower or a learner. */
-  boolean has(String url) {
-    return followers != null && followers.stream().anyMatch(follower -> HttpUrl.areSame(follower.url, url));
+  boolean hasFollower(String url) {
+    return followers != null
+        && followers.stream().anyMatch(follower -> HttpUrl.areSame(follower.url, url));
   }
 
   /**
-   * The unreachable node that the node at this URL should have removed. Only a learner qualifies while there is one, because membership changes one node at a time, or if the node at this URL is already a member.
+   * The unreachable node that the node at this URL should have removed. Only a learner qualifies
+   * while there is one, because membership changes one node at a time, or if the node at this URL
+   * is already a member.
    */
-  Optional<Follower> lostFor(String url) {
+  Optional<Follower> removalCandidate(String url) {
     if (followers == null) {
       return Optional.empty();
     }
-    boolean onlyLearner = has(url) || followers.stream().anyMatch(Follower::learns);
+    boolean onlyLearner = hasFollower(url) || followers.stream().anyMatch(Follower::learner);
     return followers.stream()
-        .filter(follower -> follower.lost && (follower.learns || !onlyLearner) && !HttpUrl.areSame(follower.url, url))
+        .filter(
+            follower ->
+                follower.lost
+                    && (follower.learner || !onlyLearner)
+                    && !HttpUrl.areSame(follower.url, url))
         .findFirst();
   }
 }

@@ -10,13 +10,15 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.EncoderBase;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import io.quorate.node.config.Environment;
+import io.quorate.node.config.InvalidVariableException;
 import io.quorate.node.config.LogFormat;
-import io.quorate.node.config.WrongVariableException;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
- * Sets up logging to standard error at level INFO. Logback finds this class as a service. The setup is in code, because parsing a configuration file would double a node's startup time. A Logback configuration file takes precedence if there is one.
+ * Sets up logging to standard error at level INFO. Logback finds this class as a service. The setup
+ * is in code, because parsing a configuration file would double a node's startup time. A Logback
+ * configuration file takes precedence if there is one.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_NORMAL_PRIORITY)
 public final class LogSetup extends ContextAwareBase implements Configurator {
@@ -26,7 +28,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     if (hasFile(LogSetup.class.getClassLoader())) {
       return ExecutionStatus.INVOKE_NEXT_IF_ANY;
     }
-    EncoderBase<ILoggingEvent> lines = lines(new Environment(System.getenv()));
+    EncoderBase<ILoggingEvent> lines = encoder(new Environment(System.getenv()));
     lines.setContext(context);
     lines.start();
     ConsoleAppender<ILoggingEvent> stderr = new ConsoleAppender<>();
@@ -45,14 +47,14 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
    * Falls back to text if the variable is invalid; the node refuses it later, when it reads all
    * variables.
    */
-  static EncoderBase<ILoggingEvent> lines(Environment environment) {
+  static EncoderBase<ILoggingEvent> encoder(Environment environment) {
     try {
       return switch (LogFormat.read(environment)) {
-        case TEXT -> new LogLines();
-        case JSON -> new JsonLogLines();
+        case TEXT -> new TextLogEncoder();
+        case JSON -> new JsonLogEncoder();
       };
-    } catch (WrongVariableException refusedLater) {
-      return new LogLines();
+    } catch (InvalidVariableException refusedLater) {
+      return new TextLogEncoder();
     }
   }
 

@@ -5,8 +5,9 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response body that is produced on demand. There is one reader, whose calls never overlap: the reader requests the next part once it has the previous one, and closes the body once, while no part is outstanding.
- * Calls may come from any thread.
+ * A response body that is produced on demand. There is one reader, whose calls never overlap: the
+ * reader requests the next part once it has the previous one, and closes the body once, while no
+ * part is outstanding. Calls may come from any thread.
  */
 public interface BodyParts {
 
@@ -15,7 +16,8 @@ public interface BodyParts {
 
   /**
    * The next bytes, which the reader releases; null after the last. If the stage fails, the body
-   * ends incomplete. The stage fails with {@link BrokenOffException} if nothing is wrong with this node.
+   * ends incomplete. The stage fails with {@link StreamAbortedException} if nothing is wrong with
+   * this node.
    */
   CompletionStage<@Nullable ByteBuf> next();
 
@@ -28,8 +30,8 @@ public interface BodyParts {
   }
 
   /**
-   * Whether the body continues for as long as the client stays connected. Its connection then holds as little
-   * memory as possible, because it may stay open for long.
+   * Whether the body continues for as long as the client stays connected. Its connection then holds
+   * as little memory as possible, because it may stay open for long.
    */
   default boolean isEndless() {
     return false;
@@ -42,5 +44,5 @@ public interface BodyParts {
   default void readerMayBeGone() {}
 
   /** Nobody reads the outstanding part: it may complete at once, with any result. */
-  default void giveUp() {}
+  default void abandon() {}
 }

@@ -25,7 +25,8 @@ public record Convergence(
     @Nullable String reason) {
 
   /**
-   * One follower's result. {@code equal}, {@code keys} and the digest are null when the follower was unreachable.
+   * One follower's result. {@code equal}, {@code keys} and the digest are null when the follower
+   * was unreachable.
    */
   public record FollowerDigest(
       String id,

@@ -9,7 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache of encoded watch events. Each event is encoded once for all watches of a node, and cached up to a size limit. Two maps decide which texts are evicted first:
+ * A cache of encoded watch events. Each event is encoded once for all watches of a node, and cached
+ * up to a size limit. Two maps decide which texts are evicted first:
  *
  * <pre>
  *  idle:   no watch is in the middle of it   | oldest ... newest |  evicted first
@@ -17,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * An evicted text is encoded again for the next watch that reaches its event. A watch that was in
- * the middle of it ends, and its client reconnects for the complete event. If many readers compete for
- * a small cache, encoding the text again for each piece would cost a large text for every small
+ * the middle of it ends, and its client reconnects for the complete event. If many readers compete
+ * for a small cache, encoding the text again for each piece would cost a large text for every small
  * piece. Owned by the node's loop, whatever its role.
  */
 public final class EventTexts {
@@ -80,7 +81,7 @@ public final class EventTexts {
       return bytes;
     }
 
-    public boolean isGone() {
+    public boolean isEvicted() {
       return bytes == null && large == null;
     }
   }

@@ -4,7 +4,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether failover is automatic, that is, whether the nodes elect a new leader without an operator. A node without an explicit setting adopts its cluster's: from the leader, or from any other node while it has none. The first leader of a new cluster with disks turns automatic failover on. In a cluster that release b189245 created, no node has a setting, and all wait for an operator. Any thread may read; the node's loop writes.
+ * Whether failover is automatic, that is, whether the nodes elect a new leader without an operator.
+ * A node without an explicit setting adopts its cluster's: from the leader, or from any other node
+ * while it has none. The first leader of a new cluster with disks turns automatic failover on. In a
+ * cluster that release b189245 created, no node has a setting, and all wait for an operator. Any
+ * thread may read; the node's loop writes.
  */
 public final class Failover {
 
@@ -34,7 +38,7 @@ public final class Failover {
    * @param automatic the setting that this node last adopted; null if there is none
    * @param store persists an adopted setting across restarts
    */
-  public static Failover learned(@Nullable Boolean automatic, Consumer<Boolean> store) {
+  public static Failover inherited(@Nullable Boolean automatic, Consumer<Boolean> store) {
     return new Failover(false, automatic, store);
   }
 
@@ -48,7 +52,7 @@ public final class Failover {
   }
 
   /** Adopts the leader's setting, unless that is null or this node has an explicit one. */
-  public void learn(@Nullable Boolean leaderSetting) {
+  public void adoptFromLeader(@Nullable Boolean leaderSetting) {
     if (!configured && leaderSetting != null && !leaderSetting.equals(automatic)) {
       automatic = leaderSetting;
       store.accept(leaderSetting);
@@ -56,9 +60,9 @@ public final class Failover {
   }
 
   /** Adopts a peer's setting or the first leader's default, only if this node has none. */
-  public void learnFirst(@Nullable Boolean peerSetting) {
+  public void adoptIfUnset(@Nullable Boolean peerSetting) {
     if (automatic == null) {
-      learn(peerSetting);
+      adoptFromLeader(peerSetting);
     }
   }
 }

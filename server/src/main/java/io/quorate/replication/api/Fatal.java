@@ -5,8 +5,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Halts the process after an unrecoverable failure. A node that lost a thread, or ran out of
- * heap in the middle of a change, may look alive and serve nothing. Halting lets the supervisor restart the node.
+ * Halts the process after an unrecoverable failure. A node that lost a thread, or ran out of heap
+ * in the middle of a change, may look alive and serve nothing. Halting lets the supervisor restart
+ * the node.
  */
 public final class Fatal {
 
@@ -19,33 +20,34 @@ public final class Fatal {
   private Fatal() {}
 
   /**
-   * Halts the process if the JVM itself failed. Netty's refusal to allocate a buffer is no
-   * such failure.
+   * Halts the process if the JVM itself failed. Netty's refusal to allocate a buffer is no such
+   * failure.
    */
   public static void check(Throwable cause) {
     if (cause instanceof VirtualMachineError && !(cause instanceof OutOfDirectMemoryError)) {
-      end("the JVM failed: " + cause);
+      halt("the JVM failed: " + cause);
     }
   }
 
   /** Halts the process with status 3. */
-  public static void end(String reason) {
-    end(reason, EXIT_BROKEN);
+  public static void halt(String reason) {
+    halt(reason, EXIT_BROKEN);
   }
 
   /**
-   * Halts the process with status 4. After a failed write or fsync, the disk's contents are unknown, and a retry may succeed without having written the data.
+   * Halts the process with status 4. After a failed write or fsync, the disk's contents are
+   * unknown, and a retry may succeed without having written the data.
    */
   public static void diskFailed(String reason) {
-    end("its disk failed: " + reason, EXIT_DISK_FAILED);
+    halt("its disk failed: " + reason, EXIT_DISK_FAILED);
   }
 
   /** Halts the process with status 1, like one that cannot start with its data. */
   public static void unusableData(String reason) {
-    end(reason, EXIT_UNUSABLE_DATA);
+    halt(reason, EXIT_UNUSABLE_DATA);
   }
 
-  private static void end(String reason, int status) {
+  private static void halt(String reason, int status) {
     try {
       LOG.error("halting this node: {}", reason);
     } finally {

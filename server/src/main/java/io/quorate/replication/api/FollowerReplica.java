@@ -7,7 +7,8 @@ import java.util.Optional;
 public interface FollowerReplica extends Replica {
 
   /**
-   * Whether clients may read this node's data: not before the node has caught up with its first leader, and not while a snapshot replaces the data. Call this after reading.
+   * Whether clients may read this node's data: not before the node has caught up with its first
+   * leader, and not while a snapshot replaces the data. Call this after reading.
    */
   boolean isCaughtUp();
 
@@ -15,12 +16,13 @@ public interface FollowerReplica extends Replica {
   boolean isRemoved();
 
   /**
-   * Whether this node is between two of its own leaderships because of a membership change. Clients still see the node as the leader. Constant while this object is published.
+   * Whether this node is between two of its own leaderships because of a membership change. Clients
+   * still see the node as the leader. Constant while this object is published.
    */
-  boolean leadsOn();
+  boolean isReconfiguring();
 
   /** The URL that the leader advertises to clients; empty when none is known. */
   default Optional<String> leaderUrl() {
-    return node().leaderSearch().found().map(LeaderAddress::forClients);
+    return node().leaderSearch().found().map(LeaderAddress::clientUrl);
   }
 }

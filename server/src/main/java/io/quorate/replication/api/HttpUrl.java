@@ -47,7 +47,9 @@ public record HttpUrl(String scheme, String host, int port, String path) {
 
   private static final int MAX_NAME_LENGTH = 253;
 
-  /** Parses a URL; empty if the text is not a URL, or has other parts, such as a user or a query. */
+  /**
+   * Parses a URL; empty if the text is not a URL, or has other parts, such as a user or a query.
+   */
   public static Optional<HttpUrl> parse(String text) {
     Matcher url = URL.matcher(text);
     if (!url.matches() || BAD_PERCENT_ESCAPE.matcher(url.group("path")).find()) {
@@ -108,7 +110,7 @@ public record HttpUrl(String scheme, String host, int port, String path) {
   }
 
   /** Whether nodes can use this URL among themselves: without a path prefix. */
-  public boolean isOfNode() {
+  public boolean isNodeUrl() {
     return path.isEmpty();
   }
 
@@ -127,9 +129,10 @@ public record HttpUrl(String scheme, String host, int port, String path) {
   }
 
   /**
-   * The value of the Host header. Omits the zone of an address such as {@code [fe80::2%eth0]:80}, because a zone has a meaning only on this machine.
+   * The value of the Host header. Omits the zone of an address such as {@code [fe80::2%eth0]:80},
+   * because a zone has a meaning only on this machine.
    */
-  public String hostField() {
+  public String hostHeader() {
     int zone = host.indexOf('%');
     return (zone < 0 ? host : host.substring(0, zone) + "]") + ":" + effectivePort();
   }
@@ -140,12 +143,12 @@ public record HttpUrl(String scheme, String host, int port, String path) {
   }
 
   /** Whether the text is a URL for the same endpoint. */
-  public boolean isSpelled(String text) {
+  public boolean matches(String text) {
     return parse(text).filter(this::equals).isPresent();
   }
 
   public static boolean areSame(String one, String other) {
-    return parse(one).filter(url -> url.isSpelled(other)).isPresent();
+    return parse(one).filter(url -> url.matches(other)).isPresent();
   }
 
   private String endpoint() {

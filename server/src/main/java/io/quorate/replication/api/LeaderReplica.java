@@ -13,9 +13,9 @@ public interface LeaderReplica extends Replica {
 
   /** The outcome of a settings change. */
   enum Change {
-    MADE,
+    APPLIED,
     /** Nothing was changed: the settings to be replaced are no longer current. */
-    OTHERS_IN_FORCE,
+    CONFLICT,
     /** Nothing was changed: this leadership has ended, and its settings with it. */
     NOT_LEADING
   }
@@ -27,7 +27,7 @@ public interface LeaderReplica extends Replica {
    * @param ackNanos for each follower, from the moment when the write got its version until the
    *     follower's acknowledgement came; or {@link #NOT_YET}
    */
-  record SampledWrite(Revision token, int required, List<Long> ackNanos) {
+  record SampledWrite(Revision revision, int required, List<Long> ackNanos) {
 
     /** The follower did not acknowledge the write within three seconds. */
     public static final long NOT_YET = -1;
@@ -98,8 +98,9 @@ public interface LeaderReplica extends Replica {
    * Transfers the leadership to another node. New writes wait meanwhile.
    *
    * @param to id or URL of a follower
-   * @return {@link Transition.Moved} once the target leads, {@link Transition.UnknownTarget}, or {@link
-   *     Transition.Refused} or {@link Transition.TimedOut}, after which this node still leads
+   * @return {@link Transition.Transferred} once the target leads, {@link Transition.UnknownTarget},
+   *     or {@link Transition.Refused} or {@link Transition.TimedOut}, after which this node still
+   *     leads
    */
   CompletionStage<Transition> switchOver(String to, long timeoutNanos);
 
@@ -107,18 +108,21 @@ public interface LeaderReplica extends Replica {
   CompletionStage<Members> members();
 
   /**
-   * Adds a node to the cluster, removes one, or replaces one with another. New writes pause briefly.
+   * Adds a node to the cluster, removes one, or replaces one with another. New writes pause
+   * briefly.
    *
    * @param add where other nodes reach the new node; null to add none
    * @param remove id or URL of the node to remove; null to remove none
-   * @return {@link Transition.Reformed} once the change is complete, {@link Transition.UnknownTarget}, {@link
-   *     Transition.Refused}, or {@link Transition.TimedOut} if the change may still complete
+   * @return {@link Transition.Reconfigured} once the change is complete, {@link
+   *     Transition.UnknownTarget}, {@link Transition.Refused}, or {@link Transition.TimedOut} if
+   *     the change may still complete
    */
   CompletionStage<Transition> changeMembers(
       @Nullable HttpUrl add, @Nullable String remove, long timeoutNanos);
 
   /**
-   * Compares all replicas, once the followers have reached the leader's last version or the timeout has expired.
+   * Compares all replicas, once the followers have reached the leader's last version or the timeout
+   * has expired.
    */
   CompletionStage<Convergence> convergence(long timeoutNanos);
 
@@ -135,7 +139,7 @@ public interface LeaderReplica extends Replica {
     }
 
     /** A member's role. */
-    public enum Part {
+    public enum MemberRole {
       LEADER,
       FOLLOWER,
       /** A new node that is catching up, and is not yet a voter. */
@@ -147,6 +151,6 @@ public interface LeaderReplica extends Replica {
      *
      * @param url where other nodes reach it
      */
-    public record Member(String id, String url, Part part) {}
+    public record Member(String id, String url, MemberRole role) {}
   }
 }

@@ -11,8 +11,11 @@ public interface LeaderSearch {
   Optional<LeaderAddress> found();
 
   /** Whether a leader is expected soon, although none is known. */
-  boolean isPromising();
+  boolean expectsLeader();
 
-  /** Completes with the leader as soon as one is known; empty after the timeout, or if no leader is expected. */
+  /**
+   * Completes with the leader as soon as one is known; empty after the timeout, or if no leader is
+   * expected.
+   */
   CompletionStage<Optional<LeaderAddress>> await(long timeoutNanos);
 }

@@ -17,10 +17,9 @@ public record Measures(NodeStatus status, @Nullable OfLog log, @Nullable OfLeade
   /**
    * Measurements of the log.
    *
-   * @param roomBytes the guaranteed free capacity, without the reserve for data other than
-   *     writes
+   * @param freeBytes the guaranteed free capacity, without the reserve for data other than writes
    */
-  public record OfLog(LogCounts counts, long roomBytes) {}
+  public record OfLog(LogCounts counts, long freeBytes) {}
 
   /**
    * Measurements of a leader.

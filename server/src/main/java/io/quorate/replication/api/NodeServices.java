@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.identity.ClusterHeader;
-import io.quorate.core.state.Reached;
+import io.quorate.core.state.VersionWaitOutcome;
 import io.quorate.core.store.Store;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.ReplicationFormat;
@@ -14,13 +14,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations that a node offers to its HTTP pipeline in every role. Any thread may call, and stages may
- * complete on any thread.
+ * The operations that a node offers to its HTTP pipeline in every role. Any thread may call, and
+ * stages may complete on any thread.
  */
 public interface NodeServices {
 
   /** The HTTP header in which another node's request lists the formats that the sender supports. */
-  String FORMATS = Formats.FIELD;
+  String FORMATS = Formats.HEADER;
 
   /** The HTTP header in which a node names its cluster. */
   String CLUSTER = ClusterHeader.NAME;
@@ -28,7 +28,9 @@ public interface NodeServices {
   /** Status of a refusal by {@code ClusterGuard}; the body is the reason, in UTF-8. */
   int MISDIRECTED = 421;
 
-  /** Reads the store on the node's loop, so that no write interleaves. The function must be brief. */
+  /**
+   * Reads the store on the node's loop, so that no write interleaves. The function must be brief.
+   */
   <T> CompletionStage<T> readOnEventLoop(Function<Store, T> read);
 
   /** Finds the cluster's leader. */
@@ -41,7 +43,7 @@ public interface NodeServices {
    * Waits until this node has reached the version: a leader has confirmed this write or all through
    * it, a follower has applied all through it. Cancel the future when nobody waits for it any more.
    */
-  CompletableFuture<Reached> awaitVersion(Revision revision, long timeoutNanos);
+  CompletableFuture<VersionWaitOutcome> awaitVersion(Revision revision, long timeoutNanos);
 
   /**
    * Sends a client the confirmed writes as they are confirmed.
@@ -70,8 +72,8 @@ public interface NodeServices {
    * Makes this node the leader.
    *
    * @param force whether to proceed with too few votes, so that confirmed writes may be lost
-   * @return {@link Transition.Done} once it serves, {@link Transition.Refused}, also if it leads
-   *     already, or {@link Transition.TimedOut}
+   * @return {@link Transition.Promoted} once it serves, {@link Transition.Refused}, also if it
+   *     leads already, or {@link Transition.TimedOut}
    */
   CompletionStage<Transition> promote(boolean force, long timeoutNanos);
 

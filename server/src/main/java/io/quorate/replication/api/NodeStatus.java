@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param completions on the leader, for each quorum that has confirmed a write; null on a follower
  * @param followers on the leader, in the order of its configuration; null on a follower
  * @param durability which of its data survives the end of its process
- * @param standing its vote and lease, and whether it serves
+ * @param election its vote and lease, and whether it serves
  */
 public record NodeStatus(
     String id,
@@ -45,10 +45,10 @@ public record NodeStatus(
     @Nullable List<QuorumCompletions> completions,
     @Nullable List<FollowerStatus> followers,
     Durability durability,
-    Standing standing) {
+    ElectionStatus election) {
 
   /** The range of peer message formats that this release supports. */
-  public static final String FORMATS = Formats.OURS.toString();
+  public static final String FORMATS = Formats.SUPPORTED.toString();
 
   /**
    * Which of a node's data survives the end of its process.
@@ -71,9 +71,9 @@ public record NodeStatus(
   /**
    * A node's vote and lease, and whether it serves.
    *
-   * @param unclean whether the epoch, or one that it builds on, began with a forced promotion, so that confirmed
-   *     writes may have been lost
-   * @param grantedEpoch newest epoch that the node voted for or entered; the node rejects older ones
+   * @param unclean whether the epoch, or one that it builds on, began with a forced promotion, so
+   *     that confirmed writes may have been lost
+   * @param votedEpoch newest epoch that the node voted for or entered; the node rejects older ones
    * @param minWriteQuorum lowest {@code w} above 0 that is accepted
    * @param leaseNanos how long a follower's reply lets its leader serve confirmed reads
    * @param leaseLeftNanos how much longer the leader may serve them; null on a follower
@@ -83,9 +83,9 @@ public record NodeStatus(
    *     a follower
    * @param clusterId null until the nodes have agreed on one
    */
-  public record Standing(
+  public record ElectionStatus(
       boolean unclean,
-      long grantedEpoch,
+      long votedEpoch,
       int minWriteQuorum,
       long leaseNanos,
       @Nullable Long leaseLeftNanos,
@@ -118,14 +118,16 @@ public record NodeStatus(
    * One follower, as its leader knows it.
    *
    * @param state {@code probing}, {@code catching_up} or {@code streaming}
-   * @param lastContactMillis how long ago the follower last responded; null before its first response
-   * @param problem why the follower is unavailable for quorums, such as data of another leadership; null when it is available
+   * @param lastContactMillis how long ago the follower last responded; null before its first
+   *     response
+   * @param problem why the follower is unavailable for quorums, such as data of another leadership;
+   *     null when it is available
    * @param delayError how exact the injected delay was since the settings last changed
    * @param roundTrip for the batches sent to it since the leadership began
    * @param sentBytes bytes of replication handed to the socket since the leadership began
    * @param format of the messages sent to it, the newest that both nodes support; null before its
    *     first reply
-   * @param learns whether the follower is a learner, which becomes a voter once it has caught up
+   * @param learner whether the follower is a learner, which becomes a voter once it has caught up
    */
   public record FollowerStatus(
       String id,
@@ -140,7 +142,7 @@ public record NodeStatus(
       RoundTrip roundTrip,
       long sentBytes,
       @Nullable Integer format,
-      boolean learns) {}
+      boolean learner) {}
 
   /**
    * From the moment a mutation was due to the moment its bytes were handed to the socket;
@@ -149,8 +151,8 @@ public record NodeStatus(
   public record DelayError(long count, double p50Micros, double p99Micros, double maxMicros) {}
 
   /**
-   * From the moment a batch of appends was handed to the socket to its response, without the injected
-   * delay; microseconds, all 0 while the count is 0.
+   * From the moment a batch of appends was handed to the socket to its response, without the
+   * injected delay; microseconds, all 0 while the count is 0.
    *
    * @param count batches that got a response
    */

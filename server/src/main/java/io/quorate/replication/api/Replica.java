@@ -25,5 +25,5 @@ public interface Replica {
   long defaultTimeoutNanos();
 
   /** Why this node is not ready to serve; empty when it is. */
-  Optional<String> unready();
+  Optional<String> notReadyReason();
 }

@@ -8,7 +8,7 @@ public enum Role {
   FOLLOWER;
 
   /** The role's name in the configuration and the status. */
-  public String word() {
+  public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 }

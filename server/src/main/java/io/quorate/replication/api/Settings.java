@@ -9,20 +9,20 @@ import java.util.Map;
  * @param minDelayNanos lower bound of the injected delay
  * @param maxDelayNanos upper bound of the injected delay
  * @param writeTimeoutNanos the timeout of a write that specifies none
- * @param ownDelays delay overrides by follower index; the next leader does not inherit them
+ * @param delayOverrides delay overrides by follower index; the next leader does not inherit them
  */
 public record Settings(
     int writeQuorum,
     long minDelayNanos,
     long maxDelayNanos,
     long writeTimeoutNanos,
-    Map<Integer, Delay> ownDelays) {
+    Map<Integer, Delay> delayOverrides) {
 
   /** The bounds of an injected delay. */
   public record Delay(long minNanos, long maxNanos) {}
 
   public Settings {
-    ownDelays = Map.copyOf(ownDelays);
+    delayOverrides = Map.copyOf(delayOverrides);
   }
 
   /** The same delay for all followers. */
@@ -32,6 +32,6 @@ public record Settings(
 
   /** The bounds of the delay that is injected for a follower. */
   public Delay delayOf(int follower) {
-    return ownDelays.getOrDefault(follower, new Delay(minDelayNanos, maxDelayNanos));
+    return delayOverrides.getOrDefault(follower, new Delay(minDelayNanos, maxDelayNanos));
   }
 }

@@ -10,7 +10,7 @@ public sealed interface Transition {
    * @param baseVersion the version at which the epoch begins
    * @param unclean whether this was a forced promotion, so that confirmed writes may be missing
    */
-  record Done(String id, long epoch, long baseVersion, boolean unclean) implements Transition {}
+  record Promoted(String id, long epoch, long baseVersion, boolean unclean) implements Transition {}
 
   /**
    * Another node leads in place of this one.
@@ -20,7 +20,7 @@ public sealed interface Transition {
    * @param epoch the new leader's
    * @param pausedNanos how long no write was assigned a version
    */
-  record Moved(String from, String to, long epoch, long pausedNanos) implements Transition {}
+  record Transferred(String from, String to, long epoch, long pausedNanos) implements Transition {}
 
   /**
    * The membership change is complete.
@@ -28,16 +28,16 @@ public sealed interface Transition {
    * @param epoch of the leadership that began with the new members
    * @param pausedNanos how long no write was assigned a version
    */
-  record Reformed(long epoch, long pausedNanos) implements Transition {}
+  record Reconfigured(long epoch, long pausedNanos) implements Transition {}
 
   /**
    * The change was refused without lasting harm: a later attempt can still succeed.
    *
    * @param reason what is missing, and what could be lost by forcing the change
-   * @param grants nodes that voted or would vote for the epoch, the candidate included
+   * @param votes nodes that voted or would vote for the epoch, the candidate included
    * @param needed the votes required; 0 when the refusal has another cause
    */
-  record Refused(String reason, int grants, int needed) implements Transition {
+  record Refused(String reason, int votes, int needed) implements Transition {
 
     /** A refusal that is not about votes. */
     public Refused(String reason) {

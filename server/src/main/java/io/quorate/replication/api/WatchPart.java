@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface WatchPart {
 
   /**
-   * Confirmed writes in the order of their revisions, encoded by {@link EventTexts}; or a piece of a
-   * large one, whose rest comes next.
+   * Confirmed writes in the order of their revisions, encoded by {@link EventTexts}; or a piece of
+   * a large one, whose rest comes next.
    *
    * @param text the texts' own bytes, or a copy of the piece, so that it keeps nothing else in
    *     memory; on the heap: a socket copies them as it writes them

@@ -10,7 +10,7 @@ public sealed interface WatchStart {
    *
    * @param after writes newer than this are sent
    */
-  record Begun(WatchStream stream, Revision after) implements WatchStart {}
+  record Started(WatchStream stream, Revision after) implements WatchStart {}
 
   /**
    * The node no longer holds all the writes that the watch would need.

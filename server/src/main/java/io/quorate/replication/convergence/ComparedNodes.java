@@ -9,7 +9,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.leader.Leader;
 import io.quorate.replication.convergence.DigestFormat.Bucket;
 import io.quorate.replication.convergence.DigestFormat.BucketSums;
-import io.quorate.replication.convergence.DigestFormat.Held;
+import io.quorate.replication.convergence.DigestFormat.KeyDigest;
 import io.quorate.replication.link.FollowerLink;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +21,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Queries the leader and its followers on behalf of a {@link ConvergenceCheck}, which does not run on
- * the leader's thread.
+ * Queries the leader and its followers on behalf of a {@link ConvergenceCheck}, which does not run
+ * on the leader's thread.
  */
 public final class ComparedNodes implements ConvergenceCheck.Nodes {
 
@@ -32,7 +32,7 @@ public final class ComparedNodes implements ConvergenceCheck.Nodes {
   private final EventLoop loop;
   private final Leader leader;
   private final List<FollowerLink> links;
-  private final Supplier<ConvergenceCheck.Standing> clusterState;
+  private final Supplier<ConvergenceCheck.ClusterState> clusterState;
   private final long deadlineNanos;
 
   /**
@@ -46,7 +46,7 @@ public final class ComparedNodes implements ConvergenceCheck.Nodes {
       EventLoop loop,
       Leader leader,
       List<FollowerLink> links,
-      Supplier<ConvergenceCheck.Standing> clusterState,
+      Supplier<ConvergenceCheck.ClusterState> clusterState,
       long deadlineNanos) {
     this.loop = loop;
     this.leader = leader;
@@ -56,7 +56,7 @@ public final class ComparedNodes implements ConvergenceCheck.Nodes {
   }
 
   @Override
-  public ConvergenceCheck.Standing standing() {
+  public ConvergenceCheck.ClusterState clusterState() {
     return onLoop(clusterState);
   }
 
@@ -85,21 +85,23 @@ public final class ComparedNodes implements ConvergenceCheck.Nodes {
   }
 
   @Override
-  public Map<Key, Held> leaderBucket(int bucket) {
+  public Map<Key, KeyDigest> leaderBucket(int bucket) {
     ByteBuf written = Unpooled.buffer();
     DigestFormat.writeBucket(written, leadership(), leader.store(), bucket);
-    return DigestFormat.readBucket(written).held();
+    return DigestFormat.readBucket(written).entries();
   }
 
   @Override
-  public Optional<Map<Key, Held>> followerBucket(int follower, int bucket) {
-    return request(follower, DigestFormat.BUCKET, new byte[] {(byte) bucket}, DigestFormat::readBucket)
+  public Optional<Map<Key, KeyDigest>> followerBucket(int follower, int bucket) {
+    return request(
+            follower, DigestFormat.BUCKET, new byte[] {(byte) bucket}, DigestFormat::readBucket)
         .filter(response -> response.leadership().equals(leadership()))
-        .map(Bucket::held);
+        .map(Bucket::entries);
   }
 
   /** Blocks until the follower has responded, its link has failed, or the timeout has expired. */
-  private <T> Optional<T> request(int follower, String path, byte[] body, Function<ByteBuf, T> reader) {
+  private <T> Optional<T> request(
+      int follower, String path, byte[] body, Function<ByteBuf, T> reader) {
     try {
       byte[] response =
           CompletableFuture.completedFuture(path)
@@ -115,7 +117,7 @@ public final class ComparedNodes implements ConvergenceCheck.Nodes {
   /** Does not use a closed link, because nothing would time out the request. */
   private CompletableFuture<byte[]> requestOnLoop(int follower, String path, byte[] body) {
     return clusterState.get().leading()
-        ? links.get(follower).ask(path, Unpooled.wrappedBuffer(body))
+        ? links.get(follower).request(path, Unpooled.wrappedBuffer(body))
         : CompletableFuture.failedFuture(new IllegalStateException("the leadership has ended"));
   }
 

@@ -7,7 +7,7 @@ import io.quorate.replication.api.Convergence;
 import io.quorate.replication.api.Convergence.Difference;
 import io.quorate.replication.api.Convergence.FollowerDigest;
 import io.quorate.replication.convergence.DigestFormat.BucketSums;
-import io.quorate.replication.convergence.DigestFormat.Held;
+import io.quorate.replication.convergence.DigestFormat.KeyDigest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,17 +28,17 @@ public final class ConvergenceCheck {
   public interface Nodes {
 
     /** The current state of the leader and its followers. */
-    Standing standing();
+    ClusterState clusterState();
 
     BucketSums leaderSums();
 
     /** Empty when the follower does not respond. */
     Optional<BucketSums> followerSums(int follower);
 
-    Map<Key, Held> leaderBucket(int bucket);
+    Map<Key, KeyDigest> leaderBucket(int bucket);
 
     /** Empty when the follower does not respond. */
-    Optional<Map<Key, Held>> followerBucket(int follower, int bucket);
+    Optional<Map<Key, KeyDigest>> followerBucket(int follower, int bucket);
   }
 
   /**
@@ -46,7 +46,7 @@ public final class ConvergenceCheck {
    *
    * @param leading whether the leadership still lasts
    */
-  public record Standing(
+  public record ClusterState(
       String leaderId, boolean leading, long epoch, long lastVersion, List<Follower> followers) {
 
     /**
@@ -74,16 +74,16 @@ public final class ConvergenceCheck {
    * leadership is not reported for another.
    */
   public Convergence compare() {
-    Standing before = nodes.standing();
+    ClusterState before = nodes.clusterState();
     if (!before.leading()) {
       return ended(before);
     }
     Convergence found = compare(before);
-    return nodes.standing().leading() ? found : ended(before);
+    return nodes.clusterState().leading() ? found : ended(before);
   }
 
   /** The result for a leadership that has ended: unknown. */
-  static Convergence ended(Standing before) {
+  static Convergence ended(ClusterState before) {
     return new Convergence(
         null,
         before.lastVersion(),
@@ -97,7 +97,7 @@ public final class ConvergenceCheck {
         "the leadership of epoch " + before.epoch() + " has ended");
   }
 
-  private Convergence compare(Standing before) {
+  private Convergence compare(ClusterState before) {
     BucketSums leader = nodes.leaderSums();
     List<Optional<BucketSums>> followers = new ArrayList<>();
     for (int follower = 0; follower < before.followers().size(); follower++) {
@@ -105,7 +105,7 @@ public final class ConvergenceCheck {
       followers.add(connected ? nodes.followerSums(follower) : Optional.empty());
     }
     boolean quiet =
-        nodes.standing().lastVersion() == before.lastVersion()
+        nodes.clusterState().lastVersion() == before.lastVersion()
             && leader.lastVersion() == before.lastVersion();
     List<FollowerDigest> digests = new ArrayList<>();
     List<String> problems = new ArrayList<>();
@@ -153,7 +153,10 @@ public final class ConvergenceCheck {
         : new Verdict(null, String.join("; ", problems));
   }
 
-  /** Null when the two cannot be compared, because the follower is at another version or in another leadership. */
+  /**
+   * Null when the two cannot be compared, because the follower is at another version or in another
+   * leadership.
+   */
   private static @Nullable Boolean equal(BucketSums leader, BucketSums follower) {
     boolean comparable =
         isOfSameLeadership(leader, follower)
@@ -168,7 +171,7 @@ public final class ConvergenceCheck {
   }
 
   private static String whyNotComparable(
-      Standing.Follower follower, @Nullable BucketSums sums, BucketSums leader) {
+      ClusterState.Follower follower, @Nullable BucketSums sums, BucketSums leader) {
     if (sums == null) {
       String problem = follower.problem();
       return follower.id() + " " + (problem == null ? "is unreachable" : problem);
@@ -184,7 +187,7 @@ public final class ConvergenceCheck {
   }
 
   private List<Difference> differences(
-      Standing state, BucketSums leader, List<Optional<BucketSums>> followers) {
+      ClusterState state, BucketSums leader, List<Optional<BucketSums>> followers) {
     List<Difference> differences = new ArrayList<>();
     for (int bucket = 0; bucket < StoreDigester.BUCKETS; bucket++) {
       if (differences.size() < MAX_DIFFERENCES && differs(bucket, leader, followers)) {
@@ -204,11 +207,11 @@ public final class ConvergenceCheck {
                 Boolean.FALSE.equals(equal(leader, sums)) && !sums.sums().get(bucket).equals(sum));
   }
 
-  private void addDifferences(Standing state, int bucket, List<Difference> differences) {
-    Map<String, Map<Key, Held>> buckets = new LinkedHashMap<>();
+  private void addDifferences(ClusterState state, int bucket, List<Difference> differences) {
+    Map<String, Map<Key, KeyDigest>> buckets = new LinkedHashMap<>();
     buckets.put(state.leaderId(), nodes.leaderBucket(bucket));
     for (int follower = 0; follower < state.followers().size(); follower++) {
-      Standing.Follower target = state.followers().get(follower);
+      ClusterState.Follower target = state.followers().get(follower);
       if (target.connected()) {
         nodes.followerBucket(follower, bucket).ifPresent(held -> buckets.put(target.id(), held));
       }
@@ -227,12 +230,12 @@ public final class ConvergenceCheck {
   }
 
   private static Map<String, @Nullable String> versions(
-      Map<String, Map<Key, Held>> buckets, Key key) {
+      Map<String, Map<Key, KeyDigest>> buckets, Key key) {
     Map<String, @Nullable String> versions = new LinkedHashMap<>();
     buckets.forEach(
         (id, held) -> {
-          Held entry = held.get(key);
-          Revision revision = entry == null ? null : entry.token();
+          KeyDigest entry = held.get(key);
+          Revision revision = entry == null ? null : entry.revision();
           versions.put(id, revision == null ? null : revision.toString());
         });
     return versions;

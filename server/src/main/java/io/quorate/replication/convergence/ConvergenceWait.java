@@ -9,15 +9,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the replicas once the followers have caught up, and again until there is a result, the deadline has passed or the leadership has ended. Waits on the leader's loop, so that a long wait blocks no
- * thread that the next one needs.
+ * Compares the replicas once the followers have caught up, and again until there is a result, the
+ * deadline has passed or the leadership has ended. Waits on the leader's loop, so that a long wait
+ * blocks no thread that the next one needs.
  */
 public final class ConvergenceWait {
 
   private static final long POLL_INTERVAL_MILLIS = 10;
 
   private final EventLoop loop;
-  private final Supplier<ConvergenceCheck.Standing> clusterState;
+  private final Supplier<ConvergenceCheck.ClusterState> clusterState;
   private final Supplier<CompletionStage<Convergence>> compare;
   private final long deadlineNanos;
   private final CompletableFuture<Convergence> result = new CompletableFuture<>();
@@ -30,7 +31,7 @@ public final class ConvergenceWait {
    */
   public ConvergenceWait(
       EventLoop loop,
-      Supplier<ConvergenceCheck.Standing> clusterState,
+      Supplier<ConvergenceCheck.ClusterState> clusterState,
       Supplier<CompletionStage<Convergence>> compare,
       long deadlineNanos) {
     this.loop = loop;
@@ -52,21 +53,26 @@ public final class ConvergenceWait {
     }
   }
 
-  private void evaluate(ConvergenceCheck.Standing state) {
+  private void evaluate(ConvergenceCheck.ClusterState state) {
     boolean expired = System.nanoTime() - deadlineNanos >= 0;
     if (!state.leading()) {
       result.complete(ConvergenceCheck.ended(state));
     } else if (expired || state.allCaughtUp()) {
-      compare.get().whenCompleteAsync((found, failure) -> onCompared(found, failure, expired), loop);
+      compare
+          .get()
+          .whenCompleteAsync((found, failure) -> onCompared(found, failure, expired), loop);
     } else {
       schedulePoll();
     }
   }
 
-  private void onCompared(@Nullable Convergence found, @Nullable Throwable failure, boolean expired) {
+  private void onCompared(
+      @Nullable Convergence found, @Nullable Throwable failure, boolean expired) {
     if (found == null) {
       result.completeExceptionally(
-          failure == null ? new IllegalStateException("the comparison returned no result") : failure);
+          failure == null
+              ? new IllegalStateException("the comparison returned no result")
+              : failure);
     } else if (expired || found.converged() != null) {
       result.complete(found);
     } else {

@@ -43,8 +43,8 @@ public final class DigestFormat {
   /**
    * A node's digest with the sum of each bucket, in hexadecimal.
    *
-   * @param leadership the node's leadership throughout the computation; {@link Leadership#NONE} if it was in
-   *     none, or entered another meanwhile
+   * @param leadership the node's leadership throughout the computation; {@link Leadership#NONE} if
+   *     it was in none, or entered another meanwhile
    */
   record BucketSums(
       Leadership leadership,
@@ -69,14 +69,14 @@ public final class DigestFormat {
    * What a node holds for one key: its version, and the SHA-256 that goes into the digest, in
    * hexadecimal.
    */
-  record Held(Revision token, String hash) {}
+  record KeyDigest(Revision revision, String hash) {}
 
   /**
    * What a node holds for the keys of one bucket.
    *
    * @param leadership the leadership that the node has entered
    */
-  record Bucket(Leadership leadership, Map<Key, Held> held) {}
+  record Bucket(Leadership leadership, Map<Key, KeyDigest> entries) {}
 
   private static void writeLeadership(ByteBuf out, Leadership leadership) {
     out.writeLong(leadership.epoch()).writeLong(leadership.id());
@@ -133,12 +133,12 @@ public final class DigestFormat {
     Leadership leadership = readLeadership(in);
     int count = need(in, 4).readInt();
     check(count >= 0 && count <= in.readableBytes() / ENTRY_HEADER_BYTES, "count", count);
-    Map<Key, Held> held = new HashMap<>();
+    Map<Key, KeyDigest> held = new HashMap<>();
     for (int i = 0; i < count; i++) {
       Key key = new Key(Bytes.readBytes(in, need(in, 2).readUnsignedShort()));
       need(in, 2 * Long.BYTES);
       Revision revision = new Revision(in.readLong(), in.readLong());
-      held.put(key, new Held(revision, readHash(in)));
+      held.put(key, new KeyDigest(revision, readHash(in)));
     }
     checkEnd(in);
     return new Bucket(leadership, held);

@@ -36,12 +36,14 @@ public final class Digests {
   }
 
   /** Responds to a leader that compares digests. */
-  public CompletionStage<ReplicationResponse> answerSums() {
+  public CompletionStage<ReplicationResponse> serveSums() {
     return sums().thenApply(sums -> ok(body -> DigestFormat.writeSums(body, sums)));
   }
 
-  /** Responds to a leader that searches for differences; 409 if the leadership changed meanwhile. */
-  public CompletionStage<ReplicationResponse> answerBucket(int bucket) {
+  /**
+   * Responds to a leader that searches for differences; 409 if the leadership changed meanwhile.
+   */
+  public CompletionStage<ReplicationResponse> serveBucket(int bucket) {
     return currentLeadership()
         .thenCompose(
             before ->
@@ -55,7 +57,10 @@ public final class Digests {
                         response ->
                             currentLeadership()
                                 .thenApply(
-                                    after -> after.equals(before) ? response : replaceWithConflict(response))));
+                                    after ->
+                                        after.equals(before)
+                                            ? response
+                                            : replaceWithConflict(response))));
   }
 
   private CompletionStage<Leadership> currentLeadership() {

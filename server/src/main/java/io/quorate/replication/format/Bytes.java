@@ -2,12 +2,12 @@ package io.quorate.replication.format;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
-import io.quorate.core.data.AttributeBytes;
+import io.quorate.core.data.AttributeCodec;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.MutationBytes;
+import io.quorate.core.data.MutationCodec;
 import io.quorate.core.data.ProcessIdentity;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -24,7 +24,7 @@ import java.util.List;
  *  text       u16 length | UTF-8
  *  leadership i64 epoch | i64 id
  *  process    i64 incarnation | i64 boot
- *  mutation   as documented in {@link MutationBytes}
+ *  mutation   as documented in {@link MutationCodec}
  *  mutations  i32 count | mutation ...
  * </pre>
  */
@@ -106,14 +106,14 @@ public final class Bytes {
   }
 
   public static void writeMutation(ByteBuf out, Mutation mutation) {
-    ByteBuffer bytes = ByteBuffer.allocate(MutationBytes.sizeBytes(mutation));
-    MutationBytes.write(bytes, 0, mutation);
+    ByteBuffer bytes = ByteBuffer.allocate(MutationCodec.sizeBytes(mutation));
+    MutationCodec.write(bytes, 0, mutation);
     out.writeBytes(bytes);
   }
 
   static List<Mutation> readMutations(ByteBuf in) {
     int count = need(in, 4).readInt();
-    check(count >= 0 && count <= in.readableBytes() / MutationBytes.HEADER_BYTES, "count", count);
+    check(count >= 0 && count <= in.readableBytes() / MutationCodec.HEADER_BYTES, "count", count);
     List<Mutation> mutations = new ArrayList<>(count);
     int rest = 0;
     for (int i = 0; i < count; i++) {
@@ -128,11 +128,11 @@ public final class Bytes {
   }
 
   private static Mutation readMutation(ByteBuf in) {
-    need(in, MutationBytes.HEADER_BYTES);
+    need(in, MutationCodec.HEADER_BYTES);
     long epoch = in.readLong();
     long version = in.readLong();
     int keyField = in.readUnsignedShort();
-    int keyLength = keyField & ~MutationBytes.WITH_ATTRIBUTES;
+    int keyLength = keyField & ~MutationCodec.WITH_ATTRIBUTES;
     int valueLength = in.readInt();
     check(epoch > 0, "epoch", epoch);
     check(version > 0, "version", version);
@@ -149,7 +149,7 @@ public final class Bytes {
     int length = need(in, Short.BYTES).readUnsignedShort();
     ByteBuffer bytes = ByteBuffer.wrap(readBytes(in, length));
     try {
-      return AttributeBytes.read(bytes, 0, length);
+      return AttributeCodec.read(bytes, 0, length);
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {
       throw new CorruptedFrameException("replication format: attributes", malformed);
     }

@@ -32,7 +32,7 @@ final class Fields {
   }
 
   /** Whether messages of this format have fields. */
-  static boolean areIn(int format) {
+  static boolean existIn(int format) {
     return format >= SINCE_FORMAT;
   }
 
@@ -49,7 +49,7 @@ final class Fields {
 
   /** Reads the rest of a message. */
   static void read(ByteBuf in, int format, Reader reader) {
-    while (areIn(format) && in.isReadable()) {
+    while (existIn(format) && in.isReadable()) {
       int tag = need(in, 3).readUnsignedByte();
       int length = in.readUnsignedShort();
       reader.read(tag, need(in, length).readSlice(length));

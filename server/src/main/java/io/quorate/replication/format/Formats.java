@@ -10,7 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The message formats that a node supports, from the oldest to the newest. Two nodes use the newest that both support, and agree on it without an extra message:
+ * The message formats that a node supports, from the oldest to the newest. Two nodes use the newest
+ * that both support, and agree on it without an extra message:
  *
  * <pre>
  *  sender    lists its formats in a header of every request but an append:  quorate-formats: 6-8
@@ -18,26 +19,27 @@ import java.util.regex.Pattern;
  *  sender    starts with its oldest format, and continues in the format of the reply
  * </pre>
  *
- * <p>Release b189245 sends no such header, and supports only format 6. If a request lists the sender's formats, but is in one that the receiver does not support, the receiver responds with 415 and its own formats, the
- * same way in every release:
+ * <p>Release b189245 sends no such header, and supports only format 6. If a request lists the
+ * sender's formats, but is in one that the receiver does not support, the receiver responds with
+ * 415 and its own formats, the same way in every release:
  *
  * <pre>
  *  formats   u8 0 | u8 oldest | u8 newest
  * </pre>
  */
-public record Formats(int least, int newest) {
+public record Formats(int oldest, int newest) {
 
   /** The formats that this release supports. */
-  public static final Formats OURS = new Formats(6, 8);
+  public static final Formats SUPPORTED = new Formats(6, 8);
 
   /** The first format that includes the voter configuration, which membership changes require. */
-  public static final int LEAST_WITH_VOTES = 8;
+  public static final int FIRST_WITH_MEMBERSHIP_CHANGES = 8;
 
   /** The HTTP header of a request that lists the sender's formats. */
-  public static final String FIELD = "quorate-formats";
+  public static final String HEADER = "quorate-formats";
 
   /** HTTP status of a response that lists the receiver's formats. */
-  public static final int NOT_SPOKEN = 415;
+  public static final int UNSUPPORTED_STATUS = 415;
 
   /** Means that there is no format. */
   public static final int NONE = 0;
@@ -45,12 +47,13 @@ public record Formats(int least, int newest) {
   private static final Pattern TEXT = Pattern.compile("([0-9]{1,3})-([0-9]{1,3})");
 
   /**
-   * Reads the byte that every message begins with, and rejects a format that this release does not support.
+   * Reads the byte that every message begins with, and rejects a format that this release does not
+   * support.
    */
   static int readFormat(ByteBuf in) {
     int format = need(in, 1).readUnsignedByte();
-    if (!OURS.speaks(format)) {
-      throw new NotSpokenException(format);
+    if (!SUPPORTED.supports(format)) {
+      throw new UnsupportedFormatException(format);
     }
     return format;
   }
@@ -59,13 +62,13 @@ public record Formats(int least, int newest) {
   public static Formats parse(String text) {
     Matcher parts = TEXT.matcher(text);
     if (!parts.matches()) {
-      throw new CorruptedFrameException("replication format: " + FIELD + " is " + text);
+      throw new CorruptedFrameException("replication format: " + HEADER + " is " + text);
     }
     return new Formats(Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)));
   }
 
   public void write(ByteBuf out) {
-    out.writeByte(NONE).writeByte(least).writeByte(newest);
+    out.writeByte(NONE).writeByte(oldest).writeByte(newest);
   }
 
   public static Formats read(ByteBuf in) {
@@ -76,49 +79,49 @@ public record Formats(int least, int newest) {
     return formats;
   }
 
-  boolean speaks(int format) {
-    return format >= least && format <= newest;
+  boolean supports(int format) {
+    return format >= oldest && format <= newest;
   }
 
   /** Whether this format supports membership changes. */
-  public static boolean knowsThatNodesChange(int format) {
-    return format >= LEAST_WITH_VOTES;
+  public static boolean supportsMembershipChanges(int format) {
+    return format >= FIRST_WITH_MEMBERSHIP_CHANGES;
   }
 
   /** The newest format in both ranges; {@link #NONE} if there is none. */
   public int newestCommon(Formats other) {
     int common = Math.min(newest, other.newest);
-    return speaks(common) && other.speaks(common) ? common : NONE;
+    return supports(common) && other.supports(common) ? common : NONE;
   }
 
   @Override
   public String toString() {
-    return least + "-" + newest;
+    return oldest + "-" + newest;
   }
 
   /** Why two nodes cannot communicate, worded to follow the other node's name. */
-  public static String nothingInCommon(String others) {
+  public static String incompatibilityMessage(String others) {
     return "supports peer message formats "
         + others
         + ", and this node "
-        + OURS
+        + SUPPORTED
         + ": only neighbouring releases replicate with each other";
   }
 
   /** A node with which this one has no format in common. */
-  public static final class NothingInCommonException extends CorruptedFrameException {
+  public static final class NoCommonFormatException extends CorruptedFrameException {
     private static final long serialVersionUID = 1;
 
-    public NothingInCommonException(Formats others) {
-      super(nothingInCommon(others.toString()));
+    public NoCommonFormatException(Formats others) {
+      super(incompatibilityMessage(others.toString()));
     }
   }
 
   /** A message in a format that this release does not support. */
-  public static final class NotSpokenException extends CorruptedFrameException {
+  public static final class UnsupportedFormatException extends CorruptedFrameException {
     private static final long serialVersionUID = 1;
 
-    NotSpokenException(int format) {
+    UnsupportedFormatException(int format) {
       super("replication format: format is " + format);
     }
   }

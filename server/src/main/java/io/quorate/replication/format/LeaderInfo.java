@@ -1,7 +1,7 @@
 package io.quorate.replication.format;
 
-import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.data.Membership;
+import io.quorate.core.follower.LeaderAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param url the URL that the leader advertises to clients, without a slash at the end
  * @param members the nodes of the cluster, and which of them the other node is
  * @param automaticFailover whether failover is automatic; null if the leader omits the field
- * @param index of the leader among the members; {@link #NOT_TOLD} if the leader omits the field
+ * @param index of the leader among the members; {@link #UNKNOWN_INDEX} if the leader omits the
+ *     field
  * @param encrypted whether the leader accepts only TLS connections
  */
 public record LeaderInfo(
@@ -22,13 +23,13 @@ public record LeaderInfo(
     int index,
     boolean encrypted) {
 
-  public static final int NOT_TOLD = -1;
+  public static final int UNKNOWN_INDEX = -1;
 
   private static final String HTTP_PREFIX = "http://";
 
   /** Fills in a missing index from the same leader's previous heartbeat. */
   public LeaderInfo with(@Nullable LeaderInfo before) {
-    if (index != NOT_TOLD
+    if (index != UNKNOWN_INDEX
         || before == null
         || !before.id.equals(id)
         || !before.members.urls().equals(members.urls())) {

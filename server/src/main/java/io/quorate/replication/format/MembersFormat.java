@@ -4,8 +4,8 @@ import static io.quorate.replication.format.Bytes.check;
 import static io.quorate.replication.format.Bytes.need;
 
 import io.netty.buffer.ByteBuf;
-import io.quorate.core.data.Membership;
 import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Membership;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,9 +44,10 @@ final class MembersFormat {
     out.writeByte(config.learner()).writeByte(config.replaced());
   }
 
-  static JointConfig readVotes(ByteBuf in) {
+  static JointConfig readConfig(ByteBuf in) {
     need(in, CONFIG_BYTES);
-    return new JointConfig(in.readLong(), in.readLong(), in.readLong(), in.readByte(), in.readByte());
+    return new JointConfig(
+        in.readLong(), in.readLong(), in.readLong(), in.readByte(), in.readByte());
   }
 
   /** Reads what {@link #write(ByteBuf, Membership)} has written. */
@@ -56,13 +57,13 @@ final class MembersFormat {
     long minDelayNanos = in.readLong();
     long maxDelayNanos = in.readLong();
     Membership members = readUrls(in, writeQuorum, minDelayNanos, maxDelayNanos);
-    return with(members, readVotes(in));
+    return with(members, readConfig(in));
   }
 
   /** Validates a voter configuration that was read, and combines it with the members. */
   static Membership with(Membership members, JointConfig config) {
     for (int node : new int[] {config.learner(), config.replaced()}) {
-      check(node >= JointConfig.NOBODY && node < members.urls().size(), "node index", node);
+      check(node >= JointConfig.NO_NODE && node < members.urls().size(), "node index", node);
     }
     return members.with(config);
   }
@@ -77,6 +78,10 @@ final class MembersFormat {
       urls.add(Bytes.readText(in));
     }
     return new Membership(
-        urls, self == NO_NODE ? JointConfig.NOBODY : self, writeQuorum, minDelayNanos, maxDelayNanos);
+        urls,
+        self == NO_NODE ? JointConfig.NO_NODE : self,
+        writeQuorum,
+        minDelayNanos,
+        maxDelayNanos);
   }
 }

@@ -4,13 +4,16 @@ import static io.quorate.replication.format.Bytes.checkEnd;
 import static io.quorate.replication.format.Bytes.need;
 
 import io.netty.buffer.ByteBuf;
-import io.quorate.core.data.Membership;
 import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Membership;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link Fields} of heartbeats, and of the replies to them and to vote requests: the cluster's
- * time when the message was sent ({@link io.quorate.core.Node#clusterMillis}), whether failover is automatic, which member leads, whether the leader accepts only TLS connections, the voter configuration of the nodes in the heartbeat, and, in a reply to a node that has missed a membership change, the complete membership.
+ * time when the message was sent ({@link io.quorate.core.Node#clusterMillis}), whether failover is
+ * automatic, which member leads, whether the leader accepts only TLS connections, the voter
+ * configuration of the nodes in the heartbeat, and, in a reply to a node that has missed a
+ * membership change, the complete membership.
  *
  * <pre>
  *  time      u8 1 | u16 8 | i64 milliseconds since 1970
@@ -23,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sentMillis 0 if the sender omits the field
  * @param automaticFailover null if the sender omits the field
- * @param leader {@link LeaderInfo#NOT_TOLD} if the sender omits the field
+ * @param leader {@link LeaderInfo#UNKNOWN_INDEX} if the sender omits the field
  * @param encrypted false if the sender omits the field
- * @param votes null if the cluster still has its initial membership
+ * @param config null if the cluster still has its initial membership
  * @param members null if the sender omits the field
  */
 record PeerFields(
@@ -33,7 +36,7 @@ record PeerFields(
     @Nullable Boolean automaticFailover,
     int leader,
     boolean encrypted,
-    @Nullable JointConfig votes,
+    @Nullable JointConfig config,
     @Nullable Membership members) {
 
   private static final int TIME = 1;
@@ -44,11 +47,11 @@ record PeerFields(
   private static final int MEMBERS = 6;
 
   private static final PeerFields NONE =
-      new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, null, null);
+      new PeerFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, null, null);
 
   /** Writes the fields that are set, if the format has fields. */
   void write(ByteBuf out, int format) {
-    if (!Fields.areIn(format)) {
+    if (!Fields.existIn(format)) {
       return;
     }
     if (sentMillis != 0) {
@@ -57,14 +60,14 @@ record PeerFields(
     if (automaticFailover != null) {
       Fields.write(out, FAILOVER, value -> value.writeByte(automaticFailover ? 1 : 0));
     }
-    if (leader != LeaderInfo.NOT_TOLD) {
+    if (leader != LeaderInfo.UNKNOWN_INDEX) {
       Fields.write(out, LEADER, value -> value.writeByte(leader));
     }
     if (encrypted) {
       Fields.write(out, TLS, value -> value.writeByte(1));
     }
-    if (votes != null) {
-      Fields.write(out, CONFIG, value -> MembersFormat.write(value, votes));
+    if (config != null) {
+      Fields.write(out, CONFIG, value -> MembersFormat.write(value, config));
     }
     if (members != null) {
       Fields.write(out, MEMBERS, value -> MembersFormat.write(value, members));
@@ -91,7 +94,7 @@ record PeerFields(
 
     private long sentMillis;
     private @Nullable Boolean automaticFailover;
-    private int leader = LeaderInfo.NOT_TOLD;
+    private int leader = LeaderInfo.UNKNOWN_INDEX;
     private boolean encrypted;
     private @Nullable JointConfig votes;
     private @Nullable Membership members;
@@ -103,7 +106,7 @@ record PeerFields(
         case FAILOVER -> automaticFailover = need(value, 1).readByte() != 0;
         case LEADER -> leader = need(value, 1).readUnsignedByte();
         case TLS -> encrypted = need(value, 1).readByte() != 0;
-        case CONFIG -> votes = MembersFormat.readVotes(value);
+        case CONFIG -> votes = MembersFormat.readConfig(value);
         case MEMBERS -> members = MembersFormat.read(value);
         default -> {
           return; // a field of a later release

@@ -7,15 +7,15 @@ import static io.quorate.replication.format.Bytes.need;
 import io.netty.buffer.ByteBuf;
 import io.quorate.core.data.Append;
 import io.quorate.core.data.EpochState;
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Pull;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
-import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.VoteRequest;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,7 +24,8 @@ import java.util.List;
  * {@link Bytes} and {@link ReplyFormat}. Each begins with one byte, its {@linkplain Formats
  * format}. A format that this release does not support is rejected, and so is anything too short or
  * too long. Format 7 is format 6 with {@link Fields} at the end of the heartbeat and the reply, and
- * format 8 supports membership changes. The path of a heartbeat is {@code hello}, and that of a vote request is {@value #VOTE}.
+ * format 8 supports membership changes. The path of a heartbeat is {@code hello}, and that of a
+ * vote request is {@value #VOTE}.
  *
  * <pre>
  *  heartbeat u8 format | leadership | process | i64 base | u8 flags (1 elected, 2 unclean)
@@ -67,21 +68,25 @@ public final class ReplicationFormat {
 
   private ReplicationFormat() {}
 
-  /** Whether a candidate may send this request, so that the response includes the cluster's time and ID. */
-  public static boolean isOfElection(String path) {
+  /**
+   * Whether a candidate may send this request, so that the response includes the cluster's time and
+   * ID.
+   */
+  public static boolean isElectionRequest(String path) {
     return path.equals(HEARTBEAT) || path.equals(VOTE);
   }
 
   /**
    * A heartbeat and the leader's description of itself.
    *
-   * @param sentMillis the cluster's time when the heartbeat was sent; 0 if the leader omits the field
+   * @param sentMillis the cluster's time when the heartbeat was sent; 0 if the leader omits the
+   *     field
    */
-  public record HeartbeatMessage(Heartbeat heartbeat, LeaderInfo card, long sentMillis) {}
+  public record HeartbeatMessage(Heartbeat heartbeat, LeaderInfo leaderInfo, long sentMillis) {}
 
   public static void writeHeartbeat(ByteBuf out, int format, HeartbeatMessage message) {
     Heartbeat heartbeat = message.heartbeat();
-    LeaderInfo leaderInfo = message.card();
+    LeaderInfo leaderInfo = message.leaderInfo();
     Membership members = leaderInfo.members();
     out.writeByte(format);
     Bytes.writeLeadership(out, heartbeat.leadership());
@@ -136,7 +141,7 @@ public final class ReplicationFormat {
     need(in, 20);
     Membership members = MembersFormat.readUrls(in, in.readInt(), in.readLong(), in.readLong());
     PeerFields fields = PeerFields.read(in, format);
-    JointConfig config = fields.votes();
+    JointConfig config = fields.config();
     return new HeartbeatMessage(
         heartbeat,
         new LeaderInfo(
@@ -186,7 +191,7 @@ public final class ReplicationFormat {
     out.writeLong(head.tombstoneFloor()).writeByte(head.everyWrite() ? 1 : 0);
     EpochState epochState = head.epochState();
     Bytes.writeLeadership(out, epochState.leadership());
-    out.writeLong(epochState.base()).writeByte(flags(epochState.own(), epochState.unclean()));
+    out.writeLong(epochState.base()).writeByte(flags(epochState.ledBySelf(), epochState.unclean()));
     out.writeByte(epochState.ancestors().size());
     for (EpochState.Ancestor ancestor : epochState.ancestors()) {
       Bytes.writeLeadership(out, ancestor.leadership());
@@ -223,7 +228,7 @@ public final class ReplicationFormat {
     long base = in.readLong();
     int flags = in.readByte();
     int count = in.readUnsignedByte();
-    check(count <= EpochState.MOST_ANCESTORS, "ancestors", count);
+    check(count <= EpochState.MAX_ANCESTORS, "ancestors", count);
     List<EpochState.Ancestor> ancestors = new ArrayList<>();
     for (int left = count; left > 0; left--) {
       Leadership ancestor = Bytes.readLeadership(in);
@@ -238,7 +243,7 @@ public final class ReplicationFormat {
     Bytes.writeLeadership(out, request.released());
     out.writeByte(request.force() ? 1 : 0).writeInt(request.minWriteQuorum());
     out.writeLong(request.leaseNanos());
-    if (Formats.knowsThatNodesChange(format)) {
+    if (Formats.supportsMembershipChanges(format)) {
       out.writeLong(request.membersEpoch());
     }
   }
@@ -251,7 +256,7 @@ public final class ReplicationFormat {
     boolean force = in.readByte() != 0;
     int minWriteQuorum = in.readInt();
     long leaseNanos = in.readLong();
-    long membersEpoch = Formats.knowsThatNodesChange(format) ? need(in, 8).readLong() : 0;
+    long membersEpoch = Formats.supportsMembershipChanges(format) ? need(in, 8).readLong() : 0;
     VoteRequest request =
         new VoteRequest(candidate, released, force, minWriteQuorum, leaseNanos, membersEpoch);
     checkEnd(in);

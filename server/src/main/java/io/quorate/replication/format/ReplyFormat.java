@@ -84,7 +84,7 @@ public final class ReplyFormat {
     new PeerFields(
             message.sentMillis(),
             message.automaticFailover(),
-            LeaderInfo.NOT_TOLD,
+            LeaderInfo.UNKNOWN_INDEX,
             false,
             null,
             reply.members())
@@ -94,7 +94,8 @@ public final class ReplyFormat {
   /**
    * Reads the next reply of a node.
    *
-   * @param last the previous reply. Unchanged parts are reused, because replies are the most frequent message that a loaded leader decodes
+   * @param last the previous reply. Unchanged parts are reused, because replies are the most
+   *     frequent message that a loaded leader decodes
    */
   public static SentReply read(ByteBuf in, SentReply last) {
     Reply before = last.reply();
@@ -165,7 +166,7 @@ public final class ReplyFormat {
       case OTHER_MIN_WRITE_QUORUM -> 5;
       case OTHER_LEASE -> 7;
       case FULL -> 6;
-      case OTHER_MEMBERS -> Formats.knowsThatNodesChange(format) ? 8 : 2;
+      case OTHER_MEMBERS -> Formats.supportsMembershipChanges(format) ? 8 : 2;
     };
   }
 

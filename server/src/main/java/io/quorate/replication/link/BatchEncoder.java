@@ -3,7 +3,7 @@ package io.quorate.replication.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.MutationBytes;
+import io.quorate.core.data.MutationCodec;
 import io.quorate.core.leader.Leader;
 import io.quorate.replication.format.Bytes;
 import java.util.List;
@@ -21,7 +21,7 @@ public final class BatchEncoder {
   /** The batch that is being written. */
   private ByteBuf batch = Unpooled.EMPTY_BUFFER;
 
-  private final MutationBytes.Sink sink =
+  private final MutationCodec.Sink sink =
       (array, offset, bytes) -> batch.writeBytes(array, offset, bytes);
 
   public BatchEncoder(Supplier<Leader> leader) {

@@ -3,7 +3,7 @@ package io.quorate.replication.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.MutationBytes;
+import io.quorate.core.data.MutationCodec;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.leader.Leader;
 import io.quorate.metrics.DurationCounts;
@@ -20,16 +20,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches the writes to one follower. Each waits for its own injected delay, then all that are
- * due go in one batch. Owned by the leader's loop.
+ * Batches the writes to one follower. Each waits for its own injected delay, then all that are due
+ * go in one batch. Owned by the leader's loop.
  *
  * <p>With an injected delay, a batch goes out as soon as a connection is free. Each connection
  * handles one request at a time, so later writes can overtake earlier ones. Without a delay, only
  * one batch is in flight. The next one fills meanwhile, and then for up to a few turns of the loop,
  * as long as each turn still adds writes. Under load, batches for followers that no write waits for
- * are held back until they are larger; see {@link Precedence}.
+ * are held back until they are larger; see {@link LanePriority}.
  */
-public final class BatchLane implements Precedence.Lane {
+public final class BatchLane implements LanePriority.Lane {
 
   /** A batch is full at this many bytes of mutations; the last write may exceed it. */
   public static final int BATCH_BYTES = 1 << 20;
@@ -58,10 +58,10 @@ public final class BatchLane implements Precedence.Lane {
      *
      * @param nowNanos when the loop received the reply, before the core had it
      */
-    void answered(long nowNanos);
+    void onResponse(long nowNanos);
   }
 
-  private final LaneTurns turns;
+  private final FlushScheduler turns;
   private final Supplier<Leader> leader;
   private final BatchEncoder encoder;
   private final InjectedDelay delay;
@@ -69,7 +69,7 @@ public final class BatchLane implements Precedence.Lane {
   private final IntSupplier format;
   private final Sender sender;
   private final Consumer<Throwable> failed;
-  private final Precedence priority;
+  private final LanePriority priority;
   private final RoundTrips roundTrips = new RoundTrips();
 
   private final DelayedMutations waiting;
@@ -77,7 +77,7 @@ public final class BatchLane implements Precedence.Lane {
   /** Writes whose delay is over. Together with {@link #waiting}, bounded by the core's window. */
   private final ArrayDeque<Due> due = new ArrayDeque<>();
 
-  /** Incremented by each {@link #startOver}, so that responses to earlier batches are ignored. */
+  /** Incremented by each {@link #reset}, so that responses to earlier batches are ignored. */
   private long generation;
 
   private @Nullable ProcessIdentity process;
@@ -108,7 +108,7 @@ public final class BatchLane implements Precedence.Lane {
    * @param format the current format of messages to the follower
    */
   public BatchLane(
-      LaneTurns turns,
+      FlushScheduler turns,
       Supplier<Leader> leader,
       BatchEncoder encoder,
       InjectedDelay delay,
@@ -116,7 +116,7 @@ public final class BatchLane implements Precedence.Lane {
       IntSupplier format,
       Sender sender,
       Consumer<Throwable> failed,
-      Precedence priority) {
+      LanePriority priority) {
     this.turns = turns;
     this.leader = leader;
     this.encoder = encoder;
@@ -131,7 +131,7 @@ public final class BatchLane implements Precedence.Lane {
   }
 
   /** Drops all unsent writes, and abandons the batches in flight. */
-  void startOver() {
+  void reset() {
     generation++;
     waiting.clear();
     due.clear();
@@ -185,8 +185,8 @@ public final class BatchLane implements Precedence.Lane {
       return false;
     }
     long now = System.nanoTime();
-    priority.note(leader.get().unconfirmed(), now);
-    if (!priority.isCrowded(now) || priority.isNeeded(this, leader.get().largestQuorum())) {
+    priority.recordUnconfirmed(leader.get().unconfirmed(), now);
+    if (!priority.isUnderLoad(now) || priority.isNeeded(this, leader.get().largestQuorum())) {
       return false;
     }
     long leftNanos = oldest.dueNanos() + MAX_LINGER_NANOS - now;
@@ -218,7 +218,9 @@ public final class BatchLane implements Precedence.Lane {
     }
     ProcessIdentity target = process;
     try {
-      while (target != null && !due.isEmpty() && batchesInFlight < (delay.isOn() ? maxBatches : 1)) {
+      while (target != null
+          && !due.isEmpty()
+          && batchesInFlight < (delay.isOn() ? maxBatches : 1)) {
         send(target);
       }
     } catch (RuntimeException | OutOfMemoryError noBuffer) {
@@ -231,7 +233,7 @@ public final class BatchLane implements Precedence.Lane {
     List<Mutation> mutations = drainDue(delayed);
     int bytes = ReplicationFormat.APPEND_HEAD_BYTES + Integer.BYTES;
     for (int i = 0; i < mutations.size(); i++) { // avoids an iterator for the common single write
-      bytes += MutationBytes.sizeBytes(mutations.get(i));
+      bytes += MutationCodec.sizeBytes(mutations.get(i));
     }
     ByteBuf body = ByteBufAllocator.DEFAULT.buffer(bytes);
     try {
@@ -304,15 +306,15 @@ public final class BatchLane implements Precedence.Lane {
       sent = true;
       sentNanos = System.nanoTime();
       for (Due write : writes) {
-        delay.handedOver(write.dueNanos(), sentNanos);
+        delay.recordSent(write.dueNanos(), sentNanos);
       }
     }
 
     @Override
-    public void answered(long nowNanos) {
+    public void onResponse(long nowNanos) {
       if (sent) {
-        roundTrips.answered(sentNanos, nowNanos);
-        priority.answered(BatchLane.this, sentNanos);
+        roundTrips.add(sentNanos, nowNanos);
+        priority.onResponse(BatchLane.this, sentNanos);
       }
       if (batchGeneration == generation) {
         batchesInFlight--;

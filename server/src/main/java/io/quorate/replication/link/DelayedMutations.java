@@ -49,11 +49,7 @@ final class DelayedMutations {
    * @param onDue called once for all that came due together
    */
   DelayedMutations(
-      EventLoop loop,
-      LongSupplier clock,
-      InjectedDelay delay,
-      Queue<Due> due,
-      Runnable onDue) {
+      EventLoop loop, LongSupplier clock, InjectedDelay delay, Queue<Due> due, Runnable onDue) {
     this.loop = loop;
     this.clock = clock;
     this.delay = delay;
@@ -100,8 +96,8 @@ final class DelayedMutations {
   }
 
   /**
-   * Moves the writes that are due to the lane's queue. If nothing is due yet, keeps the loop spinning, for no longer than the
-   * lead: each turn checks again, after it has checked for I/O.
+   * Moves the writes that are due to the lane's queue. If nothing is due yet, keeps the loop
+   * spinning, for no longer than the lead: each turn checks again, after it has checked for I/O.
    */
   private void releaseDue() {
     long now = clock.getAsLong();

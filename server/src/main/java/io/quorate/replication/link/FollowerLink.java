@@ -5,13 +5,13 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.quorate.core.Node;
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Pull;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.leader.Leader;
 import io.quorate.metrics.DurationCounts;
@@ -59,7 +59,7 @@ public final class FollowerLink {
   private final Failover failover;
   private final long timeoutNanos;
 
-  private final SpokenFormat format;
+  private final FormatNegotiator format;
 
   private long session = 1;
   private String nodeId;
@@ -82,12 +82,12 @@ public final class FollowerLink {
       Node core,
       Supplier<Leader> leading,
       LinkPool pool,
-      SpokenFormat format,
+      FormatNegotiator format,
       BatchEncoder encoder,
       InjectedDelay delay,
       int maxBatches,
-      LaneTurns turns,
-      Precedence precedence,
+      FlushScheduler turns,
+      LanePriority precedence,
       Failover failover,
       long timeoutNanos) {
     this.follower = follower;
@@ -119,7 +119,7 @@ public final class FollowerLink {
   }
 
   /** Why the follower is unreachable; null when it is not. */
-  public @Nullable String loss() {
+  public @Nullable String failure() {
     return loss;
   }
 
@@ -138,12 +138,12 @@ public final class FollowerLink {
 
   /** The newest format of messages that the follower is known to support. */
   public int format() {
-    return format.understood();
+    return format.negotiated();
   }
 
   /** Whether the follower's release supports membership changes. */
-  public boolean knowsThatNodesChange() {
-    return Formats.knowsThatNodesChange(format());
+  public boolean supportsMembershipChanges() {
+    return Formats.supportsMembershipChanges(format());
   }
 
   /** Bytes of requests on this link since its creation. */
@@ -164,7 +164,7 @@ public final class FollowerLink {
   /** Drops all unsent writes and all connections: new ones resolve the follower's name again. */
   void openSession(long newSession) {
     session = newSession;
-    batches.startOver();
+    batches.reset();
     pool.closeAll();
   }
 
@@ -173,7 +173,7 @@ public final class FollowerLink {
   }
 
   /** Sets a listener that receives the time of each response to a batch. */
-  public void onAnswer(LongConsumer listener) {
+  public void setResponseListener(LongConsumer listener) {
     responseListener = listener;
   }
 
@@ -185,7 +185,7 @@ public final class FollowerLink {
         (reply, now) -> {
           core.onAppendReply(follower, reply, now);
           responseListener.accept(now);
-          progress.answered(now);
+          progress.onResponse(now);
         });
   }
 
@@ -194,14 +194,15 @@ public final class FollowerLink {
         ReplicationFormat.HEARTBEAT,
         body ->
             ReplicationFormat.writeHeartbeat(
-                body, format.next(message.card().members().config().epoch()), message),
+                body, format.next(message.leaderInfo().members().config().epoch()), message),
         (reply, now) -> core.onHeartbeatReply(follower, heartbeatNumber, reply, now));
   }
 
-  void grant(long number, VoteRequest request) {
+  void requestVote(long number, VoteRequest request) {
     post(
         ReplicationFormat.VOTE,
-        body -> ReplicationFormat.writeVoteRequest(body, format.next(request.membersEpoch()), request),
+        body ->
+            ReplicationFormat.writeVoteRequest(body, format.next(request.membersEpoch()), request),
         (reply, now) -> core.onVoteReply(follower, number, reply, now));
   }
 
@@ -254,7 +255,7 @@ public final class FollowerLink {
     pool.send(
         path,
         body,
-        new ReplyExchange(session, ReplicationFormat.isOfElection(path), sent, onReply));
+        new ReplyExchange(session, ReplicationFormat.isElectionRequest(path), sent, onReply));
   }
 
   private void onLost(long requestSession, Throwable cause) {
@@ -264,7 +265,7 @@ public final class FollowerLink {
     if (requestSession == session) {
       String message = String.valueOf(cause.getMessage());
       foreign = cause instanceof ForeignNodeException;
-      boolean incompatible = foreign || cause instanceof Formats.NothingInCommonException;
+      boolean incompatible = foreign || cause instanceof Formats.NoCommonFormatException;
       String problem = incompatible ? message : "is unreachable: " + message;
       if (incompatible && !problem.equals(loss)) {
         LOG.warn("follower {} {}", nodeId, problem);
@@ -273,7 +274,7 @@ public final class FollowerLink {
       }
       loss = problem;
     }
-    core.onLost(follower, requestSession, System.nanoTime());
+    core.onRequestFailed(follower, requestSession, System.nanoTime());
   }
 
   /**
@@ -323,12 +324,12 @@ public final class FollowerLink {
     }
 
     @Override
-    public void answered(LinkResponse response) {
+    public void onResponse(LinkResponse response) {
       int status = response.status();
       ReplyFormat.SentReply message;
       try {
         message = format.read(status, response.body());
-      } catch (Formats.NothingInCommonException otherRelease) {
+      } catch (Formats.NoCommonFormatException otherRelease) {
         onLost(requestSession, otherRelease);
         return;
       } catch (CorruptedFrameException notAReply) {
@@ -356,9 +357,9 @@ public final class FollowerLink {
         loss = null;
       }
       long now = System.nanoTime();
-      core.onTime(message.reply(), message.sentMillis(), now);
-      if (message.reply().counts()) { // a new node does not have its cluster's setting yet
-        failover.learnFirst(message.automaticFailover());
+      core.onClusterTime(message.reply(), message.sentMillis(), now);
+      if (message.reply().isEligible()) { // a new node does not have its cluster's setting yet
+        failover.adoptIfUnset(message.automaticFailover());
       }
       onReply.handle(message.reply(), now);
     }
@@ -366,7 +367,7 @@ public final class FollowerLink {
     @Override
     public void failed(Throwable cause) {
       if (requestSession == session) {
-        format.startOver();
+        format.reset();
       }
       onLost(requestSession, cause);
     }
@@ -391,7 +392,7 @@ public final class FollowerLink {
     public void sent() {}
 
     @Override
-    public void answered(LinkResponse response) {
+    public void onResponse(LinkResponse response) {
       SnapshotChunk chunk;
       try {
         chunk = response.status() == 200 ? ReplicationFormat.readSnapshot(response.body()) : null;
@@ -400,7 +401,7 @@ public final class FollowerLink {
         return;
       }
       if (session != CLOSED) {
-        core.onPulled(follower, number, chunk, System.nanoTime());
+        core.onPullReply(follower, number, chunk, System.nanoTime());
       }
     }
 
@@ -411,9 +412,9 @@ public final class FollowerLink {
   }
 
   /** Sends a request that is not part of replication, and returns a copy of the response body. */
-  public CompletableFuture<byte[]> ask(String path, ByteBuf body) {
+  public CompletableFuture<byte[]> request(String path, ByteBuf body) {
     CompletableFuture<byte[]> result = new CompletableFuture<>();
-    pool.send(path, body, new AskExchange(result));
+    pool.send(path, body, new RawExchange(result));
     return result;
   }
 
@@ -430,7 +431,7 @@ public final class FollowerLink {
   /** Sends nothing more, and ignores all replies. */
   void close() {
     session = CLOSED;
-    batches.startOver();
+    batches.reset();
     pool.closeAll();
   }
 }

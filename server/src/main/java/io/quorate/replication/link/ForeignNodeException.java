@@ -7,7 +7,8 @@ final class ForeignNodeException extends Exception {
   private static final int MAX_LENGTH = 1_000;
 
   /**
-   * @param reason worded to follow the node's name. The text may come from that node, so it is sanitized for logging
+   * @param reason worded to follow the node's name. The text may come from that node, so it is
+   *     sanitized for logging
    */
   ForeignNodeException(String reason) {
     super(

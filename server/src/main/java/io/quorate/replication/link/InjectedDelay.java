@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /**
- * The delay injected on one link. The delay is drawn anew for each write, uniformly between two bounds,
- * and its accuracy is measured. Owned by the leader's loop.
+ * The delay injected on one link. The delay is drawn anew for each write, uniformly between two
+ * bounds, and its accuracy is measured. Owned by the leader's loop.
  */
 public final class InjectedDelay {
 
@@ -42,7 +42,7 @@ public final class InjectedDelay {
     return minNanos == maxNanos ? maxNanos : random.nextLong(minNanos, maxNanos + 1);
   }
 
-  void handedOver(long dueNanos, long nowNanos) {
+  void recordSent(long dueNanos, long nowNanos) {
     long late = Math.max(0, nowNanos - dueNanos);
     errorNanos.recordValue(Math.min(late, errorNanos.getHighestTrackableValue()));
   }

@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Polls a joining node until it responds, before the membership changes. The node's process may have only just started. Owned by the leader's loop.
+ * Polls a joining node until it responds, before the membership changes. The node's process may
+ * have only just started. Owned by the leader's loop.
  */
 final class JoinProbe implements LinkConnectionHandler.Exchange {
 
@@ -60,7 +61,7 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
   public void sent() {}
 
   @Override
-  public void answered(LinkResponse response) {
+  public void onResponse(LinkResponse response) {
     int status = response.status();
     ByteBuf body = response.body();
     // A node with other settings still sends a reply. The election reports the mismatch.
@@ -68,7 +69,7 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
         status == HttpResponseStatus.OK.code() || status == HttpResponseStatus.CONFLICT.code();
     if (!hasReply || !body.isReadable()) {
       retry("responds with " + status + ", which is not the reply of a node that can join");
-    } else if (Formats.knowsThatNodesChange(body.readUnsignedByte())) {
+    } else if (Formats.supportsMembershipChanges(body.readUnsignedByte())) {
       complete(Optional.empty());
     } else {
       complete(Optional.of("is of an earlier release: upgrade it first"));

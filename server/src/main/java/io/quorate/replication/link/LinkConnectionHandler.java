@@ -29,7 +29,7 @@ final class LinkConnectionHandler extends ChannelInboundHandlerAdapter {
      *
      * @param response its body is valid during the call
      */
-    void answered(LinkResponse response);
+    void onResponse(LinkResponse response);
 
     void failed(Throwable cause);
   }
@@ -140,7 +140,7 @@ final class LinkConnectionHandler extends ChannelInboundHandlerAdapter {
       if (received.status() == NodeServices.MISDIRECTED) {
         current.failed(new ForeignNodeException(received.body().toString(StandardCharsets.UTF_8)));
       } else {
-        current.answered(received);
+        current.onResponse(received);
       }
     } finally {
       received.body().release();

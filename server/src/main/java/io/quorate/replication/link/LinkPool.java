@@ -23,7 +23,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The connections to one follower, opened when needed and kept. The follower's name is resolved
- * each time one is opened. Where neither its URL nor this node requires TLS, a node that does not support TLS yet is reached by plain HTTP. Owned by the leader's loop.
+ * each time one is opened. Where neither its URL nor this node requires TLS, a node that does not
+ * support TLS yet is reached by plain HTTP. Owned by the leader's loop.
  */
 final class LinkPool {
 
@@ -58,7 +59,7 @@ final class LinkPool {
     this.timeoutNanos = timeoutNanos;
     this.heads =
         new RequestHeads(
-            url.hostField(), credentials::authorization, cluster::full, cluster::brief);
+            url.hostHeader(), credentials::authorization, cluster::full, cluster::brief);
     this.bootstrap =
         new Bootstrap()
             .group(loop)
@@ -158,14 +159,21 @@ final class LinkPool {
       failExchange(connection, body, exchange, connected.cause());
     } else if (!open.contains(connection)) {
       connected.channel().close();
-      failExchange(connection, body, exchange, new IllegalStateException("the link was reset while connecting"));
+      failExchange(
+          connection,
+          body,
+          exchange,
+          new IllegalStateException("the link was reset while connecting"));
     } else {
       connection.send(path, body, exchange, System.nanoTime());
     }
   }
 
   private void failExchange(
-      LinkConnectionHandler connection, ByteBuf body, LinkConnectionHandler.Exchange exchange, Throwable cause) {
+      LinkConnectionHandler connection,
+      ByteBuf body,
+      LinkConnectionHandler.Exchange exchange,
+      Throwable cause) {
     open.remove(connection);
     body.release();
     exchange.failed(cause);

@@ -6,7 +6,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.quorate.access.Credentials;
 import io.quorate.core.Node;
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
@@ -15,6 +14,7 @@ import io.quorate.core.data.Outbox;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Pull;
 import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.leader.Leader;
 import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.HttpUrl;
@@ -56,7 +56,7 @@ public final class Links implements Outbox {
   private List<String> known = List.of();
 
   /** The format last negotiated with each node, which the next leadership or candidacy reuses. */
-  private final Map<HttpUrl, SpokenFormat> formats = new HashMap<>();
+  private final Map<HttpUrl, FormatNegotiator> formats = new HashMap<>();
 
   /** Each node's last reported id, so that a node that is down can be removed by id. */
   private final Map<HttpUrl, String> ids = new HashMap<>();
@@ -115,8 +115,8 @@ public final class Links implements Outbox {
     known = List.copyOf(urls);
     NameResolver resolver = new NameResolver(timeoutNanos);
     BatchEncoder encoder = new BatchEncoder(this::leader);
-    LaneTurns turns = new LaneTurns(loop);
-    Precedence priority = new Precedence();
+    FlushScheduler turns = new FlushScheduler(loop);
+    LanePriority priority = new LanePriority();
     for (String text : urls) {
       HttpUrl url =
           HttpUrl.parse(text)
@@ -138,7 +138,7 @@ public final class Links implements Outbox {
                   credentials,
                   new ClusterHeaders(core(), url.toString()),
                   timeoutNanos),
-              formats.computeIfAbsent(url, any -> new SpokenFormat()),
+              formats.computeIfAbsent(url, any -> new FormatNegotiator()),
               encoder,
               new InjectedDelay(random.split(), settings.delayOf(links.size())),
               connectionsPerLink,
@@ -169,7 +169,7 @@ public final class Links implements Outbox {
   }
 
   /** The current links, in the order of the followers. */
-  public List<FollowerLink> present() {
+  public List<FollowerLink> current() {
     return List.copyOf(links);
   }
 
@@ -205,11 +205,12 @@ public final class Links implements Outbox {
   }
 
   /**
-   * Polls a joining node. Completes empty once the node has responded, or with the reason why it cannot join, at the latest at the deadline.
+   * Polls a joining node. Completes empty once the node has responded, or with the reason why it
+   * cannot join, at the latest at the deadline.
    *
    * @param preVote the pre-vote heartbeat to send
    */
-  public CompletionStage<Optional<String>> arrival(
+  public CompletionStage<Optional<String>> probeJoiningNode(
       HttpUrl joiningUrl, Heartbeat preVote, long deadlineNanos) {
     HttpUrl url = withRequiredTls(joiningUrl);
     LinkPool pool =
@@ -230,7 +231,7 @@ public final class Links implements Outbox {
             pool,
             () -> {
               ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
-              ReplicationFormat.writeHeartbeat(body, Formats.OURS.least(), probe);
+              ReplicationFormat.writeHeartbeat(body, Formats.SUPPORTED.oldest(), probe);
               return body;
             },
             deadlineNanos)
@@ -241,7 +242,10 @@ public final class Links implements Outbox {
     return credentials.alwaysEncrypts() ? url.encrypted() : url;
   }
 
-  /** The leader info for the node at this URL, with that node's index in the cluster. This node has an index, too, but no link. */
+  /**
+   * The leader info for the node at this URL, with that node's index in the cluster. This node has
+   * an index, too, but no link.
+   */
   private LeaderInfo leaderInfo(String url) {
     Membership members = members();
     return new LeaderInfo(
@@ -267,7 +271,7 @@ public final class Links implements Outbox {
 
   @Override
   public void requestVote(int follower, long number, VoteRequest request) {
-    links.get(follower).grant(number, request);
+    links.get(follower).requestVote(number, request);
   }
 
   @Override

@@ -44,9 +44,7 @@ public final class NameResolver {
     this.executor = threads;
   }
 
-  /**
-   * Fails if the name has no address or the lookup takes too long. IP addresses need no lookup.
-   */
+  /** Fails if the name has no address or the lookup takes too long. IP addresses need no lookup. */
   public CompletionStage<InetAddress> resolve(String host) {
     if (NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)) {
       return CompletableFuture.supplyAsync(() -> lookUp(host), Runnable::run);

@@ -13,9 +13,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fast path that decodes a follower's responses if they are plain: HTTP/1.1, a status that has a body, the body's
- * length once, in decimal digits, and no header about the body's encoding or the connection. A response that is not plain goes to Netty's own decoder, and so does all that follows on this
- * connection.
+ * A fast path that decodes a follower's responses if they are plain: HTTP/1.1, a status that has a
+ * body, the body's length once, in decimal digits, and no header about the body's encoding or the
+ * connection. A response that is not plain goes to Netty's own decoder, and so does all that
+ * follows on this connection.
  *
  * <pre>
  *  HTTP/1.1 200 OK CRLF
@@ -120,9 +121,12 @@ final class PlainResponseDecoder extends ByteToMessageDecoder {
         return NOT_PLAIN;
       }
     }
-    int found = decimal(in, begin + STATUS_LINE_PREFIX.length(), begin + STATUS_LINE_PREFIX.length() + 3);
+    int found =
+        decimal(in, begin + STATUS_LINE_PREFIX.length(), begin + STATUS_LINE_PREFIX.length() + 3);
     boolean hasBody = found >= 200 && found < 600 && found != 204 && found != 304;
-    return hasBody && in.getByte(begin + STATUS_LINE_PREFIX.length() + 3) == ' ' ? found : NOT_PLAIN;
+    return hasBody && in.getByte(begin + STATUS_LINE_PREFIX.length() + 3) == ' '
+        ? found
+        : NOT_PLAIN;
   }
 
   /** Where the next line begins. This line must end in CRLF, and have no CR or LF elsewhere. */

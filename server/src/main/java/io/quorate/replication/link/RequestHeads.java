@@ -23,7 +23,7 @@ final class RequestHeads {
   private static final int MAX_DIGITS = 10;
 
   /** Left out of appends, to keep their heads short. */
-  private static final String FORMATS = Formats.FIELD + ": " + Formats.OURS + "\r\n";
+  private static final String FORMATS = Formats.HEADER + ": " + Formats.SUPPORTED + "\r\n";
 
   private final String host;
   private final Supplier<String> authorization;
@@ -67,9 +67,7 @@ final class RequestHeads {
       cachedAppendPrefix = null;
     }
     byte[] prefix =
-        path.equals(ReplicationFormat.APPEND)
-            ? appendPrefix()
-            : prefix(path, fullCluster.get());
+        path.equals(ReplicationFormat.APPEND) ? appendPrefix() : prefix(path, fullCluster.get());
     int bodyBytes = body.readableBytes();
     boolean copied = isCopied(body);
     ByteBuf out =
@@ -107,7 +105,9 @@ final class RequestHeads {
             + " HTTP/1.1\r\nhost: "
             + host
             + "\r\ncontent-type: application/octet-stream\r\n"
-            + (cachedAuthorization.isEmpty() ? "" : "authorization: " + cachedAuthorization + "\r\n")
+            + (cachedAuthorization.isEmpty()
+                ? ""
+                : "authorization: " + cachedAuthorization + "\r\n")
             + (path.equals(ReplicationFormat.APPEND) ? "" : FORMATS)
             + ClusterHeader.NAME
             + ": "

@@ -12,9 +12,10 @@ import org.HdrHistogram.Histogram;
  * ways, the follower, and the wait for this loop. It excludes the injected delay and the wait for a
  * free connection, both of which end before the batch is handed to the socket.
  *
- * <p>A batch counts once, however many writes are in it, when the follower replies, whatever the verdict. A batch does not count if its reply is lost, comes too late, or comes before the
- * whole batch is sent. Only a leader sends batches, and each leadership has links of its own, so
- * all counts belong to one leadership.
+ * <p>A batch counts once, however many writes are in it, when the follower replies, whatever the
+ * verdict. A batch does not count if its reply is lost, comes too late, or comes before the whole
+ * batch is sent. Only a leader sends batches, and each leadership has links of its own, so all
+ * counts belong to one leadership.
  *
  * <p>Owned by the leader's loop. Exact to half a microsecond, or a thousandth of the value.
  */
@@ -29,7 +30,7 @@ final class RoundTrips {
   private final Durations durations = new Durations();
 
   /** Records the reply to a batch. For the percentiles, more than a minute counts as a minute. */
-  void answered(long sentNanos, long nowNanos) {
+  void add(long sentNanos, long nowNanos) {
     durations.add(nowNanos - sentNanos);
     nanos.recordValue(Math.min(nowNanos - sentNanos, nanos.getHighestTrackableValue()));
   }

@@ -5,7 +5,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * How much earlier than its due time a link's timer is set, learnt from how late its timers fire:
  * the kernel takes some time to wake a thread, most of all on a machine that had gone idle. A loop
- * that wakes early spins until the due time, so the lead has two bounds: a maximum length, and a share of one core's CPU time.
+ * that wakes early spins until the due time, so the lead has two bounds: a maximum length, and a
+ * share of one core's CPU time.
  *
  * <p>The lead follows a quantile of the lateness by stochastic approximation (Robbins and Monro,
  * 1951): up by a fraction of a fixed step after each timer that was later than the lead, down by
@@ -18,10 +19,10 @@ final class TimerLead {
   static final long MAX_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
   /** At most one part in this many of one core's CPU time may be spent spinning. */
-  static final int AWAKE_SHARE = 50;
+  static final int SPIN_SHARE = 50;
 
   /** The maximum spin budget that can accumulate in a quiet period. */
-  static final long MAX_SAVED_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+  static final long MAX_BUDGET_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   /** Share of the timers that should fire before the lead is over. */
   private static final double QUANTILE = 0.6;
@@ -32,7 +33,7 @@ final class TimerLead {
   private double latenessNanos;
 
   /** Time that may still be spent spinning; one wait may overdraw it. */
-  private long budgetNanos = MAX_SAVED_NANOS;
+  private long budgetNanos = MAX_BUDGET_NANOS;
 
   private long refilledAtNanos;
 
@@ -59,8 +60,8 @@ final class TimerLead {
   }
 
   private void refill(long nowNanos) {
-    long earned = (nowNanos - refilledAtNanos) / AWAKE_SHARE;
-    refilledAtNanos += earned * AWAKE_SHARE;
-    budgetNanos = Math.min(budgetNanos + earned, MAX_SAVED_NANOS);
+    long earned = (nowNanos - refilledAtNanos) / SPIN_SHARE;
+    refilledAtNanos += earned * SPIN_SHARE;
+    budgetNanos = Math.min(budgetNanos + earned, MAX_BUDGET_NANOS);
   }
 }

@@ -1,6 +1,6 @@
 package io.quorate.core.data;
 
-import static io.quorate.core.data.JointConfig.NOBODY;
+import static io.quorate.core.data.JointConfig.NO_NODE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -28,12 +28,12 @@ final class MembershipTest {
   }
 
   private static Membership withAddedVoter(Membership members) {
-    return members.withLearner(D, NOBODY).withLearnerCounting();
+    return members.withLearner(D, NO_NODE).withLearnerPromoted();
   }
 
   @Test
   void allNodesOfANewClusterAreVoters() {
-    assertThat(THREE.config()).isEqualTo(new JointConfig(0, 0b111, 0b111, NOBODY, NOBODY));
+    assertThat(THREE.config()).isEqualTo(new JointConfig(0, 0b111, 0b111, NO_NODE, NO_NODE));
     assertThat(THREE.config().size()).isEqualTo(3);
     assertThat(THREE.config().isChanging()).isFalse();
     assertThat(THREE.isVoter()).isTrue();
@@ -42,21 +42,21 @@ final class MembershipTest {
 
   @Test
   void learnerIsLastAndIsNoVoter() {
-    Membership withLearner = THREE.withLearner(D, NOBODY);
+    Membership withLearner = THREE.withLearner(D, NO_NODE);
     assertThat(withLearner.urls()).containsExactly(A, B, C, D);
-    assertThat(withLearner.config()).isEqualTo(new JointConfig(0, 0b111, 0b111, 3, NOBODY));
+    assertThat(withLearner.config()).isEqualTo(new JointConfig(0, 0b111, 0b111, 3, NO_NODE));
     assertThat(withLearner.config().isSettled()).isTrue();
     assertThat(withLearner.config().isChanging()).isTrue();
     assertThat(withLearner.seenBy(D).isVoter()).isFalse();
     assertThat(withLearner.seenBy(D).isRemoved()).isFalse();
     assertThat(withLearner.writeQuorum()).isEqualTo(2);
-    assertThat(withLearner.hasNodesOf(THREE)).isFalse();
-    assertThat(withLearner.hasNodesOf(withLearner.at(8))).isTrue();
+    assertThat(withLearner.hasSameNodes(THREE)).isFalse();
+    assertThat(withLearner.hasSameNodes(withLearner.atEpoch(8))).isTrue();
   }
 
   @Test
   void nodeIsJoiningUntilTheChangeIsSettled() {
-    assertThat(THREE.withLearner(D, NOBODY).seenBy(D).isJoining()).isTrue();
+    assertThat(THREE.withLearner(D, NO_NODE).seenBy(D).isJoining()).isTrue();
     assertThat(withAddedVoter(THREE).seenBy(D).isJoining()).isTrue();
     assertThat(withAddedVoter(THREE).settled().seenBy(D).isJoining()).isFalse();
     assertThat(withAddedVoter(THREE).isJoining()).isFalse();
@@ -66,10 +66,11 @@ final class MembershipTest {
   void learnerBecomesAVoterInTheNextStep() {
     Membership promoted = withAddedVoter(THREE);
     assertThat(promoted.urls()).containsExactly(A, B, C, D);
-    assertThat(promoted.config()).isEqualTo(new JointConfig(0, 0b1111, 0b0111, NOBODY, NOBODY));
+    assertThat(promoted.config()).isEqualTo(new JointConfig(0, 0b1111, 0b0111, NO_NODE, NO_NODE));
     assertThat(promoted.config().isSettled()).isFalse();
     assertThat(promoted.config().isChanging()).isTrue();
-    assertThat(promoted.settled().config()).isEqualTo(new JointConfig(0, 0b1111, 0b1111, NOBODY, NOBODY));
+    assertThat(promoted.settled().config())
+        .isEqualTo(new JointConfig(0, 0b1111, 0b1111, NO_NODE, NO_NODE));
     assertThat(promoted.settled().config().isChanging()).isFalse();
   }
 
@@ -79,11 +80,11 @@ final class MembershipTest {
     assertThat(withLearner.config()).isEqualTo(new JointConfig(0, 0b111, 0b111, 3, 1));
     assertThat(withLearner.find(B)).isEqualTo(1);
 
-    Membership replaced = withLearner.withLearnerCounting();
+    Membership replaced = withLearner.withLearnerPromoted();
     assertThat(replaced.urls()).containsExactly(A, C, D, B);
     assertThat(replaced.self()).isEqualTo(1);
-    assertThat(replaced.config()).isEqualTo(new JointConfig(0, 0b0111, 0b1011, NOBODY, NOBODY));
-    assertThat(replaced.settled().withoutGone())
+    assertThat(replaced.config()).isEqualTo(new JointConfig(0, 0b0111, 0b1011, NO_NODE, NO_NODE));
+    assertThat(replaced.settled().withoutRemoved())
         .isEqualTo(new Membership(List.of(A, C, D), 1, 2, 5, 9));
   }
 
@@ -92,16 +93,16 @@ final class MembershipTest {
     Membership without = THREE.without(0);
     assertThat(without.urls()).containsExactly(B, C, A);
     assertThat(without.self()).isEqualTo(1);
-    assertThat(without.config()).isEqualTo(new JointConfig(0, 0b011, 0b111, NOBODY, NOBODY));
+    assertThat(without.config()).isEqualTo(new JointConfig(0, 0b011, 0b111, NO_NODE, NO_NODE));
     assertThat(without.seenBy(A).self()).as("still an outgoing voter").isEqualTo(2);
     assertThat(without.seenBy(A).isVoter()).isFalse();
-    assertThat(without.withoutGone()).isEqualTo(without);
+    assertThat(without.withoutRemoved()).isEqualTo(without);
 
     Membership settled = without.settled();
     assertThat(settled.urls()).contains(A);
     assertThat(settled.seenBy(A).isRemoved()).isTrue();
     assertThat(settled.seenBy(A).others()).containsExactly(B, C, A);
-    assertThat(settled.withoutGone()).isEqualTo(new Membership(List.of(B, C), 1, 1, 5, 9));
+    assertThat(settled.withoutRemoved()).isEqualTo(new Membership(List.of(B, C), 1, 1, 5, 9));
   }
 
   @Test
@@ -118,7 +119,7 @@ final class MembershipTest {
     Membership cancelled = withLearner.without(3);
     assertThat(cancelled.config()).isEqualTo(THREE.config());
     assertThat(cancelled.seenBy(D).isRemoved()).isTrue();
-    assertThat(cancelled.withoutGone()).isEqualTo(THREE);
+    assertThat(cancelled.withoutRemoved()).isEqualTo(THREE);
   }
 
   @Test
@@ -137,7 +138,7 @@ final class MembershipTest {
     assertThat(middle.nodeOf(1)).isEqualTo(2);
     assertThat(middle.followerOf(0)).isZero();
     assertThat(middle.followerOf(2)).isEqualTo(1);
-    Membership removed = THREE.seenBy(NOBODY);
+    Membership removed = THREE.seenBy(NO_NODE);
     assertThat(removed.nodeOf(1)).isEqualTo(1);
     assertThat(removed.followerOf(2)).isEqualTo(2);
   }
@@ -160,14 +161,14 @@ final class MembershipTest {
   })
   void nodeIsFoundByHostAndPort(String known, String lookedUp, boolean found) {
     Membership members = new Membership(List.of("http://first:7", known), 0, 1, 0, 0);
-    assertThat(members.find(lookedUp)).isEqualTo(found ? 1 : NOBODY);
+    assertThat(members.find(lookedUp)).isEqualTo(found ? 1 : NO_NODE);
     assertThat(members.seenBy(lookedUp).isRemoved()).isNotEqualTo(found);
   }
 
   @Test
   void outgoingNodesAreNotFound() {
-    assertThat(THREE.withLearner(D, NOBODY).find(D)).isEqualTo(3);
-    assertThat(THREE.without(0).find(A)).isEqualTo(NOBODY);
+    assertThat(THREE.withLearner(D, NO_NODE).find(D)).isEqualTo(3);
+    assertThat(THREE.without(0).find(A)).isEqualTo(NO_NODE);
     assertThat(THREE.without(0).find(B)).isZero();
   }
 
@@ -197,40 +198,43 @@ final class MembershipTest {
   @Test
   void quorumOfALargerClusterIsCappedAtTheVotingFollowers() {
     Membership other = new Membership(List.of(A), 0, 7, 11, 13);
-    assertThat(THREE.withLearner(D, NOBODY).withSettingsOf(other))
-        .isEqualTo(new Membership(List.of(A, B, C, D), 2, 2, 11, 13, new JointConfig(0, 7, 7, 3, -1)));
+    assertThat(THREE.withLearner(D, NO_NODE).withSettingsOf(other))
+        .isEqualTo(
+            new Membership(List.of(A, B, C, D), 2, 2, 11, 13, new JointConfig(0, 7, 7, 3, -1)));
   }
 
   @Test
   void lastNodeOfAFullClusterIsRemovedAndAnotherAdded() {
     Membership full = cluster(MAX_NODES, MAX_NODES - 1);
-    assertThat(full.config()).isEqualTo(new JointConfig(0, -1, -1, NOBODY, NOBODY));
+    assertThat(full.config()).isEqualTo(new JointConfig(0, -1, -1, NO_NODE, NO_NODE));
     assertThat(full.config().size()).isEqualTo(MAX_NODES);
-    assertThat(JointConfig.has(full.config().incoming(), MAX_NODES - 1)).isTrue();
+    assertThat(JointConfig.contains(full.config().incoming(), MAX_NODES - 1)).isTrue();
     assertThat(full.find("http://n63")).isEqualTo(MAX_NODES - 1);
 
     Membership without = full.without(MAX_NODES - 1);
-    assertThat(without.config()).isEqualTo(new JointConfig(0, Long.MAX_VALUE, -1, NOBODY, NOBODY));
+    assertThat(without.config())
+        .isEqualTo(new JointConfig(0, Long.MAX_VALUE, -1, NO_NODE, NO_NODE));
     assertThat(without.writeQuorum()).isEqualTo(MAX_NODES - 2);
     assertThat(without.settled().seenBy(MAX_NODES - 1).isRemoved()).isTrue();
 
-    Membership withLearner = without.settled().withLearner(D, NOBODY);
+    Membership withLearner = without.settled().withLearner(D, NO_NODE);
     assertThat(withLearner.find(D)).isEqualTo(MAX_NODES - 1);
     assertThat(withLearner.config().learner()).isEqualTo(MAX_NODES - 1);
-    assertThat(withLearner.withLearnerCounting().config())
-        .isEqualTo(new JointConfig(0, -1, Long.MAX_VALUE, NOBODY, NOBODY));
+    assertThat(withLearner.withLearnerPromoted().config())
+        .isEqualTo(new JointConfig(0, -1, Long.MAX_VALUE, NO_NODE, NO_NODE));
   }
 
   @Test
   void nobodyIsInNoSetOfNodes() {
-    assertThat(JointConfig.has(-1, NOBODY)).isFalse();
-    assertThat(THREE.config().stays(NOBODY)).isFalse();
-    assertThat(THREE.seenBy(NOBODY).isVoter()).isFalse();
+    assertThat(JointConfig.contains(-1, NO_NODE)).isFalse();
+    assertThat(THREE.config().isVoterOrLearner(NO_NODE)).isFalse();
+    assertThat(THREE.seenBy(NO_NODE).isVoter()).isFalse();
   }
 
   @Test
   void settingTheEpochKeepsTheVoters() {
-    assertThat(THREE.withLearner(D, 1).at(8).config()).isEqualTo(new JointConfig(8, 0b111, 0b111, 3, 1));
-    assertThat(THREE.at(8).without(1).config().epoch()).isEqualTo(8);
+    assertThat(THREE.withLearner(D, 1).atEpoch(8).config())
+        .isEqualTo(new JointConfig(8, 0b111, 0b111, 3, 1));
+    assertThat(THREE.atEpoch(8).without(1).config().epoch()).isEqualTo(8);
   }
 }

@@ -1,12 +1,10 @@
 package io.quorate.core.election;
-import io.quorate.core.follower.Follower;
-import io.quorate.core.Nowhere;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.NoOpOutbox;
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.EpochState;
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
@@ -18,6 +16,8 @@ import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.data.VoteRequest;
+import io.quorate.core.follower.Follower;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
@@ -100,7 +100,7 @@ final class ElectionTest {
     election.tick(timeoutNanos + 1);
     assertThat(election.stage()).isEqualTo(Election.Stage.LOST);
     assertThat(election.reason())
-        .isEqualTo("a leader that does not answer still holds a lease from b, c");
+        .isEqualTo("a leader that does not respond still holds a lease from b, c");
     assertThat(state.votedFor()).isEqualTo(HELD);
     assertThat(sent.voteRequests).isZero();
   }
@@ -119,7 +119,7 @@ final class ElectionTest {
       repeatPreVote(election, now);
     }
     assertThat(election.stage()).isEqualTo(Election.Stage.PRE_VOTE);
-    assertThat(election.reason()).isEqualTo("the leases that b, c gave are not over");
+    assertThat(election.reason()).isEqualTo("the leases from b, c have not expired");
   }
 
   @Test
@@ -127,7 +127,7 @@ final class ElectionTest {
     Election election = election(false);
     election.tick(0);
     replyToPreVote(election, 0, 500, 1);
-    election.onHeartbeatReply(1, sent.latest(1), reply(1, HELD, 5, 0).ofLeader(), 1);
+    election.onHeartbeatReply(1, sent.latest(1), reply(1, HELD, 5, 0).asLeader(), 1);
     assertThat(election.stage()).isEqualTo(Election.Stage.VOTING);
     assertThat(sent.voteRequests).isEqualTo(1);
     assertThat(state.votedFor()).isEqualTo(HELD);
@@ -193,12 +193,12 @@ final class ElectionTest {
     SnapshotHead head =
         new SnapshotHead(HELD, 1, 5, 0, 0, new EpochState(HELD, 0, false, false, List.of()));
 
-    election.onPulled(
+    election.onPullReply(
         0, sent.latest(0), new SnapshotChunk(head, self.process(), 0, true, List.of(mutation)), 30);
 
     assertThat(election.stage()).isEqualTo(Election.Stage.LOST);
-    assertThat(election.reason()).isEqualTo("this node's disk has no room for what b holds");
-    assertThat(state.incoming().isArriving()).isFalse();
+    assertThat(election.reason()).isEqualTo("this node's disk is too full for the state of b");
+    assertThat(state.incoming().isInProgress()).isFalse();
     assertThat(state.lastVersion()).isZero();
   }
 
@@ -210,7 +210,7 @@ final class ElectionTest {
   }
 
   /** Records the number of the latest request to each node. */
-  private static final class SentRequests extends Nowhere {
+  private static final class SentRequests extends NoOpOutbox {
     private final long[] latest = new long[2];
     private int voteRequests;
 

@@ -1,10 +1,9 @@
 package io.quorate.core.election;
-import io.quorate.core.follower.Follower;
-import io.quorate.core.Nowhere;
-import io.quorate.core.Cores;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Cores;
+import io.quorate.core.NoOpOutbox;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
@@ -12,6 +11,7 @@ import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.follower.Follower;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
 import java.util.List;
@@ -33,19 +33,19 @@ final class StatePullTest {
     self.onHeartbeat(Cores.heartbeat(OLD, PROCESS), 0);
     assertThat(self.isCaughtUp()).isTrue();
     state.voteFor(OWN);
-    StatePull pull = new StatePull(state, self, OWN, List.of(furthest()), new Nowhere());
+    StatePull pull = new StatePull(state, self, OWN, List.of(furthest()), new NoOpOutbox());
     EpochState epochState = new EpochState(new Leadership(2, 7), 4, false, false, List.of());
     SnapshotHead head = new SnapshotHead(epochState.leadership(), 1, 4, 0, 0, epochState);
     SnapshotChunk first = new SnapshotChunk(head, PROCESS, 0, false, List.of());
-    assertThat(pull.awaits(first)).isTrue();
-    pull.take(first);
+    assertThat(pull.expects(first)).isTrue();
+    pull.onChunk(first);
     assertThat(self.isCaughtUp()).isFalse();
   }
 
   /** A node of an epoch that this node never entered. */
   private static Peer furthest() {
     Peer peer = new Peer(0, "furthest", new RequestNumbers());
-    peer.grant =
+    peer.voteReply =
         new Reply(
             Reply.Verdict.ACCEPTED,
             FURTHEST,

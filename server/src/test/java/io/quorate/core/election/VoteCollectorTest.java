@@ -1,15 +1,15 @@
 package io.quorate.core.election;
-import io.quorate.core.follower.Follower;
-import io.quorate.core.Nowhere;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.NoOpOutbox;
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.follower.Follower;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
 import io.quorate.core.state.RequestNumbers;
@@ -51,7 +51,7 @@ final class VoteCollectorTest {
           electorate,
           self,
           new PersistenceWaits(Disk.NONE),
-          new Nowhere(),
+          new NoOpOutbox(),
           RETRY_NANOS);
 
   @BeforeEach
@@ -77,16 +77,16 @@ final class VoteCollectorTest {
   }
 
   private void receiveVote(long nowNanos) {
-    assertThat(other.hears(other.number)).as("vote request in flight").isTrue();
+    assertThat(other.acceptReply(other.requestNumber)).as("vote request in flight").isTrue();
     collector.onReply(other, reply(CANDIDATE), nowNanos);
   }
 
   @Test
   void voteIsValidForOneLeaseFromItsRequestEvenIfItArrivesLate() {
     receiveVote(LEASE_NANOS - 1);
-    assertThat(collector.counted(LEASE_NANOS)).containsExactly(other);
-    assertThat(collector.counted(LEASE_NANOS + 1)).isEmpty();
-    assertThat(collector.allGranted(LEASE_NANOS + 1)).isFalse();
+    assertThat(collector.eligibleVoters(LEASE_NANOS)).containsExactly(other);
+    assertThat(collector.eligibleVoters(LEASE_NANOS + 1)).isEmpty();
+    assertThat(collector.allVoted(LEASE_NANOS + 1)).isFalse();
   }
 
   @Test
@@ -94,9 +94,11 @@ final class VoteCollectorTest {
     receiveVote(1);
     long renewalNanos = LEASE_NANOS / 2 + 1;
     collector.request(renewalNanos - 1);
-    assertThat(other.hears(other.number)).as("renewed while the vote is fresh").isFalse();
+    assertThat(other.acceptReply(other.requestNumber))
+        .as("renewed while the vote is fresh")
+        .isFalse();
     collector.request(renewalNanos);
     receiveVote(renewalNanos + 1);
-    assertThat(collector.counted(renewalNanos + LEASE_NANOS)).containsExactly(other);
+    assertThat(collector.eligibleVoters(renewalNanos + LEASE_NANOS)).containsExactly(other);
   }
 }

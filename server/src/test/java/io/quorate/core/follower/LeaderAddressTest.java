@@ -10,9 +10,9 @@ final class LeaderAddressTest {
   void switchToTlsIsNotAnAddressChange() {
     LeaderAddress encrypted = new LeaderAddress("https://proxy/path", "https://n1:8080");
 
-    assertThat(encrypted.isElsewhere("http://n1:8080")).isFalse();
-    assertThat(encrypted.isElsewhere("https://n1:8080")).isFalse();
-    assertThat(encrypted.isElsewhere("https://n1:8081")).isTrue();
-    assertThat(new LeaderAddress("http://n1", null).isElsewhere("http://n2")).isFalse();
+    assertThat(encrypted.differsFrom("http://n1:8080")).isFalse();
+    assertThat(encrypted.differsFrom("https://n1:8080")).isFalse();
+    assertThat(encrypted.differsFrom("https://n1:8081")).isTrue();
+    assertThat(new LeaderAddress("http://n1", null).differsFrom("http://n2")).isFalse();
   }
 }

@@ -81,7 +81,7 @@ final class CompletionsTest {
   void writeWithoutQuorumIsNotCounted() {
     long version = append(0);
     writes.acknowledge(0, version);
-    assertThat(waiter.answers).containsExactly(Outcome.CONFIRMED);
+    assertThat(waiter.outcomes).containsExactly(Outcome.CONFIRMED);
     for (int required = 1; required <= FOLLOWERS; required++) {
       assertThat(completedWith(required)).containsExactly(0, 0, 0);
     }
@@ -91,7 +91,7 @@ final class CompletionsTest {
   void quorumCompletedAfterTheDeadlineCounts() {
     long version = append(1);
     writes.pending().expire(DEADLINE);
-    assertThat(waiter.answers).containsExactly(Outcome.UNCONFIRMED);
+    assertThat(waiter.outcomes).containsExactly(Outcome.UNCONFIRMED);
     writes.acknowledge(2, version);
     assertThat(completedWith(1)).containsExactly(0, 0, 1);
   }

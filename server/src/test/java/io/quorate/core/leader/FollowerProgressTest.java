@@ -12,16 +12,16 @@ final class FollowerProgressTest {
   @Test
   void newProcessResetsProgressAndRetiresThePreviousOne() {
     ProcessIdentity first = new ProcessIdentity(1, 1);
-    follower.enterProcess(first);
+    follower.switchProcess(first);
     follower.acknowledged.addThrough(20);
     follower.next = 25;
     assertThat(follower.inFlight()).isEqualTo(4);
-    assertThat(follower.hasLeft(first)).isFalse();
+    assertThat(follower.isRetired(first)).isFalse();
 
     ProcessIdentity second = new ProcessIdentity(1, 2);
-    follower.enterProcess(second);
-    assertThat(follower.hasLeft(first)).isTrue();
-    assertThat(follower.hasLeft(second)).isFalse();
+    follower.switchProcess(second);
+    assertThat(follower.isRetired(first)).isTrue();
+    assertThat(follower.isRetired(second)).isFalse();
     assertThat(follower.acknowledged.through()).isZero();
     assertThat(follower.next).isOne();
     assertThat(follower.inFlight()).isZero();
@@ -30,16 +30,16 @@ final class FollowerProgressTest {
   @Test
   void onlyRecentlyLeftProcessesAreRemembered() {
     for (long boot = 0; boot <= 200; boot++) {
-      follower.enterProcess(new ProcessIdentity(7, boot));
+      follower.switchProcess(new ProcessIdentity(7, boot));
     }
-    assertThat(follower.hasLeft(new ProcessIdentity(7, 199))).isTrue();
-    assertThat(follower.hasLeft(new ProcessIdentity(7, 150))).isTrue();
-    assertThat(follower.hasLeft(new ProcessIdentity(7, 0))).isFalse();
+    assertThat(follower.isRetired(new ProcessIdentity(7, 199))).isTrue();
+    assertThat(follower.isRetired(new ProcessIdentity(7, 150))).isTrue();
+    assertThat(follower.isRetired(new ProcessIdentity(7, 0))).isFalse();
   }
 
   @Test
   void inFlightCountIgnoresAcknowledgementsOfVersionsNotYetSent() {
-    follower.enterProcess(new ProcessIdentity(1, 1));
+    follower.switchProcess(new ProcessIdentity(1, 1));
     follower.acknowledged.add(8);
     follower.acknowledged.add(9);
     follower.next = 5;
@@ -50,7 +50,7 @@ final class FollowerProgressTest {
 
   @Test
   void followerIsSilentOnlyAfterTheTimeout() {
-    follower.heardAt(100);
+    follower.recordContact(100);
     assertThat(follower.isSilent(140, 40)).isFalse();
     assertThat(follower.isSilent(141, 40)).isTrue();
   }

@@ -2,7 +2,7 @@ package io.quorate.core.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.Nowhere;
+import io.quorate.core.NoOpOutbox;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Heartbeat;
@@ -52,7 +52,7 @@ final class LeaderTest {
   private final NodeState state = new NodeState(1 << 20);
   private final Map<Integer, Long> heartbeats = new HashMap<>();
   private final Outbox outbox =
-      new Nowhere() {
+      new NoOpOutbox() {
         @Override
         public void heartbeat(int follower, long heartbeatNumber, Heartbeat heartbeat) {
           heartbeats.put(follower, heartbeatNumber);
@@ -108,7 +108,7 @@ final class LeaderTest {
     if (state.isUninitialised()) {
       state.enter(new EpochState(EARLIER, 0, false, false, List.of()));
     }
-    Attributes attributes = Attributes.ending(required, BEGAN_MILLIS - 1);
+    Attributes attributes = Attributes.expiring(required, BEGAN_MILLIS - 1);
     state.apply(new Mutation(Key.of(key), new byte[1], EARLIER.epoch(), version, attributes));
   }
 
@@ -156,7 +156,7 @@ final class LeaderTest {
     leader.put(
         new WriteRequest(
             List.of(new Change(Key.of(id), new byte[1], Condition.NONE, 0)),
-            new WriteRequest.Once(id, PAYLOAD),
+            new WriteRequest.Idempotency(id, PAYLOAD),
             1,
             nowNanos + timeoutMillis * MILLI,
             waiter),

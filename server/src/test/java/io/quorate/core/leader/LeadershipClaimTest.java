@@ -33,7 +33,7 @@ final class LeadershipClaimTest {
     assertThat(claim.isWon()).isFalse();
     assertThat(claim.leadership()).isEqualTo(Leadership.NONE);
     assertThat(claim.servingState().describe())
-        .contains("1 followers have answered, and 2 must");
+        .contains("1 of the 2 followers needed to lead have responded");
     followers.get(2).lastReply = reply(0, 0);
     assertThat(claim.tryWin()).isTrue();
     assertThat(claim.leadership()).isEqualTo(new Leadership(1, 77));

@@ -14,21 +14,21 @@ final class PendingWritesTest {
   private final PendingWrites pending = new PendingWrites();
   private final Writes.RecordingWaiter early = new Writes.RecordingWaiter();
   private final Writes.RecordingWaiter late = new Writes.RecordingWaiter();
-  private final Write first = Writes.waited("a", 10, 1, 1, 200, late);
-  private final Write second = Writes.waited("b", 10, 2, 1, 100, early);
+  private final Write first = Writes.withWaiter("a", 10, 1, 1, 200, late);
+  private final Write second = Writes.withWaiter("b", 10, 2, 1, 100, early);
 
   @Test
   void writeCompletesAsUnconfirmedExactlyAtItsDeadline() {
     pending.add(first);
     pending.add(second);
     pending.expire(99);
-    assertThat(early.answers).isEmpty();
+    assertThat(early.outcomes).isEmpty();
     pending.expire(100);
-    assertThat(early.answers).containsExactly(Outcome.UNCONFIRMED);
-    assertThat(late.answers).isEmpty();
+    assertThat(early.outcomes).containsExactly(Outcome.UNCONFIRMED);
+    assertThat(late.outcomes).isEmpty();
     pending.expire(1_000);
-    assertThat(early.answers).hasSize(1);
-    assertThat(late.answers).containsExactly(Outcome.UNCONFIRMED);
+    assertThat(early.outcomes).hasSize(1);
+    assertThat(late.outcomes).containsExactly(Outcome.UNCONFIRMED);
   }
 
   @Test
@@ -52,9 +52,9 @@ final class PendingWritesTest {
     pending.remove(second);
     pending.add(first);
     pending.expire(150);
-    assertThat(late.answers).isEmpty();
+    assertThat(late.outcomes).isEmpty();
     pending.expire(200);
-    assertThat(late.answers).containsExactly(Outcome.UNCONFIRMED);
+    assertThat(late.outcomes).containsExactly(Outcome.UNCONFIRMED);
   }
 
   @Test
@@ -101,9 +101,9 @@ final class PendingWritesTest {
     pending.add(second);
     pending.expire(100);
     pending.abandon();
-    assertThat(early.answers).containsExactly(Outcome.UNCONFIRMED);
-    assertThat(late.answers).containsExactly(Outcome.UNKNOWN);
+    assertThat(early.outcomes).containsExactly(Outcome.UNCONFIRMED);
+    assertThat(late.outcomes).containsExactly(Outcome.UNKNOWN);
     first.confirm();
-    assertThat(late.answers).hasSize(1);
+    assertThat(late.outcomes).hasSize(1);
   }
 }

@@ -1,14 +1,14 @@
 package io.quorate.core.membership;
-import io.quorate.core.Nowhere;
-import io.quorate.core.Node;
-import io.quorate.core.Cores;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.Cores;
+import io.quorate.core.NoOpOutbox;
+import io.quorate.core.Node;
 import io.quorate.core.data.Heartbeat;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.JointConfig;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
@@ -39,8 +39,8 @@ final class MembershipRulesTest {
 
   /** A leader that reaches only its first {@code reached} followers. */
   private Leader leader(int nodes, int reached) {
-    Nowhere outbox =
-        new Nowhere() {
+    NoOpOutbox outbox =
+        new NoOpOutbox() {
           @Override
           public void heartbeat(int follower, long number, Heartbeat heartbeat) {
             if (follower < reached) {
@@ -72,7 +72,7 @@ final class MembershipRulesTest {
         leader.onHeartbeatReply(
             each.follower(),
             each.number(),
-            Cores.answer(followers.get(each.follower()), each.heartbeat(), nowNanos),
+            Cores.send(followers.get(each.follower()), each.heartbeat(), nowNanos),
             nowNanos);
       }
     }
@@ -96,7 +96,8 @@ final class MembershipRulesTest {
 
   @Test
   void singleNodeClusterCannotGrow() {
-    assertThat(rejection(NEW, null, cluster(1))).startsWith("a node without followers stays alone");
+    assertThat(rejection(NEW, null, cluster(1)))
+        .startsWith("a single-node cluster cannot change its membership");
   }
 
   @Test
@@ -104,16 +105,18 @@ final class MembershipRulesTest {
     MembershipRules inMemory = new MembershipRules(false, 1);
     Leader leader = leader(3, 2);
     for (MembershipChangeRequest request :
-        List.of(new MembershipChangeRequest(NEW, null), new MembershipChangeRequest(null, "http://n1"))) {
+        List.of(
+            new MembershipChangeRequest(NEW, null),
+            new MembershipChangeRequest(null, "http://n1"))) {
       assertThat(inMemory.rejection(request, cluster(3), leader, nowNanos))
-          .isEqualTo("nodes come and go only where all have a DATA_DIR");
+          .isEqualTo("membership changes need a DATA_DIR on every node");
     }
   }
 
   @Test
   void onlyChangeAllowedWithALearnerIsItsRemoval() {
-    Membership withLearner = cluster(3).withLearner(NEW, JointConfig.NOBODY);
-    String inProgress = "another change of the nodes is under way: new:8080 has not caught up yet";
+    Membership withLearner = cluster(3).withLearner(NEW, JointConfig.NO_NODE);
+    String inProgress = "another membership change is under way: new:8080 has not caught up yet";
     assertThat(rejection("http://newer", null, withLearner)).isEqualTo(inProgress);
     assertThat(rejection(NEW, null, withLearner)).isEqualTo(inProgress);
     assertThat(rejection(null, "http://n1", withLearner)).isEqualTo(inProgress);
@@ -178,8 +181,9 @@ final class MembershipRulesTest {
         .isEqualTo(possible ? null : tooFew);
     assertThat(RULES.rejection(new MembershipChangeRequest(NEW, null), members, leader, nowNanos))
         .isEqualTo(possible ? null : tooFew);
-    Membership withLearner = members.withLearner(NEW, JointConfig.NOBODY);
-    assertThat(RULES.rejection(new MembershipChangeRequest(null, NEW), withLearner, leader, nowNanos))
+    Membership withLearner = members.withLearner(NEW, JointConfig.NO_NODE);
+    assertThat(
+            RULES.rejection(new MembershipChangeRequest(null, NEW), withLearner, leader, nowNanos))
         .as("removing the learner")
         .isEqualTo(possible ? null : tooFew);
   }

@@ -1,9 +1,9 @@
 package io.quorate.core.role;
-import io.quorate.core.Cores;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.core.Cores;
 import io.quorate.core.role.RoleState.FollowerRole;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.role.TransitionSlot.Transition;
@@ -14,7 +14,7 @@ final class RoleStateTest {
 
   @Test
   void leaderCanOnlyBecomeAFollower() {
-    var leader = new LeaderRole(Cores.alone(new TestLimits().make()), 0);
+    var leader = new LeaderRole(Cores.singleNodeLeader(new TestLimits().make()), 0);
     assertThat(leader.mayBecome(new FollowerRole())).isTrue();
     assertThat(leader.mayBecome(leader)).isFalse();
     assertThat(new FollowerRole().mayBecome(new FollowerRole())).isFalse();

@@ -5,7 +5,7 @@ import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteView;
-import io.quorate.core.sim.PromiseBroken.Promise;
+import io.quorate.core.sim.InvariantViolation.Invariant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,7 +25,7 @@ final class AppendedCheck {
   }
 
   /** Records the versions that the leader has assigned since the last call. */
-  void notice(SimNode node, Leader leader, Ledger ledger) {
+  void observe(SimNode node, Leader leader, Ledger ledger) {
     while (ledger.appended() < leader.lastVersion()) {
       WriteView first = view(leader, ledger, ledger.appended() + 1);
       List<Mutation> mutations = new ArrayList<>();
@@ -34,7 +34,8 @@ final class AppendedCheck {
         Mutation next = view(leader, ledger, ledger.appended() + 1 + mutations.size()).mutation();
         if (next.attributes().mutationsAfter() + mutations.size()
             != first.mutation().attributes().mutationsAfter()) {
-          throw new PromiseBroken(Promise.TOGETHER, first.mutation() + ", and then " + next);
+          throw new InvariantViolation(
+              Invariant.BATCH_ATOMICITY, first.mutation() + ", and then " + next);
         }
         mutations.add(next);
       }
@@ -45,7 +46,8 @@ final class AppendedCheck {
   private static WriteView view(Leader leader, Ledger ledger, long version) {
     WriteView view = leader.write(new Revision(ledger.leadership.epoch(), version));
     if (view == null) {
-      throw new PromiseBroken(Promise.LIMITS, "version " + version + " is neither pending nor in the backlog");
+      throw new InvariantViolation(
+          Invariant.LIMITS, "version " + version + " is neither pending nor in the backlog");
     }
     return view;
   }
@@ -71,24 +73,25 @@ final class AppendedCheck {
     }
     expiries.appended(ledger, request, writes);
     if (receipt != null) {
-      oracle.repeats.appended(ledger, last, receipt);
+      oracle.idempotency.appended(ledger, last, receipt);
     } else {
       request.appended = last;
-      request.node.asked.remove(request);
+      request.node.pendingRequests.remove(request);
     }
     if (writes.size() > 1) {
-      world.tally.note(Happening.APPENDED_TOGETHER);
+      world.events.record(SimEvent.BATCH_APPENDED);
     }
   }
 
   /** Finds the request for these mutations. Of two equal requests, the older one matches. */
   private static ClientRequest find(SimNode node, List<Mutation> mutations, int required) {
     Receipt receipt = mutations.get(mutations.size() - 1).attributes().receipt();
-    for (ClientRequest request : node.asked) {
-      if (request.asksFor(mutations, required, receipt)) {
+    for (ClientRequest request : node.pendingRequests) {
+      if (request.matches(mutations, required, receipt)) {
         return request;
       }
     }
-    throw new PromiseBroken(Promise.ONLY_WHAT_WAS_WRITTEN, "no client requested " + mutations);
+    throw new InvariantViolation(
+        Invariant.ONLY_WHAT_WAS_WRITTEN, "no client requested " + mutations);
   }
 }

@@ -8,7 +8,7 @@ import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.Write;
 import io.quorate.core.leader.WriteRequest;
-import io.quorate.core.sim.PromiseBroken.Promise;
+import io.quorate.core.sim.InvariantViolation.Invariant;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ final class ClientRequest implements Waiter {
   final List<Change> changes;
 
   /** The idempotency key and payload hash; null if the request is never retried. */
-  final WriteRequest.@Nullable Once once;
+  final WriteRequest.@Nullable Idempotency idempotency;
 
   final int required;
 
@@ -32,7 +32,7 @@ final class ClientRequest implements Waiter {
   final int boot;
 
   /** When the request was sent, in simulated time. */
-  final long askedNanos;
+  final long sentNanos;
 
   private final Oracle oracle;
 
@@ -42,48 +42,48 @@ final class ClientRequest implements Waiter {
    */
   @Nullable ClientWrite appended;
 
-  @Nullable Outcome answer;
+  @Nullable Outcome outcome;
   @Nullable Refusal refusal;
 
   ClientRequest(
       SimWorld world,
       SimNode node,
       List<Change> changes,
-      WriteRequest.@Nullable Once once,
+      WriteRequest.@Nullable Idempotency once,
       int required,
       long deadlineNanos) {
     this.oracle = world.oracle;
     this.node = node;
     this.boot = node.boot();
     this.changes = changes;
-    this.once = once;
+    this.idempotency = once;
     this.required = required;
     this.deadlineNanos = deadlineNanos;
-    this.askedNanos = world.timeline.nowNanos();
+    this.sentNanos = world.timeline.nowNanos();
   }
 
-  WriteRequest asked() {
-    return new WriteRequest(changes, once, required, deadlineNanos, this);
+  WriteRequest toWriteRequest() {
+    return new WriteRequest(changes, idempotency, required, deadlineNanos, this);
   }
 
-  boolean isOver() {
-    return answer != null || refusal != null;
+  boolean isDone() {
+    return outcome != null || refusal != null;
   }
 
   /** Whether the mutations of one write match this request. */
-  boolean asksFor(List<Mutation> mutations, int quorum, @Nullable Receipt receipt) {
+  boolean matches(List<Mutation> mutations, int quorum, @Nullable Receipt receipt) {
     if (quorum != required || mutations.size() != changes.size()) {
       return false;
     }
-    if (once == null || receipt == null) {
-      return once == null && receipt == null && asksFor(mutations);
+    if (idempotency == null || receipt == null) {
+      return idempotency == null && receipt == null && matches(mutations);
     }
-    return receipt.id().equals(once.id())
-        && receipt.payload().equals(once.payload())
-        && asksFor(mutations);
+    return receipt.id().equals(idempotency.id())
+        && receipt.payload().equals(idempotency.payload())
+        && matches(mutations);
   }
 
-  private boolean asksFor(List<Mutation> mutations) {
+  private boolean matches(List<Mutation> mutations) {
     for (int i = 0; i < changes.size(); i++) {
       Change change = changes.get(i);
       Mutation mutation = mutations.get(i);
@@ -98,41 +98,43 @@ final class ClientRequest implements Waiter {
   @Override
   public void completed(Write write, Outcome newOutcome) {
     requireNotDone(newOutcome);
-    oracle.noticeAppended(node);
-    answer = newOutcome;
+    oracle.observeAppended(node);
+    outcome = newOutcome;
     if (newOutcome == Outcome.CONFIRMED && write.acknowledgements() < write.required()) {
-      throw new PromiseBroken(
-          Promise.ANSWERS, this + " confirmed with " + write.acknowledgements());
+      throw new InvariantViolation(
+          Invariant.RESPONSES, this + " confirmed with " + write.acknowledgements());
     }
     Revision revision = write.last().revision();
     ClientWrite known = appended;
-    if (once != null) {
-      node.asked.remove(this);
-      appended = oracle.repeats.answered(this, revision, newOutcome);
-    } else if (known == null || !known.last().token.equals(revision)) {
-      throw new PromiseBroken(Promise.ANSWERS, this + " completed with the wrong revision " + revision);
+    if (idempotency != null) {
+      node.pendingRequests.remove(this);
+      appended = oracle.idempotency.completed(this, revision, newOutcome);
+    } else if (known == null || !known.last().revision.equals(revision)) {
+      throw new InvariantViolation(
+          Invariant.RESPONSES, this + " completed with the wrong revision " + revision);
     }
-    oracle.onAnswer(this, newOutcome);
+    oracle.onCompleted(this, newOutcome);
   }
 
   @Override
   public void refused(Refusal newRefusal) {
     requireNotDone(newRefusal);
-    oracle.noticeAppended(node);
+    oracle.observeAppended(node);
     refusal = newRefusal;
-    node.asked.remove(this);
+    node.pendingRequests.remove(this);
     oracle.onRefused(this, newRefusal);
   }
 
   private void requireNotDone(Object next) {
-    if (isOver()) {
-      throw new PromiseBroken(Promise.ANSWERS, this + " completed twice: " + next);
+    if (isDone()) {
+      throw new InvariantViolation(Invariant.RESPONSES, this + " completed twice: " + next);
     }
   }
 
   @Override
   public String toString() {
-    String idempotencyKey = once == null ? "" : " id=" + once.id() + "/" + once.payload().high();
+    String idempotencyKey =
+        idempotency == null ? "" : " id=" + idempotency.id() + "/" + idempotency.payload().high();
     return changes.stream()
             .map(change -> (change.value() == null ? "-" : "+") + change.key())
             .toList()

@@ -14,13 +14,13 @@ final class ClientWrite {
   final int key;
   final byte @Nullable [] value;
   final int required;
-  final Revision token;
+  final Revision revision;
 
   /** The expiry time in cluster time; 0 if the value does not expire. */
   final long expiresAtMillis;
 
   /** The expected expiry time in simulated time; 0 if the value does not expire. */
-  long overMillis;
+  long expectedExpiryMillis;
 
   /** Whether the leader generated this delete for an expired value. */
   final boolean isExpiry;
@@ -29,16 +29,16 @@ final class ClientWrite {
   final Ledger ledger;
 
   /** All mutations of the same write, including this one, in version order. */
-  final List<ClientWrite> together;
+  final List<ClientWrite> batch;
 
   /** Whether the stores of a quorum of followers ever held the complete write. */
   boolean hadQuorum;
 
   /** Whether the write was reported to a client as confirmed. */
-  boolean toldConfirmed;
+  boolean reportedConfirmed;
 
   /** Whether the write was reported to its client as unconfirmed at the deadline. */
-  boolean toldUnconfirmed;
+  boolean reportedUnconfirmed;
 
   private ClientWrite(
       Ledger ledger, int key, Mutation mutation, int required, List<ClientWrite> together) {
@@ -46,10 +46,10 @@ final class ClientWrite {
     this.key = key;
     this.value = mutation.value();
     this.required = required;
-    this.token = mutation.revision();
+    this.revision = mutation.revision();
     this.expiresAtMillis = mutation.attributes().expiresAtMillis();
     this.isExpiry = mutation.attributes().expiry();
-    this.together = together;
+    this.batch = together;
   }
 
   /** The mutations of one write. */
@@ -65,7 +65,7 @@ final class ClientWrite {
 
   /** The last mutation, whose version identifies the complete write in responses. */
   ClientWrite last() {
-    return together.get(together.size() - 1);
+    return batch.get(batch.size() - 1);
   }
 
   boolean isDelete() {
@@ -74,14 +74,14 @@ final class ClientWrite {
 
   /** Whether this write created the entry. */
   boolean matches(Entry entry) {
-    return entry.revision().equals(token)
+    return entry.revision().equals(revision)
         && Arrays.equals(entry.value(), value)
         && entry.expiresAtMillis() == expiresAtMillis;
   }
 
   /** Whether the entry is this write or newer. */
-  boolean isIn(Entry entry) {
-    return entry.revision().compareTo(token) >= 0;
+  boolean isCoveredBy(Entry entry) {
+    return entry.revision().compareTo(revision) >= 0;
   }
 
   @Override
@@ -90,10 +90,10 @@ final class ClientWrite {
         + " key"
         + key
         + " @"
-        + token
+        + revision
         + " w="
         + required
         + (expiresAtMillis == 0 ? "" : " until " + expiresAtMillis)
-        + (together.size() == 1 ? "" : " in the batch ending at " + last().token);
+        + (batch.size() == 1 ? "" : " in the batch ending at " + last().revision);
   }
 }

@@ -37,8 +37,8 @@ final class Clients {
   }
 
   /** Counts the requests without a response whose node has not crashed since they were sent. */
-  long unanswered() {
-    outstanding.removeIf(request -> request.isOver() || !isProcessAlive(request));
+  long outstandingRequests() {
+    outstanding.removeIf(request -> request.isDone() || !isProcessAlive(request));
     return outstanding.size();
   }
 
@@ -64,7 +64,7 @@ final class Clients {
         world.anyNode(random).readLocal(key);
       } else {
         SimNode any = world.anyNode(random);
-        any.run(() -> world.oracle.ownReads.read(any));
+        any.run(() -> world.oracle.readYourWrites.read(any));
       }
     }
     world.timeline.after(1 + random.nextLong(2 * world.plan.writeEveryNanos()), this::next);
@@ -73,7 +73,7 @@ final class Clients {
   /** Some clients do not know the new leader yet. */
   private SimNode anyLeader() {
     SimNode node = world.anyNode(random);
-    for (int tries = 0; tries < 3 && !node.serves(); tries++) {
+    for (int tries = 0; tries < 3 && !node.isServing(); tries++) {
       node = world.anyNode(random);
     }
     return node;
@@ -87,9 +87,9 @@ final class Clients {
     }
     requests++;
     List<Change> changes = drawChanges(node, key);
-    WriteRequest.@Nullable Once idempotency =
+    WriteRequest.@Nullable Idempotency idempotency =
         random.nextInt(6) == 0
-            ? new WriteRequest.Once("r" + requests, new Receipt.Payload(requests, 0))
+            ? new WriteRequest.Idempotency("r" + requests, new Receipt.Payload(requests, 0))
             : null;
     ClientRequest request =
         new ClientRequest(world, node, changes, idempotency, drawQuorum(), drawDeadline(node));
@@ -104,15 +104,15 @@ final class Clients {
   }
 
   private void send(SimNode node, ClientRequest request) {
-    node.asked.add(request);
+    node.pendingRequests.add(request);
     outstanding.add(request);
     boolean leads = node.node().leader() != null;
-    node.node().put(request.asked(), node.nowNanos());
-    world.oracle.noticeAppended(node);
-    if (leads && request.once == null && node.asked.contains(request)) {
+    node.node().put(request.toWriteRequest(), node.nowNanos());
+    world.oracle.observeAppended(node);
+    if (leads && request.idempotency == null && node.pendingRequests.contains(request)) {
       boolean unconditional =
           request.changes.stream().allMatch(each -> each.condition().equals(Condition.NONE));
-      world.tally.note(unconditional ? Happening.WRITE_HELD : Happening.CONDITION_WAITED);
+      world.events.record(unconditional ? SimEvent.WRITE_HELD : SimEvent.CONDITION_WAITED);
     }
   }
 
@@ -135,7 +135,7 @@ final class Clients {
 
   /** Retries the request, or reuses its idempotency key for another payload by mistake. */
   private void retry(SimNode node, ClientRequest first) {
-    WriteRequest.Once idempotency = first.once;
+    WriteRequest.Idempotency idempotency = first.idempotency;
     if (idempotency == null || !node.isRunning()) {
       return;
     }
@@ -147,7 +147,9 @@ final class Clients {
             world,
             node,
             same ? first.changes : drawChanges(node, random.nextInt(world.plan.keys())),
-            same ? idempotency : new WriteRequest.Once(idempotency.id(), new Receipt.Payload(requests, 0)),
+            same
+                ? idempotency
+                : new WriteRequest.Idempotency(idempotency.id(), new Receipt.Payload(requests, 0)),
             first.required,
             drawDeadline(node)));
   }
@@ -155,7 +157,8 @@ final class Clients {
   /** Draws changes to one or several keys. */
   private List<Change> drawChanges(SimNode node, int first) {
     int all = world.plan.keys();
-    int count = random.nextInt(7) == 0 ? random.nextInt(2, Math.min(Plan.MOST_KEYS, all) + 1) : 1;
+    int count =
+        random.nextInt(7) == 0 ? random.nextInt(2, Math.min(Plan.MAX_BATCH_KEYS, all) + 1) : 1;
     List<Change> changes = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       changes.add(drawChange(node, (first + i) % all, count == 1 ? 80 : 8));

@@ -3,7 +3,7 @@ package io.quorate.core.sim;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
-import io.quorate.core.sim.PromiseBroken.Promise;
+import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.EntityTags;
 import io.quorate.core.store.Entry;
 import java.util.List;
@@ -27,18 +27,18 @@ final class ConditionCheck {
     if (condition.equals(Condition.NONE)) {
       return;
     }
-    oracle.tally().note(Happening.CONDITION_HELD);
+    oracle.events().record(SimEvent.CONDITION_HELD);
     Revision newest = newest(ledger, write.key);
     if (!holds(condition, newest)) {
-      throw new PromiseBroken(
-          Promise.CONDITIONS, write + " appended on " + condition + ", its key was at " + newest);
+      throw new InvariantViolation(
+          Invariant.CONDITIONS, write + " appended on " + condition + ", its key was at " + newest);
     }
   }
 
   private static @Nullable Revision newest(Ledger ledger, int key) {
     ClientWrite newest = ledger.newest(key);
     if (newest != null) {
-      return newest.isDelete() ? null : newest.token;
+      return newest.isDelete() ? null : newest.revision;
     }
     return inherited(ledger, key);
   }
@@ -57,7 +57,7 @@ final class ConditionCheck {
   }
 
   private static boolean containsRevision(EntityTags tags, @Nullable Revision revision) {
-    return revision != null && (tags.any() || tags.tokens().contains(revision));
+    return revision != null && (tags.any() || tags.revisions().contains(revision));
   }
 
   /** Checks a request that was refused for an unmet condition. */
@@ -66,8 +66,8 @@ final class ConditionCheck {
         || request.changes.stream().anyMatch(change -> isCertainlyUnmet(ledger, change))) {
       return;
     }
-    throw new PromiseBroken(
-        Promise.CONDITIONS, request + " refused, but no confirmed write violates its conditions");
+    throw new InvariantViolation(
+        Invariant.CONDITIONS, request + " refused, but no confirmed write violates its conditions");
   }
 
   private boolean isCertainlyUnmet(Ledger ledger, Change change) {
@@ -81,7 +81,7 @@ final class ConditionCheck {
     for (int index = ofKey.size() - 1; index >= 0; index--) {
       ClientWrite seen = ofKey.get(index);
       certain |= oracle.hasHadQuorum(seen);
-      if (certain && !holds(condition, seen.isDelete() ? null : seen.token)) {
+      if (certain && !holds(condition, seen.isDelete() ? null : seen.revision)) {
         return true;
       }
     }

@@ -12,46 +12,46 @@ final class DiskFaults {
     this.world = world;
   }
 
-  void end() {
+  void repairAll() {
     for (SimNode node : world.nodes) {
       SimDisk disk = node.disk();
       if (disk != null) {
-        disk.mend();
+        disk.repair();
       }
     }
   }
 
-  void copy(SimNode node) {
+  void checkpoint(SimNode node) {
     SimDisk disk = node.disk();
     if (disk != null) {
-      node.run(() -> disk.beginCopy(node.node().state()));
+      node.run(() -> disk.beginCheckpoint(node.node().state()));
     }
   }
 
-  void failForce(SimNode node) {
+  void failFsync(SimNode node) {
     SimDisk disk = node.disk();
     if (disk != null && node.isRunning()) {
-      disk.failNext();
+      disk.failNextFsync();
     }
   }
 
   void fill(SimNode node, SplittableRandom random) {
     SimDisk disk = node.disk();
     if (disk != null) {
-      world.tally.note(Happening.DISK_FULL);
+      world.events.record(SimEvent.DISK_FULL);
       world.trace(() -> node + "'s disk is full");
-      disk.setRoomBytes(random.nextLong(120));
+      disk.setFreeBytes(random.nextLong(120));
       world.timeline.after(
-          random.nextLong(150 * Plan.MILLI), () -> disk.setRoomBytes(Long.MAX_VALUE));
+          random.nextLong(150 * Plan.MILLI), () -> disk.setFreeBytes(Long.MAX_VALUE));
     }
   }
 
   /**
    * The node crashes, finds its disk corrupt when it restarts, and an operator empties the disk.
    */
-  void rot(SimNode node, SplittableRandom random) {
+  void corrupt(SimNode node, SplittableRandom random) {
     if (world.plan.wipes() && wipe(node)) {
-      world.tally.note(Happening.ROTTEN);
+      world.events.record(SimEvent.DISK_CORRUPTED);
       world.timeline.after(random.nextLong(100 * Plan.MILLI), node::start);
     }
   }
@@ -60,11 +60,11 @@ final class DiskFaults {
   boolean wipe(SimNode node) {
     Membership members = world.members();
     for (SimNode other : world.nodes) {
-      NodeWatch monitor = other.watchOrNull();
+      NodeMonitor monitor = other.monitorOrNull();
       if (other != node
           && other.isIn(members, members.config().incoming() & members.config().outgoing())
           && monitor != null
-          && !monitor.kept().isUninitialised()) {
+          && !monitor.durableState().isUninitialised()) {
         node.wipe();
         return true;
       }
@@ -73,7 +73,7 @@ final class DiskFaults {
   }
 
   void crashAll() {
-    world.tally.note(Happening.ALL_CRASHED);
-    world.nodes.forEach(SimNode::crashAndReturn);
+    world.events.record(SimEvent.ALL_CRASHED);
+    world.nodes.forEach(SimNode::crashAndRestart);
   }
 }

@@ -2,7 +2,7 @@ package io.quorate.core.sim;
 
 import io.quorate.core.data.Mutation;
 import io.quorate.core.leader.Change;
-import io.quorate.core.sim.PromiseBroken.Promise;
+import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ final class ExpiryCheck {
    * values of the other one; a restarted leader, whose epoch is 1, holds only its own.
    */
   private boolean hasOneClock(Ledger ledger) {
-    return !oracle.hasTwins() || ledger.leadership.epoch() == 1;
+    return !oracle.hasDuplicateEpochs() || ledger.leadership.epoch() == 1;
   }
 
   /** Checks that the values of a client's write expire after the requested time to live. */
@@ -43,10 +43,10 @@ final class ExpiryCheck {
       boolean expires = write.expiresAtMillis != 0;
       if (expires != change.ttlMillis() > 0
           || (expires && !ledger.isNow(write.expiresAtMillis - change.ttlMillis()))) {
-        throw new PromiseBroken(
-            Promise.ENDS, write + " at " + ledger.millis() + ", ttl " + change.ttlMillis());
+        throw new InvariantViolation(
+            Invariant.EXPIRY, write + " at " + ledger.millis() + ", ttl " + change.ttlMillis());
       }
-      write.overMillis = expires ? nowMillis() + change.ttlMillis() : 0;
+      write.expectedExpiryMillis = expires ? nowMillis() + change.ttlMillis() : 0;
     }
   }
 
@@ -59,16 +59,17 @@ final class ExpiryCheck {
         || expired.expiresAtMillis > ledger.millis() + 1
         || Math.min(expired.required, ledger.members.config().size() - 1) != required
         || !delete.isDelete()) {
-      throw new PromiseBroken(
-          Promise.ENDS,
+      throw new InvariantViolation(
+          Invariant.EXPIRY,
           delete + " w=" + required + " at " + ledger.millis() + ", the newest is " + expired);
     }
-    long earlyMillis = expired.overMillis - nowMillis();
-    if (earlyMillis > Plan.TOLD_LATE_MILLIS && hasOneClock(ledger)) {
-      throw new PromiseBroken(Promise.ENDS, expired + " expired " + earlyMillis + " ms early");
+    long earlyMillis = expired.expectedExpiryMillis - nowMillis();
+    if (earlyMillis > Plan.MAX_TIME_LAG_MILLIS && hasOneClock(ledger)) {
+      throw new InvariantViolation(
+          Invariant.EXPIRY, expired + " expired " + earlyMillis + " ms early");
     }
     boolean inherited = expired.ledger != ledger;
-    oracle.tally().note(inherited ? Happening.ENDED_INHERITED : Happening.ENDED);
+    oracle.events().record(inherited ? SimEvent.INHERITED_VALUE_EXPIRED : SimEvent.EXPIRED);
   }
 
   private @Nullable ClientWrite newest(Ledger ledger, int key) {
@@ -86,9 +87,9 @@ final class ExpiryCheck {
       if (held == null || held.expiresAtMillis() == 0) {
         continue;
       }
-      long expectedMillis = oracle.require(key, held, "the leader").overMillis;
-      if (held.expiresAtMillis() < ledger.millis() - Plan.LATE_MILLIS
-          || (expectedMillis < nowMillis() - Plan.TOLD_LATE_MILLIS - Plan.LATE_MILLIS
+      long expectedMillis = oracle.require(key, held, "the leader").expectedExpiryMillis;
+      if (held.expiresAtMillis() < ledger.millis() - Plan.CLEANUP_SLACK_MILLIS
+          || (expectedMillis < nowMillis() - Plan.MAX_TIME_LAG_MILLIS - Plan.CLEANUP_SLACK_MILLIS
               && hasOneClock(ledger))) {
         return "key" + key + " expired at " + held.expiresAtMillis() + " and is still stored";
       }

@@ -12,14 +12,14 @@ final class Faults {
   private final SimWorld world;
   private final Operator operator;
   private final DiskFaults disks;
-  private final Plots plots;
+  private final FaultScenarios plots;
   private boolean stopped;
 
   Faults(SimWorld world, Operator operator) {
     this.world = world;
     this.operator = operator;
     this.disks = new DiskFaults(world);
-    this.plots = new Plots(world, operator, disks);
+    this.plots = new FaultScenarios(world, operator, disks);
     recur("clock", 1, 1, this::setClock);
     int total = world.plan.durable() ? 18 : 10;
     recur("cut one way", 2, total, this::cutOneWay);
@@ -29,10 +29,10 @@ final class Faults {
     recur("pause of the leader", 1, total, random -> pause(world.leader(), random));
     recur("crash", 2, total, this::crash);
     if (world.plan.durable()) {
-      recur("copy of a state", 4, total, random -> disks.copy(mostlyFirst(random)));
-      recur("failing force", 1, total, random -> disks.failForce(mostlyFirst(random)));
+      recur("copy of a state", 4, total, random -> disks.checkpoint(mostlyFirst(random)));
+      recur("failing force", 1, total, random -> disks.failFsync(mostlyFirst(random)));
       recur("full disk", 1, total, random -> disks.fill(mostlyFirst(random), random));
-      recur("rotten disk", 1, total, random -> disks.rot(mostlyFirst(random), random));
+      recur("rotten disk", 1, total, random -> disks.corrupt(mostlyFirst(random), random));
       recur("crash of all", 1, 3 * total, random -> disks.crashAll());
       recur("promotion", 1, 11, this::promote);
       recur("two promotions", 1, 33, this::promoteTwo);
@@ -76,10 +76,10 @@ final class Faults {
   }
 
   /** Ends all faults: no link is cut, and all nodes run. */
-  void end() {
+  void stop() {
     stopped = true;
     world.network.heal();
-    disks.end();
+    disks.repairAll();
     for (SimNode node : world.nodes) {
       node.start();
       node.mailbox().resume();
@@ -94,7 +94,7 @@ final class Faults {
 
   private void setClock(SplittableRandom random) {
     SimNode node = world.anyNode(random);
-    world.tally.note(Happening.CLOCK_SET);
+    world.events.record(SimEvent.CLOCK_SET);
     world.trace(() -> node + "'s wall clock is set");
     node.wall.set();
   }
@@ -102,7 +102,7 @@ final class Faults {
   private void cutOneWay(SplittableRandom random) {
     SimNode from = mostlyFirst(random);
     SimNode to = world.anyNode(random);
-    world.tally.note(Happening.ONE_WAY_CUT);
+    world.events.record(SimEvent.ONE_WAY_CUT);
     world.trace(() -> "cut from " + from + " to " + to);
     world.network.cut(from.index, to.index, true);
     world.timeline.after(
@@ -112,7 +112,7 @@ final class Faults {
   private void cutBothWays(SplittableRandom random) {
     SimNode one = mostlyFirst(random);
     SimNode other = world.anyNode(random);
-    world.tally.note(Happening.TWO_WAY_CUT);
+    world.events.record(SimEvent.TWO_WAY_CUT);
     world.trace(() -> "cut between " + one + " and " + other);
     cut(one, other, true);
     world.timeline.after(drawDurationNanos(random), () -> cut(one, other, false));
@@ -127,7 +127,7 @@ final class Faults {
   private void isolate(SplittableRandom random) {
     SimNode leader = world.leader();
     SimNode node = leader == null || random.nextInt(3) == 0 ? mostlyFirst(random) : leader;
-    world.tally.note(Happening.ISOLATED);
+    world.events.record(SimEvent.ISOLATED);
     world.trace(() -> node + " is cut off");
     world.nodes.forEach(other -> cut(node, other, true));
     world.timeline.after(
@@ -138,7 +138,7 @@ final class Faults {
     if (node == null) {
       return;
     }
-    world.tally.note(node.serves() ? Happening.LEADER_PAUSED : Happening.FOLLOWER_PAUSED);
+    world.events.record(node.isServing() ? SimEvent.LEADER_PAUSED : SimEvent.FOLLOWER_PAUSED);
     world.trace(() -> node + " is paused");
     node.mailbox().pause();
     world.timeline.after(drawDurationNanos(random), node.mailbox()::resume);
@@ -150,7 +150,7 @@ final class Faults {
       return;
     }
     if (node.isRunning()) {
-      world.tally.note(node.serves() ? Happening.LEADER_CRASHED : Happening.FOLLOWER_RESTARTED);
+      world.events.record(node.isServing() ? SimEvent.LEADER_CRASHED : SimEvent.FOLLOWER_RESTARTED);
     }
     node.crash();
     if (world.plan.wipes() && random.nextInt(4) == 0) {
@@ -166,11 +166,12 @@ final class Faults {
   }
 
   private void promote(SplittableRandom random) {
-    operator.promote(world.anyNode(random), world.plan.forces() && random.nextInt(3) == 0);
+    operator.promote(
+        world.anyNode(random), world.plan.forcedPromotions() && random.nextInt(3) == 0);
   }
 
   private void promoteTwo(SplittableRandom random) {
-    world.tally.note(Happening.TWO_PROMOTIONS);
+    world.events.record(SimEvent.TWO_PROMOTIONS);
     operator.promote(world.anyNode(random), false);
     operator.promote(world.anyNode(random), false);
   }
@@ -191,7 +192,9 @@ final class Faults {
     }
     Membership members = world.members();
     List<SimNode> voters =
-        world.nodes.stream().filter(node -> node.isIn(members, members.config().incoming())).toList();
+        world.nodes.stream()
+            .filter(node -> node.isIn(members, members.config().incoming()))
+            .toList();
     List<SimNode> spares = world.nodes.stream().filter(node -> !voters.contains(node)).toList();
     SimNode added = spares.isEmpty() ? null : spares.get(random.nextInt(spares.size()));
     SimNode removed = voters.get(random.nextInt(voters.size()));
@@ -215,13 +218,13 @@ final class Faults {
     world.timeline.after(
         random.nextLong(20 * Plan.MILLI),
         () -> {
-          world.tally.note(Happening.LEADER_RESTARTED);
+          world.events.record(SimEvent.LEADER_RESTARTED);
           leader.start();
         });
     if (random.nextInt(3) == 0) {
       world.timeline.after(
           drawDurationNanos(random),
-          () -> operator.promote(world.anyNode(random), world.plan.forces()));
+          () -> operator.promote(world.anyNode(random), world.plan.forcedPromotions()));
     }
   }
 }

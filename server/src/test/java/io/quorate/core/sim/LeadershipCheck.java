@@ -3,7 +3,7 @@ package io.quorate.core.sim;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Reply;
-import io.quorate.core.sim.PromiseBroken.Promise;
+import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import java.util.Collection;
 import java.util.Objects;
@@ -17,19 +17,19 @@ final class LeadershipCheck {
   private LeadershipCheck() {}
 
   /** Checks a new leadership against all earlier ones. */
-  static void begins(SimWorld world, Ledger begun, Collection<Ledger> before) {
+  static void onBegin(SimWorld world, Ledger begun, Collection<Ledger> before) {
     Leadership leadership = begun.leadership;
     if (!before.isEmpty()) {
-      world.tally.note(Happening.NEW_LEADERSHIP);
+      world.events.record(SimEvent.NEW_LEADERSHIP);
     }
     if (begun.unclean) {
-      world.tally.note(Happening.UNCLEAN_LEADERSHIP);
+      world.events.record(SimEvent.UNCLEAN_LEADERSHIP);
     }
     for (int key = 0; key < world.plan.keys(); key++) {
       Entry entry = begun.inherited(key);
       if (entry != null && entry.version() > begun.base) {
-        throw new PromiseBroken(
-            Promise.VERSIONS_RISE,
+        throw new InvariantViolation(
+            Invariant.VERSIONS_RISE,
             leadership + " begins at " + begun.base + " over " + entry.revision());
       }
     }
@@ -42,8 +42,8 @@ final class LeadershipCheck {
     }
     for (Ledger other : before) {
       if (!other.unclean && other.leadership.epoch() == leadership.epoch()) {
-        throw new PromiseBroken(
-            Promise.ONE_LEADERSHIP, leadership + " and " + other.leadership + " have begun");
+        throw new InvariantViolation(
+            Invariant.ONE_LEADERSHIP, leadership + " and " + other.leadership + " have begun");
       }
     }
     requireVotes(world, begun);
@@ -57,15 +57,18 @@ final class LeadershipCheck {
    * their pre-votes before its next heartbeat arrived. So is a leader that kept its lease through
    * alternating followers, and any leader if the candidate was paused after its pre-vote.
    */
-  static void standsByItself(SimWorld world, SimNode candidate) {
+  static void onElectionTimeout(SimWorld world, SimNode candidate) {
     Long pausedNanos = candidate.pausedNanos;
     if (pausedNanos != null && world.timeline.nowNanos() - pausedNanos < STEADY_NANOS) {
       return;
     }
     for (SimNode node : world.nodes) {
-      if (node != candidate && node.isHeardFor(STEADY_NANOS) && hasSteadyFollowers(world, node)) {
-        throw new PromiseBroken(
-            Promise.LEADER_STAYS, candidate + " starts an election, but a quorum still follows " + node);
+      if (node != candidate
+          && node.hasHeldLeaseFor(STEADY_NANOS)
+          && hasSteadyFollowers(world, node)) {
+        throw new InvariantViolation(
+            Invariant.LEADER_STABILITY,
+            candidate + " starts an election, but a quorum still follows " + node);
       }
     }
   }
@@ -76,24 +79,24 @@ final class LeadershipCheck {
     long steady =
         world.nodes.stream()
             .filter(node -> node.isIn(members, members.config().incoming()))
-            .filter(node -> node.hasHeardLeaderFor(STEADY_NANOS))
+            .filter(node -> node.hasHadLeaderContactFor(STEADY_NANOS))
             .count();
     int voters = members.config().size();
-    return steady >= voters - world.plan.grantsNeeded(voters);
+    return steady >= voters - world.plan.votesNeeded(voters);
   }
 
   /**
    * Checks a leadership that starts serving. One that was superseded before it began must never
    * serve.
    */
-  static void serves(SimWorld world, Ledger serving) {
+  static void onServing(SimWorld world, Ledger serving) {
     if (!world.plan.durable() || serving.unclean) {
       return;
     }
-    world.oracle.members.serves(world, serving);
+    world.oracle.members.onServing(world, serving);
     if (serving.late) {
-      throw new PromiseBroken(
-          Promise.ONE_LEADERSHIP, serving.leadership + " serves, and began after a later one");
+      throw new InvariantViolation(
+          Invariant.ONE_LEADERSHIP, serving.leadership + " serves, and began after a later one");
     }
     requireNoLease(world, serving);
   }
@@ -105,13 +108,13 @@ final class LeadershipCheck {
   /** No earlier leader may still serve confirmed reads. */
   private static void requireNoLease(SimWorld world, Ledger leading) {
     for (SimNode node : world.nodes) {
-      Ledger other = node.serves() ? world.oracle.ledgerOf(node) : null;
+      Ledger other = node.isServing() ? world.oracle.ledgerOf(node) : null;
       if (node != leading.leader
           && other != null
           && isEarlier(other, leading)
           && node.nowNanos() <= node.leader().readableUntilNanos()) {
-        throw new PromiseBroken(
-            Promise.LEASE,
+        throw new InvariantViolation(
+            Invariant.LEASE,
             leading.leadership + " while " + node + " may serve " + other.leadership);
       }
     }
@@ -129,14 +132,14 @@ final class LeadershipCheck {
     for (SimNode node : world.nodes) {
       boolean self = node == begun.leader;
       boolean isVoter = node.isIn(begun.members, voters);
-      boolean voted = isVoter && (node.everAnswered(begun.leadership) || self);
+      boolean voted = isVoter && (node.hasSentVote(begun.leadership) || self);
       responses += voted ? 1 : 0;
-      eligible += voted && node.everCountedFor(begun.leadership) ? 1 : 0;
+      eligible += voted && node.wasCompleteAtVote(begun.leadership) ? 1 : 0;
     }
     int nodes = Long.bitCount(voters);
-    if (responses < nodes && eligible < world.plan.grantsNeeded(nodes)) {
-      throw new PromiseBroken(
-          Promise.GRANTS_NEEDED,
+    if (responses < nodes && eligible < world.plan.votesNeeded(nodes)) {
+      throw new InvariantViolation(
+          Invariant.ELECTION_QUORUM,
           begun.leadership
               + " began with "
               + responses
@@ -149,16 +152,16 @@ final class LeadershipCheck {
   /** Without disks, the start quorum must have responded, and all responders must be empty. */
   private static void requireEmpty(SimWorld world, Ledger begun) {
     int responses = 0;
-    for (Reply reply : begun.leader.standings()) {
+    for (Reply reply : begun.leader.heartbeatReplies()) {
       responses++;
       if (!reply.isEmpty() || reply.votedFor().epoch() >= begun.leadership.epoch()) {
-        throw new PromiseBroken(
-            Promise.OTHER_LEADERSHIP, begun.leadership + " began over " + reply);
+        throw new InvariantViolation(
+            Invariant.OTHER_LEADERSHIP, begun.leadership + " began over " + reply);
       }
     }
     if (responses < Math.max(1, world.plan.startQuorum())) {
-      throw new PromiseBroken(
-          Promise.OTHER_LEADERSHIP, begun.leadership + " began with " + responses + " responses");
+      throw new InvariantViolation(
+          Invariant.OTHER_LEADERSHIP, begun.leadership + " began with " + responses + " responses");
     }
   }
 }

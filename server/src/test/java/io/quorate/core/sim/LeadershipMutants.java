@@ -1,6 +1,6 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.sim.PromiseBroken.Promise;
+import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.mutant.Mutant;
 import java.util.List;
 
@@ -13,234 +13,227 @@ final class LeadershipMutants {
     return List.of(
         Mutant.of(
             "an append is acknowledged before it is persisted",
-            Promise.PERSISTED_FIRST,
-            "Answers.java",
-            "follower.onAppend(append, nowNanos);\n"
-                + "    persisting.then(() -> answer.accept(reply));",
-            "follower.onAppend(append, nowNanos);\n    answer.accept(reply);"),
+            Invariant.PERSISTED_FIRST,
+            "PeerRequestHandler.java",
+            "follower.onAppend(append, nowNanos); persistence.afterPersisted(() -> "
+                + "respond.accept(reply));",
+            "follower.onAppend(append, nowNanos); respond.accept(reply);"),
         Mutant.of(
             "a skipped write is acknowledged before the newer one is persisted",
-            Promise.PERSISTED_FIRST,
-            "Answers.java",
-            "follower.onAppend(append, nowNanos);\n"
-                + "    persisting.then(() -> answer.accept(reply));",
-            """
-            follower.onAppend(append, nowNanos);
-                boolean skipped = true;
-                for (var mutation : append.mutations()) {
-                  var held = state.store().newest(mutation.key());
-                  skipped &= held != null && !held.token().equals(mutation.token());
-                }
-                if (skipped) {
-                  answer.accept(reply);
-                } else {
-                  persisting.then(() -> answer.accept(reply));
-                }
-            """),
+            Invariant.PERSISTED_FIRST,
+            "PeerRequestHandler.java",
+            "follower.onAppend(append, nowNanos); persistence.afterPersisted(() -> "
+                + "respond.accept(reply));",
+            "follower.onAppend(append, nowNanos); boolean skipped = true; for (var "
+                + "mutation : append.mutations()) { var progress = "
+                + "state.store().newest(mutation.key()); skipped &= progress != null && "
+                + "!progress.revision().equals(mutation.revision()); } if (skipped) { "
+                + "respond.accept(reply); } else { persistence.afterPersisted(() -> "
+                + "respond.accept(reply)); }"),
         Mutant.of(
             "a snapshot is acknowledged before it is persisted",
-            Promise.PERSISTED_FIRST,
-            "Answers.java",
-            "follower.onSnapshot(chunk, nowNanos);\n"
-                + "    persisting.then(() -> answer.accept(reply));",
-            "follower.onSnapshot(chunk, nowNanos);\n    answer.accept(reply);"),
+            Invariant.PERSISTED_FIRST,
+            "PeerRequestHandler.java",
+            "follower.onSnapshot(chunk, nowNanos); persistence.afterPersisted(() -> "
+                + "respond.accept(reply));",
+            "follower.onSnapshot(chunk, nowNanos); respond.accept(reply);"),
         Mutant.of(
             "the leader confirms what its own disk has not persisted",
-            Promise.PERSISTED_FIRST,
+            Invariant.PERSISTED_FIRST,
             "Write.java",
             "return diskPosition <= position || required == 0;",
             "return diskPosition <= position || required >= 0;"),
         Mutant.of(
             "a node votes twice in an epoch",
-            Promise.GRANTED_ONCE,
+            Invariant.ONE_VOTE_PER_EPOCH,
             "Follower.java",
-            "request.candidate().epoch() <= state.granted().epoch()",
-            "request.candidate().epoch() < state.granted().epoch()"),
+            "request.candidate().epoch() <= state.votedFor().epoch()",
+            "request.candidate().epoch() < state.votedFor().epoch()"),
         Mutant.of(
             "a vote is sent before it is persisted",
-            Promise.PERSISTED_FIRST,
-            "Answers.java",
-            "roles.onGranted();\n    persisting.then(() -> answer.accept(reply));",
-            "roles.onGranted();\n    answer.accept(reply);"),
+            Invariant.PERSISTED_FIRST,
+            "PeerRequestHandler.java",
+            "roles.onVoted(); persistence.afterPersisted(() -> respond.accept(reply));",
+            "roles.onVoted(); respond.accept(reply);"),
         Mutant.of(
             "appends of an older epoch are accepted",
-            Promise.OLDER_REFUSED,
+            Invariant.OLDER_REFUSED,
             "Follower.java",
-            "\n        || !append.leadership().equals(state.granted())) {",
+            "|| !append.leadership().equals(state.votedFor())) {",
             ") {"),
         Mutant.of(
             "versions are compared without their epochs",
-            Promise.CONFIRMED_STAYS,
-            "Token.java",
+            Invariant.LEADER_COMPLETENESS,
+            "Revision.java",
             "return epoch != otherEpoch ? epoch > otherEpoch : version > otherVersion;",
             "return version != otherVersion ? version > otherVersion : epoch > otherEpoch;"),
         Mutant.of(
             "the state of voters in other epochs is merged",
-            Promise.CONVERGENCE,
+            Invariant.CONVERGENCE,
             "StatePull.java",
-            "if (grant.leadership().equals(state.epochState().leadership())) {",
-            "if (grant.counts()) {"),
+            "if (vote.leadership().equals(state.epochState().leadership())) {",
+            "if (vote.isEligible()) {"),
         Mutant.of(
             "only the state of the most up-to-date voter is merged",
-            Promise.CONFIRMED_STAYS,
+            Invariant.LEADER_COMPLETENESS,
             "StatePull.java",
-            "if (grant.lastVersion() > through) {",
-            "if (grant.lastVersion() < 0) {"),
+            "if (vote.lastVersion() > through) {",
+            "if (vote.lastVersion() < 0) {"),
         Mutant.of(
             "the candidate pulls the state of the first voter",
-            Promise.ELECTED,
+            Invariant.ELECTED,
             "StatePull.java",
-            "|| isFurther(grant, best.leadership(), best.appliedVersion())) {",
+            "|| isFurther(vote, best.leadership(), best.appliedVersion())) {",
             ") {"),
         Mutant.of(
             "the vote of a node that lost its data counts",
-            Promise.GRANTS_NEEDED,
+            Invariant.ELECTION_QUORUM,
             "Reply.java",
             "return complete && !isUninitialised();",
             "return complete;"),
         Mutant.of(
             "the vote of a node with a partial snapshot counts",
-            Promise.GRANTS_NEEDED,
+            Invariant.ELECTION_QUORUM,
             "Reply.java",
             "return complete && !isUninitialised();",
             "return !isUninitialised();"),
         Mutant.of(
             "a node with a partial snapshot reports a complete state",
-            Promise.TOGETHER,
+            Invariant.BATCH_ATOMICITY,
             "IncomingSnapshot.java",
             "    if (arriving.isInPlace()) {\n      state.setComplete(false);\n    }\n",
             ""),
         Mutant.of(
             "a partial snapshot of another attempt is resumed",
-            Promise.CONVERGENCE,
+            Invariant.CONVERGENCE,
             "CatchUp.java",
             "\n        || reply.install().attempt() != snapshot.head().attempt()",
             ""),
         Mutant.of(
             "a partial snapshot is resumed although tombstones were collected",
-            Promise.APPLIED_IS_A_PREFIX,
+            Invariant.APPLIED_IS_A_PREFIX,
             "CatchUp.java",
             "\n        || retention.tombstoneFloor() > snapshot.tombstonesNeededAbove()",
             ""),
         Mutant.of(
             "a chunk of another snapshot is accepted",
-            Promise.APPLIED_IS_A_PREFIX,
+            Invariant.APPLIED_IS_A_PREFIX,
             "SnapshotInstall.java",
             "return is(chunk.head()) && chunk.number() == nextNumber;",
             "return chunk.number() == nextNumber;"),
         Mutant.of(
             "the election timer never fires",
-            Promise.ELECTED,
-            "Roles.java",
-            "&& electionTimer.isTooLong(nowNanos) && isVoter()",
+            Invariant.ELECTED,
+            "RoleManager.java",
+            "&& electionTimer.hasExpired(nowNanos) && isVoter()",
             "&& nowNanos < 0"),
         Mutant.of(
             "an election timeout starts a forced election",
-            Promise.LEADER_STAYS,
-            "Roles.java",
-            "Cause.SILENCE, false, nowNanos",
-            "Cause.SILENCE, true, nowNanos"),
+            Invariant.LEADER_STABILITY,
+            "RoleManager.java",
+            "Cause.TIMEOUT, false, nowNanos",
+            "Cause.TIMEOUT, true, nowNanos"),
         Mutant.of(
             "a node continues its pre-vote after voting for another",
-            Promise.LEADER_STAYS,
-            "Roles.java",
-            "Cause.SILENCE && candidate.election().isPreVote()",
-            "Cause.SILENCE && nowNanos < 0"),
+            Invariant.LEADER_STABILITY,
+            "RoleManager.java",
+            "Cause.TIMEOUT && candidate.election().isPreVote()",
+            "Cause.TIMEOUT && nowNanos < 0"),
         Mutant.of(
             "a pre-vote succeeds although the voters have a leader",
-            Promise.LEADER_STAYS,
+            Invariant.LEADER_STABILITY,
             "PreVote.java",
             "(enough && free.isEnough())",
             "enough"),
         Mutant.of(
             "one vote too few elects",
-            Promise.GRANTS_NEEDED,
-            "Candidacy.java",
-            ": grants.isEnough();",
-            ": grants.nodes() + 1 >= grants.needed();"),
+            Invariant.ELECTION_QUORUM,
+            "Election.java",
+            ": votes.isEnough();",
+            ": votes.nodes() + 1 >= votes.needed();"),
         Mutant.of(
             "a majority elects regardless of the minimum write quorum",
-            Promise.GRANTS_NEEDED,
-            "Grants.java",
-            "return Math.max(followers - least + 1, nodes / 2 + 1);",
+            Invariant.ELECTION_QUORUM,
+            "ElectionQuorum.java",
+            "return Math.max(followers - writeQuorum + 1, nodes / 2 + 1);",
             "return nodes / 2 + 1;"),
         Mutant.of(
             "a leadership begins at the applied prefix instead of the highest version",
-            Promise.VERSIONS_RISE,
-            "Candidacy.java",
-            "Math.max(1, Math.max(electorate.newestVersion(), taken.highest()));",
+            Invariant.VERSIONS_RISE,
+            "Election.java",
+            "Math.max(1, Math.max(electorate.newestVersion(), pull.highestVersion()));",
             "Math.max(1, state.applied().through());"),
         Mutant.of(
             "a leader serves before followers have entered",
-            Promise.ENTERED_BEFORE_SERVICE,
+            Invariant.ENTERED_BEFORE_SERVICE,
             "LeaderSettings.java",
-            "return granted ? Math.min(minWriteQuorum, followers) : 0;",
+            "return elected ? Math.min(minWriteQuorum, followers) : 0;",
             "return 0;"),
         Mutant.of(
             "confirmed reads need no lease",
-            Promise.LEASE,
+            Invariant.LEASE,
             "Leader.java",
             "sentNanos == null ? Long.MIN_VALUE : sentNanos + settings.leaseNanos();",
             "Long.MAX_VALUE;"),
         Mutant.of(
             "a follower votes despite a lease",
-            Promise.LEASE,
+            Invariant.LEASE,
             "Follower.java",
             "} else if (!request.force()) {",
             "} else if (nowNanos < 0) {"),
         Mutant.of(
             "an incremental snapshot misses collected tombstones",
-            Promise.ENTERED_EXACTLY,
+            Invariant.ENTERED_EXACTLY,
             "NodeState.java",
-            " || collected > through) {",
+            "|| tombstoneFloor > through) {",
             ") {"),
         Mutant.of(
             "an incremental snapshot is sent to a follower that is ahead of its leader",
-            Promise.ENTERED_EXACTLY,
+            Invariant.ENTERED_EXACTLY,
             "NodeState.java",
             "if (!merged && other.lastVersion() > through) {",
             "if (!merged && other.lastVersion() < 0) {"),
         Mutant.of(
             "an incremental snapshot is sent to a follower beyond the inherited prefix",
-            Promise.ENTERED_EXACTLY,
+            Invariant.ENTERED_EXACTLY,
             "NodeState.java",
             "return through <= ancestor.through() ? through : 0;",
             "return through;"),
         Mutant.of(
             "entering an epoch keeps entries above the snapshot's version",
-            Promise.ENTERED_EXACTLY,
+            Invariant.ENTERED_EXACTLY,
             "SnapshotInstall.java",
             "entering || held.version() <= head.version();",
             "held.version() <= head.version();"),
         Mutant.of(
             "recovery decides again whether a snapshot is installed in place",
-            Promise.RECOVERY,
+            Invariant.RECOVERY,
             "StateReplay.java",
-            "state.incoming().takeShown(mutation);",
-            "state.incoming().show(mutation);"),
+            "state.incoming().addMutation(mutation);",
+            "state.incoming().receiveMutation(mutation);"),
         Mutant.of(
             "the remains of an abandoned snapshot are mixed with the next one",
-            Promise.TOGETHER,
+            Invariant.BATCH_ATOMICITY,
             "NodeState.java",
             "        leaveEpoch();\n",
             ""),
         Mutant.of(
             "a node that voted for the loser never follows the winner",
-            Promise.CONVERGENCE,
+            Invariant.CONVERGENCE,
             "Follower.java",
             "boolean won =\n",
             "boolean won =\n          epoch < 0 &&\n"),
         Mutant.of(
             "an old leader does not step down",
-            Promise.CONVERGENCE,
-            "Roles.java",
-            "leader.settings().granted() && leader.newer() != null",
-            "leader.newer() != null && nowNanos < 0"),
+            Invariant.CONVERGENCE,
+            "RoleManager.java",
+            "leader.settings().elected() && leader.newerLeadership() != null",
+            "leader.newerLeadership() != null && nowNanos < 0"),
         Mutant.of(
             "inherited writes are served before followers have entered",
-            Promise.ENTERED_BEFORE_SERVICE,
+            Invariant.ENTERED_BEFORE_SERVICE,
             "Leader.java",
-            "\n        && followers.entered() >= settings.servingFollowers(followers.size())",
+            "&& followers.entered() >= settings.servingQuorum(followers.size())",
             ""));
   }
 }

@@ -1,10 +1,10 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.EpochState;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.JointConfig;
-import io.quorate.core.sim.PromiseBroken.Promise;
+import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -42,21 +42,21 @@ final class Ledger {
   private final List<List<ClientWrite>> byKey = new ArrayList<>();
 
   /** Writes whose quorum is not yet known to have held them. */
-  final List<ClientWrite> open = new ArrayList<>();
+  final List<ClientWrite> awaitingQuorum = new ArrayList<>();
 
   /** Per node: the newest incarnation whose heartbeat reply has reached the leader. */
-  final @Nullable NodeWatch[] known;
+  final @Nullable NodeMonitor[] known;
 
   /** Nodes that have persisted their entry into this epoch. */
   final Set<Integer> entered = new HashSet<>();
 
   /** Incarnations that have entered this epoch. */
-  final Set<NodeWatch> processes = new HashSet<>();
+  final Set<NodeMonitor> processes = new HashSet<>();
 
   /** Per key: no confirmed read of this leadership may return anything older. */
   final @Nullable ClientWrite[] readFloor;
 
-  final CompletionWatch completions;
+  final CompletionCheck completions;
   boolean served;
 
   /** Whether a later leadership, not a forced one, began before this one. */
@@ -82,10 +82,10 @@ final class Ledger {
     this.members = members;
     this.ancestors = epochState.ancestors();
     this.inherited = inherited;
-    this.known = new NodeWatch[plan.places()];
+    this.known = new NodeMonitor[plan.totalNodes()];
     this.confirmedThrough = base;
     this.readFloor = new ClientWrite[inherited.size()];
-    this.completions = new CompletionWatch(members.others().size());
+    this.completions = new CompletionCheck(members.others().size());
     for (int key = 0; key < inherited.size(); key++) {
       byKey.add(new ArrayList<>());
     }
@@ -101,7 +101,7 @@ final class Ledger {
    * leadership or an ancestor began with the forced promotion of a node that had lost its state,
    * and no other node had that state.
    */
-  long losesPartsBelow() {
+  long partialBatchesBelowEpoch() {
     long epoch = leadership.epoch();
     for (EpochState.Ancestor ancestor : ancestors) {
       if (ancestor.leadership().isAbandoned()) {
@@ -120,7 +120,7 @@ final class Ledger {
   }
 
   /** Samples the leader's cluster time on the first call. The clock must continue from there. */
-  void noteTime() {
+  void sampleClock() {
     if (clock == null) {
       long nowNanos = leader.nowNanos();
       clock = new ClockSample(leader.node().clusterMillis(nowNanos), nowNanos);
@@ -148,7 +148,7 @@ final class Ledger {
   Set<String> voters() {
     Set<String> voters = new HashSet<>();
     for (String url : members.urls()) {
-      if (JointConfig.has(members.config().incoming(), members.urls().indexOf(url))) {
+      if (JointConfig.contains(members.config().incoming(), members.urls().indexOf(url))) {
         voters.add(url);
       }
     }
@@ -156,7 +156,7 @@ final class Ledger {
   }
 
   /** Whether the incarnation belongs to a voter. */
-  boolean counts(NodeWatch process) {
+  boolean isVoter(NodeMonitor process) {
     return leader.world().nodes.get(process.node).isIn(members, members.config().incoming());
   }
 
@@ -165,7 +165,7 @@ final class Ledger {
    * because the write was confirmed earlier.
    */
   boolean holds(ClientWrite write) {
-    boolean guaranteed = durable && write.toldConfirmed && write.required > 0;
+    boolean guaranteed = durable && write.reportedConfirmed && write.required > 0;
     boolean kept = guaranteed && !unclean && !write.ledger.unclean && isAfter(write.ledger);
     return write.ledger == this
         || kept
@@ -173,7 +173,7 @@ final class Ledger {
             .anyMatch(
                 each ->
                     each.leadership().equals(write.ledger.leadership)
-                        && write.token.version() <= each.through());
+                        && write.revision.version() <= each.through());
   }
 
   private boolean isAfter(Ledger other) {
@@ -181,13 +181,14 @@ final class Ledger {
   }
 
   void add(ClientWrite write) {
-    if (write.token.version() != appended() + 1 || write.token.epoch() != leadership.epoch()) {
-      throw new PromiseBroken(
-          Promise.ONLY_WHAT_WAS_WRITTEN, write + " was appended after version " + appended());
+    if (write.revision.version() != appended() + 1
+        || write.revision.epoch() != leadership.epoch()) {
+      throw new InvariantViolation(
+          Invariant.ONLY_WHAT_WAS_WRITTEN, write + " was appended after version " + appended());
     }
     byVersion.add(write);
     byKey.get(write.key).add(write);
-    open.add(write);
+    awaitingQuorum.add(write);
   }
 
   ClientWrite get(long version) {
@@ -215,8 +216,8 @@ final class Ledger {
         || write == null
         || write.key != key
         || !write.matches(entry)) {
-      throw new PromiseBroken(
-          Promise.ONLY_WHAT_WAS_WRITTEN,
+      throw new InvariantViolation(
+          Invariant.ONLY_WHAT_WAS_WRITTEN,
           where + " has key" + key + " @" + entry.revision() + ", the write there is " + write);
     }
     return write;

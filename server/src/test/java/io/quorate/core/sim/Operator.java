@@ -1,13 +1,13 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.membership.TransitionOutcome;
-import io.quorate.core.membership.MembershipChangeRequest;
-import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.FollowerView;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.sim.PromiseBroken.Promise;
+import io.quorate.core.membership.MembershipChangeRequest;
+import io.quorate.core.membership.TransitionOutcome;
+import io.quorate.core.role.PromotionOutcome;
+import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import java.util.List;
@@ -110,7 +110,8 @@ final class Operator {
       roundsWithoutLeader = 0;
       promote(mostUpToDate(), true);
     } else if (roundsCalm > ELECTION_ROUNDS) {
-      throw new PromiseBroken(Promise.ELECTED, "no leader, although a quorum could vote: " + members);
+      throw new InvariantViolation(
+          Invariant.ELECTED, "no leader, although a quorum could vote: " + members);
     }
   }
 
@@ -121,7 +122,7 @@ final class Operator {
             .map(node -> node.node().state())
             .filter(state -> state.isComplete() && !state.isUninitialised())
             .count();
-    return eligible >= world.plan.grantsNeeded(Long.bitCount(voters));
+    return eligible >= world.plan.votesNeeded(Long.bitCount(voters));
   }
 
   /** Picks the node for a forced promotion: the most up-to-date one that knows it is a voter. */
@@ -166,11 +167,11 @@ final class Operator {
   private void onPromotionOutcome(SimNode node, PromotionOutcome outcome) {
     world.trace(() -> node + ": promotion " + outcome);
     refusals += outcome.kind() == PromotionOutcome.Kind.DONE ? 0 : 1;
-    world.tally.note(
+    world.events.record(
         switch (outcome.kind()) {
-          case DONE -> Happening.PROMOTED;
-          case REFUSED -> Happening.PROMOTION_REFUSED;
-          case TIMED_OUT -> Happening.PROMOTION_TIMED_OUT;
+          case DONE -> SimEvent.PROMOTED;
+          case REFUSED -> SimEvent.PROMOTION_REFUSED;
+          case TIMED_OUT -> SimEvent.PROMOTION_TIMED_OUT;
         });
   }
 
@@ -185,10 +186,10 @@ final class Operator {
                     from.nowNanos() + random.nextLong(20, 200) * Plan.MILLI,
                     outcome -> {
                       world.trace(() -> from + ": switchover " + outcome);
-                      world.tally.note(
+                      world.events.record(
                           outcome.kind() == TransitionOutcome.Kind.DONE
-                              ? Happening.SWITCHED_OVER
-                              : Happening.SWITCHOVER_REFUSED);
+                              ? SimEvent.SWITCHED_OVER
+                              : SimEvent.SWITCHOVER_REFUSED);
                     },
                     from.nowNanos()));
   }
@@ -209,16 +210,16 @@ final class Operator {
                     leader.nowNanos() + random.nextLong(50, 500) * Plan.MILLI,
                     outcome -> {
                       world.trace(() -> leader + ": " + request + ": " + outcome);
-                      world.tally.note(
+                      world.events.record(
                           switch (outcome.kind()) {
                             case DONE ->
                                 added == null
-                                    ? Happening.MEMBER_REMOVED
+                                    ? SimEvent.MEMBER_REMOVED
                                     : removed == null
-                                        ? Happening.MEMBER_ADDED
-                                        : Happening.MEMBER_REPLACED;
-                            case REFUSED -> Happening.MEMBERS_REFUSED;
-                            case UNKNOWN -> Happening.MEMBERS_UNCERTAIN;
+                                        ? SimEvent.MEMBER_ADDED
+                                        : SimEvent.MEMBER_REPLACED;
+                            case REFUSED -> SimEvent.MEMBERS_REFUSED;
+                            case UNKNOWN -> SimEvent.MEMBERS_UNCERTAIN;
                           });
                     },
                     leader.nowNanos()));
@@ -245,7 +246,7 @@ final class Operator {
           serving instanceof ServingState.FollowersHoldData refusal
               && refusal.holders().contains("n" + other.index + " holds");
       if (holds) {
-        world.tally.note(Happening.REFUSED_TO_LEAD);
+        world.events.record(SimEvent.REFUSED_TO_LEAD);
       }
       if (holds || views.get(peer).problem() != null) {
         world.trace(() -> "operator restarts " + other);

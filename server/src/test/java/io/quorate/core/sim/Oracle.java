@@ -9,7 +9,7 @@ import io.quorate.core.data.Reply;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.Waiter;
-import io.quorate.core.sim.PromiseBroken.Promise;
+import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
@@ -45,21 +45,21 @@ final class Oracle {
   private final ReadCheck reads = new ReadCheck(this);
   private final ConditionCheck conditions = new ConditionCheck(this);
   final ExpiryCheck expiries;
-  final TogetherCheck together = new TogetherCheck(this);
-  final RepeatCheck repeats;
-  final MembersCheck members = new MembersCheck();
+  final AtomicityCheck atomicity = new AtomicityCheck(this);
+  final IdempotencyCheck idempotency;
+  final MembershipCheck members = new MembershipCheck();
   private final AppendedCheck appended;
-  final OwnReads ownReads;
+  final ReadYourWritesCheck readYourWrites;
 
   private @Nullable SimNode replyReceiver;
-  private int replyingFollower = CompletionWatch.NOBODY;
+  private int replyingFollower = CompletionCheck.NOBODY;
 
   Oracle(SimWorld world) {
     this.world = world;
     this.floor = new ClientWrite[world.plan.keys()];
-    this.ownReads = new OwnReads(world);
+    this.readYourWrites = new ReadYourWritesCheck(world);
     this.expiries = new ExpiryCheck(world, this);
-    this.repeats = new RepeatCheck(world, this);
+    this.idempotency = new IdempotencyCheck(world, this);
     this.appended = new AppendedCheck(world, this, conditions, expiries);
     for (int key = 0; key < world.plan.keys(); key++) {
       keys.add(Key.of("key" + key));
@@ -75,37 +75,37 @@ final class Oracle {
     Leader leader = node.isRunning() ? node.node().leader() : null;
     Ledger ledger = leader == null ? null : ledgers.get(leader.leadership());
     if (ledger != null) {
-      ledger.noteTime();
+      ledger.sampleClock();
     }
     return ledger;
   }
 
-  Tally tally() {
-    return world.tally;
+  EventCounts events() {
+    return world.events;
   }
 
   /** Called after each step of a node. */
-  void notice(SimNode node) {
-    members.notice(node);
-    noticeLeadership(node);
-    noticeAppended(node);
-    node.watch().check();
+  void observe(SimNode node) {
+    members.observe(node);
+    observeLeadership(node);
+    observeAppended(node);
+    node.monitor().check();
     Ledger ledger = ledgerOf(node);
     if (ledger != null) {
       observeServing(node, ledger);
       checkLeader(node.leader(), ledger);
       if (ledger.served) {
-        together.confirmed(node.leader(), ledger);
+        atomicity.confirmed(node.leader(), ledger);
       }
     }
     observeEntered(node);
   }
 
   /** Opens a ledger if the node has just become leader. */
-  void noticeLeadership(SimNode node) {
+  void observeLeadership(SimNode node) {
     NodeState state = node.node().state();
     EpochState epochState = state.epochState();
-    if (!epochState.own()
+    if (!epochState.ledBySelf()
         || epochState.isAbandoned()
         || ledgers.containsKey(epochState.leadership())) {
       return;
@@ -117,13 +117,13 @@ final class Oracle {
     }
     Membership led = Objects.requireNonNull(state.membership());
     Ledger begun = new Ledger(epochState, node, led, inherited, world.plan);
-    LeadershipCheck.begins(world, begun, ledgers.values());
+    LeadershipCheck.onBegin(world, begun, ledgers.values());
     ledgers.put(epochState.leadership(), begun);
-    together.inherited(begun);
-    repeats.inherited(begun);
+    atomicity.inherited(begun);
+    idempotency.inherited(begun);
     if (!begun.unclean && world.plan.durable()) {
       for (ClientWrite confirmed : floor) {
-        if (confirmed != null && confirmed.token.epoch() < epochState.leadership().epoch()) {
+        if (confirmed != null && confirmed.revision.epoch() < epochState.leadership().epoch()) {
           requireInherited(begun, confirmed);
         }
       }
@@ -132,10 +132,10 @@ final class Oracle {
 
   private void requireInherited(Ledger later, ClientWrite confirmed) {
     Entry inherited = later.inherited(confirmed.key);
-    boolean present = inherited == null ? mayBeAbsent(confirmed) : confirmed.isIn(inherited);
+    boolean present = inherited == null ? mayBeAbsent(confirmed) : confirmed.isCoveredBy(inherited);
     if (!present) {
-      throw new PromiseBroken(
-          Promise.CONFIRMED_STAYS,
+      throw new InvariantViolation(
+          Invariant.LEADER_COMPLETENESS,
           later.leadership
               + " began without "
               + confirmed
@@ -145,14 +145,14 @@ final class Oracle {
   }
 
   /** Records the versions that a leader has assigned since the last call. */
-  void noticeAppended(SimNode node) {
+  void observeAppended(SimNode node) {
     Leader leader = node.node().leader();
     Ledger ledger = ledgerOf(node);
     if (leader != null && ledger != null && ledger.appended() < leader.lastVersion()) {
       if (!ledger.served) {
         observeServing(node, ledger);
       }
-      appended.notice(node, leader, ledger);
+      appended.observe(node, leader, ledger);
     }
   }
 
@@ -160,15 +160,15 @@ final class Oracle {
   void checkReceipts(SimNode node) {
     NodeState state = node.node().state();
     Ledger entered = ledgers.get(state.epochState().leadership());
-    if (entered != null && state.isComplete() && !state.incoming().isArriving()) {
-      repeats.kept(state, entered, node.toString());
+    if (entered != null && state.isComplete() && !state.incoming().isInProgress()) {
+      idempotency.checkReceipts(state, entered, node.toString());
     }
   }
 
   private void observeServing(SimNode node, Ledger ledger) {
     if (!ledger.served && node.leader().servingState().isServing()) {
       ledger.served = true;
-      world.tally.note(Happening.LEADERSHIP_SERVED);
+      world.events.record(SimEvent.LEADERSHIP_SERVED);
       world.trace(() -> node + " serves " + ledger.leadership);
       long others =
           ledger.entered.stream()
@@ -177,45 +177,45 @@ final class Oracle {
               .filter(each -> each.isIn(ledger.members, ledger.members.config().incoming()))
               .count();
       if (world.plan.durable() && others < world.plan.minWriteQuorum()) {
-        throw new PromiseBroken(
-            Promise.ENTERED_BEFORE_SERVICE,
+        throw new InvariantViolation(
+            Invariant.ENTERED_BEFORE_SERVICE,
             ledger.leadership + " serves, entered by " + ledger.entered);
       }
-      LeadershipCheck.serves(world, ledger);
+      LeadershipCheck.onServing(world, ledger);
     }
   }
 
   /** Records the epoch that the node has durably entered. */
   private void observeEntered(SimNode node) {
-    Ledger entered = ledgers.get(node.watch().kept().epochState().leadership());
+    Ledger entered = ledgers.get(node.monitor().durableState().epochState().leadership());
     if (entered != null) {
       entered.entered.add(node.index);
-      entered.processes.add(node.watch());
+      entered.processes.add(node.monitor());
     }
   }
 
   /** Records the sender's incarnation just before a current heartbeat reply reaches the leader. */
-  void leaderHears(SimNode leader, SimNode from, Reply reply) {
+  void onHeartbeatReply(SimNode leader, SimNode from, Reply reply) {
     Ledger ledger = ledgerOf(leader);
-    NodeWatch process = from.watchOrNull();
+    NodeMonitor process = from.monitorOrNull();
     if (ledger == null || process == null || reply.process().incarnation() != from.incarnation()) {
       return;
     }
-    NodeWatch before = ledger.known[from.index];
+    NodeMonitor before = ledger.known[from.index];
     if (before == process) {
       return;
     }
-    noteQuorums();
+    recordQuorums();
     ledger.known[from.index] = process;
 
     if (before != null) {
-      world.tally.note(Happening.RESET_BY_NEW_INCARNATION);
+      world.events.record(SimEvent.RESET_BY_NEW_INCARNATION);
     }
   }
 
   /** Records which writes have a quorum now. Runs before any node may lose data. */
-  void noteQuorums() {
-    ledgers.values().forEach(ledger -> ledger.open.removeIf(this::hasHadQuorum));
+  void recordQuorums() {
+    ledgers.values().forEach(ledger -> ledger.awaitingQuorum.removeIf(this::hasHadQuorum));
   }
 
   /** Whether the write's quorum holds the complete write now, or has held it. */
@@ -228,61 +228,62 @@ final class Oracle {
 
   int holders(ClientWrite write) {
     int holders = 0;
-    for (NodeWatch process : write.ledger.known) {
+    for (NodeMonitor process : write.ledger.known) {
       holders +=
-          process != null && write.ledger.counts(process) && process.coversAll(write) ? 1 : 0;
+          process != null && write.ledger.isVoter(process) && process.coversAll(write) ? 1 : 0;
     }
     return holders;
   }
 
-  void reportBegins(SimNode receiver, int peer) {
+  void beginReplyDelivery(SimNode receiver, int peer) {
     replyReceiver = receiver;
     replyingFollower = peer;
   }
 
-  void reportEnds() {
+  void endReplyDelivery() {
     replyReceiver = null;
-    replyingFollower = CompletionWatch.NOBODY;
+    replyingFollower = CompletionCheck.NOBODY;
   }
 
-  void onAnswer(ClientRequest request, Waiter.Outcome outcome) {
+  void onCompleted(ClientRequest request, Waiter.Outcome outcome) {
     ClientWrite write = Objects.requireNonNull(request.appended);
     switch (outcome) {
-      case CONFIRMED -> write.together.forEach(each -> onConfirmed(request, each));
+      case CONFIRMED -> write.batch.forEach(each -> onConfirmed(request, each));
       case UNCONFIRMED -> {
-        world.tally.note(Happening.UNCONFIRMED);
-        write.together.forEach(each -> each.toldUnconfirmed = true);
+        world.events.record(SimEvent.UNCONFIRMED);
+        write.batch.forEach(each -> each.reportedUnconfirmed = true);
         if (request.node.nowNanos() < request.deadlineNanos) {
-          throw new PromiseBroken(Promise.ANSWERS, request + " unconfirmed before its deadline");
+          throw new InvariantViolation(
+              Invariant.RESPONSES, request + " unconfirmed before its deadline");
         }
       }
-      case UNKNOWN -> world.tally.note(Happening.UNKNOWN);
+      case UNKNOWN -> world.events.record(SimEvent.UNKNOWN);
     }
   }
 
   void onRefused(ClientRequest request, Refusal refusal) {
-    world.tally.note(
+    world.events.record(
         switch (refusal.kind()) {
-          case NOT_LEADING -> Happening.REFUSED_NOT_LEADING;
-          case IMPOSSIBLE_QUORUM -> Happening.REFUSED_IMPOSSIBLE_QUORUM;
-          case TOO_FEW_CONNECTED -> Happening.REFUSED_TOO_FEW_CONNECTED;
-          case TOO_MANY_WAITING -> Happening.REFUSED_TOO_MANY_WAITING;
-          case STORE_FULL -> Happening.REFUSED_STORE_FULL;
-          case DISK_FULL -> Happening.REFUSED_DISK_FULL;
-          case CONDITION_UNMET -> Happening.CONDITION_UNMET;
-          case CONDITION_UNCERTAIN -> Happening.CONDITION_UNCERTAIN;
-          case OTHER_PAYLOAD -> Happening.REFUSED_OTHER_PAYLOAD;
-          case TOO_MANY_RECEIPTS -> Happening.REFUSED_TOO_MANY_RECEIPTS;
-          case MOVED -> Happening.MOVED;
+          case NOT_LEADING -> SimEvent.REFUSED_NOT_LEADING;
+          case IMPOSSIBLE_QUORUM -> SimEvent.REFUSED_IMPOSSIBLE_QUORUM;
+          case TOO_FEW_CONNECTED -> SimEvent.REFUSED_TOO_FEW_CONNECTED;
+          case TOO_MANY_WAITING -> SimEvent.REFUSED_TOO_MANY_WAITING;
+          case STORE_FULL -> SimEvent.REFUSED_STORE_FULL;
+          case DISK_FULL -> SimEvent.REFUSED_DISK_FULL;
+          case CONDITION_UNMET -> SimEvent.CONDITION_UNMET;
+          case CONDITION_UNCERTAIN -> SimEvent.CONDITION_UNCERTAIN;
+          case OTHER_PAYLOAD -> SimEvent.REFUSED_OTHER_PAYLOAD;
+          case TOO_MANY_RECEIPTS -> SimEvent.REFUSED_TOO_MANY_RECEIPTS;
+          case MOVED -> SimEvent.MOVED;
         });
     if (refusal.kind() == Refusal.Kind.CONDITION_UNMET) {
       conditions.unmet(ledgerOf(request.node), request);
     }
-    if (request.once != null || IDEMPOTENCY_REFUSALS.contains(refusal.kind())) {
-      repeats.refused(request, refusal);
+    if (request.idempotency != null || IDEMPOTENCY_REFUSALS.contains(refusal.kind())) {
+      idempotency.refused(request, refusal);
     }
     if (request.appended != null) {
-      throw new PromiseBroken(Promise.ANSWERS, request + " refused though appended");
+      throw new InvariantViolation(Invariant.RESPONSES, request + " refused though appended");
     }
   }
 
@@ -296,33 +297,34 @@ final class Oracle {
     }
     ledger = write.ledger;
     if (!hasHadQuorum(write)) {
-      throw new PromiseBroken(
-          Promise.CONFIRMED_IS_HELD, write + " confirmed, and held by " + holders(write));
+      throw new InvariantViolation(
+          Invariant.CONFIRMED_IS_HELD, write + " confirmed, and held by " + holders(write));
     }
-    if (write.required > 0 && !request.node.watch().covers(write)) {
-      throw new PromiseBroken(
-          Promise.PERSISTED_FIRST, write + " confirmed, but not persisted at its leader");
+    if (write.required > 0 && !request.node.monitor().covers(write)) {
+      throw new InvariantViolation(
+          Invariant.PERSISTED_FIRST, write + " confirmed, but not persisted at its leader");
     }
-    write.toldConfirmed = true;
-    if (!world.plan.durable() && request.once == null && write == write.last()) {
+    write.reportedConfirmed = true;
+    if (!world.plan.durable() && request.idempotency == null && write == write.last()) {
       boolean causedByReply = replyReceiver == request.node;
-      ledger.completions.onConfirmed(write, causedByReply ? replyingFollower : CompletionWatch.NOBODY);
+      ledger.completions.onConfirmed(
+          write, causedByReply ? replyingFollower : CompletionCheck.NOBODY);
     }
     ledger.readFloor[write.key] = newer(ledger.readFloor[write.key], write);
-    ownReads.onConfirmed(write);
+    readYourWrites.onConfirmed(write);
     if (write.required > 0) {
-      if (write.token.version() < ledger.newestConfirmed) {
-        world.tally.note(Happening.CONFIRMED_OUT_OF_ORDER);
+      if (write.revision.version() < ledger.newestConfirmed) {
+        world.events.record(SimEvent.CONFIRMED_OUT_OF_ORDER);
       }
-      ledger.newestConfirmed = Math.max(ledger.newestConfirmed, write.token.version());
+      ledger.newestConfirmed = Math.max(ledger.newestConfirmed, write.revision.version());
       if (!ledger.unclean && world.plan.durable()) {
-        promise(write, ledger);
+        requireInLaterEpochs(write, ledger);
       }
     }
   }
 
   /** Requires the write in every leadership after the one that confirmed or inherited it. */
-  void promise(ClientWrite write, Ledger by) {
+  void requireInLaterEpochs(ClientWrite write, Ledger by) {
     raiseFloor(write);
     for (Ledger later : ledgers.values()) {
       if (!later.unclean && later.leadership.epoch() > by.leadership.epoch()) {
@@ -338,12 +340,12 @@ final class Oracle {
   /**
    * Whether two writes may share a revision. That happens without disks, after all nodes restart.
    */
-  boolean hasTwins() {
+  boolean hasDuplicateEpochs() {
     return ledgers.keySet().stream().map(Leadership::epoch).distinct().count() < ledgers.size();
   }
 
   private static ClientWrite newer(@Nullable ClientWrite before, ClientWrite write) {
-    return before == null || before.token.compareTo(write.token) < 0 ? write : before;
+    return before == null || before.revision.compareTo(write.revision) < 0 ? write : before;
   }
 
   /** Records a write that was confirmed, or returned by a confirmed read. */
@@ -361,12 +363,12 @@ final class Oracle {
   /** A client reads the confirmed value of the key at this node. */
   void readConfirmed(SimNode node, int key) {
     Ledger ledger = ledgerOf(node);
-    if (ledger == null || !node.serves()) {
+    if (ledger == null || !node.isServing()) {
       return;
     }
     Entry entry = node.leader().store().confirmed(keys.get(key));
     if (node.nowNanos() > node.leader().readableUntilNanos()) {
-      world.tally.note(Happening.READ_WITHOUT_LEASE);
+      world.events.record(SimEvent.READ_WITHOUT_LEASE);
       return;
     }
     reads.check(ledger, key, entry);
@@ -384,13 +386,13 @@ final class Oracle {
         }
       }
     }
-    throw new PromiseBroken(
-        Promise.ONLY_WHAT_WAS_WRITTEN, where + " has key" + key + " @" + entry.revision());
+    throw new InvariantViolation(
+        Invariant.ONLY_WHAT_WAS_WRITTEN, where + " has key" + key + " @" + entry.revision());
   }
 
   /** Whether the write is a delete, or a later delete of the key was appended. */
   boolean mayBeAbsent(ClientWrite write) {
-    return write.isDelete() || hasDelete(write.key, write.token);
+    return write.isDelete() || hasDelete(write.key, write.revision);
   }
 
   /** Whether a delete of the key was appended at or after this revision. */
@@ -398,7 +400,7 @@ final class Oracle {
     for (Ledger ledger : ledgers.values()) {
       if (ledger.leadership.epoch() >= after.epoch()) {
         for (ClientWrite write : ledger.ofKey(key)) {
-          if (write.isDelete() && write.token.compareTo(after) >= 0) {
+          if (write.isDelete() && write.revision.compareTo(after) >= 0) {
             return true;
           }
         }
@@ -410,19 +412,19 @@ final class Oracle {
   private void checkLeader(Leader leader, Ledger ledger) {
     long confirmed = leader.confirmedVersion();
     if (confirmed < ledger.confirmedThrough || confirmed > ledger.appended()) {
-      throw new PromiseBroken(
-          Promise.CONFIRMED_IS_A_PREFIX,
+      throw new InvariantViolation(
+          Invariant.CONFIRMED_IS_A_PREFIX,
           "confirmed through " + ledger.confirmedThrough + ", then through " + confirmed);
     }
     while (ledger.confirmedThrough < confirmed) {
       ClientWrite write = ledger.get(ledger.confirmedThrough + 1);
       if (!hasHadQuorum(write)) {
-        throw new PromiseBroken(
-            Promise.CONFIRMED_IS_A_PREFIX,
+        throw new InvariantViolation(
+            Invariant.CONFIRMED_IS_A_PREFIX,
             "confirmed through " + confirmed + ", and " + write + " held by " + holders(write));
       }
-      if (write.toldUnconfirmed) {
-        world.tally.note(Happening.CONFIRMED_LATER);
+      if (write.reportedUnconfirmed) {
+        world.events.record(SimEvent.CONFIRMED_LATER);
       }
       ledger.confirmedThrough++;
     }

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
  * @param faultEveryNanos mean time between faults
  * @param leaderRestarts whether a leader without a disk crashes too, and an operator acts as
  *     docs/operations.md says
- * @param forces whether the operator may promote by force
+ * @param forcedPromotions whether the operator may promote by force
  * @param wipes whether nodes lose their data
  * @param spares additional nodes that may be added to the cluster or replace a member
  */
@@ -39,7 +39,7 @@ record Plan(
     double duplicateRate,
     double slowRate,
     boolean leaderRestarts,
-    boolean forces,
+    boolean forcedPromotions,
     boolean wipes,
     int spares) {
 
@@ -52,7 +52,7 @@ record Plan(
   static final long TICK_NANOS = 2 * MILLI;
 
   /** Maximum number of keys in one write. */
-  static final int MOST_KEYS = 5;
+  static final int MAX_BATCH_KEYS = 5;
 
   static final long YEAR_MILLIS = 365L * 24 * 3_600 * 1_000;
 
@@ -60,13 +60,13 @@ record Plan(
    * A node that was paused or partitioned receives the cluster time late, so a value may expire
    * this much early or late.
    */
-  static final long TOLD_LATE_MILLIS = 400;
+  static final long MAX_TIME_LAG_MILLIS = 400;
 
   /** How long an expired value or receipt may outlive its expiry time. */
-  static final long LATE_MILLIS = 15;
+  static final long CLEANUP_SLACK_MILLIS = 15;
 
   /** Maximum clock drift from real time; two clocks may differ by 4 %. */
-  static final double MOST_RATE = 0.0195;
+  static final double MAX_DRIFT = 0.0195;
 
   static Plan draw(SplittableRandom random) {
     boolean durable = random.nextInt(4) > 0;
@@ -132,12 +132,12 @@ record Plan(
   }
 
   /** The number of nodes, including spares. */
-  int places() {
+  int totalNodes() {
     return nodes() + spares;
   }
 
   /** The election quorum, as docs/design/leadership.md defines it. */
-  int grantsNeeded(int voters) {
+  int votesNeeded(int voters) {
     return Math.max(voters - minWriteQuorum, voters / 2 + 1);
   }
 }

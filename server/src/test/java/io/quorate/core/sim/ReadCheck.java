@@ -1,6 +1,6 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.sim.PromiseBroken.Promise;
+import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ final class ReadCheck {
   }
 
   void check(Ledger ledger, int key, @Nullable Entry entry) {
-    oracle.tally().note(Happening.CONFIRMED_READ);
+    oracle.events().record(SimEvent.CONFIRMED_READ);
     requireNotOlder(ledger.readFloor[key], key, entry);
     if (!ledger.unclean) {
       requireNotOlder(oracle.floor(key), key, entry);
@@ -30,8 +30,8 @@ final class ReadCheck {
     if (entry.epoch() == ledger.leadership.epoch()) {
       read = ledger.require(key, entry, "a confirmed read");
       if (!oracle.hasHadQuorum(read)) {
-        throw new PromiseBroken(
-            Promise.CONFIRMED_READS, "read " + read + ", held by " + oracle.holders(read));
+        throw new InvariantViolation(
+            Invariant.CONFIRMED_READS, "read " + read + ", held by " + oracle.holders(read));
       }
       guaranteed = read.required > 0;
     } else {
@@ -47,10 +47,10 @@ final class ReadCheck {
     if (floor == null) {
       return;
     }
-    boolean older = entry == null ? !oracle.mayBeAbsent(floor) : !floor.isIn(entry);
+    boolean older = entry == null ? !oracle.mayBeAbsent(floor) : !floor.isCoveredBy(entry);
     if (older) {
-      throw new PromiseBroken(
-          Promise.CONFIRMED_READS,
+      throw new InvariantViolation(
+          Invariant.CONFIRMED_READS,
           "key"
               + key
               + " read @"

@@ -15,10 +15,10 @@ public final class SeedRun implements LongFunction<@Nullable String> {
   @Override
   public @Nullable String apply(long seed) {
     try {
-      new Simulation(seed, new Tally(), false).run();
+      new Simulation(seed, new EventCounts(), false).run();
       return null;
-    } catch (PromiseBroken violation) {
-      return violation.promise().name();
+    } catch (InvariantViolation violation) {
+      return violation.invariant().name();
     } catch (RuntimeException | AssertionError bug) {
       return bug.toString();
     }

@@ -81,18 +81,18 @@ final class SimDisk implements Disk {
     return freeBytes;
   }
 
-  void setRoomBytes(long bytes) {
+  void setFreeBytes(long bytes) {
     freeBytes = bytes;
   }
 
   /** Repairs all faults of the disk. */
-  void mend() {
+  void repair() {
     nextFsyncFails = false;
     freeBytes = Long.MAX_VALUE;
   }
 
   /** Makes the next fsync fail, which crashes the process. */
-  void failNext() {
+  void failNextFsync() {
     nextFsyncFails = true;
   }
 
@@ -106,10 +106,10 @@ final class SimDisk implements Disk {
     long survives =
         persisted + (node.random.nextBoolean() ? 0 : node.random.nextLong(unpersisted + 1));
     if (survives > persisted) {
-      world.tally.note(Happening.TORN);
+      world.events.record(SimEvent.TORN);
     }
     if (survives < position()) {
-      world.tally.note(Happening.UNPERSISTED_LOST);
+      world.events.record(SimEvent.UNPERSISTED_LOST);
       records.subList((int) (survives - before), records.size()).clear();
     }
     persist(survives);
@@ -121,9 +121,9 @@ final class SimDisk implements Disk {
     Replay replay = state.replay(world.plan.limits());
     Checkpoint base = checkpoint;
     if (base != null) {
-      world.tally.note(Happening.RECOVERED_FROM_COPY);
+      world.events.record(SimEvent.RECOVERED_FROM_CHECKPOINT);
       replay.head(base.head());
-      base.held().forEach(replay::held);
+      base.held().forEach(replay::checkpointEntry);
     }
     records.forEach(each -> each.accept(replay));
     state.attach(this);
@@ -133,8 +133,8 @@ final class SimDisk implements Disk {
 
   private boolean storeCluster(ClusterIdentity next) {
     if (next.backup() != null || (cluster.isBinding() && !next.equals(cluster))) {
-      throw new PromiseBroken(
-          PromiseBroken.Promise.RECOVERY, node + " replaces " + cluster + " by " + next);
+      throw new InvariantViolation(
+          InvariantViolation.Invariant.RECOVERY, node + " replaces " + cluster + " by " + next);
     }
     boolean fits = freeBytes == Long.MAX_VALUE;
     cluster = fits ? next : cluster;
@@ -143,8 +143,8 @@ final class SimDisk implements Disk {
 
   /** Writes a checkpoint in two parts while changes continue. */
   @SuppressWarnings("ReferenceEquality") // compares checkpoints by identity
-  void beginCopy(NodeState state) {
-    if (state.incoming().isArriving() || pendingCheckpoint != null) {
+  void beginCheckpoint(NodeState state) {
+    if (state.incoming().isInProgress() || pendingCheckpoint != null) {
       return;
     }
     Checkpoint begun = new Checkpoint(state.head(), position(), new ArrayList<>());
@@ -196,7 +196,7 @@ final class SimDisk implements Disk {
   private void appendRemoving(Consumer<Replay> record) {
     append(
         replay -> {
-          world.oracle.noteQuorums();
+          world.oracle.recordQuorums();
           record.accept(replay);
         });
   }
@@ -219,9 +219,9 @@ final class SimDisk implements Disk {
 
   private void onFsyncDone(long through) {
     if (nextFsyncFails) {
-      world.tally.note(Happening.FORCE_FAILED);
+      world.events.record(SimEvent.FSYNC_FAILED);
       world.trace(() -> "n" + node.index + ": fsync failed");
-      node.crashAndReturn();
+      node.crashAndRestart();
       return;
     }
     persist(through);
@@ -247,8 +247,8 @@ final class SimDisk implements Disk {
   }
 
   @Override
-  public void storedTogether(List<Mutation> write) {
-    append(replay -> replay.storedTogether(write));
+  public void storedBatch(List<Mutation> write) {
+    append(replay -> replay.storedBatch(write));
   }
 
   @Override
@@ -262,28 +262,28 @@ final class SimDisk implements Disk {
   }
 
   @Override
-  public void collected(long tombstoneFloor) {
-    append(replay -> replay.collected(tombstoneFloor));
+  public void tombstonesCollected(long tombstoneFloor) {
+    append(replay -> replay.tombstonesCollected(tombstoneFloor));
   }
 
   @Override
-  public void installBegun(SnapshotHead head) {
-    appendRemoving(replay -> replay.installBegun(head));
+  public void installStarted(SnapshotHead head) {
+    appendRemoving(replay -> replay.installStarted(head));
   }
 
   @Override
-  public void shown(Mutation mutation) {
-    append(replay -> replay.shown(mutation));
+  public void snapshotMutation(Mutation mutation) {
+    append(replay -> replay.snapshotMutation(mutation));
   }
 
   @Override
-  public void wentInPlace() {
-    append(Replay::wentInPlace);
+  public void switchedToInPlace() {
+    append(Replay::switchedToInPlace);
   }
 
   @Override
-  public void chunkTaken(int number) {
-    append(replay -> replay.chunkTaken(number));
+  public void chunkReceived(int number) {
+    append(replay -> replay.chunkReceived(number));
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.MutationBytes;
+import io.quorate.core.data.MutationCodec;
 import io.quorate.core.leader.Leader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -35,8 +35,8 @@ final class SimEncoder {
     ByteBuffer in = ByteBuffer.wrap(array);
     int at = from;
     while (at < from + bytes) {
-      out.add(MutationBytes.read(in, at));
-      at += MutationBytes.sizeBytes(in, at);
+      out.add(MutationCodec.read(in, at));
+      at += MutationCodec.sizeBytes(in, at);
     }
   }
 }

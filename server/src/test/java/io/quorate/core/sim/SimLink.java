@@ -1,9 +1,7 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.Node;
 import io.quorate.core.data.Append;
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
@@ -13,9 +11,11 @@ import io.quorate.core.data.Pull;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.data.VoteRequest;
+import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.sim.PromiseBroken.Promise;
+import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.StateHead;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -73,11 +73,11 @@ final class SimLink {
   private int snapshots;
 
   /** The last reply to a heartbeat in this session. */
-  @Nullable Reply standing;
+  @Nullable Reply lastHeartbeatReply;
 
   SimLink(SimNode owner, SimWorld world, SimNode target, int peer) {
     this.owner = owner;
-    this.votesCastAtOpen = owner.grantsToOthers;
+    this.votesCastAtOpen = owner.votesCast;
     this.boot = owner.boot();
     this.world = world;
     this.target = target;
@@ -92,7 +92,7 @@ final class SimLink {
 
   void openSession(long newSession) {
     if (newSession <= session) {
-      throw new PromiseBroken(Promise.OUTBOX, "session " + newSession + " after " + session);
+      throw new InvariantViolation(Invariant.OUTBOX, "session " + newSession + " after " + session);
     }
     session = newSession;
     delayed.clear();
@@ -101,13 +101,14 @@ final class SimLink {
     process = null;
     snapshotInterrupted = snapshotInProgress;
     snapshotInProgress = false;
-    standing = null;
+    lastHeartbeatReply = null;
   }
 
   void heartbeat(long number, Heartbeat message) {
-    if (owner.node().view().electionTimedOut() && owner.grantsToOthers > votesCastAtOpen) {
-      throw new PromiseBroken(
-          PromiseBroken.Promise.LEADER_STAYS, owner + " continues its pre-vote after voting for another");
+    if (owner.node().view().electionTimedOut() && owner.votesCast > votesCastAtOpen) {
+      throw new InvariantViolation(
+          InvariantViolation.Invariant.LEADER_STABILITY,
+          owner + " continues its pre-vote after voting for another");
     }
     snapshotInterrupted = false;
     Request request = newControlRequest(number);
@@ -120,19 +121,20 @@ final class SimLink {
     this.<Reply>transmit(
         request,
         (node, respond) -> {
-          if (node.guard().checkList(sender, sentMembers) != null) {
-            throw new PromiseBroken(Promise.CONVERGENCE, target + " refuses the list " + sentMembers);
+          if (node.guard().checkMembership(sender, sentMembers) != null) {
+            throw new InvariantViolation(
+                Invariant.CONVERGENCE, target + " refuses the list " + sentMembers);
           }
           long now = target.nowNanos();
           node.onHeartbeat(message, address, sentMembers, respond, now);
-          node.onTime(message.leadership(), sentMillis, now);
+          node.onClusterTime(message.leadership(), sentMillis, now);
           node.guard().onHeartbeat(sender, message.leadership());
         },
-        target::answers,
+        target::checkReply,
         reply -> {
           if (!request.done && request.session == session && number == controlRequestNumber) {
-            standing = reply;
-            world.oracle.leaderHears(owner, target, reply);
+            lastHeartbeatReply = reply;
+            world.oracle.onHeartbeatReply(owner, target, reply);
           }
           request.done = true;
           recordAcknowledged(reply);
@@ -140,7 +142,7 @@ final class SimLink {
         });
   }
 
-  void grant(long number, VoteRequest message) {
+  void requestVote(long number, VoteRequest message) {
     Request request = newControlRequest(number);
     this.<Reply>transmit(
         request,
@@ -149,13 +151,13 @@ final class SimLink {
           node.onVoteRequest(message, respond, target.nowNanos());
           if (!before.equals(message.candidate())
               && node.state().votedFor().equals(message.candidate())) {
-            target.grantsToOthers++;
-            MembersCheck.granted(node, message);
+            target.votesCast++;
+            MembershipCheck.onVote(node, message);
           }
         },
         reply -> {
-          target.answers(reply);
-          target.watch().answersGrant(message.candidate(), reply);
+          target.checkReply(reply);
+          target.monitor().checkVoteReply(message.candidate(), reply);
         },
         reply -> {
           request.done = true;
@@ -172,9 +174,9 @@ final class SimLink {
         chunk -> {
           request.done = true;
           if (chunk != null) {
-            world.tally.note(Happening.STATE_PULLED);
+            world.events.record(SimEvent.STATE_PULLED);
           }
-          owner.node().onPulled(peer, number, chunk, owner.nowNanos());
+          owner.node().onPullReply(peer, number, chunk, owner.nowNanos());
         });
   }
 
@@ -202,7 +204,7 @@ final class SimLink {
 
   void append(ProcessIdentity receiver, List<Mutation> write) {
     if (process != null && !process.equals(receiver)) {
-      throw new PromiseBroken(Promise.OUTBOX, "two processes in one session");
+      throw new InvariantViolation(Invariant.OUTBOX, "two processes in one session");
     }
     process = receiver;
     long delayNanos = world.network.drawInjectedDelayNanos();
@@ -220,13 +222,17 @@ final class SimLink {
   /** The window never splits a write. */
   private void checkWindow(int latest, int latestBytes) {
     if (unacknowledged.size() >= world.plan.limits().windowVersions()) {
-      world.tally.note(Happening.WINDOW_FULL);
+      world.events.record(SimEvent.WINDOW_FULL);
     }
     if (unacknowledged.size() - latest >= world.plan.limits().windowVersions()
         || unacknowledgedBytes - latestBytes > world.plan.limits().windowBytes()) {
-      throw new PromiseBroken(
-          Promise.LIMITS,
-          unacknowledged.size() + " mutations, " + unacknowledgedBytes + " bytes in the window: " + unacknowledged);
+      throw new InvariantViolation(
+          Invariant.LIMITS,
+          unacknowledged.size()
+              + " mutations, "
+              + unacknowledgedBytes
+              + " bytes in the window: "
+              + unacknowledged);
     }
   }
 
@@ -246,15 +252,15 @@ final class SimLink {
       return;
     }
     Append message = leader.append(receiver, SimEncoder.asSent(leader, batch));
-    world.oracle.together.sent(message);
-    LimitWatch.noteFloor(world, owner, message.tombstoneFloor());
+    world.oracle.atomicity.sent(message);
+    LimitCheck.observeTombstoneFloor(world, owner, message.tombstoneFloor());
     this.<Reply>transmit(
         new Request(session),
         (node, respond) -> {
-          target.watch().noteSkipped(message);
+          target.monitor().observeSkipped(message);
           node.onAppend(message, respond, target.nowNanos());
         },
-        reply -> target.watch().answersAppend(message, reply),
+        reply -> target.monitor().checkAppendReply(message, reply),
         reply -> {
           recordAcknowledged(reply);
           owner.node().onAppendReply(peer, reply, owner.nowNanos());
@@ -284,12 +290,12 @@ final class SimLink {
     requireDone(chunkRequest, "chunk");
     if (chunk.number() == 0) {
       if (snapshotInterrupted) {
-        world.tally.note(Happening.SNAPSHOT_RESTARTED);
+        world.events.record(SimEvent.SNAPSHOT_RESTARTED);
       }
       snapshotInProgress = true;
       snapshots++;
     } else if (!snapshotInProgress) {
-      world.tally.note(Happening.SNAPSHOT_RESUMED);
+      world.events.record(SimEvent.SNAPSHOT_RESUMED);
       snapshotInProgress = true;
     }
     Ledger ledger = world.oracle.ledgerOf(owner);
@@ -299,18 +305,18 @@ final class SimLink {
     this.<Reply>transmit(
         request,
         (node, respond) -> {
-          world.oracle.noteQuorums();
+          world.oracle.recordQuorums();
           node.onSnapshot(chunk, respond, target.nowNanos());
         },
-        target::answers,
+        target::checkReply,
         reply -> {
           if (chunk.last() && request.session == session) {
             snapshotInProgress = false;
             if (reply.verdict() == Reply.Verdict.ACCEPTED) {
-              world.tally.note(
-                  chunk.head().isFull() ? Happening.SNAPSHOT_WHOLE : Happening.SNAPSHOT_DIFFERENCE);
+              world.events.record(
+                  chunk.head().isFull() ? SimEvent.SNAPSHOT_FULL : SimEvent.SNAPSHOT_INCREMENTAL);
               if (underWrites) {
-                world.tally.note(Happening.SNAPSHOT_UNDER_WRITES);
+                world.events.record(SimEvent.SNAPSHOT_UNDER_WRITES);
               }
             }
           }
@@ -322,7 +328,8 @@ final class SimLink {
 
   private void requireDone(@Nullable Request earlier, String what) {
     if (earlier != null && !earlier.done && earlier.session == session) {
-      throw new PromiseBroken(Promise.OUTBOX, "a second " + what + " in flight to " + target);
+      throw new InvariantViolation(
+          Invariant.OUTBOX, "a second " + what + " in flight to " + target);
     }
   }
 
@@ -334,13 +341,16 @@ final class SimLink {
    * @param onReply runs at the sender when the reply arrives
    */
   private <T> void transmit(
-      Request request, BiConsumer<Node, Consumer<T>> handler, Consumer<T> checkReply, Consumer<T> onReply) {
+      Request request,
+      BiConsumer<Node, Consumer<T>> handler,
+      Consumer<T> checkReply,
+      Consumer<T> onReply) {
     ClusterHeader sender = requestHeader();
     boolean isControlRequest = request.equals(controlRequest);
     Consumer<T> respond =
         value -> {
           checkReply.accept(value);
-          NodeWatch from = target.watch();
+          NodeMonitor from = target.monitor();
           long sentMillis = target.node().clusterMillis(target.nowNanos());
           ClusterHeader responder =
               world.clusterHeaders ? target.node().guard().responseHeader() : null;
@@ -381,26 +391,26 @@ final class SimLink {
 
   private void receiveClusterTime(@Nullable Object response, long sentMillis) {
     if (response instanceof Reply reply) {
-      owner.node().onTime(reply, sentMillis, owner.nowNanos());
+      owner.node().onClusterTime(reply, sentMillis, owner.nowNanos());
     }
   }
 
-  private <T> void deliver(Request request, NodeWatch from, T value, Consumer<T> onReply) {
+  private <T> void deliver(Request request, NodeMonitor from, T value, Consumer<T> onReply) {
     if (request.session != session || closed) {
-      world.tally.note(Happening.LATE_ANSWER);
+      world.events.record(SimEvent.LATE_REPLY);
     }
-    if (from != target.watchOrNull()) {
-      world.tally.note(Happening.LATE_ANSWER_OF_EARLIER_INCARNATION);
+    if (from != target.monitorOrNull()) {
+      world.events.record(SimEvent.LATE_REPLY_OF_EARLIER_INCARNATION);
     }
     if (closed) {
       return; // another link may have its number by now
     }
     if (value instanceof Reply reply && reply.verdict() == Reply.Verdict.OTHER_PROCESS) {
-      world.tally.note(Happening.OTHER_PROCESS_MET);
+      world.events.record(SimEvent.OTHER_PROCESS_MET);
     }
-    world.oracle.reportBegins(owner, peer);
+    world.oracle.beginReplyDelivery(owner, peer);
     onReply.accept(value);
-    world.oracle.reportEnds();
+    world.oracle.endReplyDelivery();
     request.done = true;
   }
 
@@ -409,7 +419,7 @@ final class SimLink {
         () -> {
           if (!closed && !request.done && request.session == session) {
             request.done = true;
-            owner.node().onLost(peer, session, owner.nowNanos());
+            owner.node().onRequestFailed(peer, session, owner.nowNanos());
           }
         });
   }
@@ -430,8 +440,9 @@ final class SimLink {
       StateHead head = target.node().state().head();
       boolean entered = head.epochState().leadership().equals(owner.leader().leadership());
       int ranges = entered ? head.appliedAbove().size() : 0;
-      if (ranges > (snapshots + 3) * (world.plan.limits().windowVersions() + Plan.MOST_KEYS)) {
-        throw new PromiseBroken(Promise.LIMITS, ranges + " ranges beyond the prefix of " + target);
+      if (ranges > (snapshots + 3) * (world.plan.limits().windowVersions() + Plan.MAX_BATCH_KEYS)) {
+        throw new InvariantViolation(
+            Invariant.LIMITS, ranges + " ranges beyond the prefix of " + target);
       }
     }
   }

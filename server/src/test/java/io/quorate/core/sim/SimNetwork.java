@@ -15,16 +15,16 @@ final class SimNetwork {
   private final Timeline timeline;
   private final SplittableRandom random;
   private final Plan plan;
-  private final Tally events;
+  private final EventCounts events;
   private final Channel[][] channels;
   private boolean healed;
 
-  SimNetwork(Timeline timeline, SplittableRandom random, Plan plan, Tally events) {
+  SimNetwork(Timeline timeline, SplittableRandom random, Plan plan, EventCounts events) {
     this.timeline = timeline;
     this.random = random;
     this.plan = plan;
     this.events = events;
-    this.channels = new Channel[plan.places()][plan.places()];
+    this.channels = new Channel[plan.totalNodes()][plan.totalNodes()];
     for (Channel[] from : channels) {
       for (int to = 0; to < from.length; to++) {
         from[to] = new Channel();
@@ -52,12 +52,12 @@ final class SimNetwork {
       return;
     }
     if (!healed && random.nextDouble() < plan.dropRate()) {
-      events.note(Happening.DROPPED);
+      events.record(SimEvent.DROPPED);
       return;
     }
     scheduleDelivery(channel, delivery);
     if (!healed && random.nextDouble() < plan.duplicateRate()) {
-      events.note(Happening.DUPLICATED);
+      events.record(SimEvent.DUPLICATED);
       scheduleDelivery(channel, delivery);
     }
   }
@@ -69,7 +69,7 @@ final class SimNetwork {
         delayNanos(),
         () -> {
           if (number < channel.newestDelivered) {
-            events.note(Happening.REORDERED);
+            events.record(SimEvent.REORDERED);
           }
           channel.newestDelivered = Math.max(number, channel.newestDelivered);
           delivery.run();

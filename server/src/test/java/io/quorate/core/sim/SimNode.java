@@ -1,8 +1,8 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.Node;
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
@@ -12,7 +12,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Pull;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
-import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
@@ -43,13 +43,13 @@ final class SimNode implements Outbox {
    * Requests to this node that have no version yet or, with an idempotency key, no response; oldest
    * first.
    */
-  final List<ClientRequest> asked = new ArrayList<>();
+  final List<ClientRequest> pendingRequests = new ArrayList<>();
 
   private List<SimLink> links = List.of();
   private @Nullable Node node;
   private @Nullable SimDisk disk;
-  private @Nullable NodeWatch watch;
-  private final List<NodeWatch> monitors = new ArrayList<>();
+  private @Nullable NodeMonitor monitor;
+  private final List<NodeMonitor> monitors = new ArrayList<>();
   private long incarnation;
   private int incarnations;
   private int boots;
@@ -62,7 +62,7 @@ final class SimNode implements Outbox {
   private @Nullable Long leaderContactSinceNanos;
 
   /** How many votes this node has cast for other candidates. */
-  int grantsToOthers;
+  int votesCast;
 
   /** When this node last sent a snapshot chunk, in simulated time. */
   long chunkSentNanos;
@@ -75,7 +75,7 @@ final class SimNode implements Outbox {
     this.index = index;
     this.random = world.randomFor("n" + index);
     double off = random.nextInt(3) == 0 ? 1 : random.nextDouble();
-    this.rate = 1 + (random.nextBoolean() ? off : -off) * Plan.MOST_RATE;
+    this.rate = 1 + (random.nextBoolean() ? off : -off) * Plan.MAX_DRIFT;
     this.startOfClockNanos = random.nextLong(1_000_000 * Plan.MILLI);
     this.wall = new SimWallClock(world, world.randomFor("clock of " + this));
     world.timeline.after(1 + random.nextLong(Plan.TICK_NANOS), this::tick);
@@ -98,8 +98,8 @@ final class SimNode implements Outbox {
     return Objects.requireNonNull(node);
   }
 
-  NodeWatch watch() {
-    return Objects.requireNonNull(watch);
+  NodeMonitor monitor() {
+    return Objects.requireNonNull(monitor);
   }
 
   @Nullable SimDisk disk() {
@@ -115,7 +115,7 @@ final class SimNode implements Outbox {
     return boots;
   }
 
-  boolean serves() {
+  boolean isServing() {
     Leader leading = node == null ? null : node.leader();
     return leading != null && leading.servingState().isServing();
   }
@@ -124,8 +124,8 @@ final class SimNode implements Outbox {
     return Objects.requireNonNull(node().leader());
   }
 
-  @Nullable NodeWatch watchOrNull() {
-    return watch;
+  @Nullable NodeMonitor monitorOrNull() {
+    return monitor;
   }
 
   long incarnation() {
@@ -133,31 +133,31 @@ final class SimNode implements Outbox {
   }
 
   /** The last heartbeat reply from each peer in the current sessions. */
-  List<Reply> standings() {
+  List<Reply> heartbeatReplies() {
     List<Reply> replies = new ArrayList<>();
     for (SimLink link : links) {
-      if (link.standing != null) {
-        replies.add(link.standing);
+      if (link.lastHeartbeatReply != null) {
+        replies.add(link.lastHeartbeatReply);
       }
     }
     return replies;
   }
 
   /** Whether any incarnation has sent a vote for this leadership. */
-  boolean everAnswered(Leadership leadership) {
-    return monitors.stream().anyMatch(each -> each.hasAnswered(leadership));
+  boolean hasSentVote(Leadership leadership) {
+    return monitors.stream().anyMatch(each -> each.hasSentVote(leadership));
   }
 
   /**
    * Whether any incarnation voted for this leadership while it held everything it had acknowledged.
    */
-  boolean everCountedFor(Leadership leadership) {
-    return monitors.stream().anyMatch(each -> each.countsFor(leadership));
+  boolean wasCompleteAtVote(Leadership leadership) {
+    return monitors.stream().anyMatch(each -> each.wasCompleteAtVote(leadership));
   }
 
   /** Checks a reply that this node sends. */
-  void answers(Reply reply) {
-    watch().answers(reply);
+  void checkReply(Reply reply) {
+    monitor().checkReply(reply);
   }
 
   /** Starts a process with the data on the disk, if there is one. */
@@ -166,7 +166,7 @@ final class SimNode implements Outbox {
       return;
     }
     boots++;
-    boolean newIncarnation = watch == null || !world.plan.durable();
+    boolean newIncarnation = monitor == null || !world.plan.durable();
     if (world.plan.durable() && disk == null) {
       disk = new SimDisk(world, this);
       newIncarnation = true;
@@ -177,16 +177,16 @@ final class SimNode implements Outbox {
     if (newIncarnation) {
       incarnation = random.nextLong();
       incarnations++;
-      watch = new NodeWatch(world, index, incarnations, present);
-      monitors.add(watch());
+      monitor = new NodeMonitor(world, index, incarnations, present);
+      monitors.add(monitor());
     } else {
-      world.tally.note(Happening.RESTARTED_WITH_DISK);
+      world.events.record(SimEvent.RESTARTED_WITH_DISK);
     }
-    watch().begin(state);
+    monitor().begin(state);
     NodeSettings settings =
         new NodeSettings(
             new ProcessIdentity(incarnation, random.nextLong()),
-            index == 0 ? firstMembers(world.plan, 0) : null,
+            index == 0 ? initialMembers(world.plan, 0) : null,
             world.plan.startQuorum(),
             world.plan.durable(),
             world.plan::automatic,
@@ -203,14 +203,14 @@ final class SimNode implements Outbox {
   }
 
   /** The initial membership. */
-  static Membership firstMembers(Plan plan, int self) {
+  static Membership initialMembers(Plan plan, int self) {
     List<String> urls = IntStream.range(0, plan.nodes()).mapToObj(SimNode::url).toList();
     return new Membership(urls, self, 1, 0, 0);
   }
 
   /** Whether this node is in the given set of voters. */
   boolean isIn(Membership members, long voters) {
-    return JointConfig.has(voters, members.urls().indexOf(url(index)));
+    return JointConfig.contains(voters, members.urls().indexOf(url(index)));
   }
 
   static String url(int index) {
@@ -225,7 +225,7 @@ final class SimNode implements Outbox {
       leaseSinceNanos = null;
       leaderContactSinceNanos = null;
       links = List.of();
-      asked.clear();
+      pendingRequests.clear();
       mailbox.discard();
       if (disk != null) {
         disk.crash();
@@ -233,7 +233,7 @@ final class SimNode implements Outbox {
     }
   }
 
-  void crashAndReturn() {
+  void crashAndRestart() {
     crash();
     world.timeline.after(random.nextLong(60 * Plan.MILLI), this::start);
   }
@@ -242,9 +242,9 @@ final class SimNode implements Outbox {
   void wipe() {
     crash();
     world.trace(() -> this + " is wiped");
-    world.tally.note(Happening.WIPED);
+    world.events.record(SimEvent.WIPED);
     disk = null;
-    watch = null;
+    monitor = null;
     wall.forget();
   }
 
@@ -266,7 +266,7 @@ final class SimNode implements Outbox {
   /** Called after each step of the node. */
   private void afterStep() {
     if (node != null) {
-      world.oracle.notice(this);
+      world.oracle.observe(this);
     }
   }
 
@@ -278,11 +278,13 @@ final class SimNode implements Outbox {
         () -> {
           node().tick(nowNanos());
           // At least until the next tick, so that no break in between is missed.
-          boolean holdsLease = serves() && leader().readableUntilNanos() - nowNanos() > Plan.TICK_NANOS;
+          boolean holdsLease =
+              isServing() && leader().readableUntilNanos() - nowNanos() > Plan.TICK_NANOS;
           leaseSinceNanos = since(holdsLease, leaseSinceNanos);
           leaderContactSinceNanos =
-              since(node().hearsLeader(nowNanos() + 2 * Plan.TICK_NANOS), leaderContactSinceNanos);
-          LimitWatch.check(world, this, links);
+              since(
+                  node().hasLiveLeader(nowNanos() + 2 * Plan.TICK_NANOS), leaderContactSinceNanos);
+          LimitCheck.check(world, this, links);
         });
     ticks++;
     if (node != null && ticks % RECEIPT_CHECK_INTERVAL_TICKS == 0) {
@@ -296,12 +298,12 @@ final class SimNode implements Outbox {
   }
 
   /** Whether this node leads and has held its lease without interruption for this long. */
-  boolean isHeardFor(long nanos) {
+  boolean hasHeldLeaseFor(long nanos) {
     return hasLasted(leaseSinceNanos, nanos);
   }
 
   /** Whether this node has had uninterrupted leader contact for this long. */
-  boolean hasHeardLeaderFor(long nanos) {
+  boolean hasHadLeaderContactFor(long nanos) {
     return hasLasted(leaderContactSinceNanos, nanos);
   }
 
@@ -313,11 +315,11 @@ final class SimNode implements Outbox {
   void readLocal(int key) {
     if (node != null && !mailbox.isPaused() && node.leader() == null) {
       if (node.isCaughtUp()) {
-        world.tally.note(Happening.LOCAL_READ);
+        world.events.record(SimEvent.LOCAL_READ);
         Key readKey = world.oracle.keys.get(key);
-        watch().readLocally(key, node.store().newest(readKey));
+        monitor().readLocally(key, node.store().newest(readKey));
       } else {
-        world.tally.note(Happening.LOCAL_READ_REFUSED);
+        world.events.record(SimEvent.LOCAL_READ_REFUSED);
       }
     }
   }
@@ -341,21 +343,21 @@ final class SimNode implements Outbox {
 
   @Override
   public void openSession(int follower, long session) {
-    world.oracle.noticeLeadership(this);
+    world.oracle.observeLeadership(this);
     world.trace(() -> this + ": session " + session + " with " + links.get(follower));
     links.get(follower).openSession(session);
   }
 
   @Override
   public void heartbeat(int follower, long heartbeatNumber, Heartbeat heartbeat) {
-    world.oracle.noticeLeadership(this);
-    LimitWatch.noteFloor(world, this, heartbeat.tombstoneFloor());
+    world.oracle.observeLeadership(this);
+    LimitCheck.observeTombstoneFloor(world, this, heartbeat.tombstoneFloor());
     links.get(follower).heartbeat(heartbeatNumber, heartbeat);
   }
 
   @Override
   public void append(int follower, ProcessIdentity process, List<Mutation> write) {
-    world.oracle.noticeAppended(this);
+    world.oracle.observeAppended(this);
     links.get(follower).append(process, write);
   }
 
@@ -377,11 +379,11 @@ final class SimNode implements Outbox {
   @Override
   public void requestVote(int follower, long number, VoteRequest request) {
     if (node().view().electionTimedOut()) {
-      world.tally.note(Happening.STOOD_BY_ITSELF);
-      LeadershipCheck.standsByItself(world, this);
+      world.events.record(SimEvent.ELECTION_TIMED_OUT);
+      LeadershipCheck.onElectionTimeout(world, this);
     }
     world.trace(() -> this + ": requests the vote of " + links.get(follower) + ": " + request);
-    links.get(follower).grant(number, request);
+    links.get(follower).requestVote(number, request);
   }
 
   @Override

@@ -51,15 +51,16 @@ final class SimWallClock implements WallClock {
   }
 
   @Override
-  public Known known(long nowNanos) {
+  public Estimate estimate(long nowNanos) {
     Saved kept = saved;
     return kept == null
-        ? new Known(0, false)
-        : new Known(kept.clusterMillis() + timeMillis() - kept.atMillis() - millis(nowNanos), true);
+        ? new Estimate(0, false)
+        : new Estimate(
+            kept.clusterMillis() + timeMillis() - kept.atMillis() - millis(nowNanos), true);
   }
 
   @Override
-  public void note(long clusterMillis, long aheadMillis, boolean hasExpiringValues) {
+  public void save(long clusterMillis, long aheadMillis, boolean hasExpiringValues) {
     if (world.plan.durable()) {
       saved = new Saved(clusterMillis, timeMillis());
     }

@@ -13,27 +13,25 @@ final class SimWorld {
   private final long seed;
   final Plan plan;
   final Timeline timeline = new Timeline();
-  final Tally tally;
+  final EventCounts events;
   final SimNetwork network;
   final Oracle oracle;
   final List<SimNode> nodes = new ArrayList<>();
   private final boolean traced;
 
-  /**
-   * Whether nodes send the cluster header. Older releases do not, and must be safe without it.
-   */
+  /** Whether nodes send the cluster header. Older releases do not, and must be safe without it. */
   final boolean clusterHeaders;
 
-  SimWorld(long seed, Tally tally, boolean traced) {
+  SimWorld(long seed, EventCounts tally, boolean traced) {
     this.seed = seed;
     this.plan = Plan.draw(randomFor("plan"));
-    this.tally = tally;
+    this.events = tally;
     this.traced = traced;
     this.clusterHeaders = randomFor("cluster headers").nextBoolean();
     this.network = new SimNetwork(timeline, randomFor("network"), plan, tally);
     this.oracle = new Oracle(this);
     trace(plan::toString);
-    for (int index = 0; index < plan.places(); index++) {
+    for (int index = 0; index < plan.totalNodes(); index++) {
       nodes.add(new SimNode(this, index));
     }
     nodes.forEach(SimNode::start);
@@ -51,7 +49,7 @@ final class SimWorld {
   @Nullable SimNode leader() {
     SimNode found = null;
     for (SimNode node : nodes) {
-      if (node.serves()
+      if (node.isServing()
           && (found == null
               || node.leader().leadership().epoch() > found.leader().leadership().epoch())) {
         found = node;
@@ -62,10 +60,10 @@ final class SimWorld {
 
   /** The newest membership that any node has persisted. */
   Membership members() {
-    Membership latest = SimNode.firstMembers(plan, 0);
+    Membership latest = SimNode.initialMembers(plan, 0);
     for (SimNode node : nodes) {
-      NodeWatch monitor = node.watchOrNull();
-      Membership persisted = monitor == null ? null : monitor.kept().membership();
+      NodeMonitor monitor = node.monitorOrNull();
+      Membership persisted = monitor == null ? null : monitor.durableState().membership();
       if (persisted != null && persisted.config().epoch() > latest.config().epoch()) {
         latest = persisted;
       }

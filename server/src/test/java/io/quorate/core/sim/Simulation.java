@@ -1,12 +1,12 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Revision;
-import io.quorate.core.data.JointConfig;
 import io.quorate.core.leader.FollowerState;
 import io.quorate.core.leader.FollowerView;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.sim.PromiseBroken.Promise;
+import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
 import java.util.List;
@@ -27,7 +27,7 @@ final class Simulation {
   private final Faults faults;
   private final WatchCheck watches;
 
-  Simulation(long seed, Tally events, boolean traced) {
+  Simulation(long seed, EventCounts events, boolean traced) {
     this.world = new SimWorld(seed, events, traced);
     this.clients = new Clients(world);
     this.watches = new WatchCheck(world);
@@ -38,19 +38,19 @@ final class Simulation {
    * Runs the simulation.
    *
    * @return the number of events
-   * @throws PromiseBroken if an invariant is violated
+   * @throws InvariantViolation if an invariant is violated
    */
   long run() {
     storm();
     clients.stop();
     world.trace(() -> "the storm is over");
-    faults.end();
+    faults.stop();
     calm();
-    return world.timeline.happened();
+    return world.timeline.eventsRun();
   }
 
   private void storm() {
-    while (world.timeline.happened() < world.plan.stormEvents()
+    while (world.timeline.eventsRun() < world.plan.stormEvents()
         || world.timeline.nowNanos() < world.plan.stormNanos()) {
       world.timeline.step();
     }
@@ -61,7 +61,7 @@ final class Simulation {
     String divergence = divergence();
     while (divergence != null) {
       if (world.timeline.nowNanos() > endNanos) {
-        throw new PromiseBroken(Promise.CONVERGENCE, divergence);
+        throw new InvariantViolation(Invariant.CONVERGENCE, divergence);
       }
       long nextPollNanos = world.timeline.nowNanos() + 5 * Plan.MILLI;
       while (world.timeline.nowNanos() < nextPollNanos) {
@@ -93,16 +93,12 @@ final class Simulation {
     if (node == null || ledger == null) {
       StringBuilder states = new StringBuilder("no leader");
       for (SimNode each : world.nodes) {
-        states
-            .append(", ")
-            .append(each)
-            .append(": ")
-            .append(each.node().servingState().describe());
+        states.append(", ").append(each).append(": ").append(each.node().servingState().describe());
       }
       return states.toString();
     }
-    if (clients.unanswered() > 0) {
-      return clients.unanswered() + " requests have no response";
+    if (clients.outstandingRequests() > 0) {
+      return clients.outstandingRequests() + " requests have no response";
     }
     Leader leader = node.leader();
     Membership members = Objects.requireNonNull(node.node().state().membership());
@@ -120,7 +116,7 @@ final class Simulation {
     }
     for (SimNode other : world.nodes) {
       int position = members.find(SimNode.url(other.index));
-      if (other == node || position == JointConfig.NOBODY) {
+      if (other == node || position == JointConfig.NO_NODE) {
         continue;
       }
       FollowerView view = views.get(members.followerOf(position));
@@ -133,11 +129,11 @@ final class Simulation {
           || !other.node().isCaughtUp()) {
         return other + " applied through " + state.appliedVersion();
       }
-      other.watch().check();
+      other.monitor().check();
     }
     for (SimNode each : votersOf(members)) {
       world.oracle.checkReceipts(each);
-      String kept = world.oracle.repeats.overdue(each, ledger);
+      String kept = world.oracle.idempotency.overdue(each, ledger);
       if (kept != null) {
         return kept;
       }
@@ -151,7 +147,9 @@ final class Simulation {
   }
 
   private List<SimNode> votersOf(Membership members) {
-    return world.nodes.stream().filter(node -> node.isIn(members, members.config().incoming())).toList();
+    return world.nodes.stream()
+        .filter(node -> node.isIn(members, members.config().incoming()))
+        .toList();
   }
 
   /** Caught-up stores hold exactly what the newest write of each key left, and no tombstones. */
@@ -166,11 +164,15 @@ final class Simulation {
         Entry inherited = own == null ? ledger.inherited(key) : null;
         Revision expected =
             own != null && !own.isDelete()
-                ? own.token
+                ? own.revision
                 : inherited != null && !inherited.isTombstone() ? inherited.revision() : null;
         Entry held = node.node().store().newest(world.oracle.keys.get(key));
         if (expected == null ? held != null : held == null || !held.revision().equals(expected)) {
-          return node + " has " + (held == null ? null : held.revision()) + ", expected " + expected;
+          return node
+              + " has "
+              + (held == null ? null : held.revision())
+              + ", expected "
+              + expected;
         }
         live += expected == null ? 0 : 1;
       }

@@ -29,7 +29,7 @@ final class SimulationTest {
 
   private static final long MIN_EVENTS = 2_000;
 
-  private final Tally total = new Tally();
+  private final EventCounts total = new EventCounts();
   private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
   @Test
@@ -52,15 +52,15 @@ final class SimulationTest {
 
   /** Runs one more seed for each kind of event that is too rare to have occurred so far. */
   private void runSeedsOfMissingEvents() throws IOException {
-    List<String> names = Stream.of(Happening.values()).map(Happening::name).toList();
+    List<String> names = Stream.of(SimEvent.values()).map(SimEvent::name).toList();
     PinnedSeeds pins = PinnedSeeds.load("core-events.txt", names);
-    for (Happening event : total.missing()) {
+    for (SimEvent event : total.missing()) {
       pins.find(event.name(), MAX_SEARCHED_SEEDS, seed -> run(seed).of(event) > 0);
     }
   }
 
-  private Tally run(long seed) {
-    Tally counts = new Tally();
+  private EventCounts run(long seed) {
+    EventCounts counts = new EventCounts();
     long events = MIN_EVENTS;
     try {
       events = new Simulation(seed, counts, Boolean.getBoolean("quorate.trace")).run();
@@ -94,7 +94,7 @@ final class SimulationTest {
         Stream.of(
                 ReplicationMutants.all(),
                 LeadershipMutants.all(),
-                MemberMutants.all(),
+                MembershipMutants.all(),
                 FeedMutants.all(),
                 WriteMutants.all())
             .flatMap(List::stream)

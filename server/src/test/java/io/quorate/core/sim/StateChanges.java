@@ -8,8 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects changes to everything that {@link StoreWatch} and {@link TogetherWatch} read of a state.
- * Most steps change nothing, and repeating those checks would take much of a simulation's time.
+ * Detects changes to everything that {@link StoreMonitor} and {@link AtomicityMonitor} read of a
+ * state. Most steps change nothing, and repeating those checks would take much of a simulation's
+ * time.
  */
 final class StateChanges {
 

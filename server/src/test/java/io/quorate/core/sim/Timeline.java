@@ -18,7 +18,7 @@ final class Timeline {
 
   private final PriorityQueue<Event> events = new PriorityQueue<>();
   private long scheduled;
-  private long happened;
+  private long eventsRun;
   private long nowNanos;
 
   long nowNanos() {
@@ -26,8 +26,8 @@ final class Timeline {
   }
 
   /** How many events have run. */
-  long happened() {
-    return happened;
+  long eventsRun() {
+    return eventsRun;
   }
 
   void after(long delayNanos, Runnable action) {
@@ -39,7 +39,7 @@ final class Timeline {
   void step() {
     Event event = events.remove();
     nowNanos = event.atNanos();
-    happened++;
+    eventsRun++;
     event.action().run();
   }
 }

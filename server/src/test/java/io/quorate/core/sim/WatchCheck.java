@@ -3,7 +3,7 @@ package io.quorate.core.sim;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
-import io.quorate.core.sim.PromiseBroken.Promise;
+import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,10 +44,10 @@ final class WatchCheck {
   void received(String where, Leadership entered, Mutation event, Revision after) {
     List<ClientWrite> matching = writes(event);
     if (matching.isEmpty() || event.revision().compareTo(after) <= 0) {
-      throw new PromiseBroken(Promise.WATCHED, where + ": " + event);
+      throw new InvariantViolation(Invariant.WATCHED, where + ": " + event);
     }
     if (matching.stream().noneMatch(this::isConfirmed)) {
-      throw new PromiseBroken(Promise.WATCHED, where + ": not confirmed: " + matching);
+      throw new InvariantViolation(Invariant.WATCHED, where + ": not confirmed: " + matching);
     }
     if (world.plan.durable()) {
       requireInLaterEpochs(matching.get(0), world.oracle.ledger(entered));
@@ -57,7 +57,7 @@ final class WatchCheck {
   /** No leadership later than that of the sending node may lose the write. */
   private void requireInLaterEpochs(ClientWrite write, @Nullable Ledger by) {
     if (write.required > 0 && by != null && !write.ledger.unclean && !by.unclean) {
-      world.oracle.promise(write, by);
+      world.oracle.requireInLaterEpochs(write, by);
     }
   }
 
@@ -68,7 +68,7 @@ final class WatchCheck {
     if (inheritedBy(write) == null) {
       return false;
     }
-    world.tally.note(Happening.WATCHED_TAKEN_OVER);
+    world.events.record(SimEvent.WATCHED_INHERITED);
     return true;
   }
 
@@ -92,9 +92,9 @@ final class WatchCheck {
 
   private @Nullable Ledger inheritedBy(ClientWrite write) {
     for (Ledger later : world.oracle.ledgers()) {
-      if (later.served && later.leadership.epoch() > write.token.epoch()) {
+      if (later.served && later.leadership.epoch() > write.revision.epoch()) {
         Entry inherited = later.inherited(write.key);
-        if (inherited == null ? world.oracle.mayBeAbsent(write) : write.isIn(inherited)) {
+        if (inherited == null ? world.oracle.mayBeAbsent(write) : write.isCoveredBy(inherited)) {
           return later;
         }
       }
@@ -110,7 +110,7 @@ final class WatchCheck {
    * @param only the index of the watched key; all keys if negative
    */
   @Nullable ClientWrite missedBetween(Revision after, Revision next, int only) {
-    if (world.oracle.hasTwins()) {
+    if (world.oracle.hasDuplicateEpochs()) {
       return null;
     }
     boolean later =
@@ -144,6 +144,6 @@ final class WatchCheck {
     return world.plan.durable()
         && clean
         && write.required > 0
-        && (write.last().toldConfirmed || write.token.version() <= ledger.confirmedThrough);
+        && (write.last().reportedConfirmed || write.revision.version() <= ledger.confirmedThrough);
   }
 }

@@ -3,9 +3,9 @@ package io.quorate.core.sim;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
-import io.quorate.core.sim.PromiseBroken.Promise;
+import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.Feed;
-import io.quorate.core.state.FeedPart;
+import io.quorate.core.state.FeedBatch;
 import io.quorate.core.state.FeedWaits;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -78,11 +78,11 @@ final class WatchClient {
 
   private void poll() {
     Feed feed = node.node().feed();
-    FeedPart part = feed.next(after, prefix, 1 + random.nextInt(600));
+    FeedBatch part = feed.next(after, prefix, 1 + random.nextInt(600));
     switch (part.kind()) {
       case LOST -> {
-        world.tally.note(Happening.WATCH_LOST);
-        after = feed.now();
+        world.events.record(SimEvent.WATCH_LOST);
+        after = feed.latest();
       }
       case MORE -> receive(part);
       case CAUGHT_UP -> {
@@ -100,20 +100,18 @@ final class WatchClient {
     }
   }
 
-  private void receive(FeedPart part) {
+  private void receive(FeedBatch part) {
     for (Revision revision : part.events()) {
       Mutation event = Objects.requireNonNull(node.node().feed().read(revision));
       check.received(
           node + ", to " + this, node.node().state().epochState().leadership(), event, after);
       if (!event.key().toString().startsWith(prefix.toString())) {
-        throw new PromiseBroken(Promise.WATCHED, this + " got " + event);
+        throw new InvariantViolation(Invariant.WATCHED, this + " got " + event);
       }
       skip(event.revision());
       after = event.revision();
-      world.tally.note(
-          node.node().leader() != null
-              ? Happening.WATCHED_AT_LEADER
-              : Happening.WATCHED_AT_FOLLOWER);
+      world.events.record(
+          node.node().leader() != null ? SimEvent.WATCHED_AT_LEADER : SimEvent.WATCHED_AT_FOLLOWER);
     }
     advanceTo(part.reached());
   }
@@ -129,11 +127,11 @@ final class WatchClient {
   private void skip(Revision next) {
     ClientWrite missed = check.missedBetween(after, next, only);
     if (missed != null) {
-      throw new PromiseBroken(
-          Promise.WATCHED, this + " at " + node + " reached " + next + " without " + missed);
+      throw new InvariantViolation(
+          Invariant.WATCHED, this + " at " + node + " reached " + next + " without " + missed);
     }
     if (next.epoch() > after.epoch() && after.epoch() > 0) {
-      world.tally.note(Happening.WATCHED_IN_LATER_EPOCH);
+      world.events.record(SimEvent.WATCHED_IN_LATER_EPOCH);
     }
   }
 
@@ -146,10 +144,10 @@ final class WatchClient {
     if (present != null && isConnected()) {
       Feed feed = node.node().feed();
       advanceTo(feed.reached(present));
-      FeedPart part = feed.next(after, prefix, 1);
+      FeedBatch part = feed.next(after, prefix, 1);
       if (!part.events().isEmpty()) {
-        throw new PromiseBroken(
-            Promise.WATCHED, this + " waits at " + node + " for " + part.events());
+        throw new InvariantViolation(
+            Invariant.WATCHED, this + " waits at " + node + " for " + part.events());
       }
     }
     return after.version() >= newest || !world.plan.durable();

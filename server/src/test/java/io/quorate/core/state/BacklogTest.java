@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.Writes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.MutationBytes;
+import io.quorate.core.data.MutationCodec;
 import io.quorate.core.leader.Write;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -105,11 +105,11 @@ final class BacklogTest {
           }
           case 1, 2 -> {
             long cut = random.nextLong(backlog.first() - 1, last + 1);
-            backlog.cutAfter(cut);
+            backlog.truncateAfter(cut);
             model.tailMap(cut, false).clear();
           }
           case 3, 4 -> backlog.skipTo(last + random.nextInt(100));
-          case 5 -> backlog.dropBeyond(random.nextInt(20_000));
+          case 5 -> backlog.trimTo(random.nextInt(20_000));
           default -> {
             byte[] value = new byte[random.nextInt(random.nextInt(50) == 0 ? 5_000 : 200)];
             random.nextBytes(value);
@@ -149,8 +149,8 @@ final class BacklogTest {
 
   private static void read(byte[] array, int at, int bytes, List<Mutation> out) {
     ByteBuffer in = ByteBuffer.wrap(array);
-    for (int from = at; from < at + bytes; from += MutationBytes.sizeBytes(in, from)) {
-      out.add(MutationBytes.read(in, from));
+    for (int from = at; from < at + bytes; from += MutationCodec.sizeBytes(in, from)) {
+      out.add(MutationCodec.read(in, from));
     }
   }
 

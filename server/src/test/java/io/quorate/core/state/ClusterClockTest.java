@@ -1,10 +1,9 @@
 package io.quorate.core.state;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.NoOpOutbox;
 import io.quorate.core.Node;
-import io.quorate.core.Nowhere;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
@@ -36,7 +35,7 @@ final class ClusterClockTest {
   private static final class Machine implements WallClock {
     long offsetMillis;
     long sleptMillis;
-    Known known = new Known(0, false);
+    Estimate known = new Estimate(0, false);
     long savedMillis;
     long savedAheadMillis;
 
@@ -51,12 +50,12 @@ final class ClusterClockTest {
     }
 
     @Override
-    public Known known(long nowNanos) {
+    public Estimate estimate(long nowNanos) {
       return known;
     }
 
     @Override
-    public void note(long clusterMillis, long aheadMillis, boolean hasExpiringValues) {
+    public void save(long clusterMillis, long aheadMillis, boolean hasExpiringValues) {
       savedMillis = clusterMillis;
       savedAheadMillis = aheadMillis;
     }
@@ -86,7 +85,7 @@ final class ClusterClockTest {
                 machine,
                 () -> 7),
             new NodeState(LIMITS.backlogBytes()),
-            new Nowhere(),
+            new NoOpOutbox(),
             () -> {},
             0);
     node.start(0);
@@ -96,7 +95,7 @@ final class ClusterClockTest {
 
   private static void putWithTimeToLive(Node node) {
     List<Change> changes = List.of(new Change(KEY, new byte[1], Condition.NONE, TTL_MILLIS));
-    node.put(new WriteRequest(changes, null, 0, MILLI, Waiter.NOBODY), 0);
+    node.put(new WriteRequest(changes, null, 0, MILLI, Waiter.NONE), 0);
   }
 
   @ParameterizedTest
@@ -121,7 +120,8 @@ final class ClusterClockTest {
     assertThat(node.store().wallMillis(entry.expiresAtMillis())).isEqualTo(expiryMillis);
     machine.offsetMillis = YEAR_MILLIS;
     node.tick(MILLI);
-    assertThat(node.store().wallMillis(entry.expiresAtMillis())).isEqualTo(expiryMillis + YEAR_MILLIS);
+    assertThat(node.store().wallMillis(entry.expiresAtMillis()))
+        .isEqualTo(expiryMillis + YEAR_MILLIS);
     Mutation event = Objects.requireNonNull(node.feed().read(new Revision(1, 1)));
     assertThat(event.attributes().expiresAtMillis()).isEqualTo(expiryMillis + YEAR_MILLIS);
     assertThat(node.store().copy(1 << 20).next().attributes().expiresAtMillis())
@@ -134,12 +134,12 @@ final class ClusterClockTest {
   @Test
   void clockStepsThatCancelOutLeaveNoOffset() {
     ClusterClock clock = clock();
-    clock.lead(0);
+    clock.onBecameLeader(0);
     machine.offsetMillis = -YEAR_MILLIS;
-    clock.look(MILLI);
+    clock.poll(MILLI);
     assertThat(machine.savedAheadMillis).isEqualTo(YEAR_MILLIS);
     machine.offsetMillis = 3;
-    clock.look(2 * MILLI);
+    clock.poll(2 * MILLI);
     assertThat(machine.savedAheadMillis).isZero();
     assertThat(machine.savedMillis).isEqualTo(BEGAN_MILLIS + 2);
   }
@@ -149,18 +149,18 @@ final class ClusterClockTest {
   void machineSleepCountsTowardsClusterTime() {
     ClusterClock clock = clock();
     machine.sleptMillis = YEAR_MILLIS;
-    clock.look(MILLI);
+    clock.poll(MILLI);
     assertThat(clock.millis(MILLI)).isEqualTo(BEGAN_MILLIS + YEAR_MILLIS + 1);
     machine.sleptMillis += YEAR_MILLIS;
     machine.offsetMillis = -5 * YEAR_MILLIS;
-    clock.look(2 * MILLI);
+    clock.poll(2 * MILLI);
     assertThat(clock.millis(2 * MILLI)).isEqualTo(BEGAN_MILLIS + 2 * YEAR_MILLIS + 2);
   }
 
   @Test
   void clusterTimeContinuesFromThePreviousProcess() {
     machine.offsetMillis = 5;
-    machine.known = new WallClock.Known(-YEAR_MILLIS, true);
+    machine.known = new WallClock.Estimate(-YEAR_MILLIS, true);
     ClusterClock clock = clock();
     assertThat(clock.isCertain()).isTrue();
     assertThat(clock.millis(MILLI)).isEqualTo(BEGAN_MILLIS - YEAR_MILLIS + 6);
@@ -171,20 +171,20 @@ final class ClusterClockTest {
   void uncertainClockSavesNothingAndAdoptsACertainOne() {
     machine.offsetMillis = YEAR_MILLIS;
     ClusterClock clock = clock();
-    clock.look(MILLI);
+    clock.poll(MILLI);
     assertThat(machine.savedMillis).isZero();
-    clock.learn(BEGAN_MILLIS, MILLI);
-    clock.learn(7, MILLI);
+    clock.syncIfUncertain(BEGAN_MILLIS, MILLI);
+    clock.syncIfUncertain(7, MILLI);
     assertThat(clock.millis(2 * MILLI)).isEqualTo(BEGAN_MILLIS + 1);
-    clock.look(2 * MILLI);
+    clock.poll(2 * MILLI);
     assertThat(machine.savedAheadMillis).isEqualTo(-YEAR_MILLIS - 1);
   }
 
   @Test
   void delayedFirstMessageDoesNotDisturbACorrectClock() {
     ClusterClock clock = clock();
-    clock.follow(BEGAN_MILLIS - 700, 0);
-    clock.look(MILLI);
+    clock.syncToLeader(BEGAN_MILLIS - 700, 0);
+    clock.poll(MILLI);
     assertThat(machine.savedMillis).isEqualTo(BEGAN_MILLIS + 1);
     assertThat(machine.savedAheadMillis).isZero();
   }
@@ -192,21 +192,21 @@ final class ClusterClockTest {
   @Test
   void delayedMessageDoesNotSetTheClockBack() {
     ClusterClock clock = clock();
-    clock.follow(BEGAN_MILLIS, 0);
-    clock.follow(BEGAN_MILLIS + 10, 900 * MILLI);
-    clock.follow(BEGAN_MILLIS + 999, 1_000 * MILLI);
+    clock.syncToLeader(BEGAN_MILLIS, 0);
+    clock.syncToLeader(BEGAN_MILLIS + 10, 900 * MILLI);
+    clock.syncToLeader(BEGAN_MILLIS + 999, 1_000 * MILLI);
     assertThat(clock.millis(1_000 * MILLI)).isEqualTo(BEGAN_MILLIS + 1_000);
-    clock.follow(BEGAN_MILLIS + 2_005, 2_000 * MILLI);
+    clock.syncToLeader(BEGAN_MILLIS + 2_005, 2_000 * MILLI);
     assertThat(clock.millis(2_000 * MILLI)).isEqualTo(BEGAN_MILLIS + 2_005);
   }
 
   @Test
   void clockAheadOfItsLeaderIsSetBackByTheSmallestOffsetSeen() {
     ClusterClock clock = clock();
-    clock.follow(BEGAN_MILLIS, 0);
+    clock.syncToLeader(BEGAN_MILLIS, 0);
     for (long latencyMillis : List.of(30L, 10L, 20L, 40L, 50L, 60L, 70L, 80L)) {
       assertThat(clock.millis(0)).isEqualTo(BEGAN_MILLIS);
-      clock.follow(BEGAN_MILLIS - YEAR_MILLIS - latencyMillis, 0);
+      clock.syncToLeader(BEGAN_MILLIS - YEAR_MILLIS - latencyMillis, 0);
     }
     assertThat(clock.millis(0)).isEqualTo(BEGAN_MILLIS - YEAR_MILLIS - 10);
   }

@@ -29,34 +29,34 @@ final class FeedTest {
     return new Revision(1, version);
   }
 
-  private static List<Revision> revisions(FeedPart part) {
+  private static List<Revision> revisions(FeedBatch part) {
     return part.events();
   }
 
   @Test
   void feedHidesWritesNotYetPublished() {
     append("a", "b", "c");
-    assertThat(feed.next(Revision.NONE, ALL, 1000).kind()).isEqualTo(FeedPart.Kind.CAUGHT_UP);
-    feed.show(2);
-    FeedPart part = feed.next(Revision.NONE, ALL, 1000);
+    assertThat(feed.next(Revision.NONE, ALL, 1000).kind()).isEqualTo(FeedBatch.Kind.CAUGHT_UP);
+    feed.publish(2);
+    FeedBatch part = feed.next(Revision.NONE, ALL, 1000);
     assertThat(revisions(part)).containsExactly(revision(1), revision(2));
     assertThat(part.reached()).isEqualTo(revision(2));
-    assertThat(feed.next(part.reached(), ALL, 1000).kind()).isEqualTo(FeedPart.Kind.CAUGHT_UP);
+    assertThat(feed.next(part.reached(), ALL, 1000).kind()).isEqualTo(FeedBatch.Kind.CAUGHT_UP);
   }
 
   @Test
   void feedPartIsBoundedInBytesAndInWritesScanned() {
     append("a", "b", "c");
-    feed.show(3);
+    feed.publish(3);
     assertThat(revisions(feed.next(Revision.NONE, ALL, 1))).containsExactly(revision(1));
     History wide = new History(10_000_000);
     Feed large = new Feed(wide, new Store());
     for (long version = 1; version <= 10_000; version++) {
       wide.append(Writes.mutation("a", "v", 1, version), 1);
     }
-    large.show(10_000);
-    FeedPart part = large.next(Revision.NONE, Key.of("b"), 1000);
-    assertThat(part.kind()).isEqualTo(FeedPart.Kind.MORE);
+    large.publish(10_000);
+    FeedBatch part = large.next(Revision.NONE, Key.of("b"), 1000);
+    assertThat(part.kind()).isEqualTo(FeedBatch.Kind.MORE);
     assertThat(part.events()).isEmpty();
     assertThat(part.reached()).isEqualTo(revision(4096));
   }
@@ -64,18 +64,18 @@ final class FeedTest {
   @Test
   void waiterIsWokenOnceJustBeforeTheFirstMatchingKey() {
     append("a");
-    feed.show(1);
+    feed.publish(1);
     List<Revision> woken = new ArrayList<>();
     feed.await(revision(1), Key.of("b/"), woken::add);
     append("a", "b", "b/c", "b/d");
-    feed.show(3);
+    feed.publish(3);
     assertThat(woken).isEmpty();
-    feed.show(5);
+    feed.publish(5);
     assertThat(woken).containsExactly(revision(3));
     assertThat(revisions(feed.next(woken.get(0), Key.of("b/"), 1000)))
         .containsExactly(revision(4), revision(5));
     append("b/e");
-    feed.show(6);
+    feed.publish(6);
     assertThat(woken).hasSize(1);
   }
 
@@ -84,10 +84,10 @@ final class FeedTest {
     List<Revision> woken = new ArrayList<>();
     feed.await(revision(2), ALL, woken::add);
     append("a", "b");
-    feed.show(2);
+    feed.publish(2);
     assertThat(woken).isEmpty();
     append("c");
-    feed.show(3);
+    feed.publish(3);
     assertThat(woken).containsExactly(revision(2));
   }
 
@@ -96,7 +96,7 @@ final class FeedTest {
     List<Revision> woken = new ArrayList<>();
     feed.await(Revision.NONE, ALL, woken::add).cancel();
     append("a");
-    feed.show(1);
+    feed.publish(1);
     assertThat(woken).isEmpty();
   }
 
@@ -105,15 +105,16 @@ final class FeedTest {
     FeedWaits.Waiting rare = feed.await(Revision.NONE, Key.of("rare"), reached -> {});
     for (int i = 0; i < 1000; i++) {
       append("a");
-      feed.show(appended);
+      feed.publish(appended);
     }
     assertThat(feed.reachesBackTo(Revision.NONE)).isFalse();
     assertThat(feed.reached(rare)).isEqualTo(revision(1000));
     List<Revision> woken = new ArrayList<>();
     feed.await(feed.reached(rare), Key.of("rare"), woken::add);
     append("rare");
-    feed.show(appended);
-    assertThat(revisions(feed.next(woken.get(0), Key.of("rare"), 1000))).containsExactly(revision(1001));
+    feed.publish(appended);
+    assertThat(revisions(feed.next(woken.get(0), Key.of("rare"), 1000)))
+        .containsExactly(revision(1001));
   }
 
   @Test
@@ -123,22 +124,22 @@ final class FeedTest {
     for (int i = 0; i < 1000; i++) {
       append("a");
     }
-    feed.show(appended);
+    feed.publish(appended);
     assertThat(woken).containsExactly(Revision.NONE);
-    assertThat(feed.next(woken.get(0), ALL, 1000).kind()).isEqualTo(FeedPart.Kind.LOST);
+    assertThat(feed.next(woken.get(0), ALL, 1000).kind()).isEqualTo(FeedBatch.Kind.LOST);
   }
 
   @Test
   void restartedHistoryWakesWaitersAtTheirOldPosition() {
     append("a");
-    feed.show(1);
+    feed.publish(1);
     List<Revision> woken = new ArrayList<>();
     feed.await(Revision.NONE, Key.of("b"), woken::add);
     history.restart(2, 9);
-    feed.show(9);
+    feed.publish(9);
     assertThat(woken).containsExactly(revision(1));
-    assertThat(feed.next(revision(1), ALL, 1000).kind()).isEqualTo(FeedPart.Kind.LOST);
-    assertThat(feed.now()).isEqualTo(new Revision(2, 9));
+    assertThat(feed.next(revision(1), ALL, 1000).kind()).isEqualTo(FeedBatch.Kind.LOST);
+    assertThat(feed.latest()).isEqualTo(new Revision(2, 9));
     assertThat(feed.oldest()).isEqualTo(new Revision(2, 10));
   }
 
@@ -147,17 +148,17 @@ final class FeedTest {
     while (feed.reachesBackTo(Revision.NONE)) {
       append("a");
     }
-    feed.show(appended);
+    feed.publish(appended);
     Revision last = revision(appended - 1);
-    long best = feed.margin(last);
+    long best = feed.headroomBytes(last);
     Revision oldest = revision(feed.oldest().version() - 1);
-    assertThat(feed.isLate(last, best)).isFalse();
-    assertThat(feed.isLate(oldest, feed.margin(oldest))).isFalse();
-    while (!feed.isLate(last, best)) {
+    assertThat(feed.isFallingBehind(last, best)).isFalse();
+    assertThat(feed.isFallingBehind(oldest, feed.headroomBytes(oldest))).isFalse();
+    while (!feed.isFallingBehind(last, best)) {
       append("a");
-      feed.show(appended);
+      feed.publish(appended);
     }
     assertThat(feed.reachesBackTo(last)).isTrue();
-    assertThat(feed.margin(last)).isBetween(4_000L, 5_000L);
+    assertThat(feed.headroomBytes(last)).isBetween(4_000L, 5_000L);
   }
 }

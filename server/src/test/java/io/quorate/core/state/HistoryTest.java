@@ -39,9 +39,9 @@ final class HistoryTest {
   private List<Revision> revisionsAfter(Revision after) {
     Backlog writes = history.backlog();
     return LongStream.rangeClosed(
-            history.placeOf(after) + 1, Math.max(history.placeOf(after), writes.last()))
+            history.positionOf(after) + 1, Math.max(history.positionOf(after), writes.last()))
         .filter(version -> writes.key(version) != null)
-        .mapToObj(history::tokenAt)
+        .mapToObj(history::revisionAt)
         .toList();
   }
 
@@ -63,7 +63,7 @@ final class HistoryTest {
     history.advance(1, 10);
     LongStream.range(11, 1_000).forEach(version -> history.append(put(1, version), 0));
     assertThat(history.backlog().first()).isGreaterThan(12);
-    history.cutAfter(10);
+    history.truncateAfter(10);
     assertThat(history.holdsAllAfter(10)).isTrue();
     assertThat(history.beginning()).isEqualTo(new Revision(1, 10));
     applied(1, 11, 11);
@@ -99,7 +99,7 @@ final class HistoryTest {
   void historyBeginsAfterWritesItDidNotSee() {
     history.advance(1, 0);
     applied(1, 1, 1);
-    history.lose(7);
+    history.markGap(7);
     history.advance(1, 7);
     applied(1, 8, 8);
     assertThat(history.reachesBackTo(new Revision(1, 6))).isFalse();
@@ -127,9 +127,10 @@ final class HistoryTest {
     applied(1, 1, 1);
     history.append(put(1, 2), 0);
     history.append(put(2, 4), 0);
-    history.cutAfter(1);
+    history.truncateAfter(1);
     applied(1, 2, 2);
-    assertThat(revisionsAfter(Revision.NONE)).containsExactly(new Revision(1, 1), new Revision(1, 2));
+    assertThat(revisionsAfter(Revision.NONE))
+        .containsExactly(new Revision(1, 1), new Revision(1, 2));
     assertThat(history.backlog().get(4)).isNull();
   }
 
@@ -140,7 +141,8 @@ final class HistoryTest {
     history.advance(2, 50_000_000_000L);
     history.append(put(2, 50_000_000_001L), 1);
     assertThat(history.reachesBackTo(new Revision(1, 1))).isFalse();
-    assertThat(revisionsAfter(history.beginning())).containsExactly(new Revision(2, 50_000_000_001L));
+    assertThat(revisionsAfter(history.beginning()))
+        .containsExactly(new Revision(2, 50_000_000_001L));
   }
 
   @Test

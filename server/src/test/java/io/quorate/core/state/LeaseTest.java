@@ -2,13 +2,13 @@ package io.quorate.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.follower.Follower;
 import io.quorate.core.data.EpochState;
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Reply;
+import io.quorate.core.data.VoteRequest;
+import io.quorate.core.follower.Follower;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,8 +44,7 @@ final class LeaseTest {
       Follower voter, Leadership candidate, Leadership released, boolean force, long nowNanos) {
     return voter
         .onVoteRequest(
-            new VoteRequest(candidate, released, force, MIN_WRITE_QUORUM, LEASE_NANOS, 0),
-            nowNanos)
+            new VoteRequest(candidate, released, force, MIN_WRITE_QUORUM, LEASE_NANOS, 0), nowNanos)
         .verdict();
   }
 
@@ -55,8 +54,10 @@ final class LeaseTest {
 
   @Test
   void followerDoesNotVoteBeforeItsLeaseExpires() {
-    assertThat(requestVote(SECOND, Leadership.NONE, EXPIRY_NANOS - 1)).isEqualTo(Reply.Verdict.LEASED);
-    assertThat(requestVote(SECOND, Leadership.NONE, EXPIRY_NANOS)).isEqualTo(Reply.Verdict.ACCEPTED);
+    assertThat(requestVote(SECOND, Leadership.NONE, EXPIRY_NANOS - 1))
+        .isEqualTo(Reply.Verdict.LEASED);
+    assertThat(requestVote(SECOND, Leadership.NONE, EXPIRY_NANOS))
+        .isEqualTo(Reply.Verdict.ACCEPTED);
   }
 
   @Test
@@ -72,7 +73,8 @@ final class LeaseTest {
 
   @Test
   void leaseOverriddenByForceStillBlocksOtherCandidates() {
-    assertThat(requestVote(follower, SECOND, Leadership.NONE, true, 1)).isEqualTo(Reply.Verdict.ACCEPTED);
+    assertThat(requestVote(follower, SECOND, Leadership.NONE, true, 1))
+        .isEqualTo(Reply.Verdict.ACCEPTED);
     assertThat(requestVote(THIRD, Leadership.NONE, 2)).isEqualTo(Reply.Verdict.LEASED);
   }
 

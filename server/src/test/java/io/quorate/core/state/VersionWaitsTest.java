@@ -24,11 +24,11 @@ final class VersionWaitsTest {
     waits(1, 3, 100);
     waits(2, 1, 100);
     waits.reached(new Revision(1, 9));
-    assertThat(calls).containsExactly("1.3 YES", "1.9 YES");
+    assertThat(calls).containsExactly("1.3 REACHED", "1.9 REACHED");
     waits.reached(new Revision(1, 10));
     assertThat(calls).hasSize(2);
     waits.reached(new Revision(3, 0));
-    assertThat(calls).last().isEqualTo("2.1 YES");
+    assertThat(calls).last().isEqualTo("2.1 REACHED");
     assertThat(waits.isEmpty()).isTrue();
   }
 
@@ -37,8 +37,8 @@ final class VersionWaitsTest {
     waits(1, 3, 100);
     waits(1, 4, 100);
     waits(1, 4, 100);
-    waits.there(new Revision(1, 4));
-    assertThat(calls).containsExactly("1.4 YES", "1.4 YES");
+    waits.completeAt(new Revision(1, 4));
+    assertThat(calls).containsExactly("1.4 REACHED", "1.4 REACHED");
   }
 
   @Test
@@ -47,7 +47,7 @@ final class VersionWaitsTest {
     waits(1, 4, 10);
     waits(1, 5, 30);
     waits.expire(20);
-    assertThat(calls).containsExactly("1.4 NOT_IN_TIME", "1.3 NOT_IN_TIME");
+    assertThat(calls).containsExactly("1.4 TIMED_OUT", "1.3 TIMED_OUT");
     waits.reached(new Revision(9, 9));
     assertThat(calls).hasSize(3);
   }
@@ -63,7 +63,7 @@ final class VersionWaitsTest {
     first.cancel();
     assertThat(waits.isFull()).isFalse();
     waits.expire(Long.MAX_VALUE);
-    assertThat(calls).hasSize(3).doesNotContain("1.3 NOT_IN_TIME");
+    assertThat(calls).hasSize(3).doesNotContain("1.3 TIMED_OUT");
     first.cancel();
     assertThat(waits.isEmpty()).isTrue();
   }

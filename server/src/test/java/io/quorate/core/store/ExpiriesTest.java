@@ -61,14 +61,14 @@ final class ExpiriesTest {
   void veiledEntryExpiresLikeTheEntryItWraps() {
     put("k", 20);
     Entry expiring = Objects.requireNonNull(store.newest(Key.of("k")));
-    Entry veiled = new Entry.Veiled(expiring, null, 1);
+    Entry veiled = new Entry.Placeholder(expiring, null, 1);
     assertThat(veiled.expiresAtMillis()).isEqualTo(20);
-    assertThat(veiled.toMutation(Key.of("k")).attributes()).isEqualTo(Attributes.ending(2, 20));
+    assertThat(veiled.toMutation(Key.of("k")).attributes()).isEqualTo(Attributes.expiring(2, 20));
   }
 
   private void put(String key, long expiresAtMillis) {
     Attributes attributes =
-        expiresAtMillis == 0 ? Attributes.NONE : Attributes.ending(2, expiresAtMillis);
+        expiresAtMillis == 0 ? Attributes.NONE : Attributes.expiring(2, expiresAtMillis);
     store.apply(new Mutation(Key.of(key), new byte[1], 1, ++version, attributes));
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
-import io.quorate.core.store.KeyPage.Shown;
+import io.quorate.core.store.KeyPage.Visibility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -67,7 +67,7 @@ final class KeyPageTest {
           model.tailMap(after, false).keySet().stream()
               .filter(key -> key.toString().startsWith(prefix))
               .toList();
-      List<KeyPage.Item> walked = walk(prefix, after, limit, Shown.NEWEST);
+      List<KeyPage.Item> walked = walk(prefix, after, limit, Visibility.NEWEST);
       assertThat(walked.stream().map(KeyPage.Item::key))
           .as("prefix %s, after %s, limit %s", prefix, after, limit)
           .containsExactlyElementsOf(expected);
@@ -94,20 +94,20 @@ final class KeyPageTest {
     store.putUnconfirmed(delete);
     store.confirm(delete);
     store.putUnconfirmed(mutation("deleted", "v", 1, 5));
-    assertThat(shown(Shown.CONFIRMED)).containsExactly("was there 1.1");
-    assertThat(shown(Shown.NEWEST)).containsExactly("deleted 1.5", "not yet 1.3");
+    assertThat(shown(Visibility.CONFIRMED)).containsExactly("was there 1.1");
+    assertThat(shown(Visibility.NEWEST)).containsExactly("deleted 1.5", "not yet 1.3");
   }
 
   @Test
   void pageEndsEvenWithinALongRunOfDeletedKeys() {
-    for (int i = 0; i < 2 * KeyPage.MOST_LOOKED_AT; i++) {
+    for (int i = 0; i < 2 * KeyPage.MAX_SCANNED; i++) {
       store.apply(mutation("a" + (100_000 + i), null, 1, ++version));
     }
     put("b");
     KeyPage first = page("", 10);
     assertThat(first.items()).isEmpty();
-    assertThat(first.next()).isEqualTo(Key.of("a" + (100_000 + KeyPage.MOST_LOOKED_AT - 1)));
-    assertThat(walk("", NONE, 10, Shown.NEWEST).stream().map(KeyPage.Item::key))
+    assertThat(first.next()).isEqualTo(Key.of("a" + (100_000 + KeyPage.MAX_SCANNED - 1)));
+    assertThat(walk("", NONE, 10, Visibility.NEWEST).stream().map(KeyPage.Item::key))
         .containsExactly(Key.of("b"));
   }
 
@@ -125,7 +125,7 @@ final class KeyPageTest {
     try {
       for (int round = 0; round < 200; round++) {
         List<Key> walked =
-            walk("", NONE, random.nextInt(1, 200), Shown.NEWEST).stream()
+            walk("", NONE, random.nextInt(1, 200), Visibility.NEWEST).stream()
                 .map(KeyPage.Item::key)
                 .toList();
         Set<Key> once = new TreeSet<>(walked);
@@ -143,10 +143,11 @@ final class KeyPageTest {
   @Test
   void partialStoreHasNoAtomicPage() {
     put("a");
-    store.becomesPartial(true);
-    assertThat(KeyPage.atOneMoment(store, NONE, NONE, 9, Shown.NEWEST)).isNull();
-    store.becomesPartial(false);
-    assertThat(KeyPage.atOneMoment(store, NONE, NONE, 9, Shown.NEWEST)).isEqualTo(page("", 9));
+    store.setPartial(true);
+    assertThat(KeyPage.readAtomically(store, NONE, NONE, 9, Visibility.NEWEST)).isNull();
+    store.setPartial(false);
+    assertThat(KeyPage.readAtomically(store, NONE, NONE, 9, Visibility.NEWEST))
+        .isEqualTo(page("", 9));
   }
 
   /** Each write has two keys, one at the beginning of the page and one at its end. */
@@ -158,8 +159,8 @@ final class KeyPageTest {
     int seen = 0;
     try {
       while (seen < 2_000) {
-        for (Shown shown : Shown.values()) {
-          KeyPage page = KeyPage.atOneMoment(store, NONE, NONE, 2 * PAIRS, shown);
+        for (Visibility shown : Visibility.values()) {
+          KeyPage page = KeyPage.readAtomically(store, NONE, NONE, 2 * PAIRS, shown);
           if (page != null) {
             seen++;
             assertThat(halves(page, "a")).isEqualTo(halves(page, "z"));
@@ -190,7 +191,7 @@ final class KeyPageTest {
               mutation("a" + pair, value, 1, ++version), mutation("z" + pair, value, 1, ++version));
       store.putUnconfirmed(write);
       if (random.nextInt(3) > 0) {
-        store.confirmTogether(write);
+        store.confirmBatch(write);
       }
     }
   }
@@ -213,7 +214,7 @@ final class KeyPageTest {
     }
   }
 
-  private List<KeyPage.Item> walk(String prefix, Key after, int limit, Shown shown) {
+  private List<KeyPage.Item> walk(String prefix, Key after, int limit, Visibility shown) {
     List<KeyPage.Item> all = new ArrayList<>();
     Key next = after;
     while (next != null) {
@@ -226,10 +227,10 @@ final class KeyPageTest {
   }
 
   private KeyPage page(String prefix, int limit) {
-    return KeyPage.of(store, Key.of(prefix), NONE, limit, Shown.NEWEST);
+    return KeyPage.of(store, Key.of(prefix), NONE, limit, Visibility.NEWEST);
   }
 
-  private List<String> shown(Shown shown) {
+  private List<String> shown(Visibility shown) {
     return KeyPage.of(store, NONE, NONE, 100, shown).items().stream()
         .map(item -> item.key() + " " + item.entry().revision())
         .toList();

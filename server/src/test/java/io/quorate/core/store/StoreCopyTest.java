@@ -48,7 +48,7 @@ final class StoreCopyTest {
         writeOne(random);
         written++;
       }
-      store.end(copy);
+      store.releaseCopy(copy);
       assertThat(read.get(10, TimeUnit.SECONDS))
           .as("seed %d, round %d", seed, round)
           .isEqualTo(held);
@@ -107,11 +107,11 @@ final class StoreCopyTest {
     }
     StoreCopy copy = store.copy(5_000);
     put(0);
-    assertThat(copy.isOverfull()).isFalse();
+    assertThat(copy.hasOverflowed()).isFalse();
     for (int key = 0; key < 100; key++) {
       put(key);
     }
-    assertThat(copy.isOverfull()).isTrue();
+    assertThat(copy.hasOverflowed()).isTrue();
     assertThat(store.keys()).isEqualTo(100);
   }
 
@@ -121,7 +121,7 @@ final class StoreCopyTest {
     for (int key = 0; key < KEYS; key++) {
       put(key);
     }
-    assertThat(copy.isOverfull()).isTrue();
+    assertThat(copy.hasOverflowed()).isTrue();
     assertThat(copy.keptBytes()).isLessThan(6_000);
   }
 
@@ -132,15 +132,15 @@ final class StoreCopyTest {
     for (int write = 0; write < 1_000; write++) {
       put(1);
     }
-    assertThat(copy.isOverfull()).isFalse();
+    assertThat(copy.hasOverflowed()).isFalse();
   }
 
   @Test
   void endedCopyKeepsNoFurtherChanges() {
     StoreCopy copy = store.copy(0);
-    store.end(copy);
+    store.releaseCopy(copy);
     put(1);
-    assertThat(copy.isOverfull()).isFalse();
+    assertThat(copy.hasOverflowed()).isFalse();
   }
 
   @Test

@@ -12,7 +12,7 @@ final class TombstonesTest {
   private static final long EPOCH = 2;
 
   private final Store store = new Store();
-  private final Tombstones tombstones = store.deleted();
+  private final Tombstones tombstones = store.tombstoneList();
 
   private void delete(String key, long version) {
     store.apply(mutation(key, null, EPOCH, version));
@@ -84,7 +84,7 @@ final class TombstonesTest {
     Key first = Key.of("a");
     store.apply(new Mutation(first, new byte[1], EPOCH, 1));
     delete("a", 2);
-    Entry.Deleted oldest = tombstones.oldest();
+    Entry.Tombstone oldest = tombstones.oldest();
     assertThat(oldest == null ? null : oldest.key).isSameAs(first);
   }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  */
 final class MixUpOracle {
 
-  enum Promise {
+  enum Invariant {
     /** Every leader that serves has all confirmed writes. */
     WRITES_STAY,
     /** A disk that does not belong in the cluster is not changed by it, and does not change it. */
@@ -44,11 +44,11 @@ final class MixUpOracle {
   static final class Violation extends AssertionError {
     private static final long serialVersionUID = 1;
 
-    final Promise promise;
+    final Invariant invariant;
 
-    Violation(Promise violated, String detail) {
+    Violation(Invariant violated, String detail) {
       super(violated + ": " + detail);
-      this.promise = violated;
+      this.invariant = violated;
     }
   }
 
@@ -140,7 +140,7 @@ final class MixUpOracle {
     int before = confirmed.size();
     write(nodes.size());
     wait.run();
-    require(confirmed.size() == before, Promise.COUNTED_ONCE, "a clone completed a quorum");
+    require(confirmed.size() == before, Invariant.COUNTED_ONCE, "a clone completed a quorum");
   }
 
   private List<StoryNode> members() {
@@ -166,7 +166,7 @@ final class MixUpOracle {
         id = id == 0 ? cluster.id() : id;
         require(
             cluster.id() == id && !earlierIds.contains(id),
-            Promise.ONE_ID,
+            Invariant.ONE_ID,
             node.name + " has " + cluster);
       }
     }
@@ -174,11 +174,12 @@ final class MixUpOracle {
       long epoch = leader.node().state().epochState().leadership().epoch();
       highestEpoch = Math.max(highestEpoch, epoch);
       require(
-          epoch > highestEpochBeforeRestore, Promise.NEW_REVISIONS, "epoch " + epoch + " again");
-      require(hasAllWrites(leader), Promise.WRITES_STAY, leader.name + " lacks a confirmed write");
+          epoch > highestEpochBeforeRestore, Invariant.NEW_REVISIONS, "epoch " + epoch + " again");
+      require(
+          hasAllWrites(leader), Invariant.WRITES_STAY, leader.name + " lacks a confirmed write");
       require(
           undone.stream().allMatch(key -> leader.node().store().newest(key) == null),
-          Promise.RESTORED_EXACTLY,
+          Invariant.RESTORED_EXACTLY,
           leader.name + " has a write from after the backup");
     }
   }
@@ -187,7 +188,7 @@ final class MixUpOracle {
   private void checkIntruder(StoryNode node, Leadership own) {
     if (node.isRunning() && !backups.containsKey(node.disk)) {
       Leadership entered = node.node().state().epochState().leadership();
-      require(entered.equals(own), Promise.KEPT_APART, node.name + " has entered " + entered);
+      require(entered.equals(own), Invariant.KEPT_APART, node.name + " has entered " + entered);
     }
   }
 
@@ -205,7 +206,7 @@ final class MixUpOracle {
         && nodes.stream().allMatch(node -> hasAllWrites(node) && node.disk.cluster.isBinding());
   }
 
-  private void require(boolean holds, Promise invariant, String detail) {
+  private void require(boolean holds, Invariant invariant, String detail) {
     if (!holds) {
       throw new Violation(invariant, detail + "; " + this);
     }

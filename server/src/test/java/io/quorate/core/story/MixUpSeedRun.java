@@ -15,7 +15,7 @@ public final class MixUpSeedRun implements LongFunction<@Nullable String> {
       new MixUpSimulation(seed).run();
       return null;
     } catch (MixUpOracle.Violation violation) {
-      return violation.promise.name();
+      return violation.invariant.name();
     } catch (ReflectiveOperationException | RuntimeException | AssertionError bug) {
       return bug.toString();
     }

@@ -2,7 +2,7 @@ package io.quorate.core.story;
 
 import io.quorate.core.data.Membership;
 import io.quorate.core.identity.ClusterIdentity;
-import io.quorate.core.story.MixUpOracle.Promise;
+import io.quorate.core.story.MixUpOracle.Invariant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -129,7 +129,7 @@ final class MixUpSimulation {
     StoryDisk own = clone.disk;
     clone.paused = true;
     story.namesReceivers = random.nextBoolean();
-    if (story.namesReceivers && !original.node().state().epochState().own()) {
+    if (story.namesReceivers && !original.node().state().epochState().ledBySelf()) {
       intrude(clone, original.disk.copy(original.disk.incarnation));
       storm();
     } else if (clone.node().leader() == null && original.node().leader() == null) {
@@ -150,7 +150,7 @@ final class MixUpSimulation {
     first.promote(false);
     story.run(2_000);
     calm();
-    List<String> urls = new ArrayList<>(story.members(first.name).urls());
+    List<String> urls = new ArrayList<>(story.initialMembers(first.name).urls());
     urls.remove(urls.size() - 1);
     boolean wiped = random.nextInt(3) == 0;
     if (random.nextBoolean()) {
@@ -250,6 +250,6 @@ final class MixUpSimulation {
         return;
       }
     }
-    throw new MixUpOracle.Violation(Promise.REPAIRED, oracle.toString());
+    throw new MixUpOracle.Violation(Invariant.REPAIRED, oracle.toString());
   }
 }

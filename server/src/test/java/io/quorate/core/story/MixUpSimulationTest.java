@@ -2,7 +2,7 @@ package io.quorate.core.story;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.quorate.core.story.MixUpOracle.Promise;
+import io.quorate.core.story.MixUpOracle.Invariant;
 import io.quorate.mutant.Mutant;
 import io.quorate.mutant.MutantSuite;
 import java.io.IOException;
@@ -21,97 +21,98 @@ final class MixUpSimulationTest {
       List.of(
           Mutant.of(
               "nodes with different IDs talk to each other",
-              Promise.KEPT_APART,
+              Invariant.KEPT_APART,
               "ClusterConflict.java",
               "if (its.isBinding() && theirs.isBinding()) {",
               "if (its.isBinding() && theirs.isBinding() && its.id() == 0) {"),
           Mutant.of(
               "a node from before the restore is accepted if it has no ID",
-              Promise.KEPT_APART,
+              Invariant.KEPT_APART,
               "ClusterConflict.java",
               "&& node.enteredEpoch() >= restored.firstEpoch();",
               ";"),
           Mutant.of(
               "a node handles the requests of another cluster",
-              Promise.KEPT_APART,
+              Invariant.KEPT_APART,
               "ClusterGuard.java",
-              "return conflict != null || sender.to().isEmpty() ? conflict : misplacedAt(sender.to());",
-              "return sender.to().isEmpty() ? null : misplacedAt(sender.to());"),
+              "return conflict != null || sender.to().isEmpty() ? conflict : "
+                  + "addressConflict(sender.to());",
+              "return sender.to().isEmpty() ? null : addressConflict(sender.to());"),
           Mutant.of(
               "directories from different backups elect together",
-              Promise.RESTORED_EXACTLY,
+              Invariant.RESTORED_EXACTLY,
               "ClusterConflict.java",
               "Objects.equals(its.backup(), theirs.backup())",
               "(its.backup() == null) == (theirs.backup() == null)"),
           Mutant.of(
               "a restored node is not recognized",
-              Promise.NEW_REVISIONS,
+              Invariant.NEW_REVISIONS,
               "ClusterGuard.java",
               "stored.derive(ClusterIdentity.restoredFrom(contents));",
               ""),
           Mutant.of(
               "a restored cluster continues with the next epoch",
-              Promise.NEW_REVISIONS,
+              Invariant.NEW_REVISIONS,
               "ClusterGuard.java",
-              "Math.max(state.granted().epoch() + 1, wallMillis)",
-              "state.granted().epoch() + 1"),
+              "Math.max(state.votedFor().epoch() + 1, wallMillis)",
+              "state.votedFor().epoch() + 1"),
           Mutant.of(
               "a restored node keeps its data in an established cluster",
-              Promise.REPAIRED,
+              Invariant.REPAIRED,
               "ClusterGuard.java",
               "      discardRestored();\n",
               ""),
           Mutant.of(
               "a restored node drops its data for a leader that does not serve",
-              Promise.NEW_REVISIONS,
+              Invariant.NEW_REVISIONS,
               "ClusterGuard.java",
               "&& sender.serving()",
               ""),
           Mutant.of(
               "the responses of another cluster are accepted",
-              Promise.KEPT_APART,
+              Invariant.KEPT_APART,
               "ClusterGuard.java",
               "if (conflict != null) {",
               "if (conflict != null && responder != null) {"),
           Mutant.of(
               "an empty first node is elected by its own list",
-              Promise.REPAIRED,
+              Invariant.REPAIRED,
               "ClusterGuard.java",
               "boolean same =",
               "boolean same = !urls.isEmpty() ||"),
           Mutant.of(
               "a new node list takes effect although one of its nodes is missing",
-              Promise.REPAIRED,
-              "CandidacySettings.java",
+              Invariant.REPAIRED,
+              "ElectionSettings.java",
               "cause == Cause.MOVED ? 0 : minWriteQuorum",
               "minWriteQuorum"),
           Mutant.of(
               "a disk is used at the address of another node",
-              Promise.KEPT_APART,
+              Invariant.KEPT_APART,
               "ClusterGuard.java",
               "hasOwnDisk() ?",
               "hasOwnDisk() && url.isEmpty() ?"),
           Mutant.of(
               "a copy of a disk counts as another follower",
-              Promise.COUNTED_ONCE,
+              Invariant.COUNTED_ONCE,
               "ProcessIdentity.java",
               "return incarnation == other.incarnation;",
               "return equals(other);"),
           Mutant.of(
               "a configured list replaces the stored one",
-              Promise.REPAIRED,
+              Invariant.REPAIRED,
               "StartupMembership.java",
               "stored.hasOthers(configured.others())",
               "true"),
           Mutant.of(
               "an ID is binding before any follower has stored it",
-              Promise.ONE_ID,
+              Invariant.ONE_ID,
               "ClusterGuard.java",
               "holders >= Math.min(",
               "holders >= 0 * Math.min("),
           Mutant.of(
               "a new leader ignores the IDs of its voters",
-              Promise.REPAIRED,
+              Invariant.REPAIRED,
               "ClusterGuard.java",
               "      stored.observe(peer, theirs.identity());\n",
               ""));

@@ -12,11 +12,11 @@ final class Network {
   /**
    * A request or a reply.
    *
-   * @param words describes the message in the story
+   * @param text describes the message in the story
    * @param arrives hands the message to its receiver
    * @param lost notifies the requesting node that no reply will arrive
    */
-  record Message(String from, String to, String words, Runnable arrives, Runnable lost) {}
+  record Message(String from, String to, String text, Runnable arrives, Runnable lost) {}
 
   private static final int MAX_DELIVERIES = 10_000;
 
@@ -73,7 +73,8 @@ final class Network {
   }
 
   private static List<Message> take(List<Message> from, BiPredicate<String, String> filter) {
-    List<Message> taken = from.stream().filter(each -> filter.test(each.from(), each.to())).toList();
+    List<Message> taken =
+        from.stream().filter(each -> filter.test(each.from(), each.to())).toList();
     from.removeAll(taken);
     return taken;
   }
@@ -83,7 +84,7 @@ final class Network {
     String to = message.to();
     boolean isCut = cuts.stream().anyMatch(cut -> cut.test(from, to) || cut.test(to, from));
     boolean arrives = !isCut && isRunning.test(to);
-    report.accept(from + " -> " + to + "  " + message.words() + (arrives ? "" : "  (lost)"));
+    report.accept(from + " -> " + to + "  " + message.text() + (arrives ? "" : "  (lost)"));
     (arrives ? message.arrives() : message.lost()).run();
   }
 }

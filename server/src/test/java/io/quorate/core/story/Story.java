@@ -120,7 +120,7 @@ final class Story {
       case "put", "delete" -> write(rest);
       case "read" -> node(last).read(Key.of(rest.get(0)));
       case "promote" -> node(rest.get(0)).promote(last.equals("force"));
-      case "transfer" -> node(rest.get(2)).handOver(last);
+      case "transfer" -> node(rest.get(2)).transferLeadership(last);
       case "provision" -> provision(last);
       case "add" -> node(last).changeMembers(rest.get(0), null);
       case "remove" -> node(last).changeMembers(null, rest.get(0));
@@ -172,7 +172,7 @@ final class Story {
     List<Change> changes = new ArrayList<>();
     int required = 1;
     long ttlMillis = 0;
-    WriteRequest.Once once = null;
+    WriteRequest.Idempotency once = null;
     for (String argument : arguments.subList(0, arguments.size() - 2)) {
       int equals = argument.indexOf('=');
       String name = equals < 0 ? argument : argument.substring(0, equals);
@@ -180,7 +180,7 @@ final class Story {
       switch (name) {
         case "w" -> required = Integer.parseInt(value);
         case "ttl" -> ttlMillis = Long.parseLong(value);
-        case "id" -> once = new WriteRequest.Once(value, new Receipt.Payload(0, 0));
+        case "id" -> once = new WriteRequest.Idempotency(value, new Receipt.Payload(0, 0));
         default -> {
           byte[] bytes = equals < 0 ? null : value.getBytes(StandardCharsets.UTF_8);
           changes.add(new Change(Key.of(name), bytes, Condition.NONE, ttlMillis));
@@ -214,11 +214,11 @@ final class Story {
 
   private void printMessage(String line) {
     if (!quiet) {
-      tell(line);
+      print(line);
     }
   }
 
-  void tell(String line) {
+  void print(String line) {
     lines.add("  " + line);
   }
 
@@ -230,7 +230,7 @@ final class Story {
   }
 
   /** The initial membership, as this node sees it. */
-  Membership members(String self) {
+  Membership initialMembers(String self) {
     List<String> urls = initialNodes.stream().map(name -> SCHEME + name).toList();
     return new Membership(urls, urls.indexOf(SCHEME + self), 1, 0, 0);
   }

@@ -74,7 +74,7 @@ final class StoryDisk {
     int first = 0;
     if (checkpoint != null) {
       replay.head(checkpoint.head());
-      checkpoint.entries().forEach(replay::held);
+      checkpoint.entries().forEach(replay::checkpointEntry);
       first = checkpoint.position();
     }
     for (Call call : calls.subList(first, calls.size())) {

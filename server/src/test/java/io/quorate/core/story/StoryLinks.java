@@ -2,11 +2,9 @@ package io.quorate.core.story;
 
 import io.quorate.core.ClusterGuard;
 import io.quorate.core.Cores;
-import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.NoOpOutbox;
 import io.quorate.core.Node;
-import io.quorate.core.Nowhere;
 import io.quorate.core.data.Append;
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
@@ -15,6 +13,8 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Pull;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.data.VoteRequest;
+import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.story.Network.Message;
 import java.util.Arrays;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The outbox of one process, which describes each request and sends it over the story's network.
  */
-final class StoryLinks extends Nowhere {
+final class StoryLinks extends NoOpOutbox {
 
   private final StoryNode owner;
   private final Story story;
@@ -80,7 +80,7 @@ final class StoryLinks extends Nowhere {
     Runnable lost =
         () -> {
           if (owner.isRunning(process) && opened == sessions && session == sessions[peer]) {
-            owner.run(() -> process.onLost(peer, session, story.nowNanos()));
+            owner.run(() -> process.onRequestFailed(peer, session, story.nowNanos()));
           }
         };
     Consumer<T> respond =
@@ -99,12 +99,13 @@ final class StoryLinks extends Nowhere {
                       lost.run();
                       return;
                     }
-                    process.onTime(response, sentMillis, story.nowNanos());
+                    process.onClusterTime(response, sentMillis, story.nowNanos());
                   }
                   owner.run(() -> onReply.accept(reply));
                 }
               };
-          story.network.send(new Message(target.name, owner.name, describeReply.apply(reply), arrives, lost));
+          story.network.send(
+              new Message(target.name, owner.name, describeReply.apply(reply), arrives, lost));
         };
     Runnable handle =
         () -> {
@@ -125,7 +126,7 @@ final class StoryLinks extends Nowhere {
   private static @Nullable String conflict(
       ClusterGuard guard, @Nullable ClusterHeader sender, Membership members) {
     String conflict = guard.checkRequest(sender);
-    return conflict != null ? conflict : guard.checkList(sender, members);
+    return conflict != null ? conflict : guard.checkMembership(sender, members);
   }
 
   private @Nullable ClusterHeader requestHeader(int peer) {
@@ -149,22 +150,22 @@ final class StoryLinks extends Nowhere {
         (to, respond) -> {
           to.onHeartbeat(
               heartbeat, new LeaderAddress(owner.name, url), members, respond, story.nowNanos());
-          to.onTime(heartbeat.leadership(), sentMillis, story.nowNanos());
+          to.onClusterTime(heartbeat.leadership(), sentMillis, story.nowNanos());
           to.guard().onHeartbeat(sender, heartbeat.leadership());
         },
-        Wording::standing,
+        Wording::heartbeatReply,
         reply -> owner.node().onHeartbeatReply(peer, number, reply, story.nowNanos()));
   }
 
   @Override
   public void append(int peer, ProcessIdentity process, List<Mutation> write) {
-    Append append = Cores.leading(owner.node()).append(process, write);
+    Append append = Cores.leaderOf(owner.node()).append(process, write);
     this.<Reply>send(
         peer,
         "append " + Wording.of(write),
         (to, respond) -> {
           to.onAppend(append, respond, story.nowNanos());
-          Wording.skipped(write, to.state()).forEach(peers.get(peer)::tell);
+          Wording.skipped(write, to.state()).forEach(peers.get(peer)::print);
         },
         Wording::acknowledged,
         reply -> owner.node().onAppendReply(peer, reply, story.nowNanos()));
@@ -197,7 +198,7 @@ final class StoryLinks extends Nowhere {
         "pull versions above " + pull.since(),
         (to, respond) -> to.onPull(pull, respond, story.nowNanos()),
         Wording::of,
-        chunk -> owner.node().onPulled(peer, number, chunk, story.nowNanos()));
+        chunk -> owner.node().onPullReply(peer, number, chunk, story.nowNanos()));
   }
 
   @Override

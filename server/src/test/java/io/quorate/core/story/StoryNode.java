@@ -1,10 +1,7 @@
 package io.quorate.core.story;
 
 import io.quorate.core.Cores;
-import io.quorate.core.membership.TransitionOutcome;
-import io.quorate.core.membership.MembershipChangeRequest;
 import io.quorate.core.Node;
-import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
@@ -13,6 +10,9 @@ import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.Write;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.membership.MembershipChangeRequest;
+import io.quorate.core.membership.TransitionOutcome;
+import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
@@ -44,7 +44,7 @@ final class StoryNode implements Waiter {
   }
 
   void start() throws ReflectiveOperationException {
-    start(story.members(name));
+    start(story.initialMembers(name));
   }
 
   /** Starts a process that is configured with this membership. */
@@ -119,13 +119,13 @@ final class StoryNode implements Waiter {
     boolean leads = leader != null && leader.servingState().isServing();
     String now = leads ? "leads epoch " + node().state().epochState().leadership().epoch() : "";
     if (!now.equals(role)) {
-      tell(now.isEmpty() ? "no longer leads" : now);
+      print(now.isEmpty() ? "no longer leads" : now);
       role = now;
     }
   }
 
-  void tell(String line) {
-    story.tell(name + ": " + line);
+  void print(String line) {
+    story.print(name + ": " + line);
   }
 
   void tick() {
@@ -146,12 +146,12 @@ final class StoryNode implements Waiter {
           case UNCONFIRMED -> "timed out waiting to confirm ";
           case UNKNOWN -> "outcome unknown for ";
         };
-    tell(result + write.last().revision() + ", w=" + write.required());
+    print(result + write.last().revision() + ", w=" + write.required());
   }
 
   @Override
   public void refused(Refusal refusal) {
-    tell("refused, " + refusal.reason());
+    print("refused, " + refusal.reason());
   }
 
   void promote(boolean force) {
@@ -162,11 +162,11 @@ final class StoryNode implements Waiter {
 
   private void promoted(PromotionOutcome outcome) {
     if (outcome.kind() != PromotionOutcome.Kind.DONE) {
-      tell("not promoted, " + outcome.reason());
+      print("not promoted, " + outcome.reason());
     }
   }
 
-  void handOver(String to) {
+  void transferLeadership(String to) {
     Membership members = Objects.requireNonNull(node().state().membership());
     int follower = members.followerOf(members.find(Story.SCHEME + to));
     long now = story.nowNanos();
@@ -187,18 +187,18 @@ final class StoryNode implements Waiter {
   }
 
   void printMembers() {
-    tell(Wording.of(Objects.requireNonNull(node().state().membership())));
+    print(Wording.of(Objects.requireNonNull(node().state().membership())));
   }
 
   private void membershipChanged(TransitionOutcome outcome) {
-    tell(
+    print(
         outcome.kind() == TransitionOutcome.Kind.DONE
             ? "membership changed in epoch " + outcome.epoch()
             : "membership not changed, " + outcome.reason());
   }
 
   private void transferred(TransitionOutcome outcome) {
-    tell(
+    print(
         outcome.kind() == TransitionOutcome.Kind.DONE
             ? "leadership transferred in epoch " + outcome.epoch()
             : "leadership not transferred, " + outcome.reason());
@@ -211,11 +211,11 @@ final class StoryNode implements Waiter {
         leader == null ? node().isCaughtUp() : story.nowNanos() < leader.readableUntilNanos();
     Entry held = leader == null ? node().store().newest(key) : node().store().confirmed(key);
     if (!readable) {
-      tell(node().view().removed() ? "was removed, and serves no reads" : "serves no reads");
+      print(node().view().removed() ? "was removed, and serves no reads" : "serves no reads");
     } else if (held == null || held.isTombstone()) {
-      tell("has no " + key);
+      print("has no " + key);
     } else {
-      tell("has " + Wording.of(held.toMutation(key)));
+      print("has " + Wording.of(held.toMutation(key)));
     }
   }
 }

@@ -1,13 +1,13 @@
 package io.quorate.core.story;
 
 import io.quorate.core.data.Heartbeat;
-import io.quorate.core.data.Leadership;
 import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Reply;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
@@ -43,7 +43,7 @@ final class Wording {
     if (!config.isSettled()) {
       text += ", outgoing voters " + names(members, config.outgoing());
     }
-    if (config.learner() != JointConfig.NOBODY) {
+    if (config.learner() != JointConfig.NO_NODE) {
       text += ", learner " + names(members, 1L << config.learner());
     }
     return text;
@@ -51,7 +51,7 @@ final class Wording {
 
   private static String names(Membership members, long nodes) {
     return IntStream.range(0, members.urls().size())
-        .filter(node -> JointConfig.has(nodes, node))
+        .filter(node -> JointConfig.contains(nodes, node))
         .mapToObj(node -> members.urls().get(node).substring(Story.SCHEME.length()))
         .collect(Collectors.joining(" "));
   }
@@ -75,7 +75,7 @@ final class Wording {
   }
 
   /** Describes the state that a heartbeat reply reports. */
-  static String standing(Reply reply) {
+  static String heartbeatReply(Reply reply) {
     Revision applied = new Revision(reply.leadership().epoch(), reply.appliedVersion());
     return of(reply, reply.isUninitialised() ? "has no state" : "applied through " + applied);
   }

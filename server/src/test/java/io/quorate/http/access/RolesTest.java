@@ -13,7 +13,7 @@ import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
-import io.quorate.http.exchange.Needs;
+import io.quorate.http.exchange.Permission;
 import io.quorate.replication.api.Replica;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +41,7 @@ final class RolesTest {
 
   @TempDir private Path directory = Path.of("");
 
-  private Credentials credentials = Credentials.OPEN;
+  private Credentials credentials = Credentials.UNSECURED;
   private final TestLeader leader = new TestLeader(1);
 
   @BeforeEach
@@ -49,7 +49,7 @@ final class RolesTest {
     List<String> lines = new ArrayList<>();
     for (Role role : Role.values()) {
       if (role != Role.NONE) {
-        addLine(lines, role.word(), role.word());
+        addLine(lines, role.label(), role.label());
       }
     }
     addLine(lines, "reads-some", "read some/");
@@ -67,15 +67,16 @@ final class RolesTest {
     lines.add(name + " " + Secrets.hashed(token) + " " + rest);
   }
 
-  private ReceivedResponse call(Wire wire, String caller, String method, String target, String body) {
+  private ReceivedResponse call(
+      Wire wire, String caller, String method, String target, String body) {
     String token = tokens.get(caller);
     return token == null
-        ? wire.askWith(method, target, body)
-        : wire.askWith(method, target, body, "Authorization: Bearer " + token);
+        ? wire.callWithBody(method, target, body)
+        : wire.callWithBody(method, target, body, "Authorization: Bearer " + token);
   }
 
   /** The status with which the caller must be refused; 0 if the caller is allowed. */
-  private static int refusal(Needs needs, String caller) {
+  private static int refusal(Permission needs, String caller) {
     boolean known = !caller.equals("nobody") && !caller.equals("unknown");
     Role role =
         switch (caller) {
@@ -85,7 +86,8 @@ final class RolesTest {
           case "writes-some" -> Role.WRITE;
           default -> Role.parse(caller).orElseThrow();
         };
-    boolean allowed = needs == Needs.NODE ? caller.equals("node") : role.compareTo(needs.role()) >= 0;
+    boolean allowed =
+        needs == Permission.NODE ? caller.equals("node") : role.compareTo(needs.role()) >= 0;
     boolean hasPrefix = caller.endsWith("-some");
     boolean outsidePrefix =
         hasPrefix
@@ -97,19 +99,20 @@ final class RolesTest {
   }
 
   private void everyRouteIsOpenToItsRolesOnly(Replica replica) {
-    var routes = HttpServer.routes(replica, TestOptions.withTestDoor());
+    var routes = HttpServer.routes(replica, TestOptions.withTestRoutes());
     List<String> callers = new ArrayList<>(tokens.keySet());
     callers.add("nobody");
     int checked = 0;
-    for (Map.Entry<String, Map<String, Needs>> path : routes.needs().entrySet()) {
-      for (Map.Entry<String, Needs> route : path.getValue().entrySet()) {
+    for (Map.Entry<String, Map<String, Permission>> path : routes.permissions().entrySet()) {
+      for (Map.Entry<String, Permission> route : path.getValue().entrySet()) {
         for (String caller : callers) {
           String method = route.getKey().equals("*") ? "GET" : route.getKey();
           String target = path.getKey().endsWith("/v1/kv/") ? "/v1/kv/key" : path.getKey();
           int refusal = refusal(route.getValue(), caller);
-          Wire wire = new Wire(routes, TestOptions.withTestDoor(), credentials);
+          Wire wire = new Wire(routes, TestOptions.withTestRoutes(), credentials);
           wire.send(Wire.request(method, target, "", authorization(caller)));
-          List<ReceivedResponse> responses = ReceivedResponse.parse(completeResponse(wire), method.equals("HEAD"));
+          List<ReceivedResponse> responses =
+              ReceivedResponse.parse(completeResponse(wire), method.equals("HEAD"));
           int status = responses.isEmpty() ? 0 : responses.get(0).status();
           String what = caller + ": " + method + " " + target;
           if (refusal == 0) {
@@ -133,7 +136,10 @@ final class RolesTest {
     return token == null ? new String[0] : new String[] {"Authorization: Bearer " + token};
   }
 
-  /** The received bytes, with an empty 200 substituted for a streaming response, which may never end. */
+  /**
+   * The received bytes, with an empty 200 substituted for a streaming response, which may never
+   * end.
+   */
   private static byte[] completeResponse(Wire wire) {
     byte[] bytes = wire.received();
     String text = new String(bytes, StandardCharsets.ISO_8859_1);
@@ -155,13 +161,13 @@ final class RolesTest {
   /** The table of docs/access.md. To change it, copy the rows that this test expects. */
   @Test
   void documentationListsWhatEachRouteNeeds() throws IOException {
-    var leading = HttpServer.routes(leader, TestOptions.withTestDoor()).needs();
-    assertThat(HttpServer.routes(new TestFollower(), TestOptions.withTestDoor()).needs())
+    var leading = HttpServer.routes(leader, TestOptions.withTestRoutes()).permissions();
+    assertThat(HttpServer.routes(new TestFollower(), TestOptions.withTestRoutes()).permissions())
         .isEqualTo(leading);
     List<String> rows = new ArrayList<>();
     leading.forEach(
         (path, methods) -> {
-          Map<String, Needs> changing = new TreeMap<>(methods);
+          Map<String, Permission> changing = new TreeMap<>(methods);
           changing.keySet().removeAll(Set.of("GET", "HEAD", "*"));
           rows.add(
               "| `"
@@ -182,7 +188,7 @@ final class RolesTest {
         .isEqualTo(rows.stream().map(row -> row.replace("|  ", "| ")).toList());
   }
 
-  private static String describe(@Nullable Needs needs) {
+  private static String describe(@Nullable Permission needs) {
     if (needs == null) {
       return "";
     }
@@ -191,14 +197,14 @@ final class RolesTest {
       case NODE -> "another node";
       case READ_ALL -> "`read`, all keys";
       case METRICS, READ_KEY, READ_KEYS, READ_FOUND_KEY, WRITE_KEY, WRITE_FOUND_KEYS, ADMIN ->
-          "`" + needs.role().word() + "`";
+          "`" + needs.role().label() + "`";
     };
   }
 
   private Wire secured() {
     return new Wire(
-        HttpServer.routes(leader, TestOptions.withTestDoor()),
-        TestOptions.withTestDoor(),
+        HttpServer.routes(leader, TestOptions.withTestRoutes()),
+        TestOptions.withTestRoutes(),
         credentials);
   }
 
@@ -207,11 +213,13 @@ final class RolesTest {
     Wire wire = secured();
     String item = "{\"op\":\"put\",\"value\":\"v\",\"key\":";
     assertThat(call(wire, "writes-some", "PUT", "/v1/kv/some/a?w=0", "v").status()).isEqualTo(200);
-    assertThat(call(wire, "writes-some", "PUT", "/v1/kv/som%65/b?w=0", "v").status()).isEqualTo(200);
+    assertThat(call(wire, "writes-some", "PUT", "/v1/kv/som%65/b?w=0", "v").status())
+        .isEqualTo(200);
     assertThat(call(wire, "reads-some", "GET", "/v1/kv/some/a", "").text()).isEqualTo("v");
     assertThat(call(wire, "reads-some", "GET", "/v1/kv?prefix=some/", "").status()).isEqualTo(200);
     assertThat(
-            call(wire, "writes-some", "POST", "/v1/batch?w=0", "[" + item + "\"some/c\"}]").status())
+            call(wire, "writes-some", "POST", "/v1/batch?w=0", "[" + item + "\"some/c\"}]")
+                .status())
         .isEqualTo(200);
     for (String target : List.of("/v1/kv", "/v1/kv?prefix=so", "/v1/watch?prefix=other/")) {
       assertBound(call(wire, "reads-some", "GET", target, ""));
@@ -265,7 +273,7 @@ final class RolesTest {
     String[] both = {
       "Authorization: Bearer " + tokens.get("admin"), "Authorization: Bearer " + tokens.get("read")
     };
-    assertThat(secured().ask("GET", "/v1/kv/k", both).status()).isEqualTo(401);
+    assertThat(secured().call("GET", "/v1/kv/k", both).status()).isEqualTo(401);
   }
 
   @Test
@@ -281,8 +289,8 @@ final class RolesTest {
     String admin = "Authorization: Bearer " + tokens.get("admin");
     String[] own = {admin, "Origin: http://n0"};
     String[] foreign = {admin, "Origin: http://elsewhere.example"};
-    assertThat(wire.askWith("PATCH", "/v1/config", "{}", own).status()).isEqualTo(200);
-    assertThat(wire.ask("GET", "/v1/config", foreign).status()).isEqualTo(200);
-    assertThat(wire.askWith("PATCH", "/v1/config", "{}", foreign).status()).isEqualTo(403);
+    assertThat(wire.callWithBody("PATCH", "/v1/config", "{}", own).status()).isEqualTo(200);
+    assertThat(wire.call("GET", "/v1/config", foreign).status()).isEqualTo(200);
+    assertThat(wire.callWithBody("PATCH", "/v1/config", "{}", foreign).status()).isEqualTo(403);
   }
 }

@@ -29,19 +29,19 @@ final class MembersTest {
         new Members(
             7,
             List.of(
-                new Members.Member("n0", "http://n0:80", Members.Part.LEADER),
-                new Members.Member("n1", "https://n1", Members.Part.FOLLOWER),
-                new Members.Member("n2:80", "http://n2:80", Members.Part.LEARNER)));
+                new Members.Member("n0", "http://n0:80", Members.MemberRole.LEADER),
+                new Members.Member("n1", "https://n1", Members.MemberRole.FOLLOWER),
+                new Members.Member("n2:80", "http://n2:80", Members.MemberRole.LEARNER)));
   }
 
   private ReceivedResponse change(String query, Transition result) {
     leader.change = CompletableFuture.completedFuture(result);
-    return wire.ask("POST", PATH + query);
+    return wire.call("POST", PATH + query);
   }
 
   @Test
   void allNodesAreListed() {
-    ReceivedResponse listed = wire.ask("GET", PATH);
+    ReceivedResponse listed = wire.call("GET", PATH);
     assertThat(listed.status()).isEqualTo(200);
     assertThat(listed.header("Content-Type")).isEqualTo("application/json");
     assertThat(listed.text())
@@ -54,9 +54,10 @@ final class MembersTest {
 
   @Test
   void headOmitsTheList() {
-    ReceivedResponse head = wire.ask("HEAD", PATH);
+    ReceivedResponse head = wire.call("HEAD", PATH);
     assertThat(head.status()).isEqualTo(200);
-    assertThat(head.header("Content-Length")).isEqualTo("" + wire.ask("GET", PATH).text().length());
+    assertThat(head.header("Content-Length"))
+        .isEqualTo("" + wire.call("GET", PATH).text().length());
     assertThat(head.text()).isEmpty();
   }
 
@@ -66,7 +67,7 @@ final class MembersTest {
     leader.change = change;
     wire.send(Wire.request("POST", PATH + "?add=http://n3:81&remove=n1&timeout=5s", ""));
     assertThat(wire.received()).isEmpty();
-    change.complete(new Transition.Reformed(9, 12_500_000));
+    change.complete(new Transition.Reconfigured(9, 12_500_000));
     ReceivedResponse response = wire.response();
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.text()).isEqualTo("{\"epoch\":9,\"paused_ms\":12.5}");
@@ -83,7 +84,7 @@ final class MembersTest {
     "?remove=a%20b, null for a b 60000000000",
   })
   void timeoutDefaultsToOneMinute(String query, String expectedCall) {
-    assertThat(change(query, new Transition.Reformed(9, 0)).status()).isEqualTo(200);
+    assertThat(change(query, new Transition.Reconfigured(9, 0)).status()).isEqualTo(200);
     assertThat(leader.changes).containsExactly(expectedCall);
   }
 
@@ -96,7 +97,8 @@ final class MembersTest {
 
   @Test
   void unfinishedChangeIsReportedAsUnknown() {
-    ReceivedResponse late = change("?add=http://n3", new Transition.TimedOut("n3 has not caught up yet"));
+    ReceivedResponse late =
+        change("?add=http://n3", new Transition.TimedOut("n3 has not caught up yet"));
     assertThat(late.status()).isEqualTo(503);
     assertThat(late.header("Retry-After")).isEqualTo("1");
     assertThat(late.text())
@@ -106,7 +108,8 @@ final class MembersTest {
 
   @Test
   void unknownNodeIsNamed() {
-    ReceivedResponse refused = change("?remove=n%0a7", new Transition.UnknownTarget("choose n1 or n2"));
+    ReceivedResponse refused =
+        change("?remove=n%0a7", new Transition.UnknownTarget("choose n1 or n2"));
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("\"detail\":\"remove=n?7: choose n1 or n2\"");
   }
@@ -138,7 +141,7 @@ final class MembersTest {
     "?remove=n1&timeout=1s&timeout=1s, timeout occurs more than once",
   })
   void badParameterIsRefusedOnOneLine(String query, String detail) {
-    ReceivedResponse refused = wire.ask("POST", PATH + query);
+    ReceivedResponse refused = wire.call("POST", PATH + query);
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("\"detail\":\"" + detail).doesNotContain("\\n", "\\r");
     assertThat(leader.changes).isEmpty();
@@ -147,7 +150,7 @@ final class MembersTest {
   @ParameterizedTest
   @CsvSource({"PUT", "DELETE", "PATCH"})
   void nodesChangeOnlyByPost(String method) {
-    ReceivedResponse refused = wire.ask(method, PATH + "?remove=n1");
+    ReceivedResponse refused = wire.call(method, PATH + "?remove=n1");
     assertThat(refused.status()).isEqualTo(405);
     assertThat(refused.header("Allow")).isEqualTo("GET, HEAD, POST");
     assertThat(leader.changes).isEmpty();
@@ -156,10 +159,10 @@ final class MembersTest {
   @Test
   void followerRedirectsToTheLeader() {
     TestFollower follower = new TestFollower();
-    follower.node.leaderSearch.isAt("http://n0:8080");
+    follower.node.leaderSearch.setLeader("http://n0:8080");
     Wire toFollower = new Wire(follower);
     for (String method : List.of("GET", "HEAD", "POST")) {
-      ReceivedResponse sent = toFollower.ask(method, PATH + "?add=http://n3");
+      ReceivedResponse sent = toFollower.call(method, PATH + "?add=http://n3");
       assertThat(sent.status()).isEqualTo(307);
       assertThat(sent.header("Location")).isEqualTo("http://n0:8080/v1/members?add=http://n3");
     }

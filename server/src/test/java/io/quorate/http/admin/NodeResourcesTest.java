@@ -25,7 +25,7 @@ final class NodeResourcesTest {
 
   @Test
   void statusHasTheFieldsOfTheContract() {
-    ReceivedResponse status = wire.ask("GET", "/v1/status");
+    ReceivedResponse status = wire.call("GET", "/v1/status");
     assertThat(status.header("Content-Type")).isEqualTo("application/json");
     assertThat(status.text())
         .isEqualTo(
@@ -59,7 +59,7 @@ final class NodeResourcesTest {
 
   @Test
   void digestHasTheFieldsOfTheContract() {
-    assertThat(wire.ask("GET", "/v1/digest").text())
+    assertThat(wire.call("GET", "/v1/digest").text())
         .isEqualTo(
             "{\"id\":\"n0\",\"applied_version\":6,\"last_version\":7,\"keys\":3,"
                 + "\"digest\":\"abcd\"}");
@@ -79,7 +79,7 @@ final class NodeResourcesTest {
                 new Convergence.FollowerDigest("f1", null, null, null, null)),
             List.of(new Convergence.Difference("k", TestLeader.versions("1.7", null))),
             "f1 is out of reach");
-    assertThat(wire.ask("GET", "/v1/convergence?timeout=2s").text())
+    assertThat(wire.call("GET", "/v1/convergence?timeout=2s").text())
         .isEqualTo(
             "{\"converged\":null,\"version\":7,\"epoch\":1,\"keys\":3,\"digest\":\"ab\","
                 + "\"followers\":[{\"id\":\"f0\",\"applied_version\":7,\"keys\":3,"
@@ -88,12 +88,12 @@ final class NodeResourcesTest {
                 + "\"differences\":[{\"key\":\"k\",\"versions\":{\"f0\":null,\"n0\":\"1.7\"}}],"
                 + "\"reason\":\"f1 is out of reach\"}");
     assertThat(leader.convergenceTimeoutNanos).isEqualTo(2_000_000_000L);
-    assertThat(wire.ask("GET", "/v1/convergence?timeout=2").status()).isEqualTo(400);
+    assertThat(wire.call("GET", "/v1/convergence?timeout=2").status()).isEqualTo(400);
   }
 
   @Test
   void configReturnsTheCurrentSettings() {
-    assertThat(wire.ask("GET", "/v1/config").text())
+    assertThat(wire.call("GET", "/v1/config").text())
         .isEqualTo(
             "{\"write_quorum\":3,\"min_delay_ms\":0,\"max_delay_ms\":0,"
                 + "\"write_timeout_ms\":5000}");
@@ -102,45 +102,45 @@ final class NodeResourcesTest {
   @Test
   void patchChangesOnlyTheSettingsItNames() {
     ReceivedResponse patched =
-        wire.askWith("PATCH", "/v1/config", "{\"min_delay_ms\":0.1,\"max_delay_ms\":1.0}");
+        wire.callWithBody("PATCH", "/v1/config", "{\"min_delay_ms\":0.1,\"max_delay_ms\":1.0}");
     assertThat(patched.status()).isEqualTo(200);
     assertThat(patched.text())
         .isEqualTo(
             "{\"write_quorum\":3,\"min_delay_ms\":0.1,\"max_delay_ms\":1,"
                 + "\"write_timeout_ms\":5000}");
     assertThat(leader.settings().maxDelayNanos()).isEqualTo(1_000_000);
-    wire.askWith("PATCH", "/v1/config", "{\"write_quorum\":\"all\",\"write_timeout_ms\":250}");
+    wire.callWithBody("PATCH", "/v1/config", "{\"write_quorum\":\"all\",\"write_timeout_ms\":250}");
     assertThat(leader.settings().writeQuorum()).isEqualTo(5);
     assertThat(leader.settings().writeTimeoutNanos()).isEqualTo(250_000_000);
-    wire.askWith("PATCH", "/v1/config", "{\"write_timeout_ms\":3.5e2}");
+    wire.callWithBody("PATCH", "/v1/config", "{\"write_timeout_ms\":3.5e2}");
     assertThat(leader.settings().writeTimeoutNanos()).isEqualTo(350_000_000);
-    wire.askWith("PATCH", "/v1/config", "{\"write_quorum\":\"majority\"}");
+    wire.callWithBody("PATCH", "/v1/config", "{\"write_quorum\":\"majority\"}");
     assertThat(leader.settings().writeQuorum()).isEqualTo(3);
     assertThat(wire.put("/v1/kv/k", "v").text()).endsWith("\"required\":3}");
-    assertThat(wire.askWith("PATCH", "/v1/config", "{}").status()).isEqualTo(200);
+    assertThat(wire.callWithBody("PATCH", "/v1/config", "{}").status()).isEqualTo(200);
   }
 
   @Test
   void followerCanHaveADelayOfItsOwnUntilAllGetOne() {
     String own = "{\"followers\":{\"follower-1\":{\"min_delay_ms\":2,\"max_delay_ms\":3}}}";
-    assertThat(wire.askWith("PATCH", "/v1/config", own).text())
+    assertThat(wire.callWithBody("PATCH", "/v1/config", own).text())
         .endsWith("\"write_timeout_ms\":5000," + own.substring(1));
     assertThat(leader.settings().delayOf(1)).isEqualTo(new Settings.Delay(2_000_000, 3_000_000));
     assertThat(leader.settings().delayOf(0)).isEqualTo(new Settings.Delay(0, 0));
 
-    wire.askWith("PATCH", "/v1/config", "{\"followers\":{\"follower-1\":null}}");
-    assertThat(leader.settings().ownDelays()).isEmpty();
+    wire.callWithBody("PATCH", "/v1/config", "{\"followers\":{\"follower-1\":null}}");
+    assertThat(leader.settings().delayOverrides()).isEmpty();
 
-    wire.askWith("PATCH", "/v1/config", own);
-    assertThat(wire.askWith("PATCH", "/v1/config", "{\"max_delay_ms\":1}").text())
+    wire.callWithBody("PATCH", "/v1/config", own);
+    assertThat(wire.callWithBody("PATCH", "/v1/config", "{\"max_delay_ms\":1}").text())
         .doesNotContain("followers");
     assertThat(leader.settings().delayOf(1)).isEqualTo(new Settings.Delay(0, 1_000_000));
   }
 
   @Test
   void patchKeepsSettingsThatAnotherOneChangedMeanwhile() {
-    leader.changeBeforehand(new Settings(1, 0, 0, 7_000_000_000L));
-    assertThat(wire.askWith("PATCH", "/v1/config", "{\"max_delay_ms\":2}").text())
+    leader.changeConcurrently(new Settings(1, 0, 0, 7_000_000_000L));
+    assertThat(wire.callWithBody("PATCH", "/v1/config", "{\"max_delay_ms\":2}").text())
         .isEqualTo(
             "{\"write_quorum\":1,\"min_delay_ms\":0,\"max_delay_ms\":2,"
                 + "\"write_timeout_ms\":7000}");
@@ -183,7 +183,7 @@ final class NodeResourcesTest {
         "x | not a JSON object",
       })
   void invalidPatchChangesNothing(String patch, String detail) {
-    ReceivedResponse refused = wire.askWith("PATCH", "/v1/config", patch);
+    ReceivedResponse refused = wire.callWithBody("PATCH", "/v1/config", patch);
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains(detail);
     assertThat(leader.settings().writeQuorum()).isEqualTo(3);
@@ -194,38 +194,38 @@ final class NodeResourcesTest {
   void patchHasItsOwnSizeLimit() {
     Wire narrow = new Wire(leader, TestOptions.withMaxValueBytes(0));
     String patch = "{\"write_quorum\":2}";
-    assertThat(narrow.askWith("PATCH", "/v1/config", patch).status()).isEqualTo(200);
+    assertThat(narrow.callWithBody("PATCH", "/v1/config", patch).status()).isEqualTo(200);
     String longest = patch + " ".repeat(16_384 - patch.length());
-    assertThat(wire.askWith("PATCH", "/v1/config", longest).status()).isEqualTo(200);
-    wire.askWith("PATCH", "/v1/config", longest + " ").assertNotApplied(413);
+    assertThat(wire.callWithBody("PATCH", "/v1/config", longest).status()).isEqualTo(200);
+    wire.callWithBody("PATCH", "/v1/config", longest + " ").assertNotApplied(413);
   }
 
   @Test
   void emptyPatchIsRefused() {
-    assertThat(wire.ask("PATCH", "/v1/config").status()).isEqualTo(400);
+    assertThat(wire.call("PATCH", "/v1/config").status()).isEqualTo(400);
   }
 
   @Test
   void unreadyNodeIsAliveAndGivesAReason() {
     leader.unready = Optional.of("2 of 3 followers have responded");
-    assertThat(wire.ask("GET", "/livez").status()).isEqualTo(200);
-    ReceivedResponse unready = wire.ask("GET", "/readyz");
+    assertThat(wire.call("GET", "/livez").status()).isEqualTo(200);
+    ReceivedResponse unready = wire.call("GET", "/readyz");
     assertThat(unready.status()).isEqualTo(503);
     assertThat(unready.text()).contains("2 of 3 followers have responded");
     leader.unready = Optional.empty();
-    assertThat(wire.ask("GET", "/readyz").status()).isEqualTo(200);
+    assertThat(wire.call("GET", "/readyz").status()).isEqualTo(200);
   }
 
   @Test
   void readyLeaderNamesFollowersWithProblems() {
-    assertThat(wire.ask("GET", "/readyz").text())
+    assertThat(wire.call("GET", "/readyz").text())
         .isEqualTo("{\"status\":\"ok\",\"problems\":[\"f0 is out of reach\"]}");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"/", "/v1", "/v1/status/", "/v1/statuss", "/V1/status"})
   void unknownPathIsNotFound(String path) {
-    ReceivedResponse missing = wire.ask("GET", path);
+    ReceivedResponse missing = wire.call("GET", path);
     assertThat(missing.status()).isEqualTo(404);
     assertThat(missing.header("Content-Type")).isEqualTo("application/problem+json");
     wire.put(path, "v").assertNotApplied(404);
@@ -244,7 +244,7 @@ final class NodeResourcesTest {
         "POST | /v1/snapshot | GET, HEAD",
       })
   void wrongMethodIsRefusedNamingTheAllowedOnes(String method, String path, String allowed) {
-    ReceivedResponse refused = wire.ask(method, path);
+    ReceivedResponse refused = wire.call(method, path);
     assertThat(refused.status()).isEqualTo(405);
     assertThat(refused.header("Allow")).isEqualTo(allowed);
     assertThat(refused.header("Content-Type")).isEqualTo("application/problem+json");
@@ -253,15 +253,15 @@ final class NodeResourcesTest {
 
   @Test
   void absoluteTargetIsReducedToItsPath() {
-    assertThat(wire.ask("GET", "http://n0:8080/livez?x").status()).isEqualTo(200);
-    assertThat(wire.ask("GET", "HTTPS://[::1]/livez").status()).isEqualTo(200);
-    assertThat(wire.ask("GET", "http://n0:8080").status()).isEqualTo(404);
-    assertThat(wire.ask("GET", "http://n0?x").text()).contains("there is nothing at /\"");
+    assertThat(wire.call("GET", "http://n0:8080/livez?x").status()).isEqualTo(200);
+    assertThat(wire.call("GET", "HTTPS://[::1]/livez").status()).isEqualTo(200);
+    assertThat(wire.call("GET", "http://n0:8080").status()).isEqualTo(404);
+    assertThat(wire.call("GET", "http://n0?x").text()).contains("there is nothing at /\"");
   }
 
   @Test
   void asteriskTargetIsNotFound() {
-    ReceivedResponse missing = wire.ask("OPTIONS", "*");
+    ReceivedResponse missing = wire.call("OPTIONS", "*");
     missing.assertNotApplied(404);
     assertThat(wire.isOpen()).isTrue();
   }
@@ -269,14 +269,14 @@ final class NodeResourcesTest {
   @Test
   void targetMayContainRawUtf8() {
     assertThat(wire.put("/v1/kv/\u00c3\u00a9", "v").text()).contains("\"version\":1");
-    assertThat(wire.ask("GET", "/v1/kv/%C3%A9").text()).isEqualTo("v");
+    assertThat(wire.call("GET", "/v1/kv/%C3%A9").text()).isEqualTo("v");
   }
 
   @Test
   void leaderAcceptsRequestsOfOtherNodes() {
     String body = "x".repeat(100_000);
     Wire narrow = new Wire(leader, TestOptions.withMaxValueBytes(10));
-    ReceivedResponse response = narrow.askWith("POST", "/v1/replication/grant", body);
+    ReceivedResponse response = narrow.callWithBody("POST", "/v1/replication/grant", body);
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.text()).isEqualTo("grant 100000");
   }
@@ -284,15 +284,16 @@ final class NodeResourcesTest {
   @Test
   void testRoutesAreDisabledByDefault() {
     wire.put("/v1/kv/a%20b", "v");
-    assertThat(wire.ask("POST", "/v1/test/alter?key=a%20b&what=byte").status()).isEqualTo(404);
-    Wire enabled = new Wire(leader, TestOptions.withTestDoor());
-    assertThat(enabled.ask("POST", "/v1/test/alter?key=a%20b&what=byte").status()).isEqualTo(200);
-    assertThat(enabled.ask("GET", "/v1/kv/a%20b?consistency=local").text()).isEqualTo("w");
-    assertThat(enabled.ask("POST", "/v1/test/alter?key=a%20b&what=version").status()).isEqualTo(200);
+    assertThat(wire.call("POST", "/v1/test/alter?key=a%20b&what=byte").status()).isEqualTo(404);
+    Wire enabled = new Wire(leader, TestOptions.withTestRoutes());
+    assertThat(enabled.call("POST", "/v1/test/alter?key=a%20b&what=byte").status()).isEqualTo(200);
+    assertThat(enabled.call("GET", "/v1/kv/a%20b?consistency=local").text()).isEqualTo("w");
+    assertThat(enabled.call("POST", "/v1/test/alter?key=a%20b&what=version").status())
+        .isEqualTo(200);
     assertThat(leader.store().newest(Key.of("a b")))
         .satisfies(entry -> assertThat(entry.revision()).isEqualTo(new Revision(1, 2)));
-    assertThat(enabled.ask("POST", "/v1/test/alter?key=none&what=byte").status()).isEqualTo(404);
-    assertThat(enabled.ask("POST", "/v1/test/alter?key=none&what=all").status()).isEqualTo(400);
-    assertThat(enabled.ask("POST", "/v1/test/alter?what=byte").status()).isEqualTo(400);
+    assertThat(enabled.call("POST", "/v1/test/alter?key=none&what=byte").status()).isEqualTo(404);
+    assertThat(enabled.call("POST", "/v1/test/alter?key=none&what=all").status()).isEqualTo(400);
+    assertThat(enabled.call("POST", "/v1/test/alter?what=byte").status()).isEqualTo(400);
   }
 }

@@ -36,14 +36,14 @@ final class SnapshotTest {
 
   @AfterEach
   void streamContractIsKept() {
-    assertThat(snapshot.breach()).isEmpty();
+    assertThat(snapshot.violation()).isEmpty();
     wire.channel.releaseOutbound();
   }
 
   @Test
   void bodyConsistsOfAllParts() {
     snapshot.part("ab").part("").part("c".repeat(100_000)).part("d");
-    ReceivedResponse response = wire.ask("GET", "/v1/snapshot");
+    ReceivedResponse response = wire.call("GET", "/v1/snapshot");
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.header("Content-Type")).isEqualTo("application/octet-stream");
     assertThat(response.header("Transfer-Encoding")).isEqualTo("chunked");
@@ -71,17 +71,17 @@ final class SnapshotTest {
     assertThat(responses.get(2).text()).isEqualTo("v");
     assertThat(responses.get(3).text()).startsWith("{\"id\":\"f0\"");
     use(new TestSnapshot()).part("again");
-    assertThat(wire.ask("GET", "/v1/snapshot").text()).isEqualTo("again");
+    assertThat(wire.call("GET", "/v1/snapshot").text()).isEqualTo("again");
   }
 
   @Test
   void headHasTheSameFieldsAndCreatesNoSnapshot() {
-    ReceivedResponse head = wire.ask("HEAD", "/v1/snapshot");
+    ReceivedResponse head = wire.call("HEAD", "/v1/snapshot");
     assertThat(head.status()).isEqualTo(200);
     assertThat(head.header("Content-Type")).isEqualTo("application/octet-stream");
     assertThat(head.header("Transfer-Encoding")).isEqualTo("chunked");
-    assertThat(snapshot.asked).hasValue(0);
-    assertThat(wire.ask("GET", "/livez").status()).isEqualTo(200);
+    assertThat(snapshot.requestedParts).hasValue(0);
+    assertThat(wire.call("GET", "/livez").status()).isEqualTo(200);
   }
 
   @Test
@@ -92,7 +92,8 @@ final class SnapshotTest {
     later.completeExceptionally(new IllegalStateException("planted"));
     byte[] received = wire.received();
     assertThat(new String(received, ISO_8859_1)).endsWith("\r\n1\r\na\r\n");
-    assertThatThrownBy(() -> ReceivedResponse.parse(received, false)).hasMessageContaining("is truncated");
+    assertThatThrownBy(() -> ReceivedResponse.parse(received, false))
+        .hasMessageContaining("is truncated");
     assertThat(wire.isOpen()).isFalse();
     assertThat(snapshot.closed).hasValue(1);
   }
@@ -141,7 +142,7 @@ final class SnapshotTest {
     assertThat(abandoned.closed).hasValue(1);
     for (int i = 0; i < 3; i++) {
       use(new TestSnapshot()).part("c");
-      assertThat(wire.another().ask("GET", "/v1/snapshot").text()).isEqualTo("c");
+      assertThat(wire.another().call("GET", "/v1/snapshot").text()).isEqualTo("c");
     }
   }
 
@@ -151,7 +152,7 @@ final class SnapshotTest {
     wire.channel.unsafe().outboundBuffer().setUserDefinedWritability(1, false);
     wire.send(GET);
     wire.runTasks();
-    assertThat(snapshot.asked).hasValue(0);
+    assertThat(snapshot.requestedParts).hasValue(0);
     wire.channel.unsafe().outboundBuffer().setUserDefinedWritability(1, true);
     wire.runTasks();
     assertThat(wire.response().text()).isEqualTo("abc");
@@ -163,15 +164,15 @@ final class SnapshotTest {
     Wire one = wire.another().send(GET);
     use(new TestSnapshot()).later();
     wire.another().send(GET);
-    ReceivedResponse refused = wire.ask("GET", "/v1/snapshot");
+    ReceivedResponse refused = wire.call("GET", "/v1/snapshot");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(refused.text()).contains("2 snapshots are being sent");
-    assertThat(wire.ask("HEAD", "/v1/snapshot").status()).isEqualTo(200);
+    assertThat(wire.call("HEAD", "/v1/snapshot").status()).isEqualTo(200);
     first.complete(TestSnapshot.bytes("a"));
     assertThat(one.response().text()).isEqualTo("a");
     use(new TestSnapshot()).part("b");
-    assertThat(wire.ask("GET", "/v1/snapshot").text()).isEqualTo("b");
+    assertThat(wire.call("GET", "/v1/snapshot").text()).isEqualTo("b");
   }
 
   @Test
@@ -179,11 +180,13 @@ final class SnapshotTest {
     disconnectTwoWaitingClients();
     for (int i = 0; i < 2; i++) {
       use(new TestSnapshot()).part("c");
-      assertThat(wire.another().ask("GET", "/v1/snapshot").text()).isEqualTo("c");
+      assertThat(wire.another().call("GET", "/v1/snapshot").text()).isEqualTo("c");
     }
   }
 
-  /** Makes two snapshots wait behind a response that never completes, and disconnects their clients. */
+  /**
+   * Makes two snapshots wait behind a response that never completes, and disconnects their clients.
+   */
   private void disconnectTwoWaitingClients() {
     for (int i = 0; i < 2; i++) {
       TestSnapshot waiting = use(new TestSnapshot()).part("never sent");
@@ -192,7 +195,7 @@ final class SnapshotTest {
       assertThat(gone.received()).isEmpty();
       gone.channel.close().syncUninterruptibly();
       assertThat(waiting.closed).hasValue(1);
-      assertThat(waiting.breach()).isEmpty();
+      assertThat(waiting.violation()).isEmpty();
     }
   }
 
@@ -228,11 +231,11 @@ final class SnapshotTest {
   @Test
   void followerThatHasNotCaughtUpRefusesAndNamesTheLeader() {
     follower.caughtUp = false;
-    ReceivedResponse refused = wire.ask("GET", "/v1/snapshot");
+    ReceivedResponse refused = wire.call("GET", "/v1/snapshot");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
-    assertThat(refused.text()).contains("ask the leader, which is at http://leader:8080");
-    assertThat(snapshot.asked).hasValue(0);
+    assertThat(refused.text()).contains("send the request to the leader at http://leader:8080");
+    assertThat(snapshot.requestedParts).hasValue(0);
   }
 
   @Test
@@ -240,11 +243,11 @@ final class SnapshotTest {
     TestLeader stopped = new TestLeader(1);
     stopped.stopLeading();
     for (String method : List.of("GET", "HEAD")) {
-      ReceivedResponse refused = new Wire(stopped).ask(method, "/v1/snapshot");
+      ReceivedResponse refused = new Wire(stopped).call(method, "/v1/snapshot");
       assertThat(refused.status()).isEqualTo(503);
       assertThat(refused.header("Retry-After")).isEqualTo("1");
     }
-    assertThat(new Wire(stopped).ask("GET", "/v1/snapshot").text())
+    assertThat(new Wire(stopped).call("GET", "/v1/snapshot").text())
         .contains("cannot serve now: " + stopped.servingState().describe());
   }
 
@@ -253,7 +256,7 @@ final class SnapshotTest {
     snapshot.part("a").beginning = new CompletableFuture<>();
     wire.send(GET);
     assertThat(wire.received()).isEmpty();
-    assertThat(snapshot.asked).hasValue(0);
+    assertThat(snapshot.requestedParts).hasValue(0);
     snapshot.beginning.complete(true);
     assertThat(wire.response().text()).isEqualTo("a");
   }
@@ -262,14 +265,14 @@ final class SnapshotTest {
   void followerWithoutAStateAtOneVersionRefusesAndNamesTheLeader() {
     for (int i = 0; i < 3; i++) {
       use(new TestSnapshot()).beginning = CompletableFuture.completedFuture(false);
-      ReceivedResponse refused = wire.ask("GET", "/v1/snapshot");
+      ReceivedResponse refused = wire.call("GET", "/v1/snapshot");
       assertThat(refused.status()).isEqualTo(503);
       assertThat(refused.header("Retry-After")).isEqualTo("1");
       assertThat(refused.text())
           .contains("for 5 s this node never had exactly the data of one version")
-          .contains("ask the leader, which is at http://leader:8080");
+          .contains("send the request to the leader at http://leader:8080");
       assertThat(snapshot.closed).hasValue(1);
-      assertThat(snapshot.asked).hasValue(0);
+      assertThat(snapshot.requestedParts).hasValue(0);
     }
   }
 
@@ -278,7 +281,7 @@ final class SnapshotTest {
     for (int i = 0; i < 3; i++) {
       use(new TestSnapshot()).beginning =
           CompletableFuture.failedFuture(new IllegalStateException("planted"));
-      assertThat(wire.another().ask("GET", "/v1/snapshot").status()).isEqualTo(500);
+      assertThat(wire.another().call("GET", "/v1/snapshot").status()).isEqualTo(500);
       assertThat(snapshot.closed).hasValue(1);
     }
   }
@@ -292,7 +295,7 @@ final class SnapshotTest {
       snapshot.beginning.complete(true);
       gone.runTasks();
       assertThat(snapshot.closed).hasValue(1);
-      assertThat(snapshot.breach()).isEmpty();
+      assertThat(snapshot.violation()).isEmpty();
     }
   }
 
@@ -311,7 +314,7 @@ final class SnapshotTest {
 
   @Test
   void leaderSendsItsOwnSnapshot() {
-    ReceivedResponse response = new Wire(new TestLeader(1)).ask("GET", "/v1/snapshot");
+    ReceivedResponse response = new Wire(new TestLeader(1)).call("GET", "/v1/snapshot");
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.body()).isEmpty();
   }

@@ -46,11 +46,11 @@ final class TransitionParametersTest {
       })
   void badParameterIsRefusedByNameOnOneLine(String query) {
     String name = query.replaceAll("=.*", "");
-    ReceivedResponse refused = toFollower.ask("POST", "/v1/promote?" + query);
+    ReceivedResponse refused = toFollower.call("POST", "/v1/promote?" + query);
     assertNamed(refused, name);
     assertThat(follower.node.promotions).isEmpty();
     if (name.equals("timeout")) {
-      assertNamed(toLeader.ask("POST", "/v1/switchover?to=f1&" + query), name);
+      assertNamed(toLeader.call("POST", "/v1/switchover?to=f1&" + query), name);
       assertThat(leader.switchovers).isEmpty();
     }
   }
@@ -62,9 +62,9 @@ final class TransitionParametersTest {
 
   @Test
   void refusalOfAFlagNamesTheInputAndTheAcceptedValues() {
-    assertThat(toFollower.ask("POST", "/v1/promote?force=yes").text())
+    assertThat(toFollower.call("POST", "/v1/promote?force=yes").text())
         .contains("\"detail\":\"force=yes: force takes true or false\"");
-    assertThat(toFollower.ask("POST", "/v1/promote?force=a%0ab").text())
+    assertThat(toFollower.call("POST", "/v1/promote?force=a%0ab").text())
         .contains("\"detail\":\"force=a?b: force takes true or false\"");
   }
 
@@ -77,7 +77,7 @@ final class TransitionParametersTest {
     "?to=a&timeout=1,timeout=1: ",
   })
   void badParameterOfASwitchoverIsRefused(String query, String detail) {
-    ReceivedResponse refused = toLeader.ask("POST", "/v1/switchover" + query);
+    ReceivedResponse refused = toLeader.call("POST", "/v1/switchover" + query);
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("\"detail\":\"" + detail);
     assertThat(leader.switchovers).isEmpty();
@@ -88,7 +88,7 @@ final class TransitionParametersTest {
   void leadershipChangesOnlyByPost(String method) {
     for (Wire wire : new Wire[] {toLeader, toFollower}) {
       for (String path : new String[] {"/v1/promote?force=true", "/v1/switchover?to=f1"}) {
-        ReceivedResponse refused = wire.ask(method, path);
+        ReceivedResponse refused = wire.call(method, path);
         assertThat(refused.status()).isEqualTo(405);
         assertThat(refused.header("Allow")).isEqualTo("POST");
         assertThat(refused.header("Content-Type")).isEqualTo("application/problem+json");
@@ -100,14 +100,14 @@ final class TransitionParametersTest {
 
   @Test
   void followerRedirectsASwitchoverButHandlesAPromotionItself() {
-    follower.node.leaderSearch.isAt("http://n0:8080");
-    ReceivedResponse sent = toFollower.ask("POST", "/v1/switchover?to=f1&timeout=1s");
+    follower.node.leaderSearch.setLeader("http://n0:8080");
+    ReceivedResponse sent = toFollower.call("POST", "/v1/switchover?to=f1&timeout=1s");
     assertThat(sent.status()).isEqualTo(307);
     assertThat(sent.header("Location")).isEqualTo("http://n0:8080/v1/switchover?to=f1&timeout=1s");
     follower.node.leaderSearch.found = Optional.empty();
-    assertThat(toFollower.ask("POST", "/v1/switchover?to=f1").status()).isEqualTo(503);
+    assertThat(toFollower.call("POST", "/v1/switchover?to=f1").status()).isEqualTo(503);
     follower.node.promotion =
-        CompletableFuture.completedFuture(new Transition.Done("f0", 4, 1000, false));
-    assertThat(toFollower.ask("POST", "/v1/promote").status()).isEqualTo(200);
+        CompletableFuture.completedFuture(new Transition.Promoted("f0", 4, 1000, false));
+    assertThat(toFollower.call("POST", "/v1/promote").status()).isEqualTo(200);
   }
 }

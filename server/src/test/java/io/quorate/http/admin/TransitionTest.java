@@ -23,12 +23,12 @@ final class TransitionTest {
 
   private ReceivedResponse promote(Transition result) {
     follower.node.promotion = CompletableFuture.completedFuture(result);
-    return toFollower.ask("POST", "/v1/promote");
+    return toFollower.call("POST", "/v1/promote");
   }
 
   private ReceivedResponse switchOver(Transition result) {
     leader.switchover = CompletableFuture.completedFuture(result);
-    return toLeader.ask("POST", "/v1/switchover?to=f1");
+    return toLeader.call("POST", "/v1/switchover?to=f1");
   }
 
   @Test
@@ -37,7 +37,7 @@ final class TransitionTest {
     follower.node.promotion = promotion;
     toFollower.send(Wire.request("POST", "/v1/promote?force=true&timeout=2s", ""));
     assertThat(toFollower.received()).isEmpty();
-    promotion.complete(new Transition.Done("f0", 4, 1000, true));
+    promotion.complete(new Transition.Promoted("f0", 4, 1000, true));
     ReceivedResponse done = toFollower.response();
     assertThat(done.status()).isEqualTo(200);
     assertThat(done.text())
@@ -47,9 +47,9 @@ final class TransitionTest {
 
   @Test
   void promotionIsUnforcedAndHasThirtySecondsByDefault() {
-    assertThat(promote(new Transition.Done("f0", 4, 1000, false)).text())
+    assertThat(promote(new Transition.Promoted("f0", 4, 1000, false)).text())
         .contains("\"unclean\":false");
-    toFollower.ask("POST", "/v1/promote?force=false");
+    toFollower.call("POST", "/v1/promote?force=false");
     assertThat(follower.node.promotions).containsExactly("false 30000000000", "false 30000000000");
   }
 
@@ -64,14 +64,15 @@ final class TransitionTest {
 
   @Test
   void refusalForAnotherReasonOmitsTheNumberOfVotes() {
-    ReceivedResponse refused = toLeader.ask("POST", "/v1/promote");
+    ReceivedResponse refused = toLeader.call("POST", "/v1/promote");
     refused.assertNotApplied(409);
     assertThat(refused.text()).contains("this node leads already").doesNotContain("needed");
   }
 
   @Test
   void timedOutPromotionIsReportedAsUnknown() {
-    ReceivedResponse late = promote(new Transition.TimedOut("elected, and 0 of 1 followers have entered"));
+    ReceivedResponse late =
+        promote(new Transition.TimedOut("elected, and 0 of 1 followers have entered"));
     assertThat(late.status()).isEqualTo(503);
     assertThat(late.header("Retry-After")).isEqualTo("1");
     assertThat(late.text())
@@ -81,17 +82,18 @@ final class TransitionTest {
 
   @Test
   void switchoverResponseReportsThePause() {
-    ReceivedResponse moved = switchOver(new Transition.Moved("n0", "f1", 5, 12_500_000));
+    ReceivedResponse moved = switchOver(new Transition.Transferred("n0", "f1", 5, 12_500_000));
     assertThat(moved.status()).isEqualTo(200);
     assertThat(moved.text())
         .isEqualTo("{\"from\":\"n0\",\"to\":\"f1\",\"epoch\":5,\"paused_ms\":12.5}");
-    toLeader.ask("POST", "/v1/switchover?to=http%3A%2F%2Ff1%3A80&timeout=250ms");
+    toLeader.call("POST", "/v1/switchover?to=http%3A%2F%2Ff1%3A80&timeout=250ms");
     assertThat(leader.switchovers).containsExactly("f1 10000000000", "http://f1:80 250000000");
   }
 
   @Test
   void refusedSwitchoverLeavesTheLeaderLeading() {
-    ReceivedResponse refused = switchOver(new Transition.Refused("f1 is out of reach; this node leads on"));
+    ReceivedResponse refused =
+        switchOver(new Transition.Refused("f1 is out of reach; this node leads on"));
     refused.assertNotApplied(409);
     assertThat(refused.text()).contains("this node leads on");
   }
@@ -105,7 +107,8 @@ final class TransitionTest {
 
   @Test
   void unknownTargetOfASwitchoverIsNamed() {
-    ReceivedResponse refused = switchOver(new Transition.UnknownTarget("no follower has this id or URL"));
+    ReceivedResponse refused =
+        switchOver(new Transition.UnknownTarget("no follower has this id or URL"));
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("\"detail\":\"to=f1: no follower has this id or URL\"");
   }
@@ -124,8 +127,8 @@ final class TransitionTest {
 
   @Test
   void formerLeaderRefusesToChangeSettings() {
-    leader.ended = true;
-    ReceivedResponse refused = toLeader.askWith("PATCH", "/v1/config", "{\"write_quorum\":1}");
+    leader.leadershipEnded = true;
+    ReceivedResponse refused = toLeader.callWithBody("PATCH", "/v1/config", "{\"write_quorum\":1}");
     refused.assertNotApplied(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(refused.text()).contains("\"detail\":\"this node no longer leads\"");
@@ -141,21 +144,21 @@ final class TransitionTest {
   void onlyConfirmedReadsNeedALease() {
     toLeader.put("/v1/kv/k", "v");
     leader.leaseExpired = true;
-    ReceivedResponse refused = toLeader.ask("GET", "/v1/kv/k");
+    ReceivedResponse refused = toLeader.call("GET", "/v1/kv/k");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(refused.text()).contains("the lease is over");
-    assertThat(toLeader.ask("GET", "/v1/kv/none").status()).isEqualTo(503);
-    assertThat(toLeader.ask("GET", "/v1/kv/k?consistency=local").text()).isEqualTo("v");
+    assertThat(toLeader.call("GET", "/v1/kv/none").status()).isEqualTo(503);
+    assertThat(toLeader.call("GET", "/v1/kv/k?consistency=local").text()).isEqualTo("v");
     leader.leaseExpired = false;
-    assertThat(toLeader.ask("GET", "/v1/kv/k").text()).isEqualTo("v");
+    assertThat(toLeader.call("GET", "/v1/kv/k").text()).isEqualTo("v");
   }
 
   @Test
   void leaseIsCheckedAfterTheValueIsRead() {
     toLeader.put("/v1/kv/k", "old");
     leader.beforeLeaseIsRead = () -> new Wire(leader).put("/v1/kv/k", "new");
-    assertThat(toLeader.ask("GET", "/v1/kv/k").text()).isEqualTo("old");
+    assertThat(toLeader.call("GET", "/v1/kv/k").text()).isEqualTo("old");
     assertThat(leader.lastVersion()).isEqualTo(2);
   }
 
@@ -165,7 +168,8 @@ final class TransitionTest {
     toLeader.put("/v1/kv/k", "v");
     leader.beforeServingStateIsRead = leader::stopLeading;
     for (String key : new String[] {"k", "none"}) {
-      ReceivedResponse refused = toLeader.ask("GET", "/v1/kv/" + key + "?consistency=" + consistency);
+      ReceivedResponse refused =
+          toLeader.call("GET", "/v1/kv/" + key + "?consistency=" + consistency);
       assertThat(refused.status()).isEqualTo(503);
       assertThat(refused.text()).contains("this node is stopping");
     }
@@ -179,7 +183,7 @@ final class TransitionTest {
           leader.beforeServingStateIsRead = () -> {};
           new Wire(leader).put("/v1/kv/k", "new");
         };
-    assertThat(toLeader.ask("GET", "/v1/kv/k?consistency=local").text()).isEqualTo("old");
+    assertThat(toLeader.call("GET", "/v1/kv/k?consistency=local").text()).isEqualTo("old");
     assertThat(leader.lastVersion()).isEqualTo(2);
   }
 
@@ -191,7 +195,8 @@ final class TransitionTest {
     refused.assertNotApplied(400);
     assertThat(refused.text())
         .contains("\"detail\":\"w=" + quorum + ": w takes 0, 3 to 5, majority or all\"");
-    ReceivedResponse patch = toLeader.askWith("PATCH", "/v1/config", "{\"write_quorum\":" + quorum + "}");
+    ReceivedResponse patch =
+        toLeader.callWithBody("PATCH", "/v1/config", "{\"write_quorum\":" + quorum + "}");
     patch.assertNotApplied(400);
     assertThat(patch.text()).contains("write_quorum takes 0, 3 to 5, \\\"majority\\\"");
     for (String accepted : new String[] {"0", "3", "5", "majority", "all"}) {

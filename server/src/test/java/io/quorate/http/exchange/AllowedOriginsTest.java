@@ -37,7 +37,7 @@ final class AllowedOriginsTest {
   @Test
   void allowedOriginPassesPreflightAndMayReadHeaders() {
     Wire wire = with("https://other.example, http://page:3000");
-    ReceivedResponse preflight = wire.ask("OPTIONS", "/v1/kv/k", PREFLIGHT);
+    ReceivedResponse preflight = wire.call("OPTIONS", "/v1/kv/k", PREFLIGHT);
     assertThat(preflight.status()).isEqualTo(204);
     assertThat(allowed(preflight)).isEqualTo("http://page:3000");
     assertThat(preflight.header("Access-Control-Allow-Methods")).contains("PUT", "DELETE", "PATCH");
@@ -47,7 +47,7 @@ final class AllowedOriginsTest {
     assertThat(written.header("Access-Control-Allow-Credentials")).isEqualTo("true");
     assertThat(written.header("Access-Control-Expose-Headers"))
         .contains("etag", "location", "retry-after", "ignored-parameters");
-    assertThat(wire.ask("GET", "/livez").header("Vary")).isEqualTo("origin");
+    assertThat(wire.call("GET", "/livez").header("Vary")).isEqualTo("origin");
   }
 
   @Test
@@ -57,10 +57,10 @@ final class AllowedOriginsTest {
     for (ReceivedResponse response :
         List.of(
             follower.put("/v1/kv/k", "v", PAGE),
-            wire.ask("GET", "/v1/kv/none", PAGE),
-            wire.ask("GET", "/nothing", PAGE),
-            wire.another().ask("HEAD", "/v1/watch", PAGE),
-            wire.ask("GET", "/v1/kv/%ff", PAGE),
+            wire.call("GET", "/v1/kv/none", PAGE),
+            wire.call("GET", "/nothing", PAGE),
+            wire.another().call("HEAD", "/v1/watch", PAGE),
+            wire.call("GET", "/v1/kv/%ff", PAGE),
             wire.put("/v1/kv/k", "v", PAGE, "Host: twice"))) {
       assertThat(allowed(response)).as("%s", response.status()).isEqualTo("http://page:3000");
     }
@@ -70,11 +70,11 @@ final class AllowedOriginsTest {
   @ValueSource(strings = {"http://page", "https://page:3000", "http://page:3000.evil", "null"})
   void otherPageGetsNoPermission(String origin) {
     Wire wire = with("http://page:3000");
-    ReceivedResponse response = wire.ask("GET", "/livez", "Origin: " + origin);
+    ReceivedResponse response = wire.call("GET", "/livez", "Origin: " + origin);
     assertThat(allowed(response)).isEmpty();
     assertThat(response.header("Vary")).isEqualTo("origin");
     String method = "Access-Control-Request-Method: PUT";
-    assertThat(wire.ask("OPTIONS", "/v1/kv/k", "Origin: " + origin, method).status())
+    assertThat(wire.call("OPTIONS", "/v1/kv/k", "Origin: " + origin, method).status())
         .isEqualTo(405);
   }
 
@@ -82,7 +82,7 @@ final class AllowedOriginsTest {
   void wildcardAllowsEveryPageWithoutCredentials() {
     Wire wire = with("*");
     for (ReceivedResponse response :
-        List.of(wire.ask("OPTIONS", "/v1/kv/k", PREFLIGHT), wire.ask("GET", "/livez", PAGE))) {
+        List.of(wire.call("OPTIONS", "/v1/kv/k", PREFLIGHT), wire.call("GET", "/livez", PAGE))) {
       assertThat(allowed(response)).isEqualTo("*");
       assertThat(response.header("Access-Control-Allow-Credentials")).isEmpty();
     }
@@ -91,8 +91,8 @@ final class AllowedOriginsTest {
   @Test
   void noPageIsAllowedByDefault() {
     Wire wire = new Wire(leader);
-    assertThat(wire.ask("OPTIONS", "/v1/kv/k", PREFLIGHT).status()).isEqualTo(405);
-    assertThat(wire.ask("GET", "/livez", PAGE).headers().keySet())
+    assertThat(wire.call("OPTIONS", "/v1/kv/k", PREFLIGHT).status()).isEqualTo(405);
+    assertThat(wire.call("GET", "/livez", PAGE).headers().keySet())
         .noneMatch(name -> name.startsWith("access-control"))
         .doesNotContain("vary");
   }
@@ -105,7 +105,7 @@ final class AllowedOriginsTest {
     "http://[::1]:3000, http://[::1]:3000"
   })
   void originIsComparedAsBrowsersSendIt(String written, String sent) {
-    assertThat(allowed(with(written).ask("GET", "/livez", "Origin: " + sent))).isEqualTo(sent);
+    assertThat(allowed(with(written).call("GET", "/livez", "Origin: " + sent))).isEqualTo(sent);
   }
 
   @ParameterizedTest

@@ -49,8 +49,8 @@ final class CallerTest {
     assertThat(caller().isLocal()).isTrue();
     InetSocketAddress here = new InetSocketAddress("192.0.2.2", 2);
     InetSocketAddress from = new InetSocketAddress("192.0.2.1", 1);
-    assertThat(new Caller(Credentials.OPEN, from, here).isLocal()).isFalse();
+    assertThat(new Caller(Credentials.UNSECURED, from, here).isLocal()).isFalse();
     InetSocketAddress loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
-    assertThat(new Caller(Credentials.OPEN, loopback, here).isLocal()).isTrue();
+    assertThat(new Caller(Credentials.UNSECURED, loopback, here).isLocal()).isTrue();
   }
 }

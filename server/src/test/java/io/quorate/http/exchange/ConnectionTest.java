@@ -95,7 +95,7 @@ final class ConnectionTest {
 
   @Test
   void connectionStaysOpenUnlessTheClientWantsItClosed() {
-    assertThat(wire.ask("GET", "/livez").header("Connection")).isEqualTo("keep-alive");
+    assertThat(wire.call("GET", "/livez").header("Connection")).isEqualTo("keep-alive");
     wire.send(
         Wire.request("GET", "/livez", "", "Connection: close") + Wire.request("GET", "/livez", ""));
     List<ReceivedResponse> responses = wire.responses();
@@ -120,7 +120,7 @@ final class ConnectionTest {
     assertThat(wire.response().status()).isEqualTo(100);
     wire.send("v");
     assertThat(wire.response().status()).isEqualTo(200);
-    assertThat(wire.ask("GET", "/v1/kv/k").text()).isEqualTo("v");
+    assertThat(wire.call("GET", "/v1/kv/k").text()).isEqualTo("v");
   }
 
   @Test

@@ -59,18 +59,18 @@ final class ForwardToLeaderTest {
   private static HttpServer redirecting() {
     return new HttpServer(
         HttpOptions.DEFAULT,
-        Credentials.OPEN,
+        Credentials.UNSECURED,
         new LeaderConnections(
-            NioSocketChannel.class, Credentials.OPEN, TimeUnit.SECONDS.toNanos(5)),
+            NioSocketChannel.class, Credentials.UNSECURED, TimeUnit.SECONDS.toNanos(5)),
         false);
   }
 
   private static HttpServer forwarding(HttpOptions options) {
     return new HttpServer(
         options,
-        Credentials.OPEN,
+        Credentials.UNSECURED,
         new LeaderConnections(
-            NioSocketChannel.class, Credentials.OPEN, TimeUnit.SECONDS.toNanos(5)),
+            NioSocketChannel.class, Credentials.UNSECURED, TimeUnit.SECONDS.toNanos(5)),
         true);
   }
 
@@ -79,8 +79,8 @@ final class ForwardToLeaderTest {
         Optional.of(new LeaderAddress("http://advertised.example", url));
   }
 
-  private static ReceivedResponse call(int port, String method, String target, String body, String... fields)
-      throws IOException {
+  private static ReceivedResponse call(
+      int port, String method, String target, String body, String... fields) throws IOException {
     String[] all = List.of(fields).toArray(new String[fields.length + 1]);
     all[fields.length] = "Connection: close";
     try (Socket socket = Loopback.connect(port)) {
@@ -140,7 +140,8 @@ final class ForwardToLeaderTest {
     assertThat(call(port, "PUT", "/v1/kv/k", value).status()).isEqualTo(200);
     ReceivedResponse read = call(port, "GET", "/v1/kv/k" + CONFIRMED, "");
     assertThat(read.text()).isEqualTo(value);
-    for (ReceivedResponse response : List.of(read, call(port, "HEAD", "/v1/kv/k" + CONFIRMED, ""))) {
+    for (ReceivedResponse response :
+        List.of(read, call(port, "HEAD", "/v1/kv/k" + CONFIRMED, ""))) {
       assertThat(response.header("Content-Length")).isEqualTo(Integer.toString(length));
     }
   }
@@ -256,7 +257,8 @@ final class ForwardToLeaderTest {
     try (ScriptedLeader leader =
         new ScriptedLeader(head -> attempts.incrementAndGet() == 1 ? CLOSE : refused)) {
       setLeaderUrl(leader.url());
-      ReceivedResponse response = call(port, "PUT", "/v1/kv/k?timeout=300ms", "v", "Idempotency-Key: once");
+      ReceivedResponse response =
+          call(port, "PUT", "/v1/kv/k?timeout=300ms", "v", "Idempotency-Key: once");
       assertThat(response.status()).isEqualTo(503);
       assertThat(response.text()).contains("\"outcome\":\"unknown\"");
       assertThat(attempts).hasValueGreaterThan(1);

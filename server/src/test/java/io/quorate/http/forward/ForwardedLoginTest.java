@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A follower presents its certificate to the leader when it forwards, but each forwarded request keeps its client's permissions.
+ * A follower presents its certificate to the leader when it forwards, but each forwarded request
+ * keeps its client's permissions.
  */
 final class ForwardedLoginTest {
 

@@ -29,7 +29,8 @@ final class LeaderConnectionHandlerTest {
 
   private final List<Channel> free = new ArrayList<>();
   private final List<Response> responses = new ArrayList<>();
-  private final LeaderConnectionHandler connection = new LeaderConnectionHandler("leader:80", free::add);
+  private final LeaderConnectionHandler connection =
+      new LeaderConnectionHandler("leader:80", free::add);
   private final EmbeddedChannel channel = new EmbeddedChannel(new HttpClientCodec(), connection);
 
   @BeforeEach
@@ -38,12 +39,12 @@ final class LeaderConnectionHandlerTest {
         new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/v1/kv/k"),
         new LeaderConnectionHandler.Receiver() {
           @Override
-          public void answered(Response response) {
+          public void onResponse(Response response) {
             responses.add(response);
           }
 
           @Override
-          public void broken(String reason) {
+          public void onFailure(String reason) {
             throw new AssertionError(reason);
           }
         });

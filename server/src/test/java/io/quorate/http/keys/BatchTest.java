@@ -34,7 +34,7 @@ final class BatchTest {
   private final Wire wire = new Wire(leader);
 
   private ReceivedResponse batch(String body) {
-    return wire.askWith("POST", BATCH, body);
+    return wire.callWithBody("POST", BATCH, body);
   }
 
   /** Single quotes stand for double ones. */
@@ -63,9 +63,9 @@ final class BatchTest {
             "{\"epoch\":1,\"version\":4,\"acks\":3,\"required\":3,\"writes\":["
                 + "{\"key\":\"a\",\"version\":2},{\"key\":\"b/b\",\"version\":3},"
                 + "{\"key\":\"c\",\"version\":4}]}");
-    assertThat(wire.ask("GET", "/v1/kv/a").text()).isEqualTo("one");
-    assertThat(wire.ask("GET", "/v1/kv/b/b?min_version=1.4").body()).containsExactly(0xff, 0);
-    assertThat(wire.ask("GET", "/v1/kv/c").status()).isEqualTo(404);
+    assertThat(wire.call("GET", "/v1/kv/a").text()).isEqualTo("one");
+    assertThat(wire.call("GET", "/v1/kv/b/b?min_version=1.4").body()).containsExactly(0xff, 0);
+    assertThat(wire.call("GET", "/v1/kv/c").status()).isEqualTo(404);
   }
 
   @Test
@@ -74,9 +74,9 @@ final class BatchTest {
         "[{'op':'put','key':'\\u00e9','value':'\u00fc\\ud83d\\ude00'},{'op':'put','key':'e','value':''}]";
     byte[] bytes = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
     assertThat(batch(new String(bytes, StandardCharsets.ISO_8859_1)).status()).isEqualTo(200);
-    assertThat(new String(wire.ask("GET", "/v1/kv/%C3%A9").body(), StandardCharsets.UTF_8))
+    assertThat(new String(wire.call("GET", "/v1/kv/%C3%A9").body(), StandardCharsets.UTF_8))
         .isEqualTo("\u00fc\ud83d\ude00");
-    assertThat(wire.ask("GET", "/v1/kv/e").text()).isEmpty();
+    assertThat(wire.call("GET", "/v1/kv/e").text()).isEmpty();
   }
 
   @ParameterizedTest
@@ -84,7 +84,7 @@ final class BatchTest {
   void base64MayOmitItsPadding(String text) {
     assertThat(quoted("[{'op':'put','key':'a','value_base64':'" + text + "'}]").status())
         .isEqualTo(200);
-    assertThat(wire.ask("GET", "/v1/kv/a").body()).containsExactly(0xff);
+    assertThat(wire.call("GET", "/v1/kv/a").body()).containsExactly(0xff);
   }
 
   @ParameterizedTest
@@ -163,7 +163,7 @@ final class BatchTest {
     for (String path : List.of("POST " + BATCH, "PATCH /v1/config")) {
       String method = path.substring(0, path.indexOf(' '));
       ReceivedResponse refused =
-          wire.askWith(method, path.substring(method.length() + 1), "\u0000[\u0000\u0000");
+          wire.callWithBody(method, path.substring(method.length() + 1), "\u0000[\u0000\u0000");
       assertThat(refused.status()).as(path).isEqualTo(400);
       assertThat(refused.text()).contains("it is not UTF-8");
     }
@@ -179,7 +179,9 @@ final class BatchTest {
   @Test
   void bodyAboveTheValueLimitIsRefused() {
     HttpOptions small = new HttpOptions(100, 1 << 20, 8 << 10, 16 << 10, 10, 128, false);
-    new Wire(leader, small).askWith("POST", BATCH, TWO + " ".repeat(100)).assertNotApplied(413);
+    new Wire(leader, small)
+        .callWithBody("POST", BATCH, TWO + " ".repeat(100))
+        .assertNotApplied(413);
     assertThat(leader.lastVersion()).isZero();
   }
 
@@ -190,7 +192,7 @@ final class BatchTest {
     Wire tight = new Wire(leader, small);
     String body = deletes(1000).replace('\'', '"');
     assertThat(body.length()).isLessThan(30_000);
-    ReceivedResponse refused = tight.askWith("POST", BATCH, body);
+    ReceivedResponse refused = tight.callWithBody("POST", BATCH, body);
     refused.assertNotApplied(413);
     assertThat(refused.text()).contains("the batch has 38890 bytes", "up to 34096");
     assertThat(leader.lastVersion()).isZero();
@@ -199,12 +201,13 @@ final class BatchTest {
   @ParameterizedTest
   @ValueSource(strings = {"w=6", "timeout=2", "w=1&w=1"})
   void invalidWriteParametersAreRefused(String query) {
-    assertRefused(wire.askWith("POST", BATCH + "?" + query, TWO), query.substring(0, 1));
+    assertRefused(wire.callWithBody("POST", BATCH + "?" + query, TWO), query.substring(0, 1));
   }
 
   @Test
   void conditionsInHeaderFieldsAreRefused() {
-    assertRefused(wire.askWith("POST", BATCH, TWO, "If-Match: *"), "If-Match and If-None-Match");
+    assertRefused(
+        wire.callWithBody("POST", BATCH, TWO, "If-Match: *"), "If-Match and If-None-Match");
   }
 
   @ParameterizedTest
@@ -222,7 +225,7 @@ final class BatchTest {
     wire.put("/v1/kv/a", "v");
     assertThat(quoted("[{'op':'put','key':'a','value':'w'," + condition + "}]").status())
         .isEqualTo(200);
-    assertThat(wire.ask("GET", "/v1/kv/a").text()).isEqualTo("w");
+    assertThat(wire.call("GET", "/v1/kv/a").text()).isEqualTo("w");
   }
 
   @ParameterizedTest
@@ -246,7 +249,7 @@ final class BatchTest {
     assertThat(unmet.header("ETag")).isEqualTo("\"1.1\"");
     assertThat(unmet.text()).contains("\"item\":2");
     assertThat(leader.lastVersion()).isEqualTo(1);
-    assertThat(wire.ask("GET", "/v1/kv/b").status()).isEqualTo(404);
+    assertThat(wire.call("GET", "/v1/kv/b").status()).isEqualTo(404);
   }
 
   @Test
@@ -295,7 +298,7 @@ final class BatchTest {
         .contains(
             "\"outcome\":\"unconfirmed\",\"acked\":1,\"required\":2,\"version\":2,\"epoch\":1}");
     leader.deliver(1, 1);
-    assertThat(wire.ask("GET", "/v1/writes/1.2").text()).contains("\"confirmed\":true");
+    assertThat(wire.call("GET", "/v1/writes/1.2").text()).contains("\"confirmed\":true");
   }
 
   @Test
@@ -305,7 +308,7 @@ final class BatchTest {
     leader.deliver(0, 1);
     for (boolean confirmed : new boolean[] {false, true}) {
       for (int version = 1; version <= 2; version++) {
-        assertThat(wire.ask("GET", "/v1/writes/1." + version).text())
+        assertThat(wire.call("GET", "/v1/writes/1." + version).text())
             .contains(
                 "\"version\":" + version,
                 "\"key\":\"" + (version == 1 ? "a" : "b"),
@@ -319,10 +322,10 @@ final class BatchTest {
   void confirmedReadersSeeTheWholeBatchOrNothing() {
     leader.holding();
     wire.another().send(Wire.request("POST", BATCH + "?w=1", TWO));
-    assertThat(wire.ask("GET", "/v1/kv").text()).isEqualTo("{\"keys\":[],\"next\":null}");
-    assertThat(wire.ask("GET", "/v1/kv?consistency=local").text()).contains("\"a\"", "\"b\"");
+    assertThat(wire.call("GET", "/v1/kv").text()).isEqualTo("{\"keys\":[],\"next\":null}");
+    assertThat(wire.call("GET", "/v1/kv?consistency=local").text()).contains("\"a\"", "\"b\"");
     leader.deliver(0, 1);
-    assertThat(wire.ask("GET", "/v1/kv").text()).contains("\"a\"", "\"b\"");
+    assertThat(wire.call("GET", "/v1/kv").text()).contains("\"a\"", "\"b\"");
   }
 
   @Test
@@ -330,13 +333,13 @@ final class BatchTest {
     LeaderLimits small = new TestLimits().storeBytes(400).make();
     TestLeader full = new TestLeader(1, small);
     String body = TWO.replace("\"2\"", "\"" + "2".repeat(300) + "\"");
-    new Wire(full).askWith("POST", BATCH, body).assertNotApplied(507);
+    new Wire(full).callWithBody("POST", BATCH, body).assertNotApplied(507);
     assertThat(full.store().newest(Key.of("a"))).isNull();
   }
 
   @Test
   void followerRedirectsABatchToItsLeader() {
-    ReceivedResponse moved = new Wire(new TestFollower()).askWith("POST", BATCH + "?w=1", TWO);
+    ReceivedResponse moved = new Wire(new TestFollower()).callWithBody("POST", BATCH + "?w=1", TWO);
     moved.assertNotApplied(307);
     assertThat(moved.header("Location")).endsWith(BATCH + "?w=1");
   }
@@ -345,7 +348,7 @@ final class BatchTest {
   void batchCountsAsOneWrite() {
     Routes routes = HttpServer.routes(leader, HttpOptions.DEFAULT);
     Wire counted = new Wire(routes, HttpOptions.DEFAULT);
-    counted.askWith("POST", BATCH, TWO);
-    assertThat(routes.counts().answers(RequestKind.WRITE, RequestOutcome.OK)).isEqualTo(1);
+    counted.callWithBody("POST", BATCH, TWO);
+    assertThat(routes.counts().responses(RequestKind.WRITE, RequestOutcome.OK)).isEqualTo(1);
   }
 }

@@ -42,7 +42,7 @@ final class ConditionsTest {
     wire.put(KEY, "first");
     wire.put(KEY, "second");
     assertThat(wire.put(KEY, "third", field).header("ETag")).isEqualTo("\"1.3\"");
-    assertThat(wire.ask("GET", KEY).text()).isEqualTo("third");
+    assertThat(wire.call("GET", KEY).text()).isEqualTo("third");
   }
 
   @ParameterizedTest
@@ -61,7 +61,7 @@ final class ConditionsTest {
     wire.put(KEY, "first");
     wire.put(KEY, "second");
     assertUnmet(wire.put(KEY, "third", field), "\"1.2\"");
-    assertUnmet(wire.ask("DELETE", KEY, field), "\"1.2\"");
+    assertUnmet(wire.call("DELETE", KEY, field), "\"1.2\"");
     assertThat(leader.lastVersion()).isEqualTo(2);
   }
 
@@ -69,7 +69,7 @@ final class ConditionsTest {
   void missingOrDeletedKeyMatchesNoVersion() {
     assertUnmet(wire.put(KEY, "v", "If-Match: *"), "");
     assertThat(wire.put(KEY, "v", "If-None-Match: *").status()).isEqualTo(200);
-    wire.ask("DELETE", KEY);
+    wire.call("DELETE", KEY);
     assertUnmet(wire.put(KEY, "v", "If-Match: \"1.2\""), "");
     assertThat(wire.put(KEY, "v", "If-None-Match: *").header("ETag")).isEqualTo("\"1.3\"");
     assertUnmet(wire.put(KEY, "v", "If-None-Match: *"), "\"1.3\"");
@@ -100,7 +100,7 @@ final class ConditionsTest {
       })
   void malformedTagListIsRefused(String value) {
     wire.put(KEY, "v", "If-Match: " + value).assertNotApplied(400);
-    assertThat(wire.ask("GET", KEY, "If-None-Match: " + value).status()).isEqualTo(400);
+    assertThat(wire.call("GET", KEY, "If-None-Match: " + value).status()).isEqualTo(400);
     assertThat(leader.lastVersion()).isZero();
   }
 
@@ -178,43 +178,43 @@ final class ConditionsTest {
     wire.send("Content-Length: 4\r\n\r\nnext");
     leader.passTime(251_000_000);
     assertThat(wire.response().status()).isEqualTo(504);
-    assertThat(wire.another().ask("GET", KEY).status()).isEqualTo(404);
+    assertThat(wire.another().call("GET", KEY).status()).isEqualTo(404);
     leader.deliver(0, 2);
-    assertThat(wire.another().ask("GET", KEY).text()).isEqualTo("next");
+    assertThat(wire.another().call("GET", KEY).text()).isEqualTo("next");
   }
 
   @Test
   void readOfAnUnchangedVersionIs304WithoutABody() {
     wire.put(KEY, "v");
     for (String field : new String[] {"\"1.1\"", "W/\"1.1\"", "*", "\"1.9\", \"1.1\""}) {
-      ReceivedResponse same = wire.ask("GET", KEY, "If-None-Match: " + field);
+      ReceivedResponse same = wire.call("GET", KEY, "If-None-Match: " + field);
       assertThat(same.status()).as(field).isEqualTo(304);
       assertThat(same.header("ETag")).isEqualTo("\"1.1\"");
       assertThat(same.header("Vary")).isEqualTo("accept");
       assertThat(same.headers()).doesNotContainKeys("content-length", "content-type");
-      assertThat(wire.ask("HEAD", KEY, "If-None-Match: " + field).status()).isEqualTo(304);
+      assertThat(wire.call("HEAD", KEY, "If-None-Match: " + field).status()).isEqualTo(304);
     }
-    ReceivedResponse other = wire.ask("GET", KEY, "If-None-Match: \"1.2\"");
+    ReceivedResponse other = wire.call("GET", KEY, "If-None-Match: \"1.2\"");
     assertThat(other.status()).isEqualTo(200);
     assertThat(other.text()).isEqualTo("v");
-    assertThat(wire.ask("GET", "/v1/kv/other", "If-None-Match: *").status()).isEqualTo(404);
+    assertThat(wire.call("GET", "/v1/kv/other", "If-None-Match: *").status()).isEqualTo(404);
   }
 
   @Test
   void readWithAnUnmetIfMatchIs412() {
     wire.put(KEY, "v");
-    ReceivedResponse other = wire.ask("GET", KEY, "If-Match: \"1.2\"");
+    ReceivedResponse other = wire.call("GET", KEY, "If-Match: \"1.2\"");
     assertThat(other.status()).isEqualTo(412);
     assertThat(other.header("ETag")).isEqualTo("\"1.1\"");
-    assertThat(wire.ask("GET", "/v1/kv/other", "If-Match: *").status()).isEqualTo(412);
-    assertThat(wire.ask("GET", KEY, "If-Match: \"1.1\"").status()).isEqualTo(200);
+    assertThat(wire.call("GET", "/v1/kv/other", "If-Match: *").status()).isEqualTo(412);
+    assertThat(wire.call("GET", KEY, "If-Match: \"1.1\"").status()).isEqualTo(200);
   }
 
   @Test
   void followerSupportsConditionalReads() {
     Wire follower = new Wire(new TestFollower());
-    assertThat(follower.ask("GET", KEY, "If-None-Match: \"1.1\"").status()).isEqualTo(304);
-    assertThat(follower.ask("GET", KEY, "If-None-Match: \"1.2\"").status()).isEqualTo(200);
+    assertThat(follower.call("GET", KEY, "If-None-Match: \"1.1\"").status()).isEqualTo(304);
+    assertThat(follower.call("GET", KEY, "If-None-Match: \"1.2\"").status()).isEqualTo(200);
   }
 
   @Test
@@ -227,9 +227,9 @@ final class ConditionsTest {
     for (ReceivedResponse unmet :
         List.of(
             wire.put("/v1/kv/k", "w", weak),
-            wire.ask("DELETE", "/v1/kv/k", weak),
-            wire.ask("GET", "/v1/kv/k", weak),
-            wire.askWith("POST", "/v1/batch", batch))) {
+            wire.call("DELETE", "/v1/kv/k", weak),
+            wire.call("GET", "/v1/kv/k", weak),
+            wire.callWithBody("POST", "/v1/batch", batch))) {
       assertThat(unmet.status()).isEqualTo(412);
       assertThat(unmet.text()).contains("a weak tag (W/), which never matches");
     }

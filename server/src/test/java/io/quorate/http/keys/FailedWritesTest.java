@@ -32,7 +32,7 @@ final class FailedWritesTest {
     assertThat(late.text())
         .contains(
             "\"outcome\":\"unconfirmed\",\"acked\":1,\"required\":3,\"version\":1,\"epoch\":1}");
-    assertThat(wire.ask("GET", "/v1/writes/1.1").text())
+    assertThat(wire.call("GET", "/v1/writes/1.1").text())
         .isEqualTo(
             "{\"version\":1,\"epoch\":1,\"key\":\"k\",\"required\":3,\"acks\":1,"
                 + "\"confirmed\":false,\"followers\":[{\"id\":\"f0\",\"acknowledged\":false},"
@@ -40,14 +40,14 @@ final class FailedWritesTest {
                 + "{\"id\":\"f3\",\"acknowledged\":false},{\"id\":\"f4\",\"acknowledged\":true}]}");
     leader.deliver(0, 1);
     leader.deliver(1, 1);
-    assertThat(wire.ask("GET", "/v1/writes/1.1").text()).contains("\"confirmed\":true");
+    assertThat(wire.call("GET", "/v1/writes/1.1").text()).contains("\"confirmed\":true");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"1.9", "2.1", "x", "1", "1.1/", "", "1.-1"})
   void unknownWriteIsNotFound(String revision) {
     wire.put("/v1/kv/k", "v");
-    assertThat(wire.ask("GET", "/v1/writes/" + revision).status()).isEqualTo(404);
+    assertThat(wire.call("GET", "/v1/writes/" + revision).status()).isEqualTo(404);
   }
 
   @Test
@@ -79,7 +79,7 @@ final class FailedWritesTest {
     assertThat(full.put("/v1/kv/k", "v".repeat(200)).status()).isEqualTo(200);
     full.put("/v1/kv/other", "v").assertNotApplied(507);
     assertThat(full.put("/v1/kv/k", "w".repeat(200)).status()).isEqualTo(200);
-    assertThat(full.ask("DELETE", "/v1/kv/k").status()).isEqualTo(200);
+    assertThat(full.call("DELETE", "/v1/kv/k").status()).isEqualTo(200);
   }
 
   @Test
@@ -97,8 +97,8 @@ final class FailedWritesTest {
   void leaderThatStoppedLeadingServesNothing() {
     leader.stopLeading();
     wire.put("/v1/kv/k", "v").assertNotApplied(503);
-    assertThat(wire.ask("GET", "/v1/kv/k").status()).isEqualTo(503);
-    ReceivedResponse local = wire.ask("GET", "/v1/kv/k?consistency=local");
+    assertThat(wire.call("GET", "/v1/kv/k").status()).isEqualTo(503);
+    ReceivedResponse local = wire.call("GET", "/v1/kv/k?consistency=local");
     assertThat(local.status()).isEqualTo(503);
     assertThat(local.header("Retry-After")).isEqualTo("1");
   }
@@ -106,9 +106,9 @@ final class FailedWritesTest {
   @Test
   void revisionHasOnlyOneSpelling() {
     wire.put("/v1/kv/k", "v");
-    assertThat(wire.ask("GET", "/v1/writes/1.1").status()).isEqualTo(200);
+    assertThat(wire.call("GET", "/v1/writes/1.1").status()).isEqualTo(200);
     for (String other : List.of("01.1", "1.01", "1.1/", "%31.1")) {
-      assertThat(wire.ask("GET", "/v1/writes/" + other).status()).isEqualTo(404);
+      assertThat(wire.call("GET", "/v1/writes/" + other).status()).isEqualTo(404);
     }
   }
 }

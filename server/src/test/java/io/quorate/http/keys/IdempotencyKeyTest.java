@@ -39,17 +39,18 @@ final class IdempotencyKeyTest {
         .isEqualTo(
             "{\"key\":\"k\",\"version\":1,\"epoch\":1,\"acks\":5,\"required\":2,"
                 + "\"expires_at_ms\":30000}");
-    assertThat(wire.ask("GET", KEY).text()).isEqualTo("newer");
+    assertThat(wire.call("GET", KEY).text()).isEqualTo("newer");
     assertThat(leader.lastVersion()).isEqualTo(2);
   }
 
   @Test
   void repeatedDeleteAndBatchAreReplayedLikeAPut() {
-    ReceivedResponse delete = wire.ask("DELETE", KEY, ID);
-    assertReplayed(wire.ask("DELETE", KEY, ID), delete);
+    ReceivedResponse delete = wire.call("DELETE", KEY, ID);
+    assertReplayed(wire.call("DELETE", KEY, ID), delete);
     String body = "[{\"op\":\"delete\",\"key\":\"a\"},{\"op\":\"delete\",\"key\":\"b\"}]";
-    ReceivedResponse batch = wire.askWith("POST", "/v1/batch", body, "Idempotency-Key: b");
-    ReceivedResponse again = wire.askWith("POST", "/v1/batch", body + " ", "Idempotency-Key: b");
+    ReceivedResponse batch = wire.callWithBody("POST", "/v1/batch", body, "Idempotency-Key: b");
+    ReceivedResponse again =
+        wire.callWithBody("POST", "/v1/batch", body + " ", "Idempotency-Key: b");
     assertReplayed(again, batch);
     assertThat(again.text())
         .endsWith("\"writes\":[{\"key\":\"a\",\"version\":2},{\"key\":\"b\",\"version\":3}]}");
@@ -60,7 +61,7 @@ final class IdempotencyKeyTest {
   void batchOfOneItemCountsAsARepeatOfThatWrite() {
     wire.put(KEY + "?ttl=1s", "v", ID);
     String item = "[{\"op\":\"put\",\"key\":\"k\",\"value\":\"v\",\"ttl\":\"1s\"}]";
-    ReceivedResponse batch = wire.askWith("POST", "/v1/batch", item, ID);
+    ReceivedResponse batch = wire.callWithBody("POST", "/v1/batch", item, ID);
     assertThat(batch.status()).isEqualTo(200);
     assertThat(batch.header("Idempotency-Replayed")).isEqualTo("true");
     assertThat(batch.text()).endsWith("\"writes\":[{\"key\":\"k\",\"version\":1}]}");
@@ -119,7 +120,7 @@ final class IdempotencyKeyTest {
       wire.put("/v1/kv/other", "v", ID),
       wire.put(KEY + "?ttl=1s", "v", ID),
       wire.put(KEY, "v", ID, "If-Match: *"),
-      wire.ask("DELETE", KEY, ID)
+      wire.call("DELETE", KEY, ID)
     };
     for (ReceivedResponse other : others) {
       other.assertNotApplied(422);

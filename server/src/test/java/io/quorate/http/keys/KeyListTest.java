@@ -35,25 +35,25 @@ final class KeyListTest {
     wire.put("/v1/kv/b", "v");
     wire.put("/v1/kv/a", "v");
     wire.put("/v1/kv/c", "v");
-    wire.ask("DELETE", "/v1/kv/c");
+    wire.call("DELETE", "/v1/kv/c");
     wire.put("/v1/kv/a", "again");
-    ReceivedResponse all = wire.ask("GET", "/v1/kv");
+    ReceivedResponse all = wire.call("GET", "/v1/kv");
     assertThat(all.status()).isEqualTo(200);
     assertThat(all.header("Content-Type")).isEqualTo("application/json");
     assertThat(all.text())
         .isEqualTo(
             "{\"keys\":[{\"key\":\"a\",\"version\":5,\"epoch\":1},"
                 + "{\"key\":\"b\",\"version\":1,\"epoch\":1}],\"next\":null}");
-    assertThat(wire.ask("GET", "/v1/kv?limit=1").text())
+    assertThat(wire.call("GET", "/v1/kv?limit=1").text())
         .isEqualTo("{\"keys\":[{\"key\":\"a\",\"version\":5,\"epoch\":1}],\"next\":\"a\"}");
-    assertThat(wire.ask("GET", "/v1/kv?prefix=x").text()).isEqualTo("{\"keys\":[],\"next\":null}");
+    assertThat(wire.call("GET", "/v1/kv?prefix=x").text()).isEqualTo("{\"keys\":[],\"next\":null}");
   }
 
   @Test
   void headRespondsLikeGetWithoutTheBody() {
     wire.put("/v1/kv/a", "v");
-    ReceivedResponse get = wire.ask("GET", "/v1/kv?prefix=a");
-    ReceivedResponse head = wire.ask("HEAD", "/v1/kv?prefix=a");
+    ReceivedResponse get = wire.call("GET", "/v1/kv?prefix=a");
+    ReceivedResponse head = wire.call("HEAD", "/v1/kv?prefix=a");
     assertThat(head.status()).isEqualTo(200);
     assertThat(head.header("Content-Length")).isEqualTo("" + get.body().length);
     assertThat(head.header("Content-Type")).isEqualTo("application/json");
@@ -121,7 +121,7 @@ final class KeyListTest {
       })
   void invalidParameterIsRefusedByName(String query) {
     for (Wire either : List.of(wire, followerWire)) {
-      ReceivedResponse refused = either.ask("GET", "/v1/kv?" + query);
+      ReceivedResponse refused = either.call("GET", "/v1/kv?" + query);
       assertThat(refused.status()).isEqualTo(400);
       assertThat(refused.text()).contains(query.substring(0, query.indexOf('=')));
     }
@@ -130,9 +130,9 @@ final class KeyListTest {
   @ParameterizedTest
   @ValueSource(strings = {"prefix", "after"})
   void boundOfUpTo512BytesIsAccepted(String name) {
-    assertThat(wire.ask("GET", "/v1/kv?" + name + "=" + "%C3%A9".repeat(256)).status())
+    assertThat(wire.call("GET", "/v1/kv?" + name + "=" + "%C3%A9".repeat(256)).status())
         .isEqualTo(200);
-    ReceivedResponse refused = wire.ask("GET", "/v1/kv?" + name + "=" + "a".repeat(513));
+    ReceivedResponse refused = wire.call("GET", "/v1/kv?" + name + "=" + "a".repeat(513));
     assertThat(refused.status()).isEqualTo(400);
     assertThat(refused.text()).contains(name + "=aaa", "has 513 bytes", "takes up to 512 bytes");
   }
@@ -161,7 +161,7 @@ final class KeyListTest {
   void leaderRefusesAPageWhenItsLeaseExpiresMeanwhile() {
     wire.put("/v1/kv/k", "v");
     leader.beforeLeaseIsRead = () -> leader.leaseExpired = true;
-    ReceivedResponse refused = wire.ask("GET", "/v1/kv");
+    ReceivedResponse refused = wire.call("GET", "/v1/kv");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(refused.text()).contains("the lease is over");
@@ -171,16 +171,16 @@ final class KeyListTest {
   @Test
   void leaderRefusesEveryPageOnceItStopsLeading() {
     leader.beforeServingStateIsRead = leader::stopLeading;
-    assertThat(wire.ask("GET", "/v1/kv?consistency=local").status()).isEqualTo(503);
-    assertThat(wire.ask("GET", "/v1/kv").status()).isEqualTo(503);
+    assertThat(wire.call("GET", "/v1/kv?consistency=local").status()).isEqualTo(503);
+    assertThat(wire.call("GET", "/v1/kv").status()).isEqualTo(503);
   }
 
   @Test
   void followerListsItsKeysOnceItHasCaughtUp() {
-    assertThat(followerWire.ask("GET", "/v1/kv").text())
+    assertThat(followerWire.call("GET", "/v1/kv").text())
         .isEqualTo("{\"keys\":[{\"key\":\"k\",\"version\":1,\"epoch\":1}],\"next\":null}");
     follower.caughtUp = false;
-    ReceivedResponse refused = followerWire.ask("GET", "/v1/kv");
+    ReceivedResponse refused = followerWire.call("GET", "/v1/kv");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
     assertThat(refused.text()).contains("has not caught up");
@@ -188,30 +188,30 @@ final class KeyListTest {
 
   @Test
   void pageOfAPartialStoreIsReadOnTheEventLoop() {
-    follower.arrives(0, false, "a");
-    follower.node.beforeStill = () -> follower.arrives(1, true, "b");
+    follower.receiveSnapshotChunk(0, false, "a");
+    follower.node.beforeEventLoopRead = () -> follower.receiveSnapshotChunk(1, true, "b");
     assertThat(page(followerWire, "").keys).containsExactly("a", "b", "k");
     assertThat(page(followerWire, "").keys).containsExactly("a", "b", "k");
-    assertThat(follower.node.stills).isOne();
+    assertThat(follower.node.eventLoopReads).isOne();
   }
 
   @Test
   void pageOfAStoreThatStaysPartialIsRefused() {
-    follower.arrives(0, false, "a");
-    ReceivedResponse refused = followerWire.ask("GET", "/v1/kv");
+    follower.receiveSnapshotChunk(0, false, "a");
+    ReceivedResponse refused = followerWire.call("GET", "/v1/kv");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.text()).contains("has not caught up");
-    assertThat(follower.node.stills).isOne();
+    assertThat(follower.node.eventLoopReads).isOne();
   }
 
   @Test
   void followerRedirectsConfirmedListsToTheLeader() {
-    ReceivedResponse sent = followerWire.ask("GET", "/v1/kv?prefix=%C3%A9&consistency=confirmed");
+    ReceivedResponse sent = followerWire.call("GET", "/v1/kv?prefix=%C3%A9&consistency=confirmed");
     assertThat(sent.status()).isEqualTo(307);
     assertThat(sent.header("Location"))
         .isEqualTo("http://leader:8080/v1/kv?prefix=%C3%A9&consistency=confirmed");
     follower.node.leaderSearch.found = Optional.empty();
-    assertThat(followerWire.ask("GET", "/v1/kv?consistency=confirmed").status()).isEqualTo(503);
+    assertThat(followerWire.call("GET", "/v1/kv?consistency=confirmed").status()).isEqualTo(503);
   }
 
   private record Page(List<String> keys, @Nullable String next) {}
@@ -228,7 +228,7 @@ final class KeyListTest {
   }
 
   private static Page page(Wire wire, String query) {
-    ReceivedResponse response = wire.ask("GET", "/v1/kv?" + query);
+    ReceivedResponse response = wire.call("GET", "/v1/kv?" + query);
     assertThat(response.status()).as(response.text()).isEqualTo(200);
     List<String> keys = new ArrayList<>();
     String next = null;

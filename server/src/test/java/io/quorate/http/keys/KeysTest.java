@@ -33,7 +33,7 @@ final class KeysTest {
   @Test
   void responseToGetHasTheBytesAndTheirEtag() {
     wire.put("/v1/kv/k", "v\u00ff\u0000");
-    ReceivedResponse get = wire.ask("GET", "/v1/kv/k");
+    ReceivedResponse get = wire.call("GET", "/v1/kv/k");
     assertThat(get.status()).isEqualTo(200);
     assertThat(get.body()).containsExactly('v', 0xff, 0);
     assertThat(get.header("ETag")).isEqualTo("\"1.1\"");
@@ -44,11 +44,11 @@ final class KeysTest {
   @Test
   void headRespondsLikeGetWithoutTheBody() {
     wire.put("/v1/kv/k", "value");
-    ReceivedResponse head = wire.ask("HEAD", "/v1/kv/k");
+    ReceivedResponse head = wire.call("HEAD", "/v1/kv/k");
     assertThat(head.status()).isEqualTo(200);
     assertThat(head.header("Content-Length")).isEqualTo("5");
     assertThat(head.header("ETag")).isEqualTo("\"1.1\"");
-    ReceivedResponse missing = wire.ask("HEAD", "/v1/kv/other");
+    ReceivedResponse missing = wire.call("HEAD", "/v1/kv/other");
     assertThat(missing.status()).isEqualTo(404);
     assertThat(missing.header("Content-Length")).isNotEqualTo("0");
   }
@@ -57,18 +57,18 @@ final class KeysTest {
   void emptyValueIsStored() {
     wire.send("PUT /v1/kv/k HTTP/1.1\r\nHost: a\r\nContent-Length: 0\r\n\r\n");
     assertThat(wire.response().status()).isEqualTo(200);
-    ReceivedResponse get = wire.ask("GET", "/v1/kv/k");
+    ReceivedResponse get = wire.call("GET", "/v1/kv/k");
     assertThat(get.status()).isEqualTo(200);
     assertThat(get.body()).isEmpty();
   }
 
   @Test
   void deleteIsAWriteEvenIfTheKeyIsMissing() {
-    assertThat(wire.ask("DELETE", "/v1/kv/k").text()).contains("\"version\":1");
+    assertThat(wire.call("DELETE", "/v1/kv/k").text()).contains("\"version\":1");
     wire.put("/v1/kv/k", "v");
-    assertThat(wire.ask("DELETE", "/v1/kv/k?w=all").text())
+    assertThat(wire.call("DELETE", "/v1/kv/k?w=all").text())
         .isEqualTo("{\"key\":\"k\",\"version\":3,\"epoch\":1,\"acks\":5,\"required\":5}");
-    ReceivedResponse get = wire.ask("GET", "/v1/kv/k");
+    ReceivedResponse get = wire.call("GET", "/v1/kv/k");
     assertThat(get.status()).isEqualTo(404);
     assertThat(get.header("Content-Type")).isEqualTo("application/problem+json");
   }
@@ -76,12 +76,12 @@ final class KeysTest {
   @Test
   void jsonFormHasTextAsTextAndOtherBytesInBase64() {
     wire.put("/v1/kv/a/b", "caf\u00c3\u00a9");
-    assertThat(wire.ask("GET", "/v1/kv/a/b", "Accept: application/json").body())
+    assertThat(wire.call("GET", "/v1/kv/a/b", "Accept: application/json").body())
         .isEqualTo(
             "{\"key\":\"a/b\",\"value\":\"café\",\"version\":1,\"epoch\":1}"
                 .getBytes(StandardCharsets.UTF_8));
     wire.put("/v1/kv/b", "\u00ff\u0001");
-    assertThat(wire.ask("GET", "/v1/kv/b", "Accept: application/json").text())
+    assertThat(wire.call("GET", "/v1/kv/b", "Accept: application/json").text())
         .isEqualTo("{\"key\":\"b\",\"value_base64\":\"/wE=\",\"version\":2,\"epoch\":1}");
   }
 
@@ -99,7 +99,7 @@ final class KeysTest {
       })
   void jsonIsSentOnlyWhenNamedAndNotOutweighed(String accept, boolean json) {
     wire.put("/v1/kv/k", "v");
-    ReceivedResponse get = wire.ask("GET", "/v1/kv/k", "Accept: " + accept);
+    ReceivedResponse get = wire.call("GET", "/v1/kv/k", "Accept: " + accept);
     assertThat(get.header("Content-Type"))
         .isEqualTo(json ? "application/json" : "application/octet-stream");
   }
@@ -129,7 +129,8 @@ final class KeysTest {
   @Test
   void keyInTheResponseIsEscaped() {
     byte[] response = wire.put("/v1/kv/%22%5C%0A%C3%A9", "v").body();
-    assertThat(new String(response, StandardCharsets.UTF_8)).startsWith("{\"key\":\"\\\"\\\\\\né\",");
+    assertThat(new String(response, StandardCharsets.UTF_8))
+        .startsWith("{\"key\":\"\\\"\\\\\\né\",");
   }
 
   @ParameterizedTest
@@ -143,7 +144,7 @@ final class KeysTest {
   void keyOfUpTo512BytesIsAccepted() {
     assertThat(wire.put("/v1/kv/" + "%C3%A9".repeat(256), "v").status()).isEqualTo(200);
     wire.put("/v1/kv/" + "%C3%A9".repeat(256) + "a", "v").assertNotApplied(414);
-    assertThat(wire.ask("GET", "/v1/kv/" + "a".repeat(513)).status()).isEqualTo(414);
+    assertThat(wire.call("GET", "/v1/kv/" + "a".repeat(513)).status()).isEqualTo(414);
   }
 
   @ParameterizedTest
@@ -185,7 +186,7 @@ final class KeysTest {
   void majorityWithoutFollowersIsZero() {
     Wire alone = new Wire(new TestLeader(0));
     assertThat(alone.put("/v1/kv/k?w=majority", "v").text()).endsWith("\"acks\":0,\"required\":0}");
-    assertThat(alone.ask("GET", "/v1/kv/k").text()).isEqualTo("v");
+    assertThat(alone.call("GET", "/v1/kv/k").text()).isEqualTo("v");
   }
 
   @ParameterizedTest
@@ -193,7 +194,7 @@ final class KeysTest {
       strings = {"0ms", "5", "ms", "s", "-1s", "1m", "1.5s", "3601s", "3600001ms", "1s&timeout=1s"})
   void badTimeoutIsRefused(String timeout) {
     wire.put("/v1/kv/k?timeout=" + timeout, "v").assertNotApplied(400);
-    assertThat(wire.ask("GET", "/v1/kv/k?timeout=" + timeout).status()).isEqualTo(400);
+    assertThat(wire.call("GET", "/v1/kv/k?timeout=" + timeout).status()).isEqualTo(400);
     assertThat(leader.lastVersion()).isZero();
   }
 
@@ -209,10 +210,10 @@ final class KeysTest {
     wire.send(Wire.request("PUT", "/v1/kv/k", "new"));
     assertThat(wire.received()).isEmpty();
     Wire reader = new Wire(leader);
-    assertThat(reader.ask("GET", "/v1/kv/k").text()).isEqualTo("old");
-    assertThat(reader.ask("GET", "/v1/kv/k?consistency=confirmed").text()).isEqualTo("old");
-    assertThat(reader.ask("GET", "/v1/kv/k?consistency=local").text()).isEqualTo("new");
-    assertThat(reader.ask("GET", "/v1/kv/k?consistency=strong").status()).isEqualTo(400);
+    assertThat(reader.call("GET", "/v1/kv/k").text()).isEqualTo("old");
+    assertThat(reader.call("GET", "/v1/kv/k?consistency=confirmed").text()).isEqualTo("old");
+    assertThat(reader.call("GET", "/v1/kv/k?consistency=local").text()).isEqualTo("new");
+    assertThat(reader.call("GET", "/v1/kv/k?consistency=strong").status()).isEqualTo(400);
   }
 
   @Test
@@ -229,22 +230,22 @@ final class KeysTest {
     String octets = "Accept: application/octet-stream;q=0.5";
     String json = "Accept: application/json";
     for (List<String> lines : List.of(List.of(octets, json), List.of(json, octets))) {
-      ReceivedResponse get = wire.ask("GET", "/v1/kv/k", lines.toArray(String[]::new));
+      ReceivedResponse get = wire.call("GET", "/v1/kv/k", lines.toArray(String[]::new));
       assertThat(get.header("Content-Type")).isEqualTo("application/json");
     }
   }
 
   @Test
   void missingKeyHasTheSameVaryFieldAsAnExistingOne() {
-    assertThat(wire.ask("GET", "/v1/kv/k").header("Vary")).isEqualTo("accept");
+    assertThat(wire.call("GET", "/v1/kv/k").header("Vary")).isEqualTo("accept");
     wire.put("/v1/kv/k", "v");
-    assertThat(wire.ask("GET", "/v1/kv/k").header("Vary")).isEqualTo("accept");
+    assertThat(wire.call("GET", "/v1/kv/k").header("Vary")).isEqualTo("accept");
   }
 
   @Test
   void putOfAPartialValueIsRefused() {
     wire.put("/v1/kv/k", "whole");
     wire.put("/v1/kv/k", "le", "Content-Range: bytes 3-4/5").assertNotApplied(400);
-    assertThat(wire.ask("GET", "/v1/kv/k").text()).isEqualTo("whole");
+    assertThat(wire.call("GET", "/v1/kv/k").text()).isEqualTo("whole");
   }
 }

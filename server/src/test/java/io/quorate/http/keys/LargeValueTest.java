@@ -10,8 +10,8 @@ import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
 import io.quorate.http.text.JsonText;
-import io.quorate.http.text.ValueText;
-import io.quorate.http.watch.EventText;
+import io.quorate.http.text.JsonValueEncoder;
+import io.quorate.http.watch.EventEncoder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ final class LargeValueTest {
 
   private static String jsonOf(byte[] value) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    ValueText pieces = new ValueText(value, PIECE_BYTES);
+    JsonValueEncoder pieces = new JsonValueEncoder(value, PIECE_BYTES);
     text.write('{');
     for (byte[] piece = pieces.next(); piece != null; piece = pieces.next()) {
       assertThat(piece.length).isLessThanOrEqualTo(PIECE_BYTES);
@@ -85,7 +85,7 @@ final class LargeValueTest {
   void largeValueHasTheSameJsonFormAsASmallOne() {
     Wire wire = new Wire(new TestLeader(1));
     wire.put("/v1/kv/k", "\u0001".repeat(LARGE_BYTES));
-    ReceivedResponse large = wire.ask("GET", "/v1/kv/k", "Accept: application/json");
+    ReceivedResponse large = wire.call("GET", "/v1/kv/k", "Accept: application/json");
     String expected =
         "{\"key\":\"k\",\"value\":\""
             + "\\u0001".repeat(LARGE_BYTES)
@@ -111,7 +111,7 @@ final class LargeValueTest {
   void connectionClosesAfterALargeValueIfRequested() {
     Wire wire = new Wire(new TestLeader(1));
     wire.put("/v1/kv/k", "v".repeat(LARGE_BYTES));
-    assertThat(wire.ask("GET", "/v1/kv/k", "Connection: close").body()).hasSize(LARGE_BYTES);
+    assertThat(wire.call("GET", "/v1/kv/k", "Connection: close").body()).hasSize(LARGE_BYTES);
     assertThat(wire.isOpen()).isFalse();
   }
 
@@ -119,10 +119,10 @@ final class LargeValueTest {
   void eventWrittenInPiecesIsTheSame() {
     Mutation event = new Mutation(Key.of("k"), new byte[LARGE_BYTES], 3, 17);
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    Iterator<byte[]> pieces = EventText.FORMAT.pieces(event, PIECE_BYTES);
+    Iterator<byte[]> pieces = EventEncoder.FORMAT.pieces(event, PIECE_BYTES);
     while (pieces != null && pieces.hasNext()) {
       text.writeBytes(pieces.next());
     }
-    assertThat(Arrays.equals(text.toByteArray(), EventText.of(event))).isTrue();
+    assertThat(Arrays.equals(text.toByteArray(), EventEncoder.of(event))).isTrue();
   }
 }

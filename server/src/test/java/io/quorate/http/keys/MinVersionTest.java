@@ -2,7 +2,7 @@ package io.quorate.http.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.state.Reached;
+import io.quorate.core.state.VersionWaitOutcome;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
@@ -34,9 +34,9 @@ final class MinVersionTest {
   @Test
   void leaderRespondsAtOnceForConfirmedOrEarlierVersions() {
     wire.put("/v1/kv/k", "v");
-    assertThat(wire.ask("GET", "/v1/kv/k?min_version=1.1").text()).isEqualTo("v");
-    assertThat(wire.ask("GET", "/v1/kv/k?min_version=0.99").text()).isEqualTo("v");
-    assertThat(wire.ask("HEAD", "/v1/kv/k?min_version=1.1").status()).isEqualTo(200);
+    assertThat(wire.call("GET", "/v1/kv/k?min_version=1.1").text()).isEqualTo("v");
+    assertThat(wire.call("GET", "/v1/kv/k?min_version=0.99").text()).isEqualTo("v");
+    assertThat(wire.call("HEAD", "/v1/kv/k?min_version=1.1").status()).isEqualTo(200);
   }
 
   @Test
@@ -52,33 +52,34 @@ final class MinVersionTest {
 
   @Test
   void followerRespondsOnceItHasTheVersion() {
-    CompletableFuture<Reached> reached = new CompletableFuture<>();
+    CompletableFuture<VersionWaitOutcome> reached = new CompletableFuture<>();
     follower.node.reached = reached;
     toFollower.send("GET /v1/kv/k?min_version=3.7&timeout=2s HTTP/1.1\r\nHost: a\r\n\r\n");
     assertThat(follower.node.awaited).containsExactly("3.7 2000000000");
     assertThat(toFollower.received()).isEmpty();
-    reached.complete(Reached.YES);
+    reached.complete(VersionWaitOutcome.REACHED);
     assertThat(toFollower.response().text()).isEqualTo("v");
   }
 
   @Test
   void followerRefusesUntilItHasCaughtUpEvenIfItHasTheVersion() {
-    follower.node.reached = CompletableFuture.completedFuture(Reached.YES);
+    follower.node.reached = CompletableFuture.completedFuture(VersionWaitOutcome.REACHED);
     follower.caughtUp = false;
-    assertThat(toFollower.ask("GET", "/v1/kv/k?min_version=1.1").status()).isEqualTo(503);
+    assertThat(toFollower.call("GET", "/v1/kv/k?min_version=1.1").status()).isEqualTo(503);
   }
 
   @Test
   void followerRefusesWhenTooManyReadsWait() {
-    follower.node.reached = CompletableFuture.completedFuture(Reached.TOO_MANY_WAIT);
-    ReceivedResponse refused = toFollower.ask("GET", "/v1/kv/k?min_version=1.1");
+    follower.node.reached = CompletableFuture.completedFuture(VersionWaitOutcome.TOO_MANY_WAITERS);
+    ReceivedResponse refused = toFollower.call("GET", "/v1/kv/k?min_version=1.1");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
   }
 
   @Test
   void confirmedReadIsRedirectedWithItsVersion() {
-    ReceivedResponse sent = toFollower.ask("GET", "/v1/kv/k?consistency=confirmed&min_version=1.1");
+    ReceivedResponse sent =
+        toFollower.call("GET", "/v1/kv/k?consistency=confirmed&min_version=1.1");
     assertThat(sent.status()).isEqualTo(307);
     assertThat(sent.header("Location")).endsWith("?consistency=confirmed&min_version=1.1");
     assertThat(follower.node.awaited).isEmpty();
@@ -100,15 +101,15 @@ final class MinVersionTest {
       })
   void malformedRevisionIsRefused(String text) {
     for (Wire each : new Wire[] {wire, toFollower}) {
-      ReceivedResponse refused = each.ask("GET", "/v1/kv/k?min_version=" + text);
+      ReceivedResponse refused = each.call("GET", "/v1/kv/k?min_version=" + text);
       assertThat(refused.status()).isEqualTo(400);
-      assertThat(refused.text()).contains("min_version=" + text + ": min_version takes a token");
+      assertThat(refused.text()).contains("min_version=" + text + ": min_version takes a revision");
     }
   }
 
   @Test
   void readOfADisconnectedClientIsCancelled() {
-    CompletableFuture<Reached> reached = new CompletableFuture<>();
+    CompletableFuture<VersionWaitOutcome> reached = new CompletableFuture<>();
     follower.node.reached = reached;
     toFollower.send("GET /v1/kv/k?min_version=3.7 HTTP/1.1\r\nHost: a\r\n\r\n");
     toFollower.channel.close();

@@ -25,11 +25,11 @@ final class TimeToLiveTest {
   void expiredValueIsDeletedWithItsOwnVersion() {
     wire.put(KEY + "?ttl=30s&w=2", "v");
     leader.passTime(29 * SECOND);
-    assertThat(wire.ask("GET", KEY).text()).isEqualTo("v");
+    assertThat(wire.call("GET", KEY).text()).isEqualTo("v");
     leader.passTime(SECOND);
-    assertThat(wire.ask("GET", KEY).status()).isEqualTo(404);
+    assertThat(wire.call("GET", KEY).status()).isEqualTo(404);
     assertThat(leader.lastVersion()).isEqualTo(2);
-    assertThat(wire.ask("GET", "/v1/writes/1.2").text())
+    assertThat(wire.call("GET", "/v1/writes/1.2").text())
         .contains("\"key\":\"k\",\"required\":2,\"acks\":5,\"confirmed\":true");
   }
 
@@ -39,17 +39,17 @@ final class TimeToLiveTest {
         .isEqualTo(
             "{\"key\":\"k\",\"version\":1,\"epoch\":1,\"acks\":3,\"required\":3,"
                 + "\"expires_at_ms\":30000}");
-    ReceivedResponse json = wire.ask("GET", KEY, JSON);
+    ReceivedResponse json = wire.call("GET", KEY, JSON);
     assertThat(json.text())
         .isEqualTo(
             "{\"key\":\"k\",\"value\":\"v\",\"version\":1,\"epoch\":1,\"expires_at_ms\":30000}");
-    assertThat(wire.ask("GET", KEY).headers()).doesNotContainKey("expires-at-ms");
+    assertThat(wire.call("GET", KEY).headers()).doesNotContainKey("expires-at-ms");
   }
 
   @Test
   void responsesOmitTheExpiryOfAPermanentValue() {
     assertThat(wire.put(KEY, "v").text()).doesNotContain("expires");
-    assertThat(wire.ask("GET", KEY, JSON).text()).doesNotContain("expires");
+    assertThat(wire.call("GET", KEY, JSON).text()).doesNotContain("expires");
   }
 
   @Test
@@ -57,7 +57,7 @@ final class TimeToLiveTest {
     wire.put(KEY + "?ttl=1s", "v");
     wire.put(KEY, "stays");
     leader.passTime(2 * SECOND);
-    assertThat(wire.ask("GET", KEY).text()).isEqualTo("stays");
+    assertThat(wire.call("GET", KEY).text()).isEqualTo("stays");
     assertThat(leader.lastVersion()).isEqualTo(2);
   }
 
@@ -66,7 +66,7 @@ final class TimeToLiveTest {
     wire.put(KEY + "?ttl=1s", "v");
     wire.put(KEY + "?ttl=500ms", "shorter");
     leader.passTime(SECOND / 2);
-    assertThat(wire.ask("GET", KEY).status()).isEqualTo(404);
+    assertThat(wire.call("GET", KEY).status()).isEqualTo(404);
     leader.passTime(SECOND);
     assertThat(leader.lastVersion()).isEqualTo(3);
   }
@@ -76,11 +76,11 @@ final class TimeToLiveTest {
     String body =
         "[{\"op\":\"put\",\"key\":\"k\",\"value\":\"v\",\"ttl\":\"1s\"},"
             + "{\"op\":\"put\",\"key\":\"stays\",\"value\":\"v\"}]";
-    assertThat(wire.askWith("POST", "/v1/batch", body).status()).isEqualTo(200);
-    assertThat(wire.ask("GET", KEY, JSON).text()).contains("\"expires_at_ms\":1000");
+    assertThat(wire.callWithBody("POST", "/v1/batch", body).status()).isEqualTo(200);
+    assertThat(wire.call("GET", KEY, JSON).text()).contains("\"expires_at_ms\":1000");
     leader.passTime(SECOND);
-    assertThat(wire.ask("GET", KEY).status()).isEqualTo(404);
-    assertThat(wire.ask("GET", "/v1/kv/stays").text()).isEqualTo("v");
+    assertThat(wire.call("GET", KEY).status()).isEqualTo(404);
+    assertThat(wire.call("GET", "/v1/kv/stays").text()).isEqualTo("v");
   }
 
   /** The quorum of the value has to confirm its expiry, too. */
@@ -89,11 +89,11 @@ final class TimeToLiveTest {
     wire.put(KEY + "?ttl=1s&w=2", "v");
     leader.holding();
     leader.passTime(SECOND);
-    assertThat(wire.ask("GET", KEY).text()).isEqualTo("v");
-    assertThat(wire.ask("GET", KEY + "?consistency=local").status()).isEqualTo(404);
+    assertThat(wire.call("GET", KEY).text()).isEqualTo("v");
+    assertThat(wire.call("GET", KEY + "?consistency=local").status()).isEqualTo(404);
     leader.deliver(0, 2);
     leader.deliver(1, 2);
-    assertThat(wire.ask("GET", KEY).status()).isEqualTo(404);
+    assertThat(wire.call("GET", KEY).status()).isEqualTo(404);
   }
 
   /** A store of 200 bytes fits one key, but not its expiry as well. */
@@ -115,7 +115,7 @@ final class TimeToLiveTest {
 
   @Test
   void deleteAcceptsNoTimeToLive() {
-    ReceivedResponse refused = wire.ask("DELETE", KEY + "?ttl=1s");
+    ReceivedResponse refused = wire.call("DELETE", KEY + "?ttl=1s");
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("a delete takes no ttl");
   }

@@ -25,12 +25,12 @@ final class PageTest {
 
   @Test
   void onlyBrowsersGetThePage() {
-    ReceivedResponse page = wire.ask("GET", "/", BROWSER);
+    ReceivedResponse page = wire.call("GET", "/", BROWSER);
     assertThat(page.status()).isEqualTo(200);
     assertThat(page.header("Content-Type")).isEqualTo("text/html; charset=utf-8");
     assertThat(page.header("Content-Security-Policy")).contains("default-src 'none'");
     for (String accept : List.of("Accept: application/json", "Accept: */*", "X-None: 1")) {
-      ReceivedResponse none = wire.ask("GET", "/", accept);
+      ReceivedResponse none = wire.call("GET", "/", accept);
       assertThat(none.status()).isEqualTo(404);
       assertThat(none.text()).contains("\"detail\":\"there is nothing at /\"");
     }
@@ -39,7 +39,7 @@ final class PageTest {
   @Test
   void pageNeedsNothingButItsOwnFiles() {
     Set<String> files = new HashSet<>();
-    read(wire.ask("GET", "/", BROWSER).text(), files);
+    read(wire.call("GET", "/", BROWSER).text(), files);
     assertThat(files).hasSizeGreaterThan(8);
   }
 
@@ -48,7 +48,7 @@ final class PageTest {
     Matcher named = NAMED.matcher(text);
     while (named.find()) {
       if (files.add(named.group(1))) {
-        ReceivedResponse file = wire.ask("GET", "/page/" + named.group(1));
+        ReceivedResponse file = wire.call("GET", "/page/" + named.group(1));
         assertThat(file.status()).as(named.group(1)).isEqualTo(200);
         read(file.text(), files);
       }
@@ -58,7 +58,7 @@ final class PageTest {
   @Test
   void otherFilesAreNotServed() {
     for (String path : List.of("/page/", "/page/Page.class", "/page/x.js", "/page/..%2Fa.css")) {
-      assertThat(wire.ask("GET", path).status()).as(path).isEqualTo(404);
+      assertThat(wire.call("GET", path).status()).as(path).isEqualTo(404);
     }
   }
 }

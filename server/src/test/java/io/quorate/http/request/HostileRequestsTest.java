@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * {@link HostileBytes} are refused with 400 wherever they are split. Neither they nor anything after them is executed, and the connection is closed.
+ * {@link HostileBytes} are refused with 400 wherever they are split. Neither they nor anything
+ * after them is executed, and the connection is closed.
  */
 final class HostileRequestsTest {
 
@@ -102,7 +103,10 @@ final class HostileRequestsTest {
     }
   }
 
-  /** Sends the input alone and after a valid request, followed by a request that must not be executed. */
+  /**
+   * Sends the input alone and after a valid request, followed by a request that must not be
+   * executed.
+   */
   private static void assertRefused(Node node, String hostile) {
     Side side = node.start();
     for (String before : List.of("", node.request("v"))) {

@@ -11,8 +11,8 @@ import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.TestOptions;
 import io.quorate.http.Wire;
+import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.http.exchange.ReceivedBytes;
 import io.quorate.http.exchange.Routes;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ final class ReceivedBodiesTest {
   }
 
   private long reserved() {
-    ReceivedBytes budget = routes.find(HttpMethod.PUT, "/v1/kv/k").budget();
+    BodyBudget budget = routes.find(HttpMethod.PUT, "/v1/kv/k").budget();
     return budget == null ? -1 : budget.reserved();
   }
 
@@ -62,7 +62,7 @@ final class ReceivedBodiesTest {
     Wire chunked = wire.another();
     chunked.send("PUT /v1/kv/c HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n1\r\nv");
     chunked.response().assertNotApplied(503);
-    assertThat(wire.ask("GET", "/livez").status()).isEqualTo(200);
+    assertThat(wire.call("GET", "/livez").status()).isEqualTo(200);
     for (Wire one : receiving) {
       one.send("v");
       assertThat(one.response().status()).isEqualTo(200);
@@ -124,7 +124,7 @@ final class ReceivedBodiesTest {
             8,
             HttpOptions.DEFAULT.timeouts(),
             HttpOptions.DEFAULT.maxRequests(),
-            HttpOptions.DEFAULT.maxAnswerBytes(),
+            HttpOptions.DEFAULT.maxResponseBytes(),
             HttpOptions.DEFAULT.watching(),
             HttpOptions.DEFAULT.origins(),
             false);

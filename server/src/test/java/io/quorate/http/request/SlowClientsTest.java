@@ -11,7 +11,10 @@ import io.quorate.http.wire.IdleCloseHandlerTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How long a client may take to send a request: from its first byte, however slowly the rest arrives. */
+/**
+ * How long a client may take to send a request: from its first byte, however slowly the rest
+ * arrives.
+ */
 @SuppressWarnings("StringConcatToTextBlock") // line ends are the point
 final class SlowClientsTest {
 

@@ -25,9 +25,9 @@ final class QueryTest {
   void plusIsASpaceInAQueryAndAPlusInAPath() {
     wire.put("/v1/kv/new%20york", "v");
     wire.put("/v1/kv/new+york", "v");
-    assertThat(wire.ask("GET", "/v1/kv?prefix=new+y").text()).contains("\"new york\"");
-    assertThat(wire.ask("GET", "/v1/kv?prefix=new%2By").text()).contains("\"new+york\"");
-    assertThat(wire.ask("GET", "/v1/kv?after=new+york").text())
+    assertThat(wire.call("GET", "/v1/kv?prefix=new+y").text()).contains("\"new york\"");
+    assertThat(wire.call("GET", "/v1/kv?prefix=new%2By").text()).contains("\"new+york\"");
+    assertThat(wire.call("GET", "/v1/kv?after=new+york").text())
         .contains("\"new+york\"")
         .doesNotContain("\"new york\"");
     wire.send(Wire.request("GET", "/v1/watch?from=1.1&prefix=new+%C3%A9", ""));
@@ -38,9 +38,9 @@ final class QueryTest {
   @CsvSource({"a+b%20c, a b c", "a%2Bb, a+b", "+, ' '", "%2b+%2B, + +"})
   void parameterIsDecodedLikeAFormField(String sent, String meant) {
     Query query = new Query("x=1&prefix=" + sent);
-    Faults faults = new Faults();
+    ValidationErrors faults = new ValidationErrors();
     assertThat(query.parameter("prefix", faults)).isEqualTo(meant);
-    assertThat(Parameters.bound(query, "prefix", faults)).isEqualTo(Key.of(meant));
+    assertThat(Parameters.keyOrPrefix(query, "prefix", faults)).isEqualTo(Key.of(meant));
     assertThat(faults.any()).isFalse();
   }
 
@@ -78,7 +78,7 @@ final class QueryTest {
 
   @Test
   void timeToLiveInTheQueryOfABatchIsReportedAsIgnored() {
-    ReceivedResponse written = wire.askWith("POST", "/v1/batch?w=1&ttl=30s", BATCH);
+    ReceivedResponse written = wire.callWithBody("POST", "/v1/batch?w=1&ttl=30s", BATCH);
     assertThat(written.status()).isEqualTo(200);
     assertThat(written.header("Ignored-Parameters")).isEqualTo("ttl");
   }
@@ -92,6 +92,6 @@ final class QueryTest {
   @Test
   void responseToAReadOmitsIgnoredParameters() {
     wire.put("/v1/kv/k", "v");
-    assertThat(wire.ask("GET", "/v1/kv/k?x=1").header("Ignored-Parameters")).isEmpty();
+    assertThat(wire.call("GET", "/v1/kv/k?x=1").header("Ignored-Parameters")).isEmpty();
   }
 }

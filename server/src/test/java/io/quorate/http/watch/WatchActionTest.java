@@ -15,7 +15,7 @@ import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
 import io.quorate.http.exchange.HttpOptions;
-import io.quorate.replication.api.BrokenOffException;
+import io.quorate.replication.api.StreamAbortedException;
 import io.quorate.replication.api.WatchPart;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +33,7 @@ final class WatchActionTest {
 
   private static WatchPart expired() {
     Mutation event = new Mutation(Key.of("a"), null, 3, 17, EXPIRY);
-    return new WatchPart.Events(Unpooled.wrappedBuffer(EventText.of(event)));
+    return new WatchPart.Events(Unpooled.wrappedBuffer(EventEncoder.of(event)));
   }
 
   /** The content of all received chunks, without their framing. */
@@ -47,7 +47,7 @@ final class WatchActionTest {
     assertThat(leader.node.watches).containsExactly("3.16 a 7000000000");
     assertThat(received())
         .contains("content-type: text/event-stream", ": watching after 3.16\nid: 3.16\n\n");
-    leader.node.watch.tell(expired());
+    leader.node.watch.emit(expired());
     assertThat(received())
         .contains(
             """
@@ -56,7 +56,7 @@ final class WatchActionTest {
             data: {"key":"a","version":17,"epoch":3,"expired":true}
 
             """);
-    leader.node.watch.tell(
+    leader.node.watch.emit(
         new WatchPart.Alive(new Revision(3, 17), "held back by 3.18, 1 of 2 followers"));
     assertThat(received()).contains(": held back by 3.18, 1 of 2 followers\nid: 3.17\n\n");
   }
@@ -64,33 +64,33 @@ final class WatchActionTest {
   @ParameterizedTest
   @ValueSource(strings = {"1", "01.1", "1.01", "0.00"})
   void malformedRevisionIsRefused(String text) {
-    ReceivedResponse from = wire.ask("GET", "/v1/watch?from=" + text);
+    ReceivedResponse from = wire.call("GET", "/v1/watch?from=" + text);
     assertThat(from.status()).isEqualTo(400);
-    assertThat(from.text()).contains("from=" + text + ": from takes a token");
-    ReceivedResponse last = wire.ask("GET", WATCH, "Last-Event-ID: " + text);
+    assertThat(from.text()).contains("from=" + text + ": from takes a revision");
+    ReceivedResponse last = wire.call("GET", WATCH, "Last-Event-ID: " + text);
     assertThat(last.status()).isEqualTo(400);
-    assertThat(last.text()).contains("Last-Event-ID: " + text + ": Last-Event-ID takes a token");
+    assertThat(last.text()).contains("Last-Event-ID: " + text + ": Last-Event-ID takes a revision");
     assertThat(leader.node.watches).isEmpty();
   }
 
   @Test
   void cutEndsTheWatchAndItsConnection() {
     wire.send(Wire.request("GET", WATCH, "") + Wire.request("GET", "/livez", ""));
-    leader.node.watch.tell(new WatchPart.Cut(new Revision(3, 16), "too slow"));
+    leader.node.watch.emit(new WatchPart.Cut(new Revision(3, 16), "too slow"));
     assertThat(received())
         .contains("id: 3.16\nevent: cut\ndata: {\"resume\":\"3.16\",\"reason\":\"too slow\"}\n\n")
         .endsWith("\r\n0\r\n\r\n")
         .containsOnlyOnce("HTTP/1.1");
     assertThat(wire.isOpen()).isFalse();
     assertThat(leader.node.watch.closes).isOne();
-    assertThat(leader.node.watch.asks).isOne();
+    assertThat(leader.node.watch.nextCalls).isOne();
   }
 
   @Test
   void incompleteEventClosesTheConnectionWithoutTheLastChunk() {
     wire.send(Wire.request("GET", WATCH, ""));
-    leader.node.watch.tell(new WatchPart.Events(Unpooled.wrappedBuffer(new byte[] {'i', 'd'})));
-    leader.node.watch.fail(new BrokenOffException("gone"));
+    leader.node.watch.emit(new WatchPart.Events(Unpooled.wrappedBuffer(new byte[] {'i', 'd'})));
+    leader.node.watch.fail(new StreamAbortedException("gone"));
     assertThat(received()).endsWith("\r\n2\r\nid\r\n");
     assertThat(wire.isOpen()).isFalse();
     assertThat(leader.node.watch.closes).isOne();
@@ -122,11 +122,11 @@ final class WatchActionTest {
   void halfClosedClientKeepsWatchingUntilItsSlotIsNeeded() {
     wire.send(Wire.request("GET", WATCH, ""));
     wire.channel.pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
-    leader.node.watch.tell(expired());
+    leader.node.watch.emit(expired());
     assertThat(received()).contains("id: 3.17\n");
     assertThat(wire.isOpen()).isTrue();
     Wire second = wire.another().send(Wire.request("GET", WATCH, ""));
-    assertThat(received()).contains("event: cut\n", "another client needs the place");
+    assertThat(received()).contains("event: cut\n", "another client needs the watch slot");
     assertThat(wire.isOpen()).isFalse();
     assertThat(new String(second.received(), ISO_8859_1)).startsWith("HTTP/1.1 200 OK");
     Wire third = wire.another().send(Wire.request("GET", WATCH, ""));
@@ -136,7 +136,7 @@ final class WatchActionTest {
 
   @Test
   void watchFromAnEvictedRevisionGetsTheOldestAvailableOne() {
-    ReceivedResponse gone = new Wire(new TestFollower(), options).ask("GET", WATCH);
+    ReceivedResponse gone = new Wire(new TestFollower(), options).call("GET", WATCH);
     assertThat(gone.status()).isEqualTo(410);
     assertThat(gone.text()).contains("\"oldest\":\"2.7\"", "from=2.7");
   }
@@ -147,7 +147,7 @@ final class WatchActionTest {
     assertThat(received())
         .doesNotContain("transfer-encoding")
         .endsWith("\r\n\r\n: watching after 3.16\nid: 3.16\n\n");
-    leader.node.watch.tell(expired());
+    leader.node.watch.emit(expired());
     assertThat(received()).startsWith("id: 3.17\n").endsWith("}\n\n");
     HttpChannelInitializer.stop(wire.channel);
     assertThat(received()).startsWith("id: 3.17\nevent: cut\n").endsWith("}\n\n");
@@ -156,7 +156,7 @@ final class WatchActionTest {
 
   @Test
   void headerFieldsDisableProxyBufferingAndDeclareUtf8() {
-    ReceivedResponse head = wire.ask("HEAD", WATCH);
+    ReceivedResponse head = wire.call("HEAD", WATCH);
     assertThat(head.header("Content-Type")).isEqualTo("text/event-stream; charset=utf-8");
     assertThat(head.header("X-Accel-Buffering")).isEqualTo("no");
     assertThat(head.header("Cache-Control")).isEqualTo("no-store");

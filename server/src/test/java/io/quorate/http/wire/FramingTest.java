@@ -51,7 +51,7 @@ final class FramingTest {
         split.send(request.substring(at));
         assertThat(split.response().text())
             .isEqualTo("{\"key\":\"a/b\",\"version\":1,\"epoch\":1,\"acks\":1,\"required\":1}");
-        assertThat(split.ask("GET", "/v1/kv/a/b").text()).isEqualTo("value");
+        assertThat(split.call("GET", "/v1/kv/a/b").text()).isEqualTo("value");
       }
     }
   }
@@ -60,7 +60,7 @@ final class FramingTest {
   void putWorksByteByByte() {
     Wire.request("PUT", "/v1/kv/k", "value").chars().forEach(c -> wire.send("" + (char) c));
     assertThat(wire.response().status()).isEqualTo(200);
-    assertThat(wire.ask("GET", "/v1/kv/k").text()).isEqualTo("value");
+    assertThat(wire.call("GET", "/v1/kv/k").text()).isEqualTo("value");
   }
 
   @ParameterizedTest
@@ -173,7 +173,7 @@ final class FramingTest {
     String chunk = "1000\r\n" + "v".repeat(4096) + "\r\n";
     wire.send(CHUNKED + chunk.repeat(256) + "0\r\n\r\n");
     assertThat(wire.response().status()).isEqualTo(200);
-    assertThat(wire.ask("GET", "/v1/kv/k").body()).hasSize(1 << 20);
+    assertThat(wire.call("GET", "/v1/kv/k").body()).hasSize(1 << 20);
   }
 
   @Test
@@ -205,9 +205,9 @@ final class FramingTest {
     HttpOptions small = TestOptions.withMaxValueBytes(3);
     for (String method : List.of("GET", "DELETE")) {
       Wire connection = new Wire(leader, small);
-      connection.askWith("PUT", "/v1/kv/k", "v");
-      assertThat(connection.askWith(method, "/v1/kv/k", "abc").status()).isEqualTo(200);
-      assertThat(connection.askWith(method, "/v1/kv/k", "abcd").status()).isEqualTo(413);
+      connection.callWithBody("PUT", "/v1/kv/k", "v");
+      assertThat(connection.callWithBody(method, "/v1/kv/k", "abc").status()).isEqualTo(200);
+      assertThat(connection.callWithBody(method, "/v1/kv/k", "abcd").status()).isEqualTo(413);
       assertThat(connection.isOpen()).isFalse();
     }
   }

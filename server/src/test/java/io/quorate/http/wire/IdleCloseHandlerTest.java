@@ -55,16 +55,16 @@ public final class IdleCloseHandlerTest {
   void activeConnectionStaysOpen() {
     for (int i = 0; i < 10; i++) {
       passSeconds(wire, 50);
-      assertThat(wire.ask("GET", "/livez").status()).isEqualTo(200);
+      assertThat(wire.call("GET", "/livez").status()).isEqualTo(200);
     }
   }
 
   @Test
   void clientWithinTheIdleTimeoutIsAlwaysServed() {
-    assertThat(wire.ask("GET", "/livez").header("Keep-Alive")).isEqualTo("timeout=54");
+    assertThat(wire.call("GET", "/livez").header("Keep-Alive")).isEqualTo("timeout=54");
     for (int seconds = 50; seconds <= 89; seconds++) {
       passSeconds(wire, seconds);
-      assertThat(wire.ask("GET", "/livez").status()).isEqualTo(200);
+      assertThat(wire.call("GET", "/livez").status()).isEqualTo(200);
     }
     passSeconds(wire, 105);
     assertThat(wire.isOpen()).isFalse();
@@ -88,7 +88,7 @@ public final class IdleCloseHandlerTest {
   @Test
   void connectionOfALeaderMayIdleForTenMinutes() {
     Wire link = new Wire(new TestFollower());
-    assertThat(link.askWith("POST", "/v1/replication/append", "x").status()).isEqualTo(200);
+    assertThat(link.callWithBody("POST", "/v1/replication/append", "x").status()).isEqualTo(200);
     passSeconds(link, 599);
     assertThat(link.isOpen()).isTrue();
     passSeconds(link, 30);

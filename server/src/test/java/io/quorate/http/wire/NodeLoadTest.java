@@ -25,13 +25,13 @@ final class NodeLoadTest {
       first.send(Wire.request("PUT", "/v1/kv/k" + i, "v"));
     }
     assertRefused(wire.put("/v1/kv/more", "v"), 429);
-    assertRefused(wire.ask("DELETE", "/v1/kv/%6Dore"), 429);
-    assertThat(wire.ask("GET", "/v1/kv/k").status()).isEqualTo(429);
+    assertRefused(wire.call("DELETE", "/v1/kv/%6Dore"), 429);
+    assertThat(wire.call("GET", "/v1/kv/k").status()).isEqualTo(429);
     assertThat(leader.lastVersion()).isEqualTo(3);
     assertThat(wire.isOpen()).isTrue();
     leader.deliver(0, 1);
     assertThat(first.response().status()).isEqualTo(200);
-    assertThat(wire.ask("GET", "/v1/kv/k0").status()).isEqualTo(200);
+    assertThat(wire.call("GET", "/v1/kv/k0").status()).isEqualTo(200);
   }
 
   @Test
@@ -41,9 +41,9 @@ final class NodeLoadTest {
       wire.another().send(Wire.request("PUT", "/v1/kv/k" + i, "v"));
     }
     for (String path : new String[] {"/livez", "/readyz", "/v1/status", "/v1/writes/1.1"}) {
-      assertThat(wire.ask("GET", path).status()).isEqualTo(200);
+      assertThat(wire.call("GET", path).status()).isEqualTo(200);
     }
-    assertThat(wire.askWith("POST", "/v1/replication/append", "x").status()).isEqualTo(200);
+    assertThat(wire.callWithBody("POST", "/v1/replication/append", "x").status()).isEqualTo(200);
   }
 
   @Test
@@ -64,9 +64,9 @@ final class NodeLoadTest {
     for (int i = 0; i < 3; i++) {
       first.send(Wire.request("PUT", "/v1/kv/k" + i, "v"));
     }
-    assertThat(wire.ask("GET", "/v1/kv/k").status()).isEqualTo(429);
+    assertThat(wire.call("GET", "/v1/kv/k").status()).isEqualTo(429);
     first.channel.close().syncUninterruptibly();
-    assertThat(wire.ask("GET", "/v1/kv/k").status()).isEqualTo(404);
+    assertThat(wire.call("GET", "/v1/kv/k").status()).isEqualTo(404);
   }
 
   @Test
@@ -78,7 +78,7 @@ final class NodeLoadTest {
     assertRefused(wire.put("/v1/kv/b", "v"), 503);
     leader.deliver(0, 2);
     assertThat(first.responses()).extracting(ReceivedResponse::status).containsExactly(200, 200);
-    assertThat(wire.ask("GET", "/v1/kv/k").status()).isEqualTo(200);
+    assertThat(wire.call("GET", "/v1/kv/k").status()).isEqualTo(200);
   }
 
   private static void assertRefused(ReceivedResponse refusal, int status) {

@@ -17,26 +17,26 @@ final class FailureDetectorTest {
 
   @Test
   void countRestartsForAnotherEpochOrNode() {
-    assertThat(detector.endsWith(1, "a")).isFalse();
+    assertThat(detector.recordMiss(1, "a")).isFalse();
     assertThat(pollsUntilFailure()).isEqualTo(10);
-    assertThat(detector.endsWith(2, "b")).isFalse();
+    assertThat(detector.recordMiss(2, "b")).isFalse();
     assertThat(pollsUntilFailure()).isEqualTo(10);
   }
 
   @Test
   void refusalsDoubleTheWaitUntilReset() {
     for (int polls : new int[] {20, 40, 80, 160, 320, 320}) {
-      detector.refused();
+      detector.backOff();
       assertThat(pollsUntilFailure()).isEqualTo(polls);
     }
-    assertThat(detector.endsWith(2, "a")).isFalse();
+    assertThat(detector.recordMiss(2, "a")).isFalse();
     detector.reset();
     assertThat(pollsUntilFailure()).isEqualTo(10);
   }
 
   private int pollsUntilFailure() {
     int polls = 0;
-    while (polls < 1_000 && !detector.endsWith(2, "a")) {
+    while (polls < 1_000 && !detector.recordMiss(2, "a")) {
       polls++;
     }
     return polls;

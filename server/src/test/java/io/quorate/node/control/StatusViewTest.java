@@ -39,7 +39,7 @@ final class StatusViewTest {
     StatusView view = StatusView.read(status.toString().replace('\'', '"'));
     assertThat(view.epoch()).isEqualTo(7);
     assertThat(view.leader()).hasToString("http://l");
-    assertThat(view.lostFor("http://spare").map(StatusView.Follower::url).orElse("nobody"))
+    assertThat(view.removalCandidate("http://spare").map(StatusView.Follower::url).orElse("nobody"))
         .isEqualTo(lost);
   }
 

@@ -44,14 +44,14 @@ final class LogSetupTest {
 
   @Test
   void environmentChoosesTheLogFormat() {
-    assertThat(LogSetup.lines(environment(""))).isInstanceOf(LogLines.class);
-    assertThat(LogSetup.lines(environment("TEXT"))).isInstanceOf(LogLines.class);
-    assertThat(LogSetup.lines(environment("json"))).isInstanceOf(JsonLogLines.class);
+    assertThat(LogSetup.encoder(environment(""))).isInstanceOf(TextLogEncoder.class);
+    assertThat(LogSetup.encoder(environment("TEXT"))).isInstanceOf(TextLogEncoder.class);
+    assertThat(LogSetup.encoder(environment("json"))).isInstanceOf(JsonLogEncoder.class);
   }
 
   @Test
   void invalidFormatIsRefusedWithTheOtherVariables() {
-    assertThat(LogSetup.lines(environment("xml"))).isInstanceOf(LogLines.class);
+    assertThat(LogSetup.encoder(environment("xml"))).isInstanceOf(TextLogEncoder.class);
     assertThatThrownBy(() -> NodeConfig.read(environment("xml")))
         .hasMessage("LOG_FORMAT: got \"xml\"; takes text or json");
   }
@@ -77,6 +77,6 @@ final class LogSetupTest {
     Logger logger = context.getLogger("some.place.Sender");
     LoggingEvent event =
         new LoggingEvent("caller", logger, level, "a {}", thrown, new Object[] {1});
-    return new String(new LogLines().encode(event), UTF_8);
+    return new String(new TextLogEncoder().encode(event), UTF_8);
   }
 }

@@ -13,9 +13,9 @@ final class FailoverTest {
 
   @Test
   void clusterOfAnEarlierReleaseWaitsForAnOperator() {
-    Failover node = Failover.learned(null, stored::add);
-    node.learn(null); // its leader has no setting either
-    node.learnFirst(null);
+    Failover node = Failover.inherited(null, stored::add);
+    node.adoptFromLeader(null); // its leader has no setting either
+    node.adoptIfUnset(null);
     assertThat(node.isAutomatic()).isFalse();
     assertThat(node.known()).isNull();
     assertThat(stored).isEmpty();
@@ -23,20 +23,20 @@ final class FailoverTest {
 
   @Test
   void nodeAdoptsAndPersistsItsLeadersSetting() {
-    Failover node = Failover.learned(null, stored::add);
-    node.learn(true);
-    node.learn(null); // a heartbeat without fields changes nothing
+    Failover node = Failover.inherited(null, stored::add);
+    node.adoptFromLeader(true);
+    node.adoptFromLeader(null); // a heartbeat without fields changes nothing
     assertThat(node.isAutomatic()).isTrue();
-    node.learn(false);
+    node.adoptFromLeader(false);
     assertThat(node.isAutomatic()).isFalse();
     assertThat(stored).containsExactly(true, false);
   }
 
   @Test
   void nodeThatLostItsDiskAdoptsAnyPeersSetting() {
-    Failover emptied = Failover.learned(null, stored::add);
-    emptied.learnFirst(true);
-    emptied.learnFirst(false);
+    Failover emptied = Failover.inherited(null, stored::add);
+    emptied.adoptIfUnset(true);
+    emptied.adoptIfUnset(false);
     assertThat(emptied.isAutomatic()).isTrue();
     assertThat(stored).containsExactly(true);
   }
@@ -44,8 +44,8 @@ final class FailoverTest {
   @Test
   void configuredNodeKeepsItsOwnSetting() {
     Failover node = Failover.configured(false);
-    node.learn(true);
-    node.learnFirst(true);
+    node.adoptFromLeader(true);
+    node.adoptIfUnset(true);
     assertThat(node.isAutomatic()).isFalse();
   }
 }

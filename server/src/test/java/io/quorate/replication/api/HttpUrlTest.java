@@ -74,16 +74,16 @@ class HttpUrlTest {
 
   @Test
   void hostHeaderHasThePortButNoZone() {
-    assertThat(HttpUrl.parse("http://[fe80::2%eth0]:8080").map(HttpUrl::hostField))
+    assertThat(HttpUrl.parse("http://[fe80::2%eth0]:8080").map(HttpUrl::hostHeader))
         .contains("[fe80::2]:8080");
-    assertThat(HttpUrl.parse("http://node").map(HttpUrl::hostField)).contains("node:80");
+    assertThat(HttpUrl.parse("http://node").map(HttpUrl::hostHeader)).contains("node:80");
   }
 
   @Test
   void urlOfANodeHasNoPath() {
-    assertThat(HttpUrl.parse("http://n0:80/").orElseThrow().isOfNode()).isTrue();
-    assertThat(HttpUrl.parse("http://n0:80/kv").orElseThrow().isOfNode()).isFalse();
-    assertThat(HttpUrl.parse("https://n0").orElseThrow().isOfNode()).isTrue();
+    assertThat(HttpUrl.parse("http://n0:80/").orElseThrow().isNodeUrl()).isTrue();
+    assertThat(HttpUrl.parse("http://n0:80/kv").orElseThrow().isNodeUrl()).isFalse();
+    assertThat(HttpUrl.parse("https://n0").orElseThrow().isNodeUrl()).isTrue();
   }
 
   @ParameterizedTest
@@ -97,6 +97,6 @@ class HttpUrlTest {
   void urlsOfTheSameEndpointAreEqual(String one, String other, boolean same) {
     HttpUrl url = HttpUrl.parse(one).orElseThrow();
     assertThat(url.equals(HttpUrl.parse(other).orElseThrow())).isEqualTo(same);
-    assertThat(url.isSpelled(other)).isEqualTo(same);
+    assertThat(url.matches(other)).isEqualTo(same);
   }
 }

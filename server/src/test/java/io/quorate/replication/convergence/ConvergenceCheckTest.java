@@ -7,7 +7,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Revision;
 import io.quorate.replication.api.Convergence;
 import io.quorate.replication.convergence.DigestFormat.BucketSums;
-import io.quorate.replication.convergence.DigestFormat.Held;
+import io.quorate.replication.convergence.DigestFormat.KeyDigest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -109,9 +109,7 @@ class ConvergenceCheckTest {
     assertThat(check().converged()).isNull();
   }
 
-  /**
-   * The check reads the leader's state before it compares, after the digests, and at the end.
-   */
+  /** The check reads the leader's state before it compares, after the digests, and at the end. */
   @ParameterizedTest
   @CsvSource({"0, true", "1, true", "2, true", "0, false", "1, false", "2, false"})
   void endOfTheLeadershipMakesTheCheckInconclusive(int reads, boolean holdTheSame) {
@@ -137,7 +135,7 @@ class ConvergenceCheckTest {
   }
 
   private static final class FakeNode {
-    final Map<Key, Held> held = new HashMap<>();
+    final Map<Key, KeyDigest> held = new HashMap<>();
     long applied = VERSION;
     Leadership leadership = new Leadership(1, 7);
     boolean reachable = true;
@@ -148,7 +146,7 @@ class ConvergenceCheckTest {
     }
 
     void hold(String key, Revision revision, String hash) {
-      held.put(Key.of(key), new Held(revision, hash));
+      held.put(Key.of(key), new KeyDigest(revision, hash));
     }
 
     BucketSums sums(long last) {
@@ -161,8 +159,8 @@ class ConvergenceCheckTest {
       return new BucketSums(leadership, applied, last, held.size(), String.join(",", sums), sums);
     }
 
-    Map<Key, Held> bucket(int bucket) {
-      Map<Key, Held> found = new HashMap<>(held);
+    Map<Key, KeyDigest> bucket(int bucket) {
+      Map<Key, KeyDigest> found = new HashMap<>(held);
       found.keySet().removeIf(key -> StoreDigester.bucketOf(key) != bucket);
       return found;
     }
@@ -179,16 +177,16 @@ class ConvergenceCheckTest {
     private long version = VERSION;
 
     @Override
-    public ConvergenceCheck.Standing standing() {
+    public ConvergenceCheck.ClusterState clusterState() {
       version += writing ? 1 : 0;
-      return new ConvergenceCheck.Standing(
+      return new ConvergenceCheck.ClusterState(
           "leader",
           readsWhileLeading-- > 0,
           1,
           version,
           List.of(
-              new ConvergenceCheck.Standing.Follower("f0", true, true, null),
-              new ConvergenceCheck.Standing.Follower("f1", true, true, null)));
+              new ConvergenceCheck.ClusterState.Follower("f0", true, true, null),
+              new ConvergenceCheck.ClusterState.Follower("f1", true, true, null)));
     }
 
     @Override
@@ -203,12 +201,12 @@ class ConvergenceCheckTest {
     }
 
     @Override
-    public Map<Key, Held> leaderBucket(int bucket) {
+    public Map<Key, KeyDigest> leaderBucket(int bucket) {
       return leader.bucket(bucket);
     }
 
     @Override
-    public Optional<Map<Key, Held>> followerBucket(int follower, int bucket) {
+    public Optional<Map<Key, KeyDigest>> followerBucket(int follower, int bucket) {
       return Optional.of(followers.get(follower).bucket(bucket));
     }
   }

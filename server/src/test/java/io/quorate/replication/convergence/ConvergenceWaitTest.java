@@ -97,13 +97,13 @@ class ConvergenceWaitTest {
     return wait.start().toCompletableFuture().orTimeout(10, TimeUnit.SECONDS).join();
   }
 
-  private static ConvergenceCheck.Standing clusterState(boolean leading, boolean caughtUp) {
-    return new ConvergenceCheck.Standing(
+  private static ConvergenceCheck.ClusterState clusterState(boolean leading, boolean caughtUp) {
+    return new ConvergenceCheck.ClusterState(
         "leader",
         leading,
         1,
         1,
-        List.of(new ConvergenceCheck.Standing.Follower("f", true, caughtUp, null)));
+        List.of(new ConvergenceCheck.ClusterState.Follower("f", true, caughtUp, null)));
   }
 
   private static Convergence found(@Nullable Boolean converged) {

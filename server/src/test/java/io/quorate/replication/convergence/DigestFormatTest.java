@@ -26,7 +26,7 @@ final class DigestFormatTest {
 
   private static Store store() {
     NodeState state = new NodeState(1 << 20);
-    state.replay().held(new Mutation(Key.of("k"), new byte[] {1, 2}, 3, 7));
+    state.replay().checkpointEntry(new Mutation(Key.of("k"), new byte[] {1, 2}, 3, 7));
     return state.store();
   }
 
@@ -52,9 +52,9 @@ final class DigestFormatTest {
   void bucketIsReadAsItWasWritten() {
     Bucket read = DigestFormat.readBucket(bucket());
     assertThat(read.leadership()).isEqualTo(LEADERSHIP);
-    assertThat(read.held()).containsOnlyKeys(Key.of("k"));
-    assertThat(read.held().values())
-        .extracting(DigestFormat.Held::token)
+    assertThat(read.entries()).containsOnlyKeys(Key.of("k"));
+    assertThat(read.entries().values())
+        .extracting(DigestFormat.KeyDigest::revision)
         .containsExactly(new Revision(3, 7));
   }
 

@@ -9,8 +9,8 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.store.Store;
 import io.quorate.core.store.FaultInjector;
+import io.quorate.core.store.Store;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -78,8 +78,8 @@ class StoreDigesterTest {
     Leadership leadership = new Leadership(1, 1);
     ProcessIdentity process = new ProcessIdentity(1, 1);
     Node follower = Cores.follower(process);
-    Cores.answer(follower, Cores.heartbeat(leadership, follower.process()), 0);
-    Cores.answer(follower, new Append(leadership, process, 0, 0, mutations), 0);
+    Cores.send(follower, Cores.heartbeat(leadership, follower.process()), 0);
+    Cores.send(follower, new Append(leadership, process, 0, 0, mutations), 0);
     return follower.store();
   }
 }

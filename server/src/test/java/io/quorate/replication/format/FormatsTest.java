@@ -1,12 +1,12 @@
 package io.quorate.replication.format;
 
-import static io.quorate.replication.format.ReplicationFormatTest.GRANT;
 import static io.quorate.replication.format.ReplicationFormatTest.HEAD;
 import static io.quorate.replication.format.ReplicationFormatTest.HEARTBEAT;
 import static io.quorate.replication.format.ReplicationFormatTest.LEADERSHIP;
 import static io.quorate.replication.format.ReplicationFormatTest.MUTATIONS;
 import static io.quorate.replication.format.ReplicationFormatTest.PROCESS;
 import static io.quorate.replication.format.ReplicationFormatTest.PULL;
+import static io.quorate.replication.format.ReplicationFormatTest.VOTE_REQUEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,7 +18,7 @@ import io.quorate.core.data.Append;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.replication.format.ReplyFormat.SentReply;
-import io.quorate.replication.link.SpokenFormat;
+import io.quorate.replication.link.FormatNegotiator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +53,8 @@ final class FormatsTest {
             }));
     SnapshotChunk chunk = new SnapshotChunk(HEAD, PROCESS, 6, true, MUTATIONS);
     messages.put("snapshot", hex(out -> ReplicationFormat.writeSnapshot(out, format, chunk)));
-    messages.put("grant", hex(out -> ReplicationFormat.writeVoteRequest(out, format, GRANT)));
+    messages.put(
+        "grant", hex(out -> ReplicationFormat.writeVoteRequest(out, format, VOTE_REQUEST)));
     messages.put("pull", hex(out -> ReplicationFormat.writePull(out, format, PULL)));
     messages.put("invite", hex(out -> ReplicationFormat.writeInvite(out, format, LEADERSHIP)));
     messages.put("report", hex(out -> ReplyFormat.write(out, format, REPLY)));
@@ -140,7 +141,7 @@ final class FormatsTest {
 
   @Test
   void leaderUsesTheFormatOfTheFollowersResponse() {
-    SpokenFormat negotiator = new SpokenFormat();
+    FormatNegotiator negotiator = new FormatNegotiator();
     assertThat(negotiator.next()).isEqualTo(6);
     negotiator.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)));
     assertThat(negotiator.next()).isEqualTo(7);
@@ -150,27 +151,28 @@ final class FormatsTest {
 
   @Test
   void leaderReturnsToTheOldestFormatAfterADowngrade() {
-    SpokenFormat negotiator = new SpokenFormat();
+    FormatNegotiator negotiator = new FormatNegotiator();
     negotiator.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)));
     ByteBuf refusal = Unpooled.copiedBuffer("{\"status\":400}", StandardCharsets.US_ASCII);
-    assertThatThrownBy(() -> negotiator.read(400, refusal)).isInstanceOf(CorruptedFrameException.class);
+    assertThatThrownBy(() -> negotiator.read(400, refusal))
+        .isInstanceOf(CorruptedFrameException.class);
     assertThat(negotiator.next()).isEqualTo(6);
   }
 
   @Test
   void leaderStartsWithTheOldestFormatAfterALostConnection() {
-    SpokenFormat negotiator = new SpokenFormat();
+    FormatNegotiator negotiator = new FormatNegotiator();
     negotiator.read(200, written(out -> ReplyFormat.write(out, 7, REPLY)));
-    negotiator.startOver();
+    negotiator.reset();
     assertThat(negotiator.next()).isEqualTo(6);
-    assertThat(negotiator.understood()).isEqualTo(7);
+    assertThat(negotiator.negotiated()).isEqualTo(7);
   }
 
   @Test
   void leaderUsesANewerFormatIfTheFollowerRefusesTheOldest() {
-    SpokenFormat negotiator = new SpokenFormat();
+    FormatNegotiator negotiator = new FormatNegotiator();
     ByteBuf refusal = written(new Formats(7, 8)::write);
-    assertThatThrownBy(() -> negotiator.read(Formats.NOT_SPOKEN, refusal))
+    assertThatThrownBy(() -> negotiator.read(Formats.UNSUPPORTED_STATUS, refusal))
         .isInstanceOf(CorruptedFrameException.class);
     assertThat(negotiator.next()).isEqualTo(8);
   }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
-import io.quorate.core.data.Membership;
 import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Membership;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,13 +17,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class PeerFieldsTest {
 
   private static final PeerFields EMPTY =
-      new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, null, null);
+      new PeerFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, null, null);
 
   private static final JointConfig CONFIG = new JointConfig(9, -1, Long.MIN_VALUE, 63, 0);
 
   private static final Membership MEMBERS =
       new Membership(List.of("http://a", "http://b:1"), 1, 3, 100, 1000)
-          .with(new JointConfig(7, 0b01, 0b11, 1, JointConfig.NOBODY));
+          .with(new JointConfig(7, 0b01, 0b11, 1, JointConfig.NO_NODE));
 
   private static ByteBuf written(PeerFields fields, int format) {
     ByteBuf out = Unpooled.buffer();
@@ -37,10 +37,11 @@ final class PeerFieldsTest {
         List.of(
             new PeerFields(1_800_000_000_000L, true, 0, false, null, null),
             new PeerFields(-1, false, 63, true, null, null),
-            new PeerFields(7, null, LeaderInfo.NOT_TOLD, false, null, null),
-            new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, CONFIG, null),
-            new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, null, MEMBERS),
-            new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, null, MEMBERS.seenBy("http://c")),
+            new PeerFields(7, null, LeaderInfo.UNKNOWN_INDEX, false, null, null),
+            new PeerFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, CONFIG, null),
+            new PeerFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, null, MEMBERS),
+            new PeerFields(
+                0, null, LeaderInfo.UNKNOWN_INDEX, false, null, MEMBERS.seenBy("http://c")),
             new PeerFields(7, true, 2, true, CONFIG, MEMBERS),
             EMPTY)) {
       assertThat(PeerFields.read(written(fields, 7), 7)).isEqualTo(fields);
@@ -82,8 +83,8 @@ final class PeerFieldsTest {
   void incompleteConfigAndMembersAreRefused() {
     for (PeerFields fields :
         List.of(
-            new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, CONFIG, null),
-            new PeerFields(0, null, LeaderInfo.NOT_TOLD, false, null, MEMBERS))) {
+            new PeerFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, CONFIG, null),
+            new PeerFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, null, MEMBERS))) {
       ByteBuf field = written(fields, 8);
       int tag = field.readUnsignedByte();
       ByteBuf complete = field.readSlice(field.readUnsignedShort());

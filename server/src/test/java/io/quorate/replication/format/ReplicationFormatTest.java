@@ -9,8 +9,8 @@ import io.netty.handler.codec.CorruptedFrameException;
 import io.quorate.core.data.Append;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.EpochState;
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.data.Heartbeat;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
@@ -20,7 +20,7 @@ import io.quorate.core.data.Pull;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
-import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.VoteRequest;
 import io.quorate.replication.AlteredBodies;
 import io.quorate.replication.format.ReplicationFormat.HeartbeatMessage;
 import java.util.Collections;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 public class ReplicationFormatTest {
 
-  static final int FORMAT = Formats.OURS.newest();
+  static final int FORMAT = Formats.SUPPORTED.newest();
   static final Leadership LEADERSHIP = new Leadership(3, -7);
   private static final Leadership EARLIER = new Leadership(2, Long.MIN_VALUE);
   static final ProcessIdentity PROCESS = new ProcessIdentity(0x1234_5678_9abc_def0L, -2);
@@ -75,10 +75,10 @@ public class ReplicationFormatTest {
               "http://leader:8080",
               new Membership(List.of("http://leader:1", "http://f:1"), 1, 3, 100, 1000),
               null,
-              LeaderInfo.NOT_TOLD,
+              LeaderInfo.UNKNOWN_INDEX,
               false),
           0);
-  static final VoteRequest GRANT = new VoteRequest(LEADERSHIP, EARLIER, true, 2, 900, 3);
+  static final VoteRequest VOTE_REQUEST = new VoteRequest(LEADERSHIP, EARLIER, true, 2, 900, 3);
   static final Pull PULL = new Pull(LEADERSHIP, PROCESS, 5, 6, 38);
   private static final EpochState EPOCH_STATE =
       new EpochState(
@@ -100,7 +100,8 @@ public class ReplicationFormatTest {
   void flagsAndFieldsOfAHeartbeatAreNotMixedUp() {
     Heartbeat unclean =
         new Heartbeat(LEADERSHIP, ProcessIdentity.NONE, 39, false, true, 42, 40, 12, 0, 2, 7);
-    LeaderInfo leaderInfo = new LeaderInfo("l", "http://l", HEARTBEAT.card().members(), true, 0, true);
+    LeaderInfo leaderInfo =
+        new LeaderInfo("l", "http://l", HEARTBEAT.leaderInfo().members(), true, 0, true);
     HeartbeatMessage message = new HeartbeatMessage(unclean, leaderInfo, 1_800_000_000_000L);
     assertThat(ReplicationFormat.readHeartbeat(heartbeat(message))).isEqualTo(message);
   }
@@ -108,15 +109,15 @@ public class ReplicationFormatTest {
   @Test
   void leaderThatEncryptsKeepsItsPort() {
     Membership members = new Membership(List.of("http://a", "http://b:81"), 1, 3, 100, 1000);
-    assertThat(new LeaderInfo("l", "u", members, true, 0, true).address().forNodes())
+    assertThat(new LeaderInfo("l", "u", members, true, 0, true).address().peerUrl())
         .isEqualTo("https://a:80");
-    assertThat(new LeaderInfo("l", "u", members, true, 1, true).address().forNodes())
+    assertThat(new LeaderInfo("l", "u", members, true, 1, true).address().peerUrl())
         .isEqualTo("https://b:81");
   }
 
   @Test
   void heartbeatWithAnIndexOutsideTheMembershipIsRefused() {
-    Membership members = HEARTBEAT.card().members();
+    Membership members = HEARTBEAT.leaderInfo().members();
     Membership beyond = new Membership(members.urls(), members.urls().size(), 3, 100, 1000);
     ByteBuf body =
         heartbeat(
@@ -135,12 +136,12 @@ public class ReplicationFormatTest {
 
   @Test
   void heartbeatIncludesTheVotersAndWhoWasRemoved() {
-    Membership members = HEARTBEAT.card().members();
+    Membership members = HEARTBEAT.leaderInfo().members();
     for (Membership sent :
         List.of(
-            members.withLearner("http://new:1", 1).at(9),
-            members.without(1).at(9),
-            members.without(1).at(9).settled().seenBy("http://f:1"))) {
+            members.withLearner("http://new:1", 1).atEpoch(9),
+            members.without(1).atEpoch(9),
+            members.without(1).atEpoch(9).settled().seenBy("http://f:1"))) {
       assertThat(ReplicationFormat.readHeartbeat(heartbeat(heartbeatTo(sent))))
           .isEqualTo(heartbeatTo(sent));
     }
@@ -148,19 +149,20 @@ public class ReplicationFormatTest {
 
   @Test
   void heartbeatOfTheInitialMembershipHasNoConfigField() {
-    HeartbeatMessage first = heartbeatTo(HEARTBEAT.card().members());
-    HeartbeatMessage changed = heartbeatTo(HEARTBEAT.card().members().at(9));
+    HeartbeatMessage first = heartbeatTo(HEARTBEAT.leaderInfo().members());
+    HeartbeatMessage changed = heartbeatTo(HEARTBEAT.leaderInfo().members().atEpoch(9));
     assertThat(heartbeat(changed).readableBytes() - heartbeat(first).readableBytes())
         .isEqualTo(3 + 26);
     ByteBuf earlier = written(out -> ReplicationFormat.writeHeartbeat(out, 6, changed));
-    assertThat(ReplicationFormat.readHeartbeat(earlier).card().members())
-        .isEqualTo(HEARTBEAT.card().members());
+    assertThat(ReplicationFormat.readHeartbeat(earlier).leaderInfo().members())
+        .isEqualTo(HEARTBEAT.leaderInfo().members());
   }
 
   @Test
   void heartbeatWithALearnerOutsideTheMembershipIsRefused() {
-    Membership members = HEARTBEAT.card().members();
-    ByteBuf body = heartbeat(heartbeatTo(members.with(new JointConfig(9, 3, 3, 2, JointConfig.NOBODY))));
+    Membership members = HEARTBEAT.leaderInfo().members();
+    ByteBuf body =
+        heartbeat(heartbeatTo(members.with(new JointConfig(9, 3, 3, 2, JointConfig.NO_NODE))));
     assertThatThrownBy(() -> ReplicationFormat.readHeartbeat(body))
         .isInstanceOf(CorruptedFrameException.class);
   }
@@ -207,13 +209,13 @@ public class ReplicationFormatTest {
 
   @Test
   void epochStateWithTheMaximumOfAncestorsIsReadAsItWasWritten() {
-    SnapshotHead head = headWithAncestors(EpochState.MOST_ANCESTORS);
+    SnapshotHead head = headWithAncestors(EpochState.MAX_ANCESTORS);
     assertThat(ReplicationFormat.readSnapshot(snapshot(head)).head()).isEqualTo(head);
   }
 
   @Test
   void epochStateWithTooManyAncestorsIsRefused() {
-    ByteBuf body = snapshot(headWithAncestors(EpochState.MOST_ANCESTORS + 1));
+    ByteBuf body = snapshot(headWithAncestors(EpochState.MAX_ANCESTORS + 1));
     assertThatThrownBy(() -> ReplicationFormat.readSnapshot(body))
         .isInstanceOf(CorruptedFrameException.class);
   }
@@ -227,7 +229,7 @@ public class ReplicationFormatTest {
 
   @Test
   void voteRequestIsReadAsItWasWritten() {
-    assertThat(ReplicationFormat.readVoteRequest(voteRequest())).isEqualTo(GRANT);
+    assertThat(ReplicationFormat.readVoteRequest(voteRequest())).isEqualTo(VOTE_REQUEST);
   }
 
   @ParameterizedTest
@@ -253,9 +255,9 @@ public class ReplicationFormatTest {
   @Test
   void bodyOfAnotherFormatIsRefused() {
     for (Map.Entry<ByteBuf, Function<ByteBuf, Object>> body : readers().entrySet()) {
-      ByteBuf other = body.getKey().copy().setByte(0, Formats.OURS.least() - 1);
+      ByteBuf other = body.getKey().copy().setByte(0, Formats.SUPPORTED.oldest() - 1);
       assertThatThrownBy(() -> body.getValue().apply(other))
-          .hasMessageContaining("format is " + (Formats.OURS.least() - 1));
+          .hasMessageContaining("format is " + (Formats.SUPPORTED.oldest() - 1));
     }
   }
 
@@ -303,7 +305,7 @@ public class ReplicationFormatTest {
   }
 
   private static ByteBuf voteRequest() {
-    return written(out -> ReplicationFormat.writeVoteRequest(out, FORMAT, GRANT));
+    return written(out -> ReplicationFormat.writeVoteRequest(out, FORMAT, VOTE_REQUEST));
   }
 
   private static ByteBuf pull() {

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Reply;
 import io.quorate.core.data.VersionRanges;
-import io.quorate.core.data.JointConfig;
 import io.quorate.replication.AlteredBodies;
 import io.quorate.replication.format.ReplyFormat.SentReply;
 import java.util.List;
@@ -50,7 +50,7 @@ final class ReplyFormatTest {
 
   private static ByteBuf written(SentReply reply) {
     ByteBuf out = Unpooled.buffer();
-    ReplyFormat.write(out, Formats.OURS.newest(), reply);
+    ReplyFormat.write(out, Formats.SUPPORTED.newest(), reply);
     return out;
   }
 
@@ -91,10 +91,10 @@ final class ReplyFormatTest {
   void missedMembershipIsReadAsItWasWritten() {
     Membership members =
         new Membership(List.of("http://a", "http://b:1"), 0, 1, 5, 9)
-            .withLearner("http://c", JointConfig.NOBODY)
-            .at(9);
+            .withLearner("http://c", JointConfig.NO_NODE)
+            .atEpoch(9);
     SentReply plain = reply(Reply.Verdict.ACCEPTED, true, false, ACKNOWLEDGED);
-    for (Membership sent : List.of(members, members.seenBy(JointConfig.NOBODY))) {
+    for (Membership sent : List.of(members, members.seenBy(JointConfig.NO_NODE))) {
       SentReply reply = new SentReply(plain.reply().with(sent), "f1");
       assertThat(read(written(reply))).isEqualTo(reply);
       ByteBuf earlier = Unpooled.buffer();
@@ -137,9 +137,9 @@ final class ReplyFormatTest {
   @Test
   void bodyOfAnotherFormatIsRefused() {
     ByteBuf body = written(reply(Reply.Verdict.ACCEPTED, true, false, ACKNOWLEDGED));
-    body.setByte(0, Formats.OURS.newest() + 1);
+    body.setByte(0, Formats.SUPPORTED.newest() + 1);
     assertThatThrownBy(() -> read(body))
-        .hasMessageContaining("format is " + (Formats.OURS.newest() + 1));
+        .hasMessageContaining("format is " + (Formats.SUPPORTED.newest() + 1));
   }
 
   @Test

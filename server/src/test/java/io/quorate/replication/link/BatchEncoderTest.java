@@ -28,7 +28,7 @@ final class BatchEncoderTest {
 
   private final List<Mutation> written = new ArrayList<>();
   private final Leader leader =
-      Cores.alone(
+      Cores.singleNodeLeader(
           new TestLimits()
               .backlogBytes(BACKLOG_BYTES)
               .linkTimeoutNanos(1)
@@ -40,7 +40,8 @@ final class BatchEncoderTest {
     for (int i = 0; i < WRITES; i++) {
       byte[] value = i % 7 == 0 ? null : new byte[i % 50];
       leader.put(
-          new WriteRequest(Key.of("k" + i), value, Condition.NONE, 0, Long.MAX_VALUE, new RecordingWaiter()),
+          new WriteRequest(
+              Key.of("k" + i), value, Condition.NONE, 0, Long.MAX_VALUE, new RecordingWaiter()),
           0);
     }
     assertThat(written).hasSize(WRITES);

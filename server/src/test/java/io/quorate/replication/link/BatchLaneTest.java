@@ -32,16 +32,16 @@ final class BatchLaneTest {
   private final List<BatchLane.Progress> sent = new ArrayList<>();
   private final List<Throwable> failures = new ArrayList<>();
   private final Leader leader =
-      Cores.alone(new TestLimits().linkTimeoutNanos(1).heartbeatNanos(1, 1).make());
-  private final Precedence priority = new Precedence();
+      Cores.singleNodeLeader(new TestLimits().linkTimeoutNanos(1).heartbeatNanos(1, 1).make());
+  private final LanePriority priority = new LanePriority();
   private final BatchLane lane =
       new BatchLane(
-          new LaneTurns(channel.eventLoop()),
+          new FlushScheduler(channel.eventLoop()),
           () -> leader,
           new BatchEncoder(() -> leader),
           new InjectedDelay(new SplittableRandom(1), new Settings.Delay(0, 0)),
           1,
-          Formats.OURS::newest,
+          Formats.SUPPORTED::newest,
           this::recordBatch,
           failures::add,
           priority);
@@ -91,7 +91,7 @@ final class BatchLaneTest {
     long beforeNanos = System.nanoTime();
     batch.sent();
     long afterNanos = System.nanoTime();
-    batch.answered(afterNanos + ROUND_TRIP_NANOS);
+    batch.onResponse(afterNanos + ROUND_TRIP_NANOS);
     NodeStatus.RoundTrip measured = lane.roundTrip();
     assertThat(sent).hasSize(1);
     assertThat(measured.count()).isOne();
@@ -103,7 +103,7 @@ final class BatchLaneTest {
   @Test
   void batchWithoutAResponseIsNotMeasured() {
     sendOne(1).sent();
-    lane.startOver();
+    lane.reset();
     sendOne(2);
     assertThat(sent).hasSize(2);
     assertThat(lane.roundTrip().count()).isZero();
@@ -111,7 +111,7 @@ final class BatchLaneTest {
 
   @Test
   void responseBeforeTheBatchIsSentIsNotMeasured() {
-    sendOne(1).answered(System.nanoTime());
+    sendOne(1).onResponse(System.nanoTime());
     assertThat(lane.roundTrip().count()).isZero();
     sendOne(2);
     assertThat(sent).hasSize(2);
@@ -130,7 +130,7 @@ final class BatchLaneTest {
     appendEachTurn(2, 40);
     runTurns(60);
     assertThat(sizes).containsExactly(1);
-    sent.get(0).answered(System.nanoTime());
+    sent.get(0).onResponse(System.nanoTime());
     runTurns(2);
     assertThat(sizes).containsExactly(1, 39);
   }
@@ -141,7 +141,7 @@ final class BatchLaneTest {
     long startNanos = System.nanoTime();
     int writes = 0;
     while (sizes.isEmpty()) {
-      priority.note(3, System.nanoTime());
+      priority.recordUnconfirmed(3, System.nanoTime());
       if (writes < 100) {
         writes++;
         append(writes);

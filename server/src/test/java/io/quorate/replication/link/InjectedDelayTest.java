@@ -48,8 +48,8 @@ class InjectedDelayTest {
 
   @Test
   void errorIsMeasuredFromTheDueTime() {
-    delay.handedOver(1_000_000, 1_050_000);
-    delay.handedOver(2_000_000, 2_050_000);
+    delay.recordSent(1_000_000, 1_050_000);
+    delay.recordSent(2_000_000, 2_050_000);
     assertThat(delay.error().count()).isEqualTo(2);
     assertThat(delay.error().p50Micros()).isBetween(49.9, 50.1);
     delay.change(new Settings.Delay(0, 0));

@@ -18,7 +18,7 @@ final class RoundTripsTest {
   @Test
   void percentilesAreExactToAThousandth() {
     for (long micros = 1; micros <= 1_000; micros++) {
-      roundTrips.answered(5_000, 5_000 + 100 * TimeUnit.MICROSECONDS.toNanos(micros));
+      roundTrips.add(5_000, 5_000 + 100 * TimeUnit.MICROSECONDS.toNanos(micros));
     }
     RoundTrip summary = roundTrips.summary();
     assertThat(summary.count()).isEqualTo(1_000);
@@ -30,9 +30,9 @@ final class RoundTripsTest {
 
   @Test
   void shortestAndLongestRoundTripsAreCounted() {
-    roundTrips.answered(7, 7);
+    roundTrips.add(7, 7);
     assertThat(roundTrips.summary().maxMicros()).isLessThan(1);
-    roundTrips.answered(0, TimeUnit.HOURS.toNanos(1));
+    roundTrips.add(0, TimeUnit.HOURS.toNanos(1));
     assertThat(roundTrips.summary().count()).isEqualTo(2);
     assertThat(roundTrips.summary().maxMicros()).isBetween(59.9e6, 60.1e6);
   }

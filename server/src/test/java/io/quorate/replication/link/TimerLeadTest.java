@@ -81,10 +81,10 @@ final class TimerLeadTest {
       lead.fired(SECOND, ahead);
       awake += ahead;
     }
-    long share = 10 * SECOND / TimerLead.AWAKE_SHARE;
+    long share = 10 * SECOND / TimerLead.SPIN_SHARE;
     assertThat(awake)
         .isBetween(
-            share - TimerLead.MAX_NANOS, share + TimerLead.MAX_SAVED_NANOS + TimerLead.MAX_NANOS);
+            share - TimerLead.MAX_NANOS, share + TimerLead.MAX_BUDGET_NANOS + TimerLead.MAX_NANOS);
   }
 
   @Test

@@ -1,0 +1,129 @@
+package io.quorate.bench;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import io.quorate.bench.tools.WrkReport;
+import io.quorate.charts.plot.GrowthPicture;
+import io.quorate.loadgen.client.CommandException;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The curves as tables, as JSON and as pictures. */
+final class ScalingReport {
+  private static final String SCHEMA = "quorate-scaling-1";
+  private static final double MICROS_PER_MILLI = 1e3;
+  private static final String NONE = "-";
+
+  private ScalingReport() {}
+
+  static String markdown(List<ScalingCurve> curves) {
+    StringBuilder text = new StringBuilder();
+    for (ScalingCurve curve : curves) {
+      text.append("| ").append(curve.quantity());
+      text.append(" | GET/s | GET p99 ms | PUT/s | PUT p99 ms |\n|---|---|---|---|---|\n");
+      for (ScalingCurve.Point point : curve.points()) {
+        text.append(String.format(Locale.ROOT, "| %,d | ", point.at()));
+        text.append(cells(point.get())).append(" | ").append(cells(point.put())).append(" |\n");
+      }
+      text.append("\n").append(curve.fixed()).append(".\n");
+      curve.problems().forEach(problem -> text.append(problem).append("\n"));
+      text.append("\n");
+    }
+    return text.toString();
+  }
+
+  private static String cells(@Nullable WrkReport report) {
+    return report == null
+        ? NONE + " | " + NONE
+        : String.format(
+            Locale.ROOT, "%,.0f | %.2f", report.perSecond(), report.p99Micros() / MICROS_PER_MILLI);
+  }
+
+  static String json(List<ScalingCurve> curves) {
+    StringWriter text = new StringWriter();
+    try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
+      json.setPrettyPrinter(new DefaultPrettyPrinter());
+      json.writeStartObject();
+      json.writeStringField("schema", SCHEMA);
+      json.writeArrayFieldStart("curves");
+      for (ScalingCurve curve : curves) {
+        json.writeStartObject();
+        json.writeStringField("name", curve.name());
+        json.writeStringField("grows", curve.quantity());
+        json.writeStringField("fixed", curve.fixed());
+        json.writeArrayFieldStart("points");
+        for (ScalingCurve.Point point : curve.points()) {
+          write(json, point);
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+      }
+      json.writeEndArray();
+      json.writeEndObject();
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return text + "\n";
+  }
+
+  private static void write(JsonGenerator json, ScalingCurve.Point point) throws IOException {
+    json.writeStartObject();
+    json.writeNumberField("at", point.at());
+    write(json, "get", point.get());
+    write(json, "put", point.put());
+    json.writeStringField("problem", point.problem());
+    json.writeEndObject();
+  }
+
+  private static void write(JsonGenerator json, String name, @Nullable WrkReport report)
+      throws IOException {
+    if (report == null) {
+      json.writeNullField(name);
+      return;
+    }
+    json.writeObjectFieldStart(name);
+    json.writeNumberField("per_second", report.perSecond());
+    json.writeNumberField("p99_us", report.p99Micros());
+    json.writeEndObject();
+  }
+
+  /** Draws a picture for each curve, as SVG and PNG. */
+  static void draw(List<ScalingCurve> curves, Path directory) throws CommandException {
+    try {
+      for (ScalingCurve curve : curves) {
+        GrowthPicture.write(
+            directory,
+            "scaling-" + curve.name(),
+            curve.quantity(),
+            curve.fixed() + "; wrk, one turn a point",
+            List.of(
+                line("GET", curve, ScalingCurve.Point::get),
+                line("PUT", curve, ScalingCurve.Point::put)));
+      }
+    } catch (IOException failed) {
+      throw CommandException.failed("cannot write into " + directory + ": " + failed);
+    }
+  }
+
+  private static GrowthPicture.Line line(
+      String label,
+      ScalingCurve curve,
+      Function<ScalingCurve.Point, @Nullable WrkReport> operation) {
+    List<GrowthPicture.Point> points =
+        curve.points().stream().map(point -> point(point.at(), operation.apply(point))).toList();
+    return new GrowthPicture.Line(label, points);
+  }
+
+  private static GrowthPicture.Point point(long at, @Nullable WrkReport report) {
+    return report == null
+        ? new GrowthPicture.Point(at, Double.NaN, Double.NaN)
+        : new GrowthPicture.Point(at, report.perSecond(), report.p99Micros() / MICROS_PER_MILLI);
+  }
+}

@@ -1,0 +1,198 @@
+package io.quorate.bench.peers;
+
+import io.quorate.bench.tools.Bench;
+import io.quorate.bench.tools.Ports;
+import io.quorate.bench.tools.Tool;
+import io.quorate.bench.tools.Wrk;
+import io.quorate.charts.json.JsonValue;
+import io.quorate.loadgen.client.CommandException;
+import io.quorate.loadgen.client.NodeUrl;
+import io.quorate.loadgen.client.Request;
+import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.cluster.NodeProcess;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** An etcd cluster with its default settings: a majority fsyncs every write. */
+public final class EtcdCluster implements KillableCluster {
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+
+  private final Bench bench;
+  private final Path data;
+  private final List<NodeProcess> servers = new ArrayList<>();
+  private final List<NodeUrl> members;
+  private final List<NodeUrl> peers;
+
+  private EtcdCluster(Bench bench, Path data, List<Integer> ports) {
+    this.bench = bench;
+    this.data = data;
+    int count = ports.size() / 2;
+    members = urls(ports.subList(0, count));
+    peers = urls(ports.subList(count, ports.size()));
+  }
+
+  private static List<NodeUrl> urls(List<Integer> ports) {
+    return ports.stream().map(port -> new NodeUrl(LocalCluster.HOST, port)).toList();
+  }
+
+  /**
+   * Starts the members and waits until each reports that it is healthy.
+   *
+   * @param data where each member creates its own directory
+   */
+  public static EtcdCluster start(Bench bench, int count, Path data) throws CommandException {
+    EtcdCluster started = new EtcdCluster(bench, data, Ports.free(2 * count));
+    try {
+      for (int at = 0; at < count; at++) {
+        started.servers.add(started.run(at));
+      }
+      started.awaitHealthy();
+      return started;
+    } catch (CommandException failure) {
+      started.close();
+      throw failure;
+    }
+  }
+
+  private NodeProcess run(int at) throws CommandException {
+    return bench.server("etcd-" + at, command(at));
+  }
+
+  private List<String> command(int at) {
+    String peer = peers.get(at).toString();
+    String member = members.get(at).toString();
+    String all =
+        IntStream.range(0, peers.size())
+            .mapToObj(each -> "member-" + each + "=" + peers.get(each))
+            .collect(Collectors.joining(","));
+    return List.of(
+        Objects.requireNonNull(Tool.ETCD.find()).toString(),
+        "--name=member-" + at,
+        "--data-dir=" + data.resolve("etcd-" + at),
+        "--listen-client-urls=" + member,
+        "--advertise-client-urls=" + member,
+        "--listen-peer-urls=" + peer,
+        "--initial-advertise-peer-urls=" + peer,
+        "--initial-cluster=" + all,
+        "--log-level=error");
+  }
+
+  private void awaitHealthy() throws CommandException {
+    long deadlineNanos = System.nanoTime() + START_TIMEOUT.toNanos();
+    for (NodeUrl member : members) {
+      while (!isHealthy(member)) {
+        if (System.nanoTime() > deadlineNanos) {
+          throw CommandException.failed(
+              "etcd: " + member + " is not healthy after " + START_TIMEOUT.toSeconds() + " s");
+        }
+        bench.pause(Duration.ofMillis(100));
+      }
+    }
+  }
+
+  private boolean isHealthy(NodeUrl member) {
+    return bench.client().execute(member, Request.get("/health"), RESPONSE_TIMEOUT).status()
+        == Response.OK;
+  }
+
+  @Override
+  public List<NodeUrl> urls() {
+    return members;
+  }
+
+  @Override
+  public Request put(int key) {
+    return post("/v3/kv/put", HttpWrites.gatewayPut("key-" + key));
+  }
+
+  private static Request post(String path, String json) {
+    byte[] body = json.getBytes(StandardCharsets.US_ASCII);
+    return new Request(
+        "POST " + path + " HTTP/1.1\r\ncontent-length: " + body.length + "\r\n", body);
+  }
+
+  /** Each member reports its own id and the leader's. */
+  @Override
+  public int leader() {
+    for (int at = 0; at < members.size(); at++) {
+      Response response =
+          bench
+              .client()
+              .execute(members.get(at), post("/v3/maintenance/status", "{}"), RESPONSE_TIMEOUT);
+      JsonValue json =
+          response.status() == Response.OK ? JsonValue.parseObject(response.body()) : null;
+      JsonValue header = json == null ? null : json.getObject("header");
+      String leader = json == null ? null : json.getString("leader");
+      if (header != null && leader != null && leader.equals(header.getString("member_id"))) {
+        return at;
+      }
+    }
+    return -1;
+  }
+
+  @Override
+  public boolean isFullyRecovered() {
+    return members.stream().allMatch(this::isHealthy);
+  }
+
+  @Override
+  public void kill(int server) {
+    NodeProcess killed = servers.get(server);
+    ProcessHandle.of(killed.pid())
+        .ifPresent(guard -> guard.descendants().forEach(ProcessHandle::destroyForcibly));
+    killed.close();
+  }
+
+  @Override
+  public void restart(int server) throws CommandException {
+    servers.set(server, run(server));
+  }
+
+  /** How a client talks to a member. */
+  public enum Api {
+    /** The native protocol. */
+    GRPC,
+    /** HTTP with JSON, which each member translates. */
+    GATEWAY
+  }
+
+  /** The port of the member that confirms the most writes: the leader saves one hop. */
+  public int fastest(Bench bench) throws CommandException {
+    int fastest = 0;
+    double max = 0;
+    for (NodeUrl member : members) {
+      double perSecond = puts(bench, member.port(), Api.GRPC, Duration.ofSeconds(1));
+      if (perSecond > max) {
+        max = perSecond;
+        fastest = member.port();
+      }
+    }
+    return fastest;
+  }
+
+  /** Writes 64 bytes to the default keys, and returns the writes confirmed per second. */
+  public static double puts(Bench bench, int port, Api api, Duration length)
+      throws CommandException {
+    ClosedLoopClient.Load load =
+        switch (api) {
+          case GRPC -> EtcdGrpcClient.run(bench, port, Wrk.CONNECTIONS, length);
+          case GATEWAY ->
+              ClosedLoopClient.run(
+                  bench, "etcd", port, HttpWrites.toGateway(port), Wrk.CONNECTIONS, length);
+        };
+    return load.perSecond();
+  }
+
+  @Override
+  public void close() {
+    servers.forEach(NodeProcess::close);
+  }
+}

@@ -1,0 +1,216 @@
+package io.quorate.bench.peers;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2ConnectionEncoder;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
+import io.netty.handler.codec.http2.Http2EventAdapter;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.quorate.bench.tools.Bench;
+import io.quorate.bench.tools.ToolOutput;
+import io.quorate.loadgen.client.CommandException;
+import io.quorate.loadgen.cluster.LocalCluster;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A closed loop of etcd's own protocol, gRPC: each connection calls {@code Put} when its last call
+ * has ended with status 0. Only the event loop writes to the fields.
+ */
+final class EtcdGrpcClient {
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration POLL = Duration.ofMillis(20);
+  private static final String STATUS = "grpc-status";
+  private static final String SUCCESS = "0";
+
+  private final long lengthNanos;
+  private final Http2Headers headers;
+  private final List<ByteBuf> messages =
+      Requests.keys().map(key -> message(key, "x".repeat(64))).toList();
+  private final List<Worker> workers = new ArrayList<>();
+
+  /** Completes with the first error, or empty on success. */
+  private final CompletableFuture<Optional<String>> done = new CompletableFuture<>();
+
+  private long startNanos;
+  private double seconds;
+  private int inFlight;
+  private long responses;
+
+  private EtcdGrpcClient(int port, Duration length) {
+    lengthNanos = length.toNanos();
+    headers =
+        new DefaultHttp2Headers()
+            .method("POST")
+            .scheme("http")
+            .authority(LocalCluster.HOST + ":" + port)
+            .path("/etcdserverpb.KV/Put")
+            .add("content-type", "application/grpc")
+            .add("te", "trailers");
+  }
+
+  /**
+   * A message of gRPC with a {@code PutRequest}, both texts shorter than 128 bytes:
+   *
+   * <pre>
+   *   0 | length, 4 bytes | 0x0A | length | key | 0x12 | length | value
+   * </pre>
+   */
+  static ByteBuf message(String key, String value) {
+    ByteBuf message = Unpooled.buffer();
+    message.writeByte(0).writeInt(key.length() + value.length() + 4);
+    message.writeByte(0x0A).writeByte(key.length());
+    message.writeCharSequence(key, StandardCharsets.US_ASCII);
+    message.writeByte(0x12).writeByte(value.length());
+    message.writeCharSequence(value, StandardCharsets.US_ASCII);
+    return Unpooled.unreleasableBuffer(message);
+  }
+
+  /**
+   * Loads a member for {@code length}, and lets the last calls end.
+   *
+   * @throws CommandException when a call failed or did not end, or the user requested a stop
+   */
+  static ClosedLoopClient.Load run(Bench bench, int port, int connections, Duration length)
+      throws CommandException {
+    EventLoopGroup group = SingleEventLoop.start("etcd-calls");
+    try {
+      EtcdGrpcClient calls = new EtcdGrpcClient(port, length);
+      Bootstrap bootstrap = SingleEventLoop.client(group, calls.new WorkerInitializer());
+      for (int each = 0; each < connections; each++) {
+        ChannelFuture connected = bootstrap.connect(LocalCluster.HOST, port).awaitUninterruptibly();
+        if (!connected.isSuccess()) {
+          throw CommandException.failed("etcd: " + connected.cause().getMessage());
+        }
+      }
+      group.execute(calls::start);
+      return calls.await(bench, System.nanoTime() + length.plus(RESPONSE_TIMEOUT).toNanos());
+    } finally {
+      group
+          .shutdownGracefully(0, RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+          .awaitUninterruptibly();
+    }
+  }
+
+  private ClosedLoopClient.Load await(Bench bench, long deadlineNanos) throws CommandException {
+    while (!done.isDone()) {
+      if (System.nanoTime() > deadlineNanos) {
+        throw CommandException.failed(
+            "etcd left calls without a response for " + RESPONSE_TIMEOUT.toSeconds() + " s");
+      }
+      bench.pause(POLL);
+    }
+    Optional<String> problem = done.join();
+    if (problem.isPresent()) {
+      throw CommandException.failed("etcd " + problem.get());
+    }
+    return new ClosedLoopClient.Load(responses, seconds);
+  }
+
+  private void start() {
+    startNanos = System.nanoTime();
+    inFlight = workers.size();
+    workers.forEach(Worker::next);
+  }
+
+  private void onSuccess(Worker worker) {
+    responses++;
+    long nowNanos = System.nanoTime();
+    if (nowNanos - startNanos < lengthNanos) {
+      worker.next();
+      return;
+    }
+    inFlight--;
+    if (inFlight == 0) {
+      seconds = (nowNanos - startNanos) / 1e9;
+      done.complete(Optional.empty());
+    }
+  }
+
+  /** Only the first error is kept, and none after completion. */
+  private void fail(String problem) {
+    done.complete(Optional.of(problem));
+  }
+
+  /** Sets up a connection. */
+  private final class WorkerInitializer extends ChannelInitializer<Channel> {
+    @Override
+    protected void initChannel(Channel channel) {
+      Worker worker = new Worker(channel, workers.size());
+      workers.add(worker);
+      channel.pipeline().addLast(worker.http2);
+      channel.closeFuture().addListener(closed -> fail("closed a connection"));
+    }
+  }
+
+  /** One connection, with at most one call in flight. */
+  private final class Worker extends Http2EventAdapter {
+    private final Channel channel;
+    private final SplittableRandom random;
+    private final Http2ConnectionHandler http2 =
+        new Http2ConnectionHandlerBuilder()
+            .server(false)
+            .validateHeaders(false)
+            .frameListener(this)
+            .build();
+
+    private Worker(Channel channel, int seed) {
+      this.channel = channel;
+      random = new SplittableRandom(seed);
+    }
+
+    private void next() {
+      ChannelHandlerContext context = channel.pipeline().context(http2);
+      Http2ConnectionEncoder encoder = http2.encoder();
+      int call = http2.connection().local().incrementAndGetNextStreamId();
+      ByteBuf message = messages.get(random.nextInt(messages.size())).duplicate();
+      encoder.writeHeaders(context, call, headers, 0, false, channel.newPromise());
+      encoder.writeData(context, call, message, 0, true, channel.newPromise());
+      channel.flush();
+    }
+
+    @Override
+    public void onHeadersRead(
+        ChannelHandlerContext context, int call, Http2Headers fields, int padding, boolean end) {
+      if (end) {
+        if (SUCCESS.contentEquals(String.valueOf(fields.get(STATUS)))) {
+          onSuccess(this);
+        } else {
+          fail("responded with " + ToolOutput.excerpt(fields.toString()));
+        }
+      }
+    }
+
+    @Override
+    public void onHeadersRead(
+        ChannelHandlerContext context,
+        int call,
+        Http2Headers fields,
+        int dependency,
+        short weight,
+        boolean exclusive,
+        int padding,
+        boolean end) {
+      onHeadersRead(context, call, fields, padding, end);
+    }
+
+    @Override
+    public void onRstStreamRead(ChannelHandlerContext context, int call, long code) {
+      fail("reset a call with code " + code);
+    }
+  }
+}

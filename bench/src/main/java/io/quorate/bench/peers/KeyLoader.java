@@ -1,0 +1,74 @@
+package io.quorate.bench.peers;
+
+import io.quorate.bench.tools.Bench;
+import io.quorate.bench.tools.Wrk;
+import io.quorate.loadgen.client.CommandException;
+import io.quorate.loadgen.client.NodeUrl;
+import java.time.Duration;
+
+/** Fills a node with keys. */
+public final class KeyLoader {
+  private static final long MAX_RUN_SECONDS = 4;
+  private static final Duration FILL_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration POLL = Duration.ofMillis(100);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(30);
+
+  /** How many of the last keys to write again: the end of a wrk run cuts off some requests. */
+  private static final long OVERLAP = 1_000;
+
+  private KeyLoader() {}
+
+  /**
+   * Writes 64 bytes to one key after the other, until the leader has this many keys.
+   *
+   * @param quorum followers that must confirm each write
+   * @throws CommandException when a write fails, a wrk run adds no key, or filling takes too long
+   */
+  public static void fill(Bench bench, NodeUrl leader, int quorum, long keys)
+      throws CommandException {
+    Wrk wrk = new Wrk(bench);
+    long deadlineNanos = System.nanoTime() + FILL_TIMEOUT.toNanos();
+    long runSeconds = 1;
+    for (long stored = bench.keys(leader); stored < keys; ) {
+      wrk.run(
+          leader,
+          Wrk.CONNECTIONS,
+          Duration.ofSeconds(runSeconds),
+          Wrk.Script.FILL,
+          Integer.toString(quorum),
+          Long.toString(Math.max(0, stored - OVERLAP)),
+          Long.toString(keys - 1));
+      long now = bench.keys(leader);
+      if (now <= stored) {
+        throw CommandException.failed("filling: " + leader + " stays at " + now + " keys");
+      }
+      if (now < keys && System.nanoTime() > deadlineNanos) {
+        throw CommandException.failed(
+            "filling: " + now + " of " + keys + " keys after " + FILL_TIMEOUT.toMinutes() + " min");
+      }
+      runSeconds = nextRunSeconds(keys - now, now - stored, runSeconds);
+      stored = now;
+    }
+  }
+
+  /** How long the remaining keys should take; a longer wrk run would only overwrite. */
+  public static long nextRunSeconds(long remaining, long written, long seconds) {
+    return Math.max(1, Math.min(MAX_RUN_SECONDS, remaining * seconds / written));
+  }
+
+  /** Waits until a follower has as many keys as its leader. */
+  public static void awaitKeys(Bench bench, NodeUrl follower, long keys) throws CommandException {
+    long deadlineNanos = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
+    while (bench.keys(follower) < keys) {
+      if (System.nanoTime() > deadlineNanos) {
+        throw CommandException.failed(
+            "filling: "
+                + follower
+                + " is not caught up after "
+                + CATCH_UP_TIMEOUT.toSeconds()
+                + " s");
+      }
+      bench.pause(POLL);
+    }
+  }
+}

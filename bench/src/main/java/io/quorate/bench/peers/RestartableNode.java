@@ -1,0 +1,114 @@
+package io.quorate.bench.peers;
+
+import io.quorate.bench.tools.Bench;
+import io.quorate.loadgen.client.CommandException;
+import io.quorate.loadgen.client.NodeUrl;
+import io.quorate.loadgen.client.Request;
+import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.cluster.NodeProcess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A node that can be killed and restarted at the same port with the same data. */
+public final class RestartableNode implements AutoCloseable {
+  private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration POLL = Duration.ofMillis(5);
+
+  private final Bench bench;
+  private final String name;
+  private final NodeUrl url;
+  private final Path data;
+  private final Map<String, String> variables;
+  private @Nullable NodeProcess running;
+
+  /** Prepares a node, but does not start it. */
+  public RestartableNode(
+      Bench bench, String name, int port, Path data, Map<String, String> variables) {
+    this.bench = bench;
+    this.name = name;
+    this.url = new NodeUrl(LocalCluster.HOST, port);
+    this.data = data;
+    this.variables = Map.copyOf(variables);
+  }
+
+  /** Starts the node without waiting. */
+  public NodeProcess start(Map<String, String> extraVariables) throws CommandException {
+    if (running != null) {
+      throw new IllegalStateException(name + " is already running");
+    }
+    Map<String, String> all = new HashMap<>(variables);
+    all.put("DATA_DIR", data.toString());
+    all.putAll(extraVariables);
+    NodeProcess started = bench.node(name, url.port(), all);
+    running = started;
+    return started;
+  }
+
+  /** Starts the node and returns the seconds until it is ready. */
+  public double startReady(Map<String, String> extraVariables) throws CommandException {
+    long startNanos = System.nanoTime();
+    return bench.awaitReady(start(extraVariables), url, startNanos, READY_TIMEOUT);
+  }
+
+  /** Starts the node and waits until it has recovered its data. */
+  public void startAndAwaitRecovery() throws CommandException {
+    start(Map.of());
+    long deadlineNanos = System.nanoTime() + READY_TIMEOUT.toNanos();
+    while (bench.client().execute(url, Request.get("/v1/status"), EXIT_TIMEOUT).status()
+        != Response.OK) {
+      String ended = exitMessage();
+      if (ended != null) {
+        throw CommandException.failed(ended);
+      }
+      if (System.nanoTime() > deadlineNanos) {
+        throw CommandException.failed(
+            name + " has not read its data after " + READY_TIMEOUT.toSeconds() + " s");
+      }
+      bench.pause(POLL);
+    }
+  }
+
+  /** Kills the node with SIGKILL, as the OOM killer would, and waits for it to exit. */
+  public void kill() throws CommandException {
+    NodeProcess killed = running;
+    if (killed == null) {
+      throw new IllegalStateException(name + " is not running");
+    }
+    ProcessHandle.of(killed.pid()).ifPresent(ProcessHandle::destroyForcibly);
+    long deadlineNanos = System.nanoTime() + EXIT_TIMEOUT.toNanos();
+    while (killed.exitMessage() == null) {
+      if (System.nanoTime() > deadlineNanos) {
+        throw CommandException.failed(name + " is still running after SIGKILL");
+      }
+      bench.pause(POLL);
+    }
+    close();
+  }
+
+  /** A one-line description of an unexpected exit; null if there was none. */
+  public @Nullable String exitMessage() {
+    return running == null ? null : running.exitMessage();
+  }
+
+  public NodeUrl url() {
+    return url;
+  }
+
+  /** The node's data directory. */
+  public Path data() {
+    return data;
+  }
+
+  @Override
+  public void close() {
+    if (running != null) {
+      running.close();
+      running = null;
+    }
+  }
+}

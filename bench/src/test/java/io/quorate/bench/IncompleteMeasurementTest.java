@@ -1,0 +1,56 @@
+package io.quorate.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.bench.rows.DelayRows;
+import io.quorate.bench.tools.WrkReport;
+import io.quorate.loadgen.client.CommandException;
+import io.quorate.loadgen.client.NodeStatus.DelayError;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An incomplete measurement gives no figure. */
+final class IncompleteMeasurementTest {
+  private static final WrkReport REPORT = new WrkReport(100, 200, 300);
+  private static final DelayError MEASURED = new DelayError(1, 10, 20, 30);
+  private static final DelayError EMPTY = new DelayError(0, 0, 0, 0);
+
+  @Test
+  void failedCurveKeepsItsPointsAndReportsWhereItFailed() {
+    List<ScalingCurve.Point> points =
+        Scaling.points(
+            "keys",
+            new long[] {10, 100, 1_000},
+            measured -> {
+              measured.add(new ScalingCurve.Point(10, REPORT, REPORT, null));
+              throw CommandException.failed("it broke");
+            });
+    assertThat(points)
+        .containsExactly(
+            new ScalingCurve.Point(10, REPORT, REPORT, null),
+            new ScalingCurve.Point(100, null, null, "keys 100: it broke"));
+    assertThat(new ScalingCurve("keys", "keys", "", points).isBroken()).isTrue();
+  }
+
+  @Test
+  void curveWithoutFiguresIsStillReported(@TempDir Path directory) throws Exception {
+    ScalingCurve.Point broken = new ScalingCurve.Point(10, null, null, "keys 10: it broke");
+    List<ScalingCurve> curves = List.of(new ScalingCurve("keys", "keys", "", List.of(broken)));
+    ScalingReport.draw(curves, directory);
+    assertThat(directory.resolve("scaling-keys.svg")).isNotEmptyFile();
+    assertThat(ScalingReport.markdown(curves)).contains("| 10 | - | - | - | - |", "it broke");
+    assertThat(ScalingReport.json(curves)).contains("it broke");
+  }
+
+  @Test
+  void delayErrorsMustCoverAllFollowers() throws Exception {
+    DelayRows.requireAll(List.of(MEASURED, MEASURED), 2);
+    assertThatThrownBy(() -> DelayRows.requireAll(List.of(MEASURED), 2))
+        .hasMessageContaining("only 1 of 2");
+    assertThatThrownBy(() -> DelayRows.requireAll(List.of(MEASURED, EMPTY), 2))
+        .hasMessageContaining("only 1 of 2");
+  }
+}

@@ -1,0 +1,113 @@
+package io.quorate.bench.peers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
+import io.netty.handler.codec.http2.Http2DataFrame;
+import io.netty.handler.codec.http2.Http2Frame;
+import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
+import io.quorate.bench.tools.Ports;
+import io.quorate.loadgen.client.CommandException;
+import io.quorate.loadgen.cluster.LocalCluster;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class EtcdGrpcClientTest {
+  private static final Duration SHORT = Duration.ofMillis(200);
+
+  @TempDir private Path directory = Path.of("");
+
+  @Test
+  void messageIsThatOfThePublishedFormat() {
+    ByteBuf message = EtcdGrpcClient.message("key", "value");
+    assertThat(ByteBufUtil.hexDump(message))
+        .isEqualTo("000000000c" + "0a03" + hex("key") + "1205" + hex("value"));
+  }
+
+  @Test
+  void callsWithStatusZeroCount() throws Exception {
+    ClosedLoopClient.Load load = load("0");
+    assertThat(load.responses()).isGreaterThan(4);
+    assertThat(load.seconds()).isGreaterThanOrEqualTo(0.2);
+  }
+
+  @Test
+  void refusedCallIsNoMeasurement() {
+    assertThatThrownBy(() -> load("14"))
+        .isInstanceOf(CommandException.class)
+        .hasMessageContaining("grpc-status: 14");
+  }
+
+  @Test
+  void missingServerIsAnError() throws Exception {
+    int port = Ports.free(1).get(0);
+    try (TestBench bench = new TestBench(directory)) {
+      assertThatThrownBy(() -> EtcdGrpcClient.run(bench.bench(), port, 1, SHORT))
+          .isInstanceOf(CommandException.class)
+          .hasMessageStartingWith("etcd: ");
+    }
+  }
+
+  /** Loads a server that ends each call with this status. */
+  private ClosedLoopClient.Load load(String status) throws CommandException {
+    EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    try (TestBench bench = new TestBench(directory)) {
+      Channel server =
+          new ServerBootstrap()
+              .group(loop)
+              .channel(NioServerSocketChannel.class)
+              .childHandler(new Server(status))
+              .bind(LocalCluster.HOST, 0)
+              .syncUninterruptibly()
+              .channel();
+      int port = ((InetSocketAddress) server.localAddress()).getPort();
+      return EtcdGrpcClient.run(bench.bench(), port, 4, SHORT);
+    } finally {
+      loop.shutdownGracefully().awaitUninterruptibly(100);
+    }
+  }
+
+  private static String hex(String text) {
+    return ByteBufUtil.hexDump(text.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  private static final class Server extends ChannelInitializer<Channel> {
+    private final String status;
+
+    private Server(String status) {
+      this.status = status;
+    }
+
+    @Override
+    protected void initChannel(Channel channel) {
+      channel.pipeline().addLast(Http2FrameCodecBuilder.forServer().build(), new StatusHandler());
+    }
+
+    private final class StatusHandler extends SimpleChannelInboundHandler<Http2Frame> {
+      @Override
+      protected void channelRead0(ChannelHandlerContext context, Http2Frame frame) {
+        if (frame instanceof Http2DataFrame data && data.isEndStream()) {
+          var fields = new DefaultHttp2Headers().status("200").add("grpc-status", status);
+          context.writeAndFlush(new DefaultHttp2HeadersFrame(fields, true).stream(data.stream()));
+        }
+      }
+    }
+  }
+}

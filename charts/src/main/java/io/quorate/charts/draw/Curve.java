@@ -1,0 +1,81 @@
+package io.quorate.charts.draw;
+
+import java.awt.Color;
+import java.awt.Shape;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One line of a chart.
+ *
+ * @param mark the mark at each dot; null for a line without marks
+ * @param dots from left to right; one without a value interrupts the line
+ */
+public record Curve(
+    String label, Color color, Style.Line line, @Nullable Shape mark, List<Dot> dots) {
+
+  /**
+   * A point of a curve.
+   *
+   * @param y not a number if there is no value
+   * @param spread between rounds, or null
+   * @param few whether too few samples lie beyond it: drawn hollow
+   */
+  public record Dot(double x, double y, @Nullable Spread spread, boolean few) {
+    public static Dot of(double x, double y) {
+      return new Dot(x, y, null, false);
+    }
+  }
+
+  /**
+   * The range of the rounds' values.
+   *
+   * @param few whether too few samples of each round lie beyond its figure: drawn dotted
+   */
+  public record Spread(double low, double high, boolean few) {}
+
+  /** The maximum of all values and spreads that are drawn; 0 if there are none. */
+  public static double highest(List<Curve> curves) {
+    double highest = 0;
+    for (Curve curve : curves) {
+      for (Dot dot : curve.dots()) {
+        Spread spread = dot.spread();
+        highest = Math.max(highest, Double.isNaN(dot.y()) ? 0 : dot.y());
+        highest = Math.max(highest, spread == null ? 0 : spread.high());
+      }
+    }
+    return highest;
+  }
+
+  /** The minimum of all values and spreads that are drawn; at most 0. */
+  public static double lowest(List<Curve> curves) {
+    double lowest = 0;
+    for (Curve curve : curves) {
+      for (Dot dot : curve.dots()) {
+        Spread spread = dot.spread();
+        lowest = Math.min(lowest, Double.isNaN(dot.y()) ? 0 : dot.y());
+        lowest = Math.min(lowest, spread == null ? 0 : spread.low());
+      }
+    }
+    return lowest;
+  }
+
+  public static boolean anyFew(List<Curve> curves) {
+    return curves.stream().anyMatch(curve -> curve.dots().stream().anyMatch(Dot::few));
+  }
+
+  public static boolean anySpread(List<Curve> curves) {
+    return spreads(curves).findAny().isPresent();
+  }
+
+  public static boolean anyFewSpread(List<Curve> curves) {
+    return spreads(curves).anyMatch(Spread::few);
+  }
+
+  private static Stream<Spread> spreads(List<Curve> curves) {
+    return curves.stream()
+        .flatMap(curve -> curve.dots().stream())
+        .flatMap(dot -> Stream.ofNullable(dot.spread()));
+  }
+}

@@ -1,0 +1,5 @@
+/** Reads and writes sweep.json. */
+@NullMarked
+package io.quorate.charts.file;
+
+import org.jspecify.annotations.NullMarked;

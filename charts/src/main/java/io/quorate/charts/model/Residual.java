@@ -1,0 +1,121 @@
+package io.quorate.charts.model;
+
+import io.quorate.charts.Statistic;
+import io.quorate.charts.Sweep;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measured minus predicted at one figure of one result: what the software, the machine and the
+ * queueing cost. Microseconds; negative if the measured figure is lower.
+ *
+ * @param figure what was measured
+ * @param unreliable whether the measured figure has too few samples beyond it to be reliable
+ * @param spreadUnreliable whether the rounds' own figures have too few, see {@code
+ *     Sweep.Result#isSpreadUnreliable}
+ * @param baseline the same figure of the same load without delay; null if that was not measured,
+ *     was cut short or missed its rate
+ */
+public record Residual(
+    Sweep.Load load,
+    int quorum,
+    Statistic statistic,
+    double predicted,
+    Sweep.Figure figure,
+    boolean unreliable,
+    boolean spreadUnreliable,
+    @Nullable Double baseline) {
+
+  public double measured() {
+    return figure.us();
+  }
+
+  /** The residual of the lowest round; null with one round. */
+  public @Nullable Double low() {
+    Double low = figure.low();
+    return low == null ? null : Double.valueOf(low - predicted);
+  }
+
+  /** The residual of the highest round; null with one round. */
+  public @Nullable Double high() {
+    Double high = figure.high();
+    return high == null ? null : Double.valueOf(high - predicted);
+  }
+
+  /** What the injected delay does not explain. */
+  public double raw() {
+    return measured() - predicted;
+  }
+
+  /** What neither the injected delay nor the baseline explains; null without a baseline. */
+  public @Nullable Double beyondBaseline() {
+    return baseline == null ? null : raw() - baseline;
+  }
+
+  /**
+   * The residuals of every result that has a prediction, in the order of load, quorum and figure.
+   * There is none for a loaded pass, a read, a pass without delay, a quorum of 0, a pass that was
+   * cut short, or an open loop that missed its rate.
+   */
+  public static List<Residual> of(Sweep sweep) {
+    List<Residual> residuals = new ArrayList<>();
+    for (Sweep.Load load : List.of(Sweep.Load.LIGHT, Sweep.Load.OPEN)) {
+      Map<Integer, Sweep.Latency> baselines = new HashMap<>();
+      for (Sweep.Result result : sweep.of(load, Sweep.Delay.NONE, Sweep.Operation.WRITE)) {
+        if (result.latency() != null && sustainedLoad(result)) {
+          baselines.put(result.quorum(), result.latency());
+        }
+      }
+      for (Sweep.Result result : sweep.of(load, Sweep.Delay.INJECTED, Sweep.Operation.WRITE)) {
+        Prediction prediction = prediction(sweep, result);
+        Sweep.Latency latency = result.latency();
+        if (prediction != null && latency != null) {
+          Sweep.Latency baseline = baselines.get(result.quorum());
+          for (Statistic statistic : Statistic.PREDICTED) {
+            residuals.add(
+                new Residual(
+                    load,
+                    result.quorum(),
+                    statistic,
+                    prediction.at(statistic),
+                    latency.of(statistic),
+                    latency.isUnreliable(statistic),
+                    result.isSpreadUnreliable(statistic),
+                    baseline == null ? null : baseline.of(statistic).us()));
+          }
+        }
+      }
+    }
+    return residuals;
+  }
+
+  /** The prediction to compare the result with, or null if there is none. */
+  public static @Nullable Prediction prediction(Sweep sweep, Sweep.Result result) {
+    return isOfPredictedKind(result) && sustainedLoad(result)
+        ? new Prediction(
+            result.quorum(),
+            sweep.settings().followers(),
+            sweep.settings().minDelayMs() * 1000,
+            sweep.settings().maxDelayMs() * 1000)
+        : null;
+  }
+
+  /** Whether the result lacks a prediction only because it was cut short or missed its rate. */
+  public static boolean isLeftOut(Sweep.Result result) {
+    return isOfPredictedKind(result) && !sustainedLoad(result);
+  }
+
+  private static boolean isOfPredictedKind(Sweep.Result result) {
+    return result.load() != Sweep.Load.LOADED
+        && result.delay() == Sweep.Delay.INJECTED
+        && result.operation() == Sweep.Operation.WRITE
+        && result.quorum() > 0;
+  }
+
+  private static boolean sustainedLoad(Sweep.Result result) {
+    return result.complete() && !Boolean.FALSE.equals(result.rateReached());
+  }
+}

@@ -1,0 +1,234 @@
+package io.quorate.charts.plot;
+
+import io.quorate.charts.Numbers;
+import io.quorate.charts.Sweep;
+import io.quorate.charts.draw.Curve;
+import io.quorate.charts.model.Residual;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The caption of every chart: the run that it shows, and any warnings. */
+public final class Caption {
+  private static final String HOLLOW =
+      "Hollow: fewer than 10 samples lie beyond the percentile; unreliable.";
+
+  private Caption() {}
+
+  /** What the chart shows, what its marks mean, the run's settings, and each warning. */
+  public static List<String> of(String description, List<Curve> curves, Sweep sweep) {
+    List<String> lines = new ArrayList<>();
+    StringBuilder first = new StringBuilder(description);
+    if (Curve.anySpread(curves)) {
+      first.append(" Bars: range of the rounds.");
+    }
+    if (Curve.anyFewSpread(curves)) {
+      first.append(" Dotted bars: fewer than 10 samples beyond in each round; unreliable.");
+    }
+    if (Curve.anyFew(curves)) {
+      first.append(' ').append(HOLLOW);
+    }
+    lines.add(first.toString());
+    lines.add(settings(sweep));
+    lines.add(machine(sweep));
+    lines.addAll(warnings(sweep));
+    return lines;
+  }
+
+  /** The settings of the run in one sentence, its mode first. */
+  static String settings(Sweep sweep) {
+    Sweep.Settings settings = sweep.settings();
+    return String.format(
+        Locale.ROOT,
+        ("%s; followers: %d; injected delay: %s to %s ms on every link; %s; keys: %s; "
+            + "values: %s; %s; seed: %d."),
+        mode(settings),
+        settings.followers(),
+        Numbers.plain(settings.minDelayMs()),
+        Numbers.plain(settings.maxDelayMs()),
+        mix(settings),
+        keys(settings),
+        values(settings),
+        length(settings),
+        settings.seed());
+  }
+
+  /** Open or closed loop, with its rate or connections. */
+  public static String mode(Sweep.Settings settings) {
+    Double rate = settings.rate();
+    Sweep.Arrivals arrivals = settings.arrivals();
+    return rate == null || arrivals == null
+        ? "Closed loop, loaded passes on " + connections(settings.connections())
+        : String.format(
+            Locale.ROOT,
+            "Open loop, target %s requests/s, %s arrivals, %s",
+            Numbers.grouped(rate),
+            switch (arrivals) {
+              case CONSTANT -> "constant";
+              case POISSON -> "Poisson";
+            },
+            connections(settings.connections()));
+  }
+
+  /** Share of reads, and where they go. */
+  public static String mix(Sweep.Settings settings) {
+    return settings.reads() == 0
+        ? "writes only"
+        : String.format(
+            Locale.ROOT,
+            "reads: %s %% from %s",
+            Numbers.plain(100 * settings.reads()),
+            switch (settings.readFrom()) {
+              case LEADER -> "the leader";
+              case FOLLOWERS -> "followers";
+              case BOTH -> "leader and followers";
+            });
+  }
+
+  public static String keys(Sweep.Settings settings) {
+    Double theta = settings.theta();
+    String skew = theta == null ? "" : " (theta " + Numbers.plain(theta) + ")";
+    return String.format(
+        Locale.ROOT,
+        "%s %s%s",
+        Numbers.grouped(settings.keys()),
+        theta == null ? "uniform" : "Zipfian",
+        skew);
+  }
+
+  public static String values(Sweep.Settings settings) {
+    String min = Numbers.grouped(settings.minValueBytes());
+    return settings.minValueBytes() == settings.maxValueBytes()
+        ? min + " bytes"
+        : min + " to " + Numbers.grouped(settings.maxValueBytes()) + " bytes";
+  }
+
+  /** The length of each pass. */
+  public static String length(Sweep.Settings settings) {
+    Long writes = settings.writes();
+    Double seconds = settings.durationSeconds();
+    String pass =
+        writes == null
+            ? Numbers.plain(seconds == null ? 0 : seconds) + " s a pass"
+            : Numbers.grouped(writes)
+                + " writes a pass"
+                + (settings.reads() == 0 ? "" : ", reads on top");
+    return pass + " in " + settings.rounds() + (settings.rounds() == 1 ? " round" : " rounds");
+  }
+
+  static String machine(Sweep sweep) {
+    Sweep.Machine machine = sweep.machine();
+    return String.format(
+        Locale.ROOT,
+        "Started %s on %s, Java %s, processors: %d; server: %s; loadgen: %s.",
+        sweep.startedAt(),
+        machine.os(),
+        machine.java(),
+        machine.processors(),
+        machine.server(),
+        machine.loadgen());
+  }
+
+  /** Load and mode for the line under a chart's title, with a warning if the sweep is partial. */
+  static String subtitle(Sweep sweep, Sweep.Result result) {
+    return load(result) + (sweep.complete() ? "" : " (PARTIAL RUN)");
+  }
+
+  /** Load and mode of one result, for the heading of a chart or a table. */
+  public static String load(Sweep.Result result) {
+    return switch (result.load()) {
+      case LIGHT -> "light load: closed loop, " + connections(result.connections());
+      case LOADED -> "loaded: closed loop, " + connections(result.connections());
+      case OPEN ->
+          String.format(
+              Locale.ROOT,
+              "open loop, target %s requests/s, %s",
+              Numbers.grouped(result.targetRate() == null ? 0 : result.targetRate()),
+              connections(result.connections()));
+    };
+  }
+
+  private static String connections(int connections) {
+    return Numbers.grouped(connections) + (connections == 1 ? " connection" : " connections");
+  }
+
+  /** One line for each reason to trust the figures less. */
+  public static List<String> warnings(Sweep sweep) {
+    List<String> lines = new ArrayList<>();
+    if (!sweep.complete()) {
+      lines.add("PARTIAL: the sweep was stopped before its end.");
+    }
+    add(lines, sweep, "RATE NOT REACHED: ", result -> Boolean.FALSE.equals(result.rateReached()));
+    add(lines, sweep, "Cut short: ", result -> !result.complete());
+    add(lines, sweep, "Nothing confirmed: ", result -> result.latency() == null);
+    String errors =
+        sweep.results().stream()
+            .filter(result -> result.errors() > 0)
+            .map(result -> Numbers.grouped((double) result.errors()) + " at " + result.name())
+            .collect(Collectors.joining(", "));
+    if (!errors.isEmpty()) {
+      lines.add("Errors, not in these latencies: " + errors + ".");
+    }
+    Sweep.Proof proof = sweep.proof();
+    if (proof != null && !proof.converged()) {
+      lines.add("NOT CONVERGED: the replicas were not shown to hold the same data.");
+    }
+    return lines;
+  }
+
+  /**
+   * A sentence, with a leading space, that lists the quorums without a valid prediction; empty if
+   * there are none.
+   */
+  public static String leftOut(List<Sweep.Result> results) {
+    String quorums =
+        results.stream()
+            .filter(Residual::isLeftOut)
+            .map(Sweep.Result::quorum)
+            .distinct()
+            .sorted()
+            .map(String::valueOf)
+            .collect(Collectors.joining(", "));
+    return quorums.isEmpty()
+        ? ""
+        : " No prediction or residual, because the rate was not reached or the pass was cut short: "
+            + "w = "
+            + quorums
+            + ".";
+  }
+
+  private static void add(
+      List<String> lines, Sweep sweep, String prefix, Predicate<Sweep.Result> affected) {
+    String names =
+        sweep.results().stream()
+            .filter(affected)
+            .map(Sweep.Result::name)
+            .collect(Collectors.joining(", "));
+    if (!names.isEmpty()) {
+      lines.add(prefix + names + ".");
+    }
+  }
+
+  /** The command, quoted for a shell. The first element is the program as the user typed it. */
+  public static String command(Sweep sweep) {
+    List<String> arguments = sweep.command();
+    return Stream.concat(
+            arguments.stream().limit(1), arguments.stream().skip(1).map(Caption::quotedWhereNeeded))
+        .collect(Collectors.joining(" "))
+        .strip();
+  }
+
+  private static String quotedWhereNeeded(String argument) {
+    return argument.matches("[A-Za-z0-9_@%+=:,./-]+")
+        ? argument
+        : "'" + argument.replace("'", "'\\''") + "'";
+  }
+
+  /** The text with its first letter in upper case. */
+  public static String capitalize(String text) {
+    return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+  }
+}

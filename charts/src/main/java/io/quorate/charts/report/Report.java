@@ -1,0 +1,51 @@
+package io.quorate.charts.report;
+
+import io.quorate.charts.AtomicFile;
+import io.quorate.charts.Sweep;
+import io.quorate.charts.draw.Picture;
+import io.quorate.charts.file.SweepFile;
+import io.quorate.charts.plot.Pictures;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The files that people and other tools read about one sweep. */
+public final class Report {
+  /** The page that shows everything, in the directory of a run. */
+  public static final String PAGE = "report.html";
+
+  /** One line for each result, in the directory of a run. */
+  public static final String SUMMARY = "summary.csv";
+
+  /** The median of each quorum, measured and predicted, in the directory of a run. */
+  public static final String COST = "cost.svg";
+
+  private Report() {}
+
+  /**
+   * Writes {@code SweepFile#NAME}, {@link #SUMMARY}, {@link #PAGE} and each chart as SVG and PNG
+   * into the directory, which is created if it is missing. Each file is written completely or not
+   * at all, the results first. A sweep that was stopped is also written, and marked as partial
+   * everywhere. Charts without any measurement are left out.
+   *
+   * @throws IOException when the directory cannot be written
+   */
+  public static void write(Sweep sweep, Path directory) throws IOException {
+    SweepFile.write(sweep, directory.resolve(SweepFile.NAME));
+    text(directory.resolve(SUMMARY), SummaryCsv.of(sweep));
+    List<Picture> pictures = Pictures.of(sweep);
+    text(directory.resolve(PAGE), ReportPage.of(sweep, pictures));
+    String cost = Overview.standaloneSvg(sweep);
+    if (cost != null) {
+      text(directory.resolve(COST), cost);
+    }
+    for (Picture picture : pictures) {
+      picture.write(directory);
+    }
+  }
+
+  private static void text(Path file, String text) throws IOException {
+    AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,137 @@
+package io.quorate.charts.report;
+
+import io.quorate.charts.EnumNames;
+import io.quorate.charts.Statistic;
+import io.quorate.charts.Sweep;
+import io.quorate.charts.model.Residual;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sweep as one table according to RFC 4180: a header, then one line for each result. The
+ * columns are described in {@code charts/README.md}.
+ *
+ * <p>No number has a decimal point: in languages with a decimal comma, spreadsheets read the point
+ * as a thousands separator, or the number as a date.
+ */
+final class SummaryCsv {
+  private static final int DECIMALS = 6;
+
+  private SummaryCsv() {}
+
+  static String of(Sweep sweep) {
+    StringBuilder csv = new StringBuilder(line(header()));
+    List<Residual> residuals = Residual.of(sweep);
+    for (Sweep.Result result : sweep.results()) {
+      Map<Statistic, Residual> own = new EnumMap<>(Statistic.class);
+      if (Residual.prediction(sweep, result) != null) {
+        residuals.stream()
+            .filter(one -> one.load() == result.load() && one.quorum() == result.quorum())
+            .forEach(one -> own.put(one.statistic(), one));
+      }
+      csv.append(line(values(result, own)));
+    }
+    return csv.toString();
+  }
+
+  private static List<String> header() {
+    List<String> header =
+        new ArrayList<>(
+            List.of(
+                "load",
+                "mode",
+                "connections",
+                "rate_asked",
+                "lag",
+                "quorum",
+                "operation",
+                "count",
+                "errors",
+                "seconds",
+                "per_second",
+                "rate_reached",
+                "late_p99_us",
+                "late_max_us"));
+    for (Statistic statistic : Statistic.values()) {
+      String name = EnumNames.of(statistic);
+      header.addAll(List.of(name + "_us", name + "_beyond", name + "_low_us", name + "_high_us"));
+    }
+    for (Statistic statistic : Statistic.PREDICTED) {
+      String name = EnumNames.of(statistic);
+      header.add(name + "_predicted_us");
+      header.add(name + "_residual_us");
+      header.add(name + "_beyond_baseline_us");
+    }
+    header.addAll(List.of("rounds", "complete", "histogram_file", "hlog_tag"));
+    return header;
+  }
+
+  private static List<String> values(Sweep.Result result, Map<Statistic, Residual> residuals) {
+    List<String> values = new ArrayList<>();
+    values.add(EnumNames.of(result.load()));
+    values.add(EnumNames.of(result.mode()));
+    values.add(String.valueOf(result.connections()));
+    values.add(exact(result.targetRate()));
+    values.add(EnumNames.of(result.delay()));
+    values.add(String.valueOf(result.quorum()));
+    values.add(EnumNames.of(result.operation()));
+    values.add(String.valueOf(result.count()));
+    values.add(String.valueOf(result.errors()));
+    values.add(exact(result.seconds()));
+    values.add(rounded(result.perSecond()));
+    values.add(result.rateReached() == null ? "" : String.valueOf(result.rateReached()));
+    Sweep.Late late = result.late();
+    values.add(late == null ? "" : rounded(late.p99()));
+    values.add(late == null ? "" : rounded(late.max()));
+    Sweep.Latency latency = result.latency();
+    for (Statistic statistic : Statistic.values()) {
+      Sweep.Figure figure = latency == null ? null : latency.of(statistic);
+      values.add(figure == null ? "" : rounded(figure.us()));
+      values.add(figure == null ? "" : String.valueOf(figure.beyond()));
+      values.add(figure == null ? "" : rounded(figure.low()));
+      values.add(figure == null ? "" : rounded(figure.high()));
+    }
+    for (Statistic statistic : Statistic.PREDICTED) {
+      Residual residual = residuals.get(statistic);
+      values.add(residual == null ? "" : rounded(residual.predicted()));
+      values.add(residual == null ? "" : rounded(residual.raw()));
+      values.add(residual == null ? "" : rounded(residual.beyondBaseline()));
+    }
+    values.add(String.valueOf(result.rounds()));
+    values.add(String.valueOf(result.complete()));
+    values.add(result.histogramFile());
+    values.add(result.hlogTag());
+    return values;
+  }
+
+  private static String rounded(@Nullable Double number) {
+    return number == null ? "" : String.valueOf(Math.round(number));
+  }
+
+  /** Exact to a millionth: 2 as {@code 2}, 2.5 as {@code 25E-1}. */
+  private static String exact(@Nullable Double number) {
+    if (number == null) {
+      return "";
+    }
+    BigDecimal rounded =
+        BigDecimal.valueOf(number).setScale(DECIMALS, RoundingMode.HALF_UP).stripTrailingZeros();
+    return rounded.scale() <= 0
+        ? rounded.toPlainString()
+        : rounded.unscaledValue() + "E-" + rounded.scale();
+  }
+
+  private static String line(List<String> values) {
+    return values.stream().map(SummaryCsv::quoted).collect(Collectors.joining(",", "", "\r\n"));
+  }
+
+  private static String quoted(String value) {
+    boolean plain = value.chars().noneMatch(one -> ",\"\r\n".indexOf(one) >= 0);
+    return plain ? value : '"' + value.replace("\"", "\"\"") + '"';
+  }
+}

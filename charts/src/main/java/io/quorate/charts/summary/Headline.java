@@ -1,0 +1,159 @@
+package io.quorate.charts.summary;
+
+import io.quorate.charts.Numbers;
+import io.quorate.charts.Statistic;
+import io.quorate.charts.Sweep;
+import io.quorate.charts.model.Prediction;
+import io.quorate.charts.model.Residual;
+import io.quorate.charts.plot.Pictures;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A one-sentence summary of a sweep.
+ *
+ * @param sentence empty if the sweep allows no conclusion
+ * @param warning a warning, with a remedy, that noise dominates the result; otherwise null
+ */
+public record Headline(String sentence, @Nullable String warning) {
+
+  private static final String REMEDY =
+      " Close other programs, or choose larger delays, such as --min-delay-ms 1 --max-delay-ms 10,"
+          + " and measure again.";
+
+  /** The maximum noise, as a fraction of the followers' predicted cost. */
+  private static final double MAX_NOISE = 0.5;
+
+  /** The maximum drop between two quorums that is tolerated, as a fraction of the median. */
+  private static final double MAX_DROP = 0.2;
+
+  /** The median at one quorum, in microseconds. */
+  record Median(int quorum, double measured, @Nullable Double predicted) {
+    double residual() {
+      Double explained = predicted;
+      return explained == null ? measured : measured - explained;
+    }
+  }
+
+  /** Summarises a sweep. */
+  public static Headline of(Sweep sweep) {
+    return of(medians(sweep));
+  }
+
+  /** The sentence, and the warning if there is one. */
+  public List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    if (warning != null) {
+      lines.add(warning);
+    }
+    if (!sentence.isEmpty()) {
+      lines.add(sentence);
+    }
+    return lines;
+  }
+
+  /** The median write latencies under light load or, if there are none, in the open loop. */
+  private static List<Median> medians(Sweep sweep) {
+    for (Sweep.Load load : List.of(Sweep.Load.LIGHT, Sweep.Load.OPEN)) {
+      List<Median> medians = new ArrayList<>();
+      for (Sweep.Result result : Pictures.measured(sweep, load, Sweep.Operation.WRITE)) {
+        Sweep.Latency latency = result.latency();
+        if (latency != null && result.quorum() > 0) {
+          Prediction prediction = Residual.prediction(sweep, result);
+          medians.add(
+              new Median(
+                  result.quorum(),
+                  latency.p50().us(),
+                  prediction == null ? null : (Double) prediction.at(Statistic.P50)));
+        }
+      }
+      if (!medians.isEmpty()) {
+        return medians;
+      }
+    }
+    return List.of();
+  }
+
+  static Headline of(List<Median> medians) {
+    if (medians.size() < 2) {
+      return new Headline("", null);
+    }
+    boolean predicted = medians.stream().allMatch(median -> median.predicted() != null);
+    double cost = slope(medians, medians.stream().map(Median::measured).toList());
+    String noise = noise(medians, predicted);
+    if (noise != null) {
+      return new Headline(
+          "What a further follower costs cannot be told from this run.",
+          "NOISE: " + noise + REMEDY);
+    }
+    String sentence =
+        String.format(
+            Locale.ROOT, "Each further follower costs about %.2f ms at the median", inMs(cost));
+    if (!predicted) {
+      return new Headline(sentence + ".", null);
+    }
+    double explained = slope(medians, medians.stream().map(Headline::predictedOf).toList());
+    String part =
+        Math.round(explained / 10) >= Math.round(cost / 10)
+            ? "all of it"
+            : String.format(Locale.ROOT, "%.2f of it", inMs(explained));
+    return new Headline(sentence + "; the injected delay explains " + part + ".", null);
+  }
+
+  private static double predictedOf(Median median) {
+    Double predicted = median.predicted();
+    return predicted == null ? 0 : predicted;
+  }
+
+  private static double inMs(double us) {
+    return Numbers.toMs(us);
+  }
+
+  /** The latency increase per follower, by least squares. */
+  private static double slope(List<Median> medians, List<Double> us) {
+    double meanQuorum = medians.stream().mapToInt(Median::quorum).average().orElse(0);
+    double mean = us.stream().mapToDouble(Double::doubleValue).average().orElse(0);
+    double products = 0;
+    double squares = 0;
+    for (int at = 0; at < us.size(); at++) {
+      double deviation = medians.get(at).quorum() - meanQuorum;
+      products += deviation * (us.get(at) - mean);
+      squares += deviation * deviation;
+    }
+    return products / squares;
+  }
+
+  /** Why the medians are too noisy for a conclusion; null if they are not. */
+  private static @Nullable String noise(List<Median> medians, boolean predicted) {
+    double signal =
+        predicted
+            ? predictedOf(medians.get(medians.size() - 1)) - predictedOf(medians.get(0))
+            : Double.NaN;
+    for (int at = 1; at < medians.size(); at++) {
+      Median before = medians.get(at - 1);
+      Median after = medians.get(at);
+      double drop = before.measured() - after.measured();
+      double tolerance = MAX_DROP * before.measured();
+      if (drop > (predicted ? Math.max(MAX_NOISE * signal, tolerance) : tolerance)) {
+        return String.format(
+            Locale.ROOT,
+            "the median falls from w=%d to w=%d, although more followers must respond. Something"
+                + " else kept this machine busy.",
+            before.quorum(),
+            after.quorum());
+      }
+    }
+    double highest = medians.stream().mapToDouble(Median::residual).max().orElse(0);
+    double lowest = medians.stream().mapToDouble(Median::residual).min().orElse(0);
+    return predicted && highest - lowest > MAX_NOISE * signal && signal > 0
+        ? String.format(
+            Locale.ROOT,
+            "what the delay does not explain differs by %.2f ms between quorums, and all followers"
+                + " together cost %.2f ms.",
+            inMs(highest - lowest),
+            inMs(signal))
+        : null;
+  }
+}

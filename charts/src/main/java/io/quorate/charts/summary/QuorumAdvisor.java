@@ -1,0 +1,222 @@
+package io.quorate.charts.summary;
+
+import io.quorate.charts.Numbers;
+import io.quorate.charts.Staleness;
+import io.quorate.charts.Sweep;
+import io.quorate.charts.model.StalenessPrediction;
+import io.quorate.charts.plot.Pictures;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recommends a write quorum and a read consistency for an application's requirements, based on a
+ * sweep.
+ */
+public final class QuorumAdvisor {
+
+  /**
+   * The application's requirements.
+   *
+   * @param p99Us the maximum p99 write latency, microseconds; null for no limit
+   * @param lose how many nodes may be lost, the leader included, without losing a confirmed write
+   *     or the next election
+   * @param staleShare the maximum share of reads, 0 to 1, that may miss an acknowledged write; null
+   *     for no limit
+   */
+  public record Requirements(@Nullable Double p99Us, int lose, @Nullable Double staleShare) {}
+
+  private final Sweep sweep;
+  private final Requirements requirements;
+  private final List<Sweep.Result> results;
+  private final int followers;
+
+  private QuorumAdvisor(Sweep sweep, Requirements requirements) {
+    this.sweep = sweep;
+    this.requirements = requirements;
+    this.followers = sweep.settings().followers();
+    this.results =
+        Pictures.measured(sweep, lightest(sweep), Sweep.Operation.WRITE).stream()
+            .filter(result -> result.latency() != null && result.quorum() > 0)
+            .toList();
+  }
+
+  private static Sweep.Load lightest(Sweep sweep) {
+    return sweep.settings().mode() == Sweep.Mode.OPEN ? Sweep.Load.OPEN : Sweep.Load.LIGHT;
+  }
+
+  /** The recommendation, or the requirement that must be relaxed, with the supporting figures. */
+  public static List<String> lines(Sweep sweep, Requirements requirements) {
+    QuorumAdvisor choice = new QuorumAdvisor(sweep, requirements);
+    return choice.results.isEmpty()
+        ? List.of("the sweep has no confirmed writes to choose by")
+        : choice.lines();
+  }
+
+  private List<String> lines() {
+    List<String> lines = new ArrayList<>(table());
+    int nodes = followers + 1;
+    int maxLost = nodes - (nodes / 2 + 1);
+    if (requirements.lose() > maxLost) {
+      lines.add(
+          "--lose "
+              + requirements.lose()
+              + " must be lowered: an election needs a majority, so of "
+              + nodes
+              + " nodes at most "
+              + maxLost
+              + " may be lost");
+      return lines;
+    }
+    Sweep.Result chosen = chosen();
+    if (chosen == null) {
+      lines.addAll(conflict());
+      return lines;
+    }
+    boolean local =
+        requirements.staleShare() == null || stale(chosen.quorum()) <= requirements.staleShare();
+    lines.add(
+        "choose w="
+            + chosen.quorum()
+            + ", MIN_WRITE_QUORUM="
+            + minQuorum()
+            + " and "
+            + (local ? "local reads at any node" : "reads with consistency=confirmed"));
+    lines.addAll(reasons(chosen, local));
+    return lines;
+  }
+
+  /** Every write must reach as many followers as nodes may be lost. */
+  private int minQuorum() {
+    return Math.max(1, requirements.lose());
+  }
+
+  /** The remaining followers must still form a write quorum after the tolerated losses. */
+  private int maxQuorum() {
+    return followers - requirements.lose();
+  }
+
+  private boolean isFast(Sweep.Result result) {
+    return requirements.p99Us() == null || p99(result) <= requirements.p99Us();
+  }
+
+  private static double p99(Sweep.Result result) {
+    Sweep.Latency latency = result.latency();
+    return latency == null ? Double.POSITIVE_INFINITY : latency.p99().us();
+  }
+
+  private boolean isFresh(int quorum) {
+    return requirements.staleShare() == null || stale(quorum) <= requirements.staleShare();
+  }
+
+  /**
+   * The smallest quorum that fits with local reads, or else the smallest that fits without them.
+   */
+  private Sweep.@Nullable Result chosen() {
+    Sweep.Result fallback = null;
+    for (Sweep.Result result : results) {
+      if (result.quorum() >= minQuorum() && result.quorum() <= maxQuorum() && isFast(result)) {
+        if (isFresh(result.quorum())) {
+          return result;
+        }
+        fallback = fallback == null ? result : fallback;
+      }
+    }
+    return fallback;
+  }
+
+  /** The share of stale reads: measured if the sweep has it, otherwise predicted. */
+  private double stale(int quorum) {
+    for (Staleness staleness : sweep.staleness()) {
+      if (staleness.quorum() == quorum) {
+        return staleness.staleShare();
+      }
+    }
+    return StalenessPrediction.of(sweep.settings(), quorum).staleShare();
+  }
+
+  private List<String> table() {
+    String stale = sweep.staleness().isEmpty() ? "predicted" : "measured";
+    List<String> lines = new ArrayList<>();
+    lines.add(" w    p99 ms   nodes that may be lost   local reads stale at once, " + stale);
+    for (Sweep.Result result : results) {
+      lines.add(
+          String.format(
+              Locale.ROOT,
+              "%2d %9s   %22d   %s",
+              result.quorum(),
+              Numbers.ms(p99(result)),
+              Math.min(result.quorum(), (followers + 1) - ((followers + 1) / 2 + 1)),
+              Numbers.percent(stale(result.quorum()))));
+    }
+    return lines;
+  }
+
+  private List<String> reasons(Sweep.Result chosen, boolean local) {
+    List<String> lines = new ArrayList<>();
+    if (requirements.p99Us() != null) {
+      lines.add(
+          "  p99: "
+              + Numbers.ms(p99(chosen))
+              + " ms, "
+              + Numbers.ms(requirements.p99Us())
+              + " ms allowed");
+    }
+    lines.add(
+        "  lose "
+            + requirements.lose()
+            + ": each confirmed write is on the leader and "
+            + chosen.quorum()
+            + " followers, and "
+            + Math.max(followers - minQuorum() + 1, (followers + 1) / 2 + 1)
+            + " of "
+            + (followers + 1)
+            + " nodes elect the next leader; writes continue with up to "
+            + (followers - chosen.quorum())
+            + " followers lost");
+    if (requirements.staleShare() != null) {
+      lines.add(
+          "  stale: "
+              + Numbers.percent(stale(chosen.quorum()))
+              + " of local reads miss a write that was just acknowledged, "
+              + Numbers.percent(requirements.staleShare())
+              + " allowed"
+              + (local
+                  ? ""
+                  : "; confirmed reads miss none, and min_version lets a client read its own writes"
+                      + " at any node"));
+    }
+    return lines;
+  }
+
+  /** Nothing fits: the latency and the number of lost nodes contradict each other. */
+  private List<String> conflict() {
+    Sweep.Result safe = null;
+    Sweep.Result fast = null;
+    for (Sweep.Result result : results) {
+      safe = safe == null && result.quorum() >= minQuorum() ? result : safe;
+      fast = isFast(result) ? result : fast;
+    }
+    List<String> lines = new ArrayList<>();
+    lines.add("no write quorum fits; relax one requirement:");
+    if (safe != null) {
+      lines.add(
+          "  --p99: w="
+              + safe.quorum()
+              + " tolerates the loss of "
+              + requirements.lose()
+              + " nodes, with a p99 of "
+              + Numbers.ms(p99(safe))
+              + " ms");
+    }
+    lines.add(
+        fast == null
+            ? "  --lose: does not help, as no quorum is that fast"
+            : "  --lose: w="
+                + fast.quorum()
+                + " is that fast, and tolerates the loss of "
+                + fast.quorum());
+    return lines;
+  }
+}

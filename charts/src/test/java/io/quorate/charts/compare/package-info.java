@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.charts.compare;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.charts.draw;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.charts.file;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.charts.plot;
+
+import org.jspecify.annotations.NullMarked;

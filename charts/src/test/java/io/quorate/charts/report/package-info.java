@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.charts.report;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.charts.summary;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,145 @@
+package io.quorate.it.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Dimension;
+import org.openqa.selenium.JavascriptExecutor;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * A headless Chromium. Tests that use it are skipped if Chromium is not installed, unless {@code
+ * -Dit.browser=required}.
+ */
+final class Browser implements BeforeEachCallback, AfterEachCallback {
+
+  private static final List<String> PROGRAMS =
+      List.of("chromium", "chromium-browser", "google-chrome");
+
+  private @Nullable ChromeDriver driver;
+
+  @Override
+  public void beforeEach(ExtensionContext context) {
+    Optional<File> browser = PROGRAMS.stream().flatMap(name -> onPath(name).stream()).findFirst();
+    Optional<File> chromedriver = onPath("chromedriver");
+    if (browser.isEmpty() || chromedriver.isEmpty()) {
+      String missing = "no chromium and chromedriver on PATH";
+      if (System.getProperty("it.browser", "").equals("required")) {
+        throw new AssertionError("-Dit.browser=required, but " + missing);
+      }
+      throw new TestAbortedException(missing);
+    }
+    ChromeOptions options = new ChromeOptions();
+    options.setBinary(browser.get());
+    options.addArguments(
+        "--headless=new",
+        "--disable-gpu",
+        "--no-first-run",
+        // Keeps the browser from contacting its vendor's servers.
+        "--disable-background-networking",
+        "--disable-component-update",
+        "--disable-sync");
+    if (System.getProperty("user.name", "").equals("root")) {
+      options.addArguments("--no-sandbox"); // required when running as root
+    }
+    options.setAcceptInsecureCerts(true); // issued by the test CA
+    options.setCapability("goog:loggingPrefs", Map.of("browser", "SEVERE"));
+    driver =
+        new ChromeDriver(
+            new ChromeDriverService.Builder()
+                .usingDriverExecutable(chromedriver.get())
+                .usingAnyFreePort()
+                .build(),
+            options);
+  }
+
+  private static Optional<File> onPath(String program) {
+    return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
+        .map(directory -> new File(directory, program))
+        .filter(File::canExecute)
+        .findFirst();
+  }
+
+  private ChromeDriver driver() {
+    ChromeDriver open = driver;
+    if (open == null) {
+      throw new IllegalStateException("no browser was started");
+    }
+    return open;
+  }
+
+  void open(String url) {
+    driver().get(url);
+  }
+
+  /** The text of the first element; empty if there is none. */
+  String text(String selector) {
+    List<WebElement> found = driver().findElements(By.cssSelector(selector));
+    return found.isEmpty() ? "" : String.valueOf(found.get(0).getText());
+  }
+
+  void click(String selector) {
+    driver().findElement(By.cssSelector(selector)).click();
+  }
+
+  void type(String selector, CharSequence... keys) {
+    driver().findElement(By.cssSelector(selector)).sendKeys(keys);
+  }
+
+  /**
+   * Saves a screenshot of the full page at this width.
+   *
+   * @param colours {@code light} or {@code dark}
+   */
+  void screenshot(Path file, int width, String colours) throws IOException {
+    driver()
+        .executeCdpCommand(
+            "Emulation.setEmulatedMedia",
+            Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", colours))));
+    driver().manage().window().setSize(new Dimension(width, 900));
+    JavascriptExecutor page = driver();
+    Object overflow =
+        page.executeScript("return document.documentElement.scrollWidth - innerWidth");
+    assertThat(String.valueOf(overflow))
+        .as("pixels beyond a width of %d", width)
+        .matches("0|-\\d+");
+    Object height = page.executeScript("return document.documentElement.scrollHeight");
+    driver().manage().window().setSize(new Dimension(width, Integer.parseInt("" + height) + 150));
+    Files.createDirectories(file.toAbsolutePath().getParent());
+    Files.write(file, driver().getScreenshotAs(OutputType.BYTES));
+  }
+
+  /** The errors that the page's scripts logged to the console. */
+  Stream<String> consoleErrors() {
+    return driver().manage().logs().get("browser").getAll().stream()
+        .map(Object::toString)
+        .filter(
+            line -> !line.contains("Failed to load resource")); // expected while there is no leader
+  }
+
+  @Override
+  public void afterEach(ExtensionContext context) {
+    ChromeDriver open = driver;
+    if (open != null) {
+      open.quit();
+    }
+  }
+}

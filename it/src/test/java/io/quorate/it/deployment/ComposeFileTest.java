@@ -1,0 +1,67 @@
+package io.quorate.it.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Checks the parts of the compose files that matter only on engines and systems where no test runs.
+ */
+final class ComposeFileTest {
+
+  private static String read(String name) throws IOException {
+    return Files.readString(Path.of("..", name));
+  }
+
+  /** Podman leaves the health check out of the images that it builds. */
+  @Test
+  void composeFileRepeatsTheHealthCheckOfTheImage() throws Exception {
+    MatchResult check =
+        Pattern.compile("HEALTHCHECK ((?:--\\S+ )+)CMD \\[\"(\\S+)\"]")
+            .matcher(read("Dockerfile"))
+            .results()
+            .findFirst()
+            .orElseThrow();
+    List<String> settings =
+        Pattern.compile("--(\\S+)=(\\S+)")
+            .matcher(check.group(1))
+            .results()
+            .map(setting -> setting.group(1).replace('-', '_') + ": " + setting.group(2))
+            .toList();
+    String node = read("docker-compose.yml").split("x-node: &node\n", 2)[1].split("\n\n", 2)[0];
+
+    assertThat(settings).hasSize(4);
+    assertThat(node.lines().map(String::strip))
+        .contains("test: [CMD, " + check.group(2) + "]")
+        .containsAll(settings);
+  }
+
+  /** Settings copied into the images are readable there, whatever the file modes of a checkout. */
+  @Test
+  void prometheusAndGrafanaImagesContainTheirSettings() throws Exception {
+    String file = read("docker-compose.yml");
+    for (String service : List.of("prometheus", "grafana")) {
+      String definition = file.split("\n  " + service + ":\n", 2)[1].split("\n\n", 2)[0];
+      assertThat(definition).contains("build: docker/" + service).doesNotContain("- ./", "[\"./");
+    }
+  }
+
+  /**
+   * Without the labels, containers on Fedora and Red Hat cannot read the files, whatever their
+   * modes.
+   */
+  @Test
+  void hostFilesAreMountedWithSelinuxLabels() throws Exception {
+    for (String file : List.of("docker-compose.yml", "docker-compose.closed.yml")) {
+      List<String> mounts =
+          read(file).lines().map(String::strip).filter(line -> line.startsWith("- ./")).toList();
+      assertThat(mounts).isNotEmpty().allSatisfy(mount -> assertThat(mount).endsWith("z"));
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package io.quorate.it.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.it.Nodes;
+import io.quorate.it.support.client.NodeClient;
+import io.quorate.it.support.cluster.ClusterPlan;
+import io.quorate.it.support.cluster.Replicas;
+import io.quorate.it.support.process.ProcessCluster;
+import io.quorate.it.support.process.ProcessNode;
+import io.quorate.it.support.util.Eventually;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * LEASE_MS must be the same on all nodes. A lower value takes effect only once the older leases
+ * have expired.
+ */
+@Tag("soak")
+final class LeaseIT {
+
+  private static final String LEASE = "LEASE_MS";
+
+  /** Outlasts the test. */
+  private static final int ENDLESS_MILLIS = 600_000;
+
+  @RegisterExtension private final Nodes nodes = new Nodes();
+
+  @Test
+  void followerRestartedWithAShorterLeaseIsExcludedFromQuorumsAndHonorsTheLongerOne() {
+    ClusterPlan plan = ClusterPlan.withDisks(2).everywhere(LEASE, "" + ENDLESS_MILLIS);
+    ProcessCluster cluster = nodes.processes(plan);
+    NodeClient leader = cluster.leader().client();
+    assertThat(leader.put("key", "by both", "w=2").status()).isEqualTo(200);
+    ProcessNode follower = cluster.follower(1);
+    follower.kill();
+    ProcessNode shorter = withShorterLease(plan, follower);
+
+    shorter.start();
+
+    assertThat(shorter.printed().lines().filter(line -> line.contains(LEASE)))
+        .as(shorter.printed())
+        .singleElement()
+        .asString()
+        .contains("LEASE_MS was " + ENDLESS_MILLIS + " until now");
+    Eventually.asserted(
+        () ->
+            assertThat(cluster.followerStatus(follower).path("problem").asText()).contains(LEASE));
+    assertThat(leader.put("key", "by one", "w=1").status()).isEqualTo(200);
+    assertThat(leader.put("key", "by none more", "w=2&timeout=300ms").status()).isIn(503, 504);
+
+    // Killed before the longer lease has expired, the follower must still honor that lease.
+    shorter.kill();
+    shorter.start();
+    assertThat(shorter.printedSinceStart())
+        .contains("LEASE_MS was " + ENDLESS_MILLIS + " until now");
+
+    shorter.kill();
+    follower.start();
+    cluster.awaitStreaming();
+    Replicas.assertConverged(cluster);
+  }
+
+  @Test
+  void followerForgetsTheLongerLeaseOnceItHasExpired() {
+    ClusterPlan plan = ClusterPlan.withDisks(1).everywhere(LEASE, "1000");
+    ProcessNode follower = nodes.processes(plan).follower(1);
+    follower.kill();
+    byte[] longer = identity(follower);
+    ProcessNode shorter = withShorterLease(plan, follower);
+
+    shorter.start();
+    assertThat(shorter.printedSinceStart()).contains("LEASE_MS was 1000 until now");
+    Eventually.asserted(() -> assertThat(identity(follower)).isNotEqualTo(longer));
+    shorter.kill();
+    shorter.start();
+
+    assertThat(shorter.printedSinceStart()).doesNotContain("LEASE_MS was");
+  }
+
+  /** A process with the follower's port and disk, and a lease of 100 ms. */
+  private ProcessNode withShorterLease(ClusterPlan plan, ProcessNode follower) {
+    Map<String, String> variables =
+        new LinkedHashMap<>(plan.everywhere(LEASE, "100").variablesOfFollower());
+    variables.put("PORT", "" + URI.create(follower.url()).getPort());
+    return nodes.unstarted("shorter-lease", variables, follower.disk());
+  }
+
+  private static byte[] identity(ProcessNode node) {
+    try {
+      return Files.readAllBytes(node.disk().path().resolve("identity"));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package io.quorate.it.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.it.Nodes;
+import io.quorate.it.support.client.NodeClient;
+import io.quorate.it.support.client.Response;
+import io.quorate.it.support.client.WriteResult;
+import io.quorate.it.support.cluster.Cluster;
+import io.quorate.it.support.cluster.ClusterPlan;
+import io.quorate.it.support.cluster.Leadership;
+import io.quorate.it.support.cluster.NodeHandle;
+import io.quorate.it.support.cluster.Replicas;
+import io.quorate.it.support.util.Eventually;
+import io.quorate.it.support.workload.HistoryAssertions;
+import io.quorate.it.support.workload.RecordingWriter;
+import io.quorate.loadgen.history.History;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * A leader is paused while another replaces it, and still believes that it leads when it resumes.
+ */
+final class PausedLeaderIT {
+
+  private static final int READS = 20;
+  private static final int NO_RESPONSE = 0;
+
+  @RegisterExtension private final Nodes nodes = new Nodes();
+
+  @Test
+  void replacedLeaderServesNoConfirmedReadsAndReportsUnknownOutcomesOnResume() throws Exception {
+    Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
+    NodeHandle old = cluster.leader();
+    History history = new History();
+    RecordingWriter oldWriter = new RecordingWriter(old.client(), history);
+    assertThat(oldWriter.put("key", "of the old", "w=2").status()).isEqualTo(200);
+    // Assigned a version before the leader is paused, and confirmed by nobody.
+    cluster.followers().forEach(NodeHandle::pause);
+    CompletableFuture<WriteResult> waiting =
+        CompletableFuture.supplyAsync(() -> oldWriter.put("waiting", "waiting", "w=2&timeout=7s"));
+    Eventually.asserted(
+        () -> assertThat(old.client().status().path("last_version").asLong()).isEqualTo(2));
+    old.pause();
+    cluster.followers().forEach(NodeHandle::resume);
+    // Sent during the pause, so the old leader receives these reads only once it resumes.
+    List<CompletableFuture<Response>> reads = new ArrayList<>();
+    for (int count = 0; count < READS; count++) {
+      reads.add(sendAsync(() -> old.client().read("key", "consistency=confirmed")));
+    }
+    CompletableFuture<WriteResult> late =
+        CompletableFuture.supplyAsync(() -> oldWriter.put("key", "late", "w=1"));
+
+    Cluster current = Leadership.promote(cluster, cluster.follower(1));
+    RecordingWriter newWriter = new RecordingWriter(current.leader().client(), history);
+    assertThat(newWriter.put("key", "of the new", "w=1").status()).isEqualTo(200);
+    old.resume();
+
+    for (CompletableFuture<Response> read : reads) {
+      assertThat(statusOf(read)).isIn(NO_RESPONSE, 307, 503);
+    }
+    assertThat(statusOf(sendAsync(() -> old.client().read("key", "consistency=confirmed"))))
+        .isIn(NO_RESPONSE, 307, 503);
+    assertThat(waiting.get(10, TimeUnit.SECONDS))
+        .satisfies(response -> assertThat(response.status()).isIn(NO_RESPONSE, 503))
+        .satisfies(response -> assertThat(response.outcome()).isEqualTo("unknown"));
+    assertThat(late.get(10, TimeUnit.SECONDS).status()).isNotEqualTo(200);
+    current.awaitStreaming();
+    Eventually.asserted(() -> assertThat(Leadership.isLeader(old)).isFalse());
+    WriteResult redirected = oldWriter.put("key", "redirected", "w=1");
+    assertThat(redirected.status()).isEqualTo(307);
+    assertThat(redirected.location()).startsWith(current.leader().url());
+    Replicas.assertConverged(current);
+    HistoryAssertions.assertConsistent(current, history);
+  }
+
+  private static CompletableFuture<Response> sendAsync(Supplier<Response> request) {
+    return CompletableFuture.supplyAsync(request);
+  }
+
+  private static int statusOf(CompletableFuture<Response> pending) throws Exception {
+    try {
+      return pending.get(20, TimeUnit.SECONDS).status();
+    } catch (java.util.concurrent.ExecutionException failed) {
+      assertThat(failed).hasCauseInstanceOf(UncheckedIOException.class);
+      return NO_RESPONSE;
+    }
+  }
+
+  /** If its followers stop responding, a leader stops serving confirmed reads within its lease. */
+  @Test
+  void leaderWithoutRepliesStopsConfirmedReadsButStillServesLocalOnes() {
+    Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
+    NodeClient leader = cluster.leader().client();
+    assertThat(leader.put("key", "value", "w=2").status()).isEqualTo(200);
+    assertThat(leader.status().path("lease_ms").asInt()).isEqualTo(500);
+    assertThat(leader.read("key", "consistency=confirmed").status()).isEqualTo(200);
+    long startNanos = System.nanoTime();
+    cluster.followers().forEach(NodeHandle::pause);
+
+    Eventually.asserted(
+        () -> assertThat(leader.read("key", "consistency=confirmed").status()).isEqualTo(503));
+    System.out.println(
+        "confirmed reads stopped after " + (System.nanoTime() - startNanos) / 1_000_000 + " ms");
+    assertThat(leader.read("key", "consistency=local").status()).isEqualTo(200);
+    assertThat(leader.status().path("lease_left_ms").asInt()).isNotPositive();
+
+    cluster.followers().forEach(NodeHandle::resume);
+    Eventually.asserted(
+        () -> assertThat(leader.read("key", "consistency=confirmed").status()).isEqualTo(200));
+  }
+}

@@ -1,0 +1,5 @@
+/** Tests of leader changes: elections, promotions, switchovers and leases. */
+@NullMarked
+package io.quorate.it.failover;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,60 @@
+package io.quorate.it.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.it.Nodes;
+import io.quorate.it.support.cluster.Cluster;
+import io.quorate.it.support.cluster.ClusterPlan;
+import io.quorate.it.support.cluster.Replicas;
+import io.quorate.it.support.util.Eventually;
+import io.quorate.it.support.workload.HistoryAssertions;
+import io.quorate.it.support.workload.ReadLoad;
+import io.quorate.it.support.workload.RecordingWriter;
+import io.quorate.it.support.workload.WriteLoad;
+import io.quorate.loadgen.history.History;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Consistency across all followers, on processes. */
+@Tag("smoke")
+@Tag("tls")
+final class ConcurrentWritesIT {
+
+  static final ClusterPlan PLAN =
+      ClusterPlan.of(5).with("MIN_DELAY_MS", "0.1").with("MAX_DELAY_MS", "5");
+
+  private static final int WRITES = 10_000;
+  private static final int KEYS = 100;
+
+  @RegisterExtension private final Nodes nodes = new Nodes();
+
+  @Test
+  void allNodesHoldTheNewestValuesAfterConcurrentWritesOvertakeEachOther() {
+    assertConsistentAfterConcurrentWrites(nodes.processes(PLAN));
+  }
+
+  static void assertConsistentAfterConcurrentWrites(Cluster cluster) {
+    WriteLoad.Shape shape =
+        WriteLoad.Shape.of("key-", KEYS, 32, 0, 1, 2, 3, 4, 5).withWrites(WRITES).withDeletes(20);
+    History history = new History();
+    // The first writes also wait for the handshakes of all clients.
+    RecordingWriter writer =
+        new RecordingWriter(cluster.leader().client(), Eventually.LIMIT, history);
+    try (WriteLoad load = WriteLoad.start(writer, shape);
+        ReadLoad readers = ReadLoad.start(cluster, shape, history)) {
+      load.awaitCompletion();
+      readers.stop();
+
+      assertThat(load.failures()).isEmpty();
+      List<Long> oneToAll = LongStream.rangeClosed(1, WRITES).boxed().toList();
+      assertThat(load.versions()).containsExactlyInAnyOrderElementsOf(oneToAll);
+      assertThat(Replicas.assertConverged(cluster).path("version").asLong()).isEqualTo(WRITES);
+      assertThat(load.newest()).hasSize(KEYS);
+      Replicas.assertContents(cluster, load.newest());
+      HistoryAssertions.assertConsistent(cluster, history);
+    }
+  }
+}

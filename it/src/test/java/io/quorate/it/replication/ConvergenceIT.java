@@ -1,0 +1,101 @@
+package io.quorate.it.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.it.Nodes;
+import io.quorate.it.support.client.VersionedValue;
+import io.quorate.it.support.cluster.Cluster;
+import io.quorate.it.support.cluster.ClusterPlan;
+import io.quorate.it.support.cluster.NodeHandle;
+import io.quorate.it.support.cluster.Replicas;
+import io.quorate.it.support.workload.HistoryAssertions;
+import io.quorate.it.support.workload.RecordingWriter;
+import io.quorate.loadgen.history.History;
+import io.quorate.loadgen.history.Violation.Promise;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the convergence check reports for replicas that differ. */
+@Tag("tls")
+@Tag("soak")
+final class ConvergenceIT {
+
+  private static final int KEYS = 50;
+  private static final String ALTERED = "key-17";
+
+  @RegisterExtension private final Nodes nodes = new Nodes();
+
+  @ParameterizedTest
+  @ValueSource(strings = {"byte", "version"})
+  void convergenceCheckNamesTheKeyAlteredOnAFollower(String what) {
+    History history = new History();
+    Cluster cluster = filledCluster(history);
+    Replicas.assertConverged(cluster);
+    HistoryAssertions.assertConsistent(cluster, history);
+    NodeHandle altered = cluster.follower(2);
+    VersionedValue before = altered.client().get(ALTERED, "").orElseThrow();
+    altered.client().alter(ALTERED, what);
+    assertThat(altered.client().get(ALTERED, "")).isPresent().get().isNotEqualTo(before);
+
+    JsonNode result = cluster.leader().client().convergence("5s");
+
+    assertThat(result.path("converged").toString()).as("%s", result).isEqualTo("false");
+    assertThat(result.path("reason").asText()).isNotEmpty();
+    assertThat(result.path("differences")).as("%s", result).hasSize(1);
+    assertThat(result.path("differences").path(0).path("key").asText()).isEqualTo(ALTERED);
+    JsonNode versions = result.path("differences").path(0).path("versions");
+    assertThat(versions.path(cluster.leader().id()).asText())
+        .isEqualTo(before.epoch() + "." + before.version());
+    assertThat(versions.path(altered.id()).asText())
+        .isEqualTo(before.epoch() + "." + (before.version() + (what.equals("version") ? 1 : 0)));
+    assertThat(equal(result, cluster.follower(1))).isEqualTo("true");
+    assertThat(equal(result, altered)).isEqualTo("false");
+    assertThatThrownBy(() -> HistoryAssertions.assertConsistent(cluster, history))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining(Promise.WRITTEN + ": ")
+        .hasMessageContaining(Promise.CONVERGED + ": ")
+        .hasMessageContaining(altered.name())
+        .hasMessageContaining(ALTERED + " = ")
+        .hasMessageNotContaining("key-16");
+  }
+
+  @Test
+  void unreachableFollowerMakesTheConvergenceCheckInconclusive() {
+    History history = new History();
+    Cluster cluster = filledCluster(history);
+    NodeHandle killed = cluster.follower(1);
+    killed.kill();
+
+    JsonNode result = cluster.leader().client().convergence("300ms");
+
+    assertThat(result.path("converged").toString()).as("%s", result).isEqualTo("null");
+    assertThat(result.path("reason").asText()).contains(killed.id());
+    assertThat(equal(result, killed)).isEqualTo("null");
+    HistoryAssertions.assertConsistent(List.of(cluster.leader(), cluster.follower(2)), history);
+  }
+
+  private Cluster filledCluster(History history) {
+    Cluster cluster = nodes.processes(ClusterPlan.of(2));
+    RecordingWriter writer = new RecordingWriter(cluster.leader().client(), history);
+    for (int key = 0; key < KEYS; key++) {
+      String value = "value " + key;
+      assertThat(writer.put("key-" + key, value, "w=2").status()).isEqualTo(200);
+    }
+    return cluster;
+  }
+
+  private static String equal(JsonNode result, NodeHandle follower) {
+    for (JsonNode compared : result.path("followers")) {
+      if (compared.path("id").asText().equals(follower.id())) {
+        return compared.path("equal").toString();
+      }
+    }
+    throw new AssertionError(follower.name() + " is not named in " + result);
+  }
+}

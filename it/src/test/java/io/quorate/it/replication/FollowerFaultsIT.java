@@ -1,0 +1,96 @@
+package io.quorate.it.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.it.Nodes;
+import io.quorate.it.support.client.NodeClient;
+import io.quorate.it.support.cluster.Cluster;
+import io.quorate.it.support.cluster.ClusterPlan;
+import io.quorate.it.support.cluster.NodeHandle;
+import io.quorate.it.support.cluster.Replicas;
+import io.quorate.it.support.workload.HistoryAssertions;
+import io.quorate.it.support.workload.ReadLoad;
+import io.quorate.it.support.workload.RecordingWriter;
+import io.quorate.it.support.workload.WriteLoad;
+import io.quorate.loadgen.history.History;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A follower that is killed or paused while clients write to a cluster of three followers. */
+@Tag("tls")
+@Tag("soak")
+final class FollowerFaultsIT {
+
+  @RegisterExtension private final Nodes nodes = new Nodes();
+
+  /**
+   * With a backlog that reaches back to the first write, and with one that holds only the newest.
+   */
+  @ParameterizedTest
+  @ValueSource(strings = {"67108864", "4096"})
+  void killedFollowerRestartsEmptyUnderLoadAndCatchesUp(String backlogBytes) {
+    Cluster cluster = nodes.processes(ClusterPlan.of(3).with("BACKLOG_BYTES", backlogBytes));
+    NodeHandle killed = cluster.follower(2);
+    String firstIncarnation = incarnation(killed);
+    WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);
+    History history = new History();
+    try (WriteLoad load = WriteLoad.start(cluster.leader().client(), shape, history);
+        ReadLoad readers = ReadLoad.start(cluster, shape, history)) {
+      load.awaitConfirmed(500);
+      killed.kill();
+      load.awaitConfirmed(500);
+      killed.start();
+      cluster.awaitState(killed, "streaming");
+      load.awaitConfirmed(200);
+      readers.awaitReads(killed, 100);
+      load.stop();
+      readers.stop();
+
+      assertThat(load.failures()).isEmpty();
+      assertThat(incarnation(killed)).isNotEqualTo(firstIncarnation);
+      Replicas.assertConverged(cluster);
+      Replicas.assertContents(cluster, load.newest());
+      HistoryAssertions.assertConsistent(cluster, history);
+    }
+  }
+
+  private static String incarnation(NodeHandle node) {
+    return node.client().status().path("incarnation").asText();
+  }
+
+  @Test
+  void pausedFollowerBlocksOnlyWritesByAllAndCatchesUpAfterwards() {
+    Cluster cluster = nodes.processes(ClusterPlan.of(3));
+    NodeHandle paused = cluster.follower(3);
+    NodeClient leader = cluster.leader().client();
+    WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 0, 1, 2).withDeletes(20);
+    History history = new History();
+    RecordingWriter writer = new RecordingWriter(leader, history);
+    try (WriteLoad load = WriteLoad.start(leader, shape, history);
+        ReadLoad readers = ReadLoad.start(cluster, shape, history)) {
+      load.awaitConfirmed(300);
+      paused.pause();
+      load.awaitConfirmed(300);
+      assertThat(writer.put("all", "while one is paused", "w=3&timeout=200ms").status())
+          .isIn(503, 504);
+      cluster.awaitState(paused, "probing");
+      load.awaitConfirmed(300);
+      assertThat(writer.put("all", "while one is known to be away", "w=3").status()).isEqualTo(503);
+      paused.resume();
+      cluster.awaitState(paused, "streaming");
+      load.awaitConfirmed(300);
+      readers.awaitReads(paused, 100);
+      load.stop();
+      readers.stop();
+
+      assertThat(load.failures()).isEmpty();
+      assertThat(writer.put("all", "by all", "w=3").status()).isEqualTo(200);
+      Replicas.assertConverged(cluster);
+      Replicas.assertContents(cluster, load.newest());
+      HistoryAssertions.assertConsistent(cluster, history);
+    }
+  }
+}

@@ -1,0 +1,232 @@
+package io.quorate.it.support.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** A client of one node. Throws {@link UncheckedIOException} if the node does not respond. */
+public final class NodeClient implements WriteTarget {
+
+  /** One shared HTTP client per set of credentials. */
+  private static final Map<ClientCredentials, HttpClient> HTTP = new ConcurrentHashMap<>();
+
+  private static final Duration LIMIT = Duration.ofSeconds(30);
+
+  /** Matches the nodes' TLS handshake timeout. */
+  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
+
+  private final String url;
+  private final Duration limit;
+  private final ClientCredentials credentials;
+
+  public NodeClient(String url) {
+    this(url, Access.adminCredentials());
+  }
+
+  public NodeClient(String url, ClientCredentials credentials) {
+    this(url, LIMIT, credentials);
+  }
+
+  private NodeClient(String url, Duration limit, ClientCredentials credentials) {
+    this.url = url;
+    this.limit = limit;
+    this.credentials = credentials;
+  }
+
+  @Override
+  public NodeClient withTimeout(Duration limit) {
+    return new NodeClient(url, limit, credentials);
+  }
+
+  public ClientCredentials credentials() {
+    return credentials;
+  }
+
+  /** The same client, for another node. */
+  public NodeClient at(String url) {
+    return new NodeClient(url, limit, credentials);
+  }
+
+  @Override
+  public String url() {
+    return url;
+  }
+
+  @Override
+  public WriteResult put(String key, String value, String query) {
+    return WriteResult.of(send("PUT", keyPath(key, query), BodyPublishers.ofString(value)));
+  }
+
+  @Override
+  public WriteResult delete(String key, String query) {
+    return WriteResult.of(send("DELETE", keyPath(key, query), BodyPublishers.noBody()));
+  }
+
+  /** A put with an idempotency key, so that it can be retried. */
+  public Response put(String key, String value, String query, String idempotencyKey) {
+    return send(
+        "PUT",
+        keyPath(key, query),
+        BodyPublishers.ofString(value),
+        "Idempotency-Key",
+        idempotencyKey);
+  }
+
+  /** A put that is applied only if the key still has the version of this entity tag. */
+  public Response putIfMatch(String key, String value, String query, String entityTag) {
+    return send("PUT", keyPath(key, query), BodyPublishers.ofString(value), "If-Match", entityTag);
+  }
+
+  /** Puts these values in one atomic batch. */
+  public Response putBatch(Map<String, String> values, String query) {
+    ArrayNode items = JsonNodeFactory.instance.arrayNode();
+    values.forEach(
+        (key, value) -> items.addObject().put("op", "put").put("key", key).put("value", value));
+    return post("/v1/batch?" + query, items.toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * The value of a key on this node; empty if there is none.
+   *
+   * @param query such as {@code consistency=local}, or empty for the node's own default
+   */
+  public Optional<VersionedValue> get(String key, String query) {
+    return VersionedValue.of(read(key, query));
+  }
+
+  /** Reads a key and returns the raw response, whatever its status. */
+  public Response read(String key, String query) {
+    return send("GET", keyPath(key, query), BodyPublishers.noBody());
+  }
+
+  private static String keyPath(String key, String query) {
+    return "/v1/kv/" + URLEncoder.encode(key, StandardCharsets.UTF_8) + "?" + query;
+  }
+
+  public JsonNode status() {
+    return ok("GET", "/v1/status");
+  }
+
+  /**
+   * Runs the leader's convergence check, which waits at most {@code timeout} for followers to catch
+   * up.
+   */
+  public JsonNode convergence(String timeout) {
+    return ok("GET", "/v1/convergence?timeout=" + timeout);
+  }
+
+  /** The leader's report on the write with this revision, or 404. */
+  public Response writeReport(String revision) {
+    return request("/v1/writes/" + revision);
+  }
+
+  /** Promotes the node. */
+  public Response promote(String query) {
+    return post("/v1/promote?" + query, new byte[0]);
+  }
+
+  /** Requests a leadership transfer to another node. */
+  public Response switchover(String to, String query) {
+    String target = URLEncoder.encode(to, StandardCharsets.UTF_8);
+    return post("/v1/switchover?to=" + target + "&" + query, new byte[0]);
+  }
+
+  /** The nodes of the cluster, as its leader lists them. */
+  public JsonNode members() {
+    return ok("GET", "/v1/members").path("members");
+  }
+
+  /**
+   * Requests a membership change.
+   *
+   * @param query such as {@code add=http://host:8080&remove=host:8081}
+   */
+  public Response changeMembers(String query) {
+    return post("/v1/members?" + query, new byte[0]);
+  }
+
+  /** Writes a snapshot of all the node's data to this file. */
+  public void snapshot(Path file) {
+    HttpRequest request = credentials.request(url + "/v1/snapshot").build();
+    int status = exchange(request, BodyHandlers.ofFile(file)).statusCode();
+    if (status != 200) {
+      throw new AssertionError("a snapshot of " + url + " failed with status " + status);
+    }
+  }
+
+  public Response readiness() {
+    return request("/readyz");
+  }
+
+  /**
+   * Alters a key on this node only, bypassing replication.
+   *
+   * @param what {@code byte} or {@code version}
+   */
+  public void alter(String key, String what) {
+    ok("POST", "/v1/test/alter?what=" + what + "&key=" + key);
+  }
+
+  public Response request(String path) {
+    return send("GET", path, BodyPublishers.noBody());
+  }
+
+  public Response post(String path, byte[] body) {
+    return send("POST", path, BodyPublishers.ofByteArray(body));
+  }
+
+  /** Changes settings of the leader. */
+  public Response patchConfig(String json) {
+    return send("PATCH", "/v1/config", BodyPublishers.ofString(json));
+  }
+
+  private JsonNode ok(String method, String path) {
+    Response response = send(method, path, BodyPublishers.noBody());
+    if (response.status() != 200) {
+      throw new AssertionError(method + " " + path + " of " + url + ": " + response);
+    }
+    return response.json();
+  }
+
+  private Response send(String method, String path, BodyPublisher body, String... headers) {
+    HttpRequest.Builder request =
+        credentials
+            .request(url + path)
+            .timeout(limit)
+            .header("Accept", "application/json")
+            .method(method, body);
+    if (headers.length > 0) {
+      request.headers(headers);
+    }
+    return new Response(exchange(request.build(), BodyHandlers.ofByteArray()));
+  }
+
+  private <T> HttpResponse<T> exchange(HttpRequest request, BodyHandler<T> body) {
+    try {
+      return HTTP.computeIfAbsent(
+              credentials, one -> one.client().connectTimeout(CONNECT_LIMIT).build())
+          .send(request, body);
+    } catch (IOException noResponse) {
+      throw new UncheckedIOException(request + " of " + url, noResponse);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new AssertionError("interrupted while waiting for " + url, interrupted);
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.quorate.it.support.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+
+/** A node's HTTP response. */
+public record Response(HttpResponse<byte[]> raw) {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  public int status() {
+    return raw.statusCode();
+  }
+
+  /** A header's first value, or the empty string. */
+  public String header(String name) {
+    return raw.headers().firstValue(name).orElse("");
+  }
+
+  public String text() {
+    return new String(raw.body(), StandardCharsets.UTF_8);
+  }
+
+  /** The raw body, such as a reply in the replication format. */
+  public byte[] bytes() {
+    return raw.body();
+  }
+
+  public JsonNode json() {
+    try {
+      return JSON.readTree(raw.body());
+    } catch (IOException notJson) {
+      throw new AssertionError(this + " is not JSON", notJson);
+    }
+  }
+
+  /** The {@code detail} of a problem document. */
+  public String detail() {
+    return json().path("detail").asText();
+  }
+
+  @Override
+  public String toString() {
+    return status() + " " + text();
+  }
+}

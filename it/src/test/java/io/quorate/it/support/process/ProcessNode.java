@@ -1,0 +1,240 @@
+package io.quorate.it.support.process;
+
+import io.quorate.it.support.client.Access;
+import io.quorate.it.support.client.NodeClient;
+import io.quorate.it.support.cluster.NodeHandle;
+import io.quorate.it.support.util.ClassCache;
+import io.quorate.it.support.util.Command;
+import io.quorate.it.support.util.Eventually;
+import io.quorate.it.support.util.FreePorts;
+import io.quorate.it.support.util.Jars;
+import io.quorate.loadgen.process.Launcher;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A node in a process of its own on loopback, run from the packaged jar. */
+public final class ProcessNode implements NodeHandle {
+
+  private static final Pattern LISTENING = Pattern.compile("listening on (https?://\\S+)");
+  private static final Duration EXIT_LIMIT = Duration.ofSeconds(20);
+
+  private final String name;
+  private final Map<String, String> variables;
+  private final int heapMegabytes;
+  private final Path log;
+
+  /** Null if the node has no disk. */
+  private final @Nullable DiskDirectory disk;
+
+  /** The jar for its next start. */
+  private Path jar = Jars.SERVER;
+
+  /** The current or latest process. */
+  private @Nullable Process process;
+
+  /** Length of the log when that process started. */
+  private int logStart;
+
+  private String url = Access.scheme() + "127.0.0.1:" + FreePorts.next();
+
+  /**
+   * @param variables the node's variables, except its address; the port is stable across restarts
+   * @param log receives the output of the node's successive processes
+   * @param disk shared by the node's successive processes
+   */
+  public ProcessNode(
+      String name,
+      Map<String, String> variables,
+      int heapMegabytes,
+      Path log,
+      @Nullable DiskDirectory disk) {
+    this.name = name;
+    this.variables = new LinkedHashMap<>(variables);
+    this.heapMegabytes = heapMegabytes;
+    this.log = log;
+    this.disk = disk;
+  }
+
+  /** Selects the jar for subsequent starts. */
+  public void runFrom(Path newJar) {
+    jar = newJar;
+  }
+
+  /** Adds or changes variables for subsequent starts. */
+  public void setVariables(Map<String, String> changed) {
+    variables.putAll(changed);
+  }
+
+  @Override
+  public void start() {
+    spawn();
+    awaitListening();
+  }
+
+  /** Starts the process, on the node's fixed port, and does not wait. */
+  public void spawn() {
+    Map<String, String> settings = new LinkedHashMap<>();
+    settings.put("BIND_ADDRESS", "127.0.0.1");
+    settings.put("PORT", url.substring(url.lastIndexOf(':') + 1));
+    settings.put("TEST_DOOR", "true");
+    settings.put("EXIT_ON_STDIN_CLOSE", "true");
+    settings.putAll(Access.variables(Access.HOST_DIR.toString()));
+    settings.putAll(variables);
+    if (disk != null) {
+      settings.put("DATA_DIR", disk.path().toString());
+    }
+    List<String> command = new ArrayList<>(List.of(Jars.java(), "-Xmx" + heapMegabytes + "m"));
+    command.addAll(ClassCache.options(jar));
+    command.addAll(List.of("-jar", jar.toString()));
+    ProcessBuilder builder =
+        Jars.builder(command, settings)
+            .redirectErrorStream(true)
+            .redirectOutput(
+                process == null
+                    ? ProcessBuilder.Redirect.to(log.toFile())
+                    : ProcessBuilder.Redirect.appendTo(log.toFile()));
+    try {
+      Files.createDirectories(log.toAbsolutePath().getParent());
+      logStart = process == null ? 0 : printed().length();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+    process = Command.start(builder);
+  }
+
+  public void awaitListening() {
+    url =
+        Eventually.present(
+            name + " listens",
+            () -> {
+              Matcher listening = LISTENING.matcher(printedSinceStart());
+              if (listening.find()) {
+                return listening.group(1);
+              }
+              if (!startedProcess().isAlive()) {
+                throw new AssertionError(name + " exited during startup:\n" + printed());
+              }
+              return null;
+            });
+  }
+
+  /** What the current or latest process has printed. */
+  public String printedSinceStart() {
+    return printed().substring(logStart);
+  }
+
+  @Override
+  public String printed() {
+    try {
+      return Files.exists(log) ? Files.readString(log, StandardCharsets.UTF_8) : "";
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public String url() {
+    return url;
+  }
+
+  @Override
+  public NodeClient client() {
+    return new NodeClient(url());
+  }
+
+  @Override
+  public void kill() {
+    startedProcess().destroyForcibly();
+    awaitExit();
+  }
+
+  /** Sends only the signal: {@link Process#destroy} would close standard input as well. */
+  @Override
+  public void terminate() {
+    ProcessSignals.send("TERM", startedProcess());
+  }
+
+  /** Closes the node's standard input. */
+  public void closeStandardInput() {
+    try {
+      startedProcess().getOutputStream().close();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  @Override
+  public int awaitExit() {
+    if (!Launcher.awaitExit(startedProcess(), EXIT_LIMIT)) {
+      throw new AssertionError(name + " has not exited after " + EXIT_LIMIT.toSeconds() + " s");
+    }
+    return startedProcess().exitValue();
+  }
+
+  @Override
+  public void pause() {
+    ProcessSignals.stop(name, startedProcess());
+  }
+
+  @Override
+  public void resume() {
+    ProcessSignals.send("CONT", startedProcess());
+  }
+
+  private Process startedProcess() {
+    if (process == null) {
+      throw new IllegalStateException(name + " was never started");
+    }
+    return process;
+  }
+
+  @Override
+  public void wipe() {
+    disk().wipe();
+  }
+
+  public boolean hasDisk() {
+    return disk != null;
+  }
+
+  /** The node's disk, which its successive processes share. */
+  public DiskDirectory disk() {
+    if (disk == null) {
+      throw new IllegalStateException(name + " has no disk");
+    }
+    return disk;
+  }
+
+  /** The id of the current process. */
+  public long processId() {
+    return startedProcess().pid();
+  }
+
+  @Override
+  public boolean isRunning() {
+    return process != null && process.isAlive();
+  }
+
+  @Override
+  public void destroy() {
+    if (process != null) {
+      kill();
+    }
+  }
+}

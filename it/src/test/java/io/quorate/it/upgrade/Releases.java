@@ -1,0 +1,93 @@
+package io.quorate.it.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.it.Nodes;
+import io.quorate.it.support.client.Response;
+import io.quorate.it.support.cluster.Cluster;
+import io.quorate.it.support.cluster.ClusterPlan;
+import io.quorate.it.support.cluster.ClusterView;
+import io.quorate.it.support.cluster.NodeHandle;
+import io.quorate.it.support.process.DiskDirectory;
+import io.quorate.it.support.process.ProcessNode;
+import io.quorate.it.support.util.Jars;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** A cluster with disks, in which each node runs this release or an earlier one. */
+final class Releases {
+
+  /** Which jar a node is run from. */
+  enum Release {
+    /** Has neither elections nor membership changes. */
+    B189245,
+    C5182E6,
+    THIS;
+
+    Path jar() {
+      return this == THIS ? Jars.SERVER : ReleasedJars.of(name().toLowerCase(Locale.ROOT));
+    }
+  }
+
+  private Releases() {}
+
+  /** Starts three nodes. Their backlog is small, so that an empty node needs a snapshot. */
+  static Cluster start(Nodes nodes, Release leader, Release followers) {
+    ClusterPlan plan =
+        ClusterPlan.withDisks(2)
+            .withElections()
+            .everywhere("WRITE_TIMEOUT_MS", "5000")
+            .everywhere("BACKLOG_BYTES", "65536");
+    List<NodeHandle> followerNodes = new ArrayList<>();
+    for (int number = 1; number <= plan.followers(); number++) {
+      ProcessNode node = node(nodes, "follower-" + number, followers, plan.variablesOfFollower());
+      followerNodes.add(node);
+    }
+    List<String> urls = followerNodes.stream().map(NodeHandle::url).toList();
+    ProcessNode first = node(nodes, "leader", leader, plan.variablesOfLeader(urls));
+    Cluster cluster = new ClusterView(first, followerNodes);
+    cluster.awaitStreaming();
+    return cluster;
+  }
+
+  /** Starts a node with a disk. */
+  static ProcessNode node(
+      Nodes nodes, String name, Release release, Map<String, String> variables) {
+    DiskDirectory disk = new DiskDirectory(nodes.directory().resolve(name + ".disk"));
+    ProcessNode node = nodes.unstarted(name, variables, disk);
+    runFrom(node, release);
+    node.start();
+    return node;
+  }
+
+  private static void runFrom(NodeHandle node, Release release) {
+    ((ProcessNode) node).runFrom(release.jar());
+  }
+
+  /** Restarts a follower with that release and its old disk. */
+  static void change(Cluster cluster, NodeHandle follower, Release release) {
+    follower.terminate();
+    assertThat(follower.awaitExit()).as("exit status of %s", follower.name()).isZero();
+    runFrom(follower, release);
+    follower.start();
+    cluster.awaitStreaming();
+  }
+
+  /**
+   * Rolls all nodes to that release, one by one. The leader is restarted last, after a switchover.
+   */
+  static Cluster changeAll(Cluster cluster, Release release) {
+    cluster.followers().forEach(follower -> change(cluster, follower, release));
+    NodeHandle last = cluster.leader();
+    NodeHandle next = cluster.follower(1);
+    Response switchover = last.client().switchover(next.id(), "timeout=10s");
+    assertThat(switchover.status()).as("%s", switchover).isEqualTo(200);
+    Cluster current = cluster.ledBy(next);
+    current.awaitStreaming();
+    change(current, last, release);
+    return current;
+  }
+}

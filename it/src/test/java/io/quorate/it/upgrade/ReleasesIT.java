@@ -1,0 +1,148 @@
+package io.quorate.it.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.it.Nodes;
+import io.quorate.it.support.client.NodeClient;
+import io.quorate.it.support.client.Response;
+import io.quorate.it.support.client.VersionedValue;
+import io.quorate.it.support.cluster.Cluster;
+import io.quorate.it.support.cluster.Leadership;
+import io.quorate.it.support.cluster.NodeHandle;
+import io.quorate.it.support.cluster.Replicas;
+import io.quorate.it.support.util.Eventually;
+import io.quorate.it.support.workload.ClusterClient;
+import io.quorate.it.support.workload.HistoryAssertions;
+import io.quorate.it.support.workload.ReadLoad;
+import io.quorate.it.support.workload.WriteLoad;
+import io.quorate.it.upgrade.Releases.Release;
+import io.quorate.loadgen.history.History;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Nodes of this release and of an earlier one in one cluster. */
+@ExtendWith(ReleasedJars.class)
+final class ReleasesIT {
+
+  /** More than the backlog holds. */
+  private static final int VALUES = 50;
+
+  private static final int VALUE_BYTES = 8 << 10;
+
+  @RegisterExtension private final Nodes nodes = new Nodes();
+
+  @ParameterizedTest
+  @CsvSource({"B189245, manual", "C5182E6, automatic"})
+  void rollingUpgradeAndDowngradeUnderLoadLoseNoConfirmedWrite(Release earlier, String failover) {
+    Cluster cluster = Releases.start(nodes, earlier, earlier);
+    WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);
+    History history = new History();
+    Cluster current;
+    try (WriteLoad load = WriteLoad.start(ClusterClient.of(cluster), shape, history);
+        ReadLoad readers = ReadLoad.ofAnyLeader(cluster, shape, history)) {
+      load.awaitConfirmed(200);
+      current = Releases.changeAll(cluster, Release.THIS);
+      load.awaitConfirmed(200);
+      assertThat(current.leader().client().status().path("followers"))
+          .extracting(follower -> follower.path("replication_format").asInt())
+          .containsExactly(8, 8);
+      assertThat(current.nodes())
+          .allSatisfy(
+              node ->
+                  assertThat(Leadership.status(node).path("failover").asText())
+                      .isEqualTo(failover));
+      Cluster upgraded = current;
+      Eventually.asserted(
+          () ->
+              assertThat(upgraded.nodes())
+                  .extracting(Leadership::clusterId)
+                  .containsOnly(Leadership.clusterId(upgraded.leader()))
+                  .allMatch(id -> id.matches("[0-9a-f]{16}")));
+      current = Releases.changeAll(current, earlier);
+      load.awaitConfirmed(200);
+      load.stop();
+      readers.stop();
+    }
+    assertThat(Leadership.isUnclean(current.leader())).isFalse();
+    Replicas.assertConverged(current);
+    HistoryAssertions.assertConsistent(current, history);
+  }
+
+  /** The nodes persist their failover mode, which release b189245 does not know. */
+  @Test
+  void clusterCreatedByThisReleaseCanBeDowngradedToB189245() {
+    Cluster cluster = Releases.start(nodes, Release.THIS, Release.THIS);
+    assertThat(Leadership.status(cluster.leader()).path("failover").asText())
+        .isEqualTo("automatic");
+    assertThat(cluster.leader().client().put("key", "value", "w=2").status()).isEqualTo(200);
+    NodeHandle old = Releases.node(nodes, "old", Release.B189245, Map.of());
+    Response added = cluster.leader().client().changeMembers("add=" + old.url());
+    assertThat(added.status()).isEqualTo(409);
+    assertThat(added.detail()).contains("is of an earlier release");
+    Cluster current = Releases.changeAll(cluster, Release.B189245);
+    assertThat(current.leader().client().get("key", "").map(VersionedValue::value))
+        .contains("value");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"B189245, THIS", "THIS, B189245", "C5182E6, THIS", "THIS, C5182E6"})
+  void mixedClusterSupportsAllOperationsWhicheverReleaseLeads(Release leading, Release following) {
+    Cluster cluster = Releases.start(nodes, leading, following);
+    NodeClient leader = cluster.leader().client();
+    assertThat(leader.put("lasts", "value", "w=2&ttl=3600s").status()).isEqualTo(200);
+    assertThat(leader.put("ends", "value", "w=2&ttl=1s").status()).isEqualTo(200);
+    assertThat(leader.put("gone", "value", "w=2").status()).isEqualTo(200);
+    assertThat(leader.delete("gone", "w=2").status()).isEqualTo(200);
+    Map<String, String> batch = Map.of("one", "of two", "two", "of two");
+    assertThat(leader.putBatch(batch, "w=2").status()).isEqualTo(200);
+    Response idempotent = leader.put("marked", "value", "w=2", "order-1");
+    assertThat(leader.putIfMatch("marked", "newer", "w=2", idempotent.header("ETag")).status())
+        .isEqualTo(200);
+    assertThat(leader.putIfMatch("marked", "late", "w=2", idempotent.header("ETag")).status())
+        .isEqualTo(412);
+    Replicas.assertConverged(cluster);
+
+    refillAfterDiskLoss(cluster, cluster.follower(2));
+    Cluster current = Leadership.promote(cluster, cluster.follower(1));
+    current.awaitStreaming();
+    refillAfterDiskLoss(current, cluster.leader());
+
+    NodeClient next = current.leader().client();
+    Response again = next.put("marked", "value", "w=2", "order-1");
+    assertThat(again.header("ETag")).isEqualTo(idempotent.header("ETag"));
+    assertThat(again.header("Idempotency-Replayed")).isEqualTo("true");
+    for (NodeHandle node : current.nodes()) {
+      Eventually.asserted(
+          () -> assertThat(node.client().get("ends", "consistency=local")).isEmpty());
+      assertThat(read(node, "lasts").path("expires_at_ms").asLong()).isPositive();
+      assertThat(read(node, "marked").path("value").asText()).isEqualTo("newer");
+      assertThat(read(node, "two").path("value").asText()).isEqualTo("of two");
+      assertThat(node.client().get("gone", "consistency=local")).isEmpty();
+    }
+    Replicas.assertConverged(current);
+  }
+
+  /** What the node holds of the key, as JSON. */
+  private static JsonNode read(NodeHandle node, String key) {
+    return node.client().read(key, "consistency=local").json();
+  }
+
+  /** The node loses its disk, and gets all its data back in a snapshot. */
+  private static void refillAfterDiskLoss(Cluster cluster, NodeHandle follower) {
+    follower.kill();
+    follower.wipe();
+    for (int value = 0; value < VALUES; value++) {
+      String key = "big-" + value;
+      assertThat(cluster.leader().client().put(key, "v".repeat(VALUE_BYTES), "w=1").status())
+          .isEqualTo(200);
+    }
+    follower.start();
+    cluster.awaitStreaming();
+    Replicas.assertConverged(cluster);
+  }
+}

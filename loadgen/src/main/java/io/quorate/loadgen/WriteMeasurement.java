@@ -1,0 +1,185 @@
+package io.quorate.loadgen;
+
+import io.quorate.charts.Sweep;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.CommandException;
+import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.client.NodeUrl;
+import io.quorate.loadgen.load.ArrivalSchedule;
+import io.quorate.loadgen.load.Mix;
+import io.quorate.loadgen.load.PassRecording;
+import io.quorate.loadgen.load.ProgressLine;
+import io.quorate.loadgen.load.Quota;
+import io.quorate.loadgen.load.RunMonitor;
+import io.quorate.loadgen.load.RunResult;
+import io.quorate.loadgen.load.Traffic;
+import io.quorate.loadgen.load.Workload;
+import io.quorate.loadgen.load.WriteLog;
+import io.quorate.loadgen.sweep.RunLine;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.HdrHistogram.Histogram;
+
+/**
+ * An open loop of writes with Poisson arrivals, each measured from its intended start, for callers
+ * that need the figures but no report.
+ */
+public final class WriteMeasurement {
+  private static final int WORKERS = 100;
+  private static final int KEYS = 100;
+  private static final int VALUE_BYTES = 64;
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
+  private static final double NANOS_PER_MICRO = 1e3;
+
+  /**
+   * Throughput and latency of the writes.
+   *
+   * @param perSecond writes confirmed
+   * @param p50Us median latency, microseconds
+   * @param p99Us microseconds
+   */
+  public record Outcome(double perSecond, double p50Us, double p99Us) {}
+
+  private WriteMeasurement() {}
+
+  /**
+   * Starts {@code ratePerSecond} writes a second of {@value #VALUE_BYTES} bytes to {@value #KEYS}
+   * keys for {@code length}, on at most {@value #WORKERS} connections.
+   *
+   * @param quorum followers that must confirm each write
+   * @throws CommandException when a write failed, the rate was not kept, or the user requested a
+   *     stop
+   */
+  public static Outcome run(
+      HttpClient client,
+      NodeUrl leader,
+      int quorum,
+      double ratePerSecond,
+      Duration length,
+      CommandContext context)
+      throws CommandException {
+    PassRecording recording = new PassRecording();
+    RunResult result = write(client, leader, quorum, ratePerSecond, length, context, recording);
+    if (Boolean.FALSE.equals(result.rateReached())) {
+      throw CommandException.failed(
+          label(ratePerSecond, quorum)
+              + ": only "
+              + Math.round(recording.count() / result.seconds())
+              + "/s completed");
+    }
+    Histogram nanos = recording.writes().histogram();
+    return new Outcome(
+        recording.count() / result.seconds(),
+        nanos.getValueAtPercentile(50) / NANOS_PER_MICRO,
+        nanos.getValueAtPercentile(99) / NANOS_PER_MICRO);
+  }
+
+  /**
+   * As {@link #run}, to warm up: the rate need not be kept.
+   *
+   * @throws CommandException when a write failed, or the user requested a stop
+   */
+  public static void warmUp(
+      HttpClient client,
+      NodeUrl leader,
+      int quorum,
+      double ratePerSecond,
+      Duration length,
+      CommandContext context)
+      throws CommandException {
+    write(client, leader, quorum, ratePerSecond, length, context, new PassRecording());
+  }
+
+  /**
+   * The writes confirmed per second when each connection sends its next write as soon as the
+   * previous one completes: the capacity of nodes and generator together.
+   *
+   * @throws CommandException when a write failed, or the user requested a stop
+   */
+  public static double capacity(
+      HttpClient client,
+      NodeUrl leader,
+      int quorum,
+      int connections,
+      Duration length,
+      CommandContext context)
+      throws CommandException {
+    PassRecording recording = new PassRecording();
+    RunResult result =
+        write(
+            client,
+            leader,
+            quorum,
+            connections,
+            "closed loop, w=" + quorum,
+            traffic -> traffic.closedLoop(Quota.lasting(length), recording),
+            context,
+            recording);
+    return recording.count() / result.seconds();
+  }
+
+  private static String label(double ratePerSecond, int quorum) {
+    return "open loop at " + Math.round(ratePerSecond) + "/s, w=" + quorum;
+  }
+
+  private static RunResult write(
+      HttpClient client,
+      NodeUrl leader,
+      int quorum,
+      double ratePerSecond,
+      Duration length,
+      CommandContext context,
+      PassRecording recording)
+      throws CommandException {
+    ArrivalSchedule schedule =
+        new ArrivalSchedule(Sweep.Arrivals.POISSON, ratePerSecond, System.nanoTime());
+    return write(
+        client,
+        leader,
+        quorum,
+        WORKERS,
+        label(ratePerSecond, quorum),
+        traffic -> traffic.openLoop(schedule, Quota.lasting(length), recording),
+        context,
+        recording);
+  }
+
+  private static RunResult write(
+      HttpClient client,
+      NodeUrl leader,
+      int quorum,
+      int workers,
+      String label,
+      Function<Traffic, CompletableFuture<RunResult>> load,
+      CommandContext context,
+      PassRecording recording)
+      throws CommandException {
+    WriteLog log = new WriteLog(Workload.uniform(System.nanoTime(), KEYS, VALUE_BYTES));
+    Traffic.Config config =
+        new Traffic.Config(leader, List.of(), workers, Mix.WRITES, quorum, TIMEOUT);
+    try (Traffic traffic = new Traffic(client, config, log)) {
+      var run = load.apply(traffic);
+      ProgressLine progress = new ProgressLine(context.out(), context.terminal());
+      String cutShort =
+          new RunMonitor(context.stop(), progress, () -> null, () -> null, STALL_TIMEOUT)
+              .await(
+                  run,
+                  recording,
+                  label,
+                  seconds -> RunLine.ofUnmeasured(label, recording, seconds),
+                  () -> false,
+                  traffic::end);
+      if (cutShort != null) {
+        throw CommandException.failed(label + ": " + cutShort);
+      }
+      RunResult result = run.join();
+      if (recording.failed() > 0) {
+        throw CommandException.failed(label + ": " + String.join(", ", recording.failures()));
+      }
+      return result;
+    }
+  }
+}

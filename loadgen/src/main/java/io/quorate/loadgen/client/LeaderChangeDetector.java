@@ -1,0 +1,36 @@
+package io.quorate.loadgen.client;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Detects a change of leader during a measurement. */
+public final class LeaderChangeDetector {
+  private final LeaderSearch search;
+  private final LeaderSearch.Found measured;
+  private final List<NodeUrl> nodes;
+
+  public LeaderChangeDetector(LeaderSearch search, LeaderSearch.Found measured) {
+    this.search = search;
+    this.measured = measured;
+    nodes = new ArrayList<>(List.of(measured.url()));
+    measured.status().followers().forEach(follower -> nodes.add(follower.url()));
+  }
+
+  /**
+   * Reports a change of leader in one line; null if there was none, or there is no new leader yet.
+   */
+  public @Nullable String change() {
+    LeaderSearch.Found now = search.findOnce(nodes);
+    if (now == null || now.status().incarnation().equals(measured.status().incarnation())) {
+      return null;
+    }
+    return now.status().id().equals(measured.status().id())
+        ? "the leader " + measured.url() + " restarted during the measurement"
+        : "the leader changed: "
+            + measured.url()
+            + " led when the measurement began, "
+            + now.url()
+            + " leads now";
+  }
+}

@@ -1,0 +1,89 @@
+package io.quorate.loadgen.play;
+
+import io.quorate.loadgen.client.NodeUrl;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the leader's stream of figures through any running node. */
+final class FiguresReader implements Runnable {
+
+  private static final long PAUSE_NANOS = 300_000_000;
+  private static final int TIMEOUT_MILLIS = 1_500;
+  private static final String DATA = "data: ";
+
+  /**
+   * A leader without followers may be partitioned from the other nodes, which may have a new
+   * leader.
+   */
+  private static final int MAX_EVENTS_WITHOUT_FOLLOWERS = 4;
+
+  private static final String STREAMING_FOLLOWER = "\"state\":\"streaming\"";
+
+  private final Supplier<List<NodeUrl>> nodes;
+  private final Consumer<String> listener;
+  private volatile @Nullable NodeUrl source;
+  private volatile boolean ended;
+
+  /**
+   * @param listener receives each event, as JSON
+   */
+  FiguresReader(Supplier<List<NodeUrl>> nodes, Consumer<String> listener) {
+    this.nodes = nodes;
+    this.listener = listener;
+  }
+
+  @Override
+  public void run() {
+    for (int attempt = 0; !ended; attempt++) {
+      List<NodeUrl> running = nodes.get();
+      if (!running.isEmpty()) {
+        read(running.get(attempt % running.size()));
+      }
+      LockSupport.parkNanos(PAUSE_NANOS);
+    }
+  }
+
+  private void read(NodeUrl node) {
+    try {
+      HttpURLConnection connection =
+          (HttpURLConnection) URI.create(node + "/v1/figures").toURL().openConnection();
+      connection.setConnectTimeout(TIMEOUT_MILLIS);
+      connection.setReadTimeout(TIMEOUT_MILLIS);
+      try (BufferedReader lines =
+          new BufferedReader(
+              new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8))) {
+        int eventsWithoutFollowers = 0;
+        for (String line = lines.readLine();
+            line != null && !ended && eventsWithoutFollowers < MAX_EVENTS_WITHOUT_FOLLOWERS;
+            line = lines.readLine()) {
+          if (line.startsWith(DATA)) {
+            source = node;
+            eventsWithoutFollowers =
+                line.contains(STREAMING_FOLLOWER) ? 0 : eventsWithoutFollowers + 1;
+            listener.accept(line.substring(DATA.length()));
+          }
+        }
+      }
+    } catch (IOException noLeader) {
+      // The next node, or the same one later, may know a leader.
+    }
+  }
+
+  /** The node that sent the latest figures; null before the first. */
+  @Nullable NodeUrl source() {
+    return source;
+  }
+
+  void end() {
+    ended = true;
+  }
+}

@@ -1,0 +1,235 @@
+package io.quorate.loadgen.sweep;
+
+import io.quorate.charts.Sweep;
+import io.quorate.charts.json.JsonValue;
+import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.client.HttpConnectionHandler;
+import io.quorate.loadgen.client.NodeStatus;
+import io.quorate.loadgen.client.NodeUrl;
+import io.quorate.loadgen.client.Request;
+import io.quorate.loadgen.client.Response;
+import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.load.Workload;
+import io.quorate.loadgen.load.WriteLog;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that all replicas hold the same data. Requests the leader's convergence report, and also
+ * reads every written key from every node and compares it with the other nodes and with the
+ * confirmed writes. Both checks must pass, and the URLs must belong to distinct nodes.
+ */
+public final class ReplicaVerifier {
+  private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration RESPONSE_SLACK = Duration.ofSeconds(5);
+  private static final Duration STOP_POLL = Duration.ofMillis(10);
+  private static final int MAX_PROBLEMS = 20;
+  private static final int OK = 200;
+  private static final int NOT_FOUND = 404;
+
+  private final HttpClient client;
+  private final WriteLog log;
+  private final Duration convergenceTimeout;
+  private final List<String> problems = new ArrayList<>();
+  private int unlistedProblems;
+
+  public ReplicaVerifier(HttpClient client, WriteLog log) {
+    this(client, log, CONVERGENCE_TIMEOUT);
+  }
+
+  ReplicaVerifier(HttpClient client, WriteLog log, Duration convergenceTimeout) {
+    this.client = client;
+    this.log = log;
+    this.convergenceTimeout = convergenceTimeout;
+  }
+
+  /**
+   * Reads and compares. The time is bounded: an unresponsive node is skipped from then on.
+   *
+   * @param followers all of them, as the leader lists them
+   */
+  public Sweep.Proof check(NodeUrl leader, List<NodeUrl> followers, StopSignal stop) {
+    List<Integer> keys = log.usedKeys();
+    if (keys.isEmpty()) {
+      problem("no key was written: nothing to compare");
+    }
+    if (followers.isEmpty()) {
+      problem("the leader has no followers: nothing to compare with");
+    }
+    String digest = checkLeaderReport(leader, followers.size(), stop);
+    List<NodeUrl> nodes = new ArrayList<>(List.of(leader));
+    nodes.addAll(followers);
+    List<HttpConnectionHandler> connections =
+        nodes.stream().map(node -> client.connection(node, RESPONSE_SLACK)).toList();
+    requireDistinct(nodes, connections);
+    int compared = readAll(nodes, connections, keys, stop);
+    connections.forEach(HttpConnectionHandler::close);
+    if (compared < keys.size()) {
+      problem("only " + compared + " of " + keys.size() + " keys were compared on every node");
+    }
+    if (unlistedProblems > 0) {
+      problems.add("and " + unlistedProblems + " more");
+    }
+    return new Sweep.Proof(
+        problems.isEmpty(), nodes.size(), compared, digest, List.copyOf(problems));
+  }
+
+  /** Checks the leader's convergence report, and returns its digest. */
+  private @Nullable String checkLeaderReport(NodeUrl leader, int followers, StopSignal stop) {
+    Response response = convergence(leader, stop);
+    JsonValue json = response.status() == OK ? JsonValue.parseObject(response.body()) : null;
+    if (json == null) {
+      problem("GET /v1/convergence of the leader: " + response.describe());
+      return null;
+    }
+    Boolean converged = json.getBoolean("converged");
+    if (converged == null) {
+      problem(
+          "the leader cannot determine whether its followers converged: "
+              + json.getString("reason"));
+    } else if (!converged) {
+      problem("the leader reports that its followers differ: " + json.getString("reason"));
+      json.getStrings("differences").forEach(each -> problem("the leader reports: " + each));
+    }
+    List<JsonValue> listed = json.getObjects("followers");
+    long equal =
+        listed == null
+            ? 0
+            : listed.stream().filter(each -> Boolean.TRUE.equals(each.getBoolean("equal"))).count();
+    if (equal != followers) {
+      problem("the leader reports " + equal + " of " + followers + " followers equal");
+    }
+    return json.getString("digest");
+  }
+
+  /** Waits for the leader's response, or for the user's stop. */
+  private Response convergence(NodeUrl leader, StopSignal stop) {
+    String target = "/v1/convergence?timeout=" + convergenceTimeout.toMillis() + "ms";
+    try (HttpConnectionHandler connection =
+        client.connection(leader, convergenceTimeout.plus(RESPONSE_SLACK))) {
+      CompletableFuture<Response> response = connection.submit(Request.get(target));
+      while (!response.isDone()) {
+        if (stop.await(STOP_POLL)) {
+          return response.getNow(Response.none(StopSignal.STOPPED));
+        }
+      }
+      return response.join();
+    }
+  }
+
+  /** Reports a node that is reachable under two URLs: it is only one replica. */
+  private void requireDistinct(List<NodeUrl> nodes, List<HttpConnectionHandler> connections) {
+    List<CompletableFuture<Response>> pending =
+        connections.stream().map(each -> each.submit(Request.get("/v1/status"))).toList();
+    Map<String, NodeUrl> byIncarnation = new HashMap<>();
+    for (int node = 0; node < nodes.size(); node++) {
+      NodeUrl url = nodes.get(node);
+      Response response = pending.get(node).join();
+      NodeStatus status = response.status() == OK ? NodeStatus.of(response.body()) : null;
+      if (status == null) {
+        problem(url + ": cannot identify the node: " + response.describe());
+        continue;
+      }
+      NodeUrl other = byIncarnation.putIfAbsent(status.incarnation(), url);
+      if (other != null) {
+        problem(other + " and " + url + " are the same node");
+      }
+    }
+  }
+
+  /** Reads every key from every node, and returns how many were compared on all of them. */
+  private int readAll(
+      List<NodeUrl> nodes,
+      List<HttpConnectionHandler> connections,
+      List<Integer> keys,
+      StopSignal stop) {
+    boolean[] unreadable = new boolean[nodes.size()];
+    int compared = 0;
+    for (int key : keys) {
+      if (stop.isRequested()) {
+        problem("stopped before every key was read");
+        break;
+      }
+      List<CompletableFuture<Response>> pending = new ArrayList<>();
+      for (int node = 0; node < nodes.size(); node++) {
+        pending.add(
+            unreadable[node]
+                ? CompletableFuture.completedFuture(Response.none("not read any more"))
+                : connections.get(node).submit(Request.get(target(key))));
+      }
+      List<Response> responses = pending.stream().map(CompletableFuture::join).toList();
+      compared += compare(key, nodes, responses, unreadable) ? 1 : 0;
+    }
+    return compared;
+  }
+
+  private static String target(int key) {
+    return "/v1/kv/" + Workload.keyName(key) + "?consistency=local";
+  }
+
+  /** Compares one key. True if every node could be read, whatever the comparison found. */
+  private boolean compare(
+      int key, List<NodeUrl> nodes, List<Response> responses, boolean[] unreadable) {
+    Response first = responses.get(0);
+    boolean allRead = true;
+    for (int node = 0; node < nodes.size(); node++) {
+      Response response = responses.get(node);
+      boolean present = response.status() == OK && response.version() != null;
+      if (present || response.status() == NOT_FOUND) {
+        String mismatch = log.problem(key, present ? response.version() : null, response.body());
+        if (mismatch == null && readable(first) && !same(first, response)) {
+          mismatch =
+              "has " + describe(response) + " where " + nodes.get(0) + " has " + describe(first);
+        }
+        if (mismatch != null) {
+          problem(nodes.get(node) + ": " + Workload.keyName(key) + " " + mismatch);
+        }
+        continue;
+      }
+      allRead = false;
+      if (!unreadable[node]) {
+        unreadable[node] = true;
+        problem(
+            nodes.get(node)
+                + ": cannot read "
+                + Workload.keyName(key)
+                + ": "
+                + response.describe());
+      }
+    }
+    return allRead;
+  }
+
+  private static boolean readable(Response response) {
+    return response.status() == NOT_FOUND || response.version() != null;
+  }
+
+  private static boolean same(Response one, Response other) {
+    if (one.status() != other.status()) {
+      return false;
+    }
+    boolean sameVersion = Objects.equals(one.version(), other.version());
+    return one.status() == NOT_FOUND || (sameVersion && Arrays.equals(one.body(), other.body()));
+  }
+
+  private static String describe(Response response) {
+    return response.version() == null
+        ? "nothing"
+        : "version " + response.version() + " of " + response.body().length + " bytes";
+  }
+
+  private void problem(String line) {
+    if (problems.size() < MAX_PROBLEMS) {
+      problems.add(line);
+    } else {
+      unlistedProblems++;
+    }
+  }
+}

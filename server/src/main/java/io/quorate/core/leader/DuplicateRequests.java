@@ -1,0 +1,148 @@
+package io.quorate.core.leader;
+
+import io.quorate.core.data.EpochState;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Revision;
+import io.quorate.core.state.Deadlines;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Requests whose idempotency key matches an earlier write. A duplicate is never executed: it waits
+ * for the original write and shares its outcome, unless its own deadline passes first.
+ *
+ * <p>If the original was inherited from an earlier epoch, this leader does not know whether it was
+ * confirmed. The write is presumed confirmed unless too many followers were found to lack it. In
+ * that case it reaches its quorum once that many followers are in the current epoch at the same
+ * time, since they all have it.
+ */
+final class DuplicateRequests {
+
+  /** One waiting duplicate. */
+  final class Duplicate {
+    private final Write write;
+    private final Waiter waiter;
+    private final Deadlines.Handle deadline;
+
+    Duplicate(Write write, WriteRequest request) {
+      this.write = write;
+      this.waiter = request.waiter();
+      this.deadline = deadlines.add(request.deadlineNanos(), this);
+    }
+  }
+
+  private final Deadlines<Duplicate> deadlines = new Deadlines<>();
+
+  /** Inherited writes that have not reached their quorum. One duplicate waits for each. */
+  private final Set<Write> inherited = new LinkedHashSet<>();
+
+  /** Inherited writes that were reported as confirmed to a duplicate. */
+  private final Set<Revision> confirmed = new HashSet<>();
+
+  /** The followers that currently hold all inherited writes: bit f is set for follower f. */
+  private long holders;
+
+  /** The largest number of followers that have held them at one time. */
+  private int maxHolders;
+
+  int size() {
+    return deadlines.size();
+  }
+
+  /** Waits for a pending write. */
+  void await(Write write, WriteRequest request) {
+    write.addDuplicate(new Duplicate(write, request));
+  }
+
+  /** Completes a duplicate of a confirmed write. */
+  static void completeConfirmed(Mutation original, long holders, WriteRequest request) {
+    Write confirmed = write(original, request);
+    confirmed.heldBy(holders, true);
+    request.waiter().completed(confirmed, Waiter.Outcome.CONFIRMED);
+  }
+
+  /**
+   * Whether an inherited write is known to lack its quorum. A write that was once reported as
+   * confirmed stays confirmed, and the leader of an intermediate epoch may have reported it.
+   */
+  boolean lacksQuorum(Mutation original, Followers followers, EpochState epochState) {
+    boolean lacks =
+        !isHeld(original)
+            && !confirmed.contains(original.revision())
+            && followers.missedQuorum(original)
+            && epochState.ancestors().stream()
+                .noneMatch(earlier -> earlier.leadership().epoch() > original.epoch());
+    if (!lacks) {
+      confirmed.add(original.revision());
+    }
+    return lacks;
+  }
+
+  /** Whether the inherited write has reached its quorum in this epoch. */
+  private boolean isHeld(Mutation original) {
+    return original.attributes().required() <= maxHolders;
+  }
+
+  /** Waits until the inherited write reaches its quorum in this epoch. */
+  void awaitHolders(Mutation original, WriteRequest request) {
+    Write write = write(original, request);
+    await(write, request);
+    inherited.add(write);
+    updateHolders(write);
+  }
+
+  private static Write write(Mutation original, WriteRequest request) {
+    int required = original.attributes().required();
+    return new Write(List.of(original), required, request.deadlineNanos(), Waiter.NONE);
+  }
+
+  /** Records which followers hold all inherited writes: bit f is set for follower f. */
+  void setInheritedHolders(long followers) {
+    if (followers != holders) {
+      holders = followers;
+      maxHolders = Math.max(maxHolders, Long.bitCount(followers));
+      List.copyOf(inherited).forEach(this::updateHolders);
+    }
+  }
+
+  private void updateHolders(Write write) {
+    boolean held = isHeld(write.last());
+    write.heldBy(holders, held);
+    if (held) {
+      onCompleted(write, Waiter.Outcome.CONFIRMED);
+    }
+  }
+
+  /** Completes all duplicates of the write with its outcome. */
+  void onCompleted(Write write, Waiter.Outcome outcome) {
+    List<Duplicate> all = write.duplicates();
+    all.forEach(duplicate -> complete(duplicate, outcome));
+  }
+
+  /** Times out the duplicates whose own deadline has passed. */
+  void expire(long nowNanos) {
+    Duplicate due = deadlines.due(nowNanos);
+    while (due != null) {
+      complete(due, Waiter.Outcome.UNCONFIRMED);
+      due = deadlines.due(nowNanos);
+    }
+  }
+
+  /** Notifies every waiter that the outcome is unknown. */
+  void abandon() {
+    Duplicate due = deadlines.due(Long.MAX_VALUE);
+    while (due != null) {
+      complete(due, Waiter.Outcome.UNKNOWN);
+      due = deadlines.due(Long.MAX_VALUE);
+    }
+  }
+
+  private void complete(Duplicate duplicate, Waiter.Outcome outcome) {
+    deadlines.remove(duplicate.deadline);
+    duplicate.write.removeDuplicate(duplicate);
+    inherited.remove(duplicate.write);
+    duplicate.waiter.completed(duplicate.write, outcome);
+  }
+}

@@ -1,0 +1,175 @@
+package io.quorate.http.access;
+
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.util.AsciiString;
+import io.quorate.access.Credentials;
+import io.quorate.access.Login;
+import io.quorate.access.Role;
+import io.quorate.http.exchange.AllowedOrigins;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Paths;
+import io.quorate.http.exchange.Permission;
+import io.quorate.http.exchange.Problem;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.text.Parameters;
+import io.quorate.http.text.PercentEncoding;
+import io.quorate.http.text.ValidationErrors;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Authorizes requests. A rejection names the missing role and never reveals whether a key exists.
+ * Thread-safe.
+ */
+public final class AccessControl {
+
+  /** The Basic challenge makes browsers prompt for a login; the password is the token. */
+  private static final AsciiString CHALLENGES =
+      Response.field(HttpHeaderNames.WWW_AUTHENTICATE, "Basic realm=\"quorate\", charset=\"UTF-8\"")
+          .concat(Response.field(HttpHeaderNames.WWW_AUTHENTICATE, "Bearer realm=\"quorate\""));
+
+  private final boolean unauthenticated;
+  private final AllowedOrigins origins;
+  private final AuthFailureThrottle throttle = new AuthFailureThrottle();
+
+  public AccessControl(Credentials credentials, AllowedOrigins origins) {
+    this.unauthenticated = credentials.isUnsecured();
+    this.origins = origins;
+  }
+
+  /**
+   * Rejects the request if it is not authorized. The rejection may be sent after a delay.
+   *
+   * @param bodyFollows whether the body has yet to arrive
+   * @return whether the request was rejected
+   */
+  public boolean refuses(Exchange exchange, boolean bodyFollows) {
+    if (unauthenticated) {
+      return false;
+    }
+    Permission needs = exchange.match().permission();
+    Response refusal = refusal(exchange, needs);
+    long delayMillis =
+        exchange.login().equals(Login.UNKNOWN) ? throttle.recordFailure(exchange) : 0;
+    if (refusal == null) {
+      if (needs == Permission.ADMIN) {
+        exchange.audit();
+      }
+      return false;
+    }
+    if (exchange.login().isAuthenticated() && needs.role() == Role.ADMIN) {
+      exchange.audit();
+    }
+    Response response = bodyFollows ? refusal.closing() : refusal;
+    if (delayMillis == 0) {
+      exchange.respond(response);
+    } else {
+      exchange
+          .loop()
+          .schedule(() -> exchange.respond(response), delayMillis, TimeUnit.MILLISECONDS);
+    }
+    return true;
+  }
+
+  private @Nullable Response refusal(Exchange exchange, Permission needs) {
+    if (exchange.caller().mustEncrypt()) {
+      return isHealthCheck(exchange) ? null : upgradeRequired(exchange);
+    }
+    Login login = exchange.login();
+    if (needs == Permission.NODE && !login.node()) {
+      String missing = "this needs a node certificate or the cluster token";
+      return login.isAuthenticated()
+          ? forbidden(exchange, missing + ", and " + login.name() + " has a client token")
+          : unauthorized(exchange, missing);
+    }
+    if (needs != Permission.NODE && login.role().compareTo(needs.role()) < 0) {
+      String missing = "this needs the role " + needs.role().label();
+      return login.isAuthenticated()
+          ? forbidden(exchange, missing + ", and " + login.name() + " has " + login.role().label())
+          : unauthorized(exchange, missing);
+    }
+    if (login.isRestrictedToPrefix() && !isCovered(exchange, needs, login)) {
+      return outsidePrefix(exchange);
+    }
+    return isCrossOriginWrite(exchange)
+        ? forbidden(exchange, "the origin of this page is not in this node's ALLOWED_ORIGINS")
+        : null;
+  }
+
+  /** Whether this is the container image's health check, which does not use TLS. */
+  private static boolean isHealthCheck(Exchange exchange) {
+    String path = exchange.target().path();
+    return (path.equals(Paths.LIVE) || path.equals(Paths.READY)) && exchange.caller().isLocal();
+  }
+
+  private static Response upgradeRequired(Exchange exchange) {
+    return exchange
+        .refusal(
+            Problem.of(
+                    HttpResponseStatus.UPGRADE_REQUIRED,
+                    "this port takes HTTPS only: begin the URL with https://")
+                .header(HttpHeaderNames.UPGRADE, "TLS/1.3"))
+        .closing();
+  }
+
+  private static Response unauthorized(Exchange exchange, String needed) {
+    String reason =
+        exchange.login().equals(Login.UNKNOWN)
+            ? "this node does not know the token"
+            : "there is no token";
+    return exchange
+        .refusal(Problem.of(HttpResponseStatus.UNAUTHORIZED, needed + ", and " + reason))
+        .with(CHALLENGES);
+  }
+
+  private static Response forbidden(Exchange exchange, String reason) {
+    return exchange.refusal(Problem.of(HttpResponseStatus.FORBIDDEN, reason));
+  }
+
+  /** Returns the 403 for a request outside the key prefix of its token. */
+  public static Response outsidePrefix(Exchange exchange) {
+    Login login = exchange.login();
+    return forbidden(
+        exchange,
+        login.name()
+            + " may only use keys that begin with "
+            + PercentEncoding.excerpt(login.prefix().toString()));
+  }
+
+  private static boolean isCovered(Exchange exchange, Permission needs, Login login) {
+    return switch (needs.keys()) {
+      case NONE, FOUND -> true;
+      case ALL -> false;
+      case IN_PATH -> login.covers(exchange.key(new ValidationErrors()));
+      case IN_QUERY ->
+          login.covers(Parameters.keyOrPrefix(exchange.query(), "prefix", new ValidationErrors()));
+    };
+  }
+
+  /**
+   * Whether this is a write from a disallowed origin. This is the CSRF check: a browser attaches
+   * its user's Basic credentials to a request regardless of which page sends it.
+   */
+  private boolean isCrossOriginWrite(Exchange exchange) {
+    String origin = exchange.isWrite() ? exchange.headers().get(HttpHeaderNames.ORIGIN) : null;
+    if (origin == null
+        || (origins.allows(exchange)
+            && (origins.allowsCredentials(exchange) || !hasBasicAuth(exchange)))) {
+      return false;
+    }
+    String host = exchange.headers().get(HttpHeaderNames.HOST, "").toLowerCase(Locale.ROOT);
+    return !origin.toLowerCase(Locale.ROOT).endsWith("://" + host);
+  }
+
+  private static boolean hasBasicAuth(Exchange exchange) {
+    return exchange.authorizations().stream()
+        .anyMatch(value -> value.regionMatches(true, 0, "Basic", 0, "Basic".length()));
+  }
+
+  /** Whether the caller may see the status of the node and its cluster. */
+  public static boolean maySeeStatus(Exchange exchange) {
+    return exchange.login().role().compareTo(Permission.METRICS.role()) >= 0;
+  }
+}

@@ -1,0 +1,194 @@
+package io.quorate.http.admin;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.access.Credentials;
+import io.quorate.http.text.JsonText;
+import io.quorate.replication.api.NodeStatus;
+import io.quorate.replication.api.NodeStatus.DelayError;
+import io.quorate.replication.api.NodeStatus.Durability;
+import io.quorate.replication.api.NodeStatus.ElectionStatus;
+import io.quorate.replication.api.NodeStatus.FollowerStatus;
+import io.quorate.replication.api.NodeStatus.HeldBack;
+import io.quorate.replication.api.NodeStatus.QuorumCompletions;
+import io.quorate.replication.api.NodeStatus.RoundTrip;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /v1/status} as JSON. */
+public final class StatusJson {
+
+  private StatusJson() {}
+
+  static byte[] of(NodeStatus status, Credentials.SecurityStatus access) {
+    return JsonText.object(json -> write(json, status, access));
+  }
+
+  /** Writes the fields of the status. */
+  public static void write(JsonGenerator json, NodeStatus status, Credentials.SecurityStatus access)
+      throws IOException {
+    identity(json, status);
+    versions(json, status);
+    settings(json, status);
+    json.writeNumberField("keys", status.keys());
+    json.writeNumberField("tombstones", status.tombstones());
+    json.writeNumberField("uptime_ms", status.uptimeMillis());
+    json.writeNumberField("watchers", status.watchers());
+    leadership(json, status.election());
+    durability(json, status.durability());
+    access(json, access);
+    List<QuorumCompletions> completions = status.completions();
+    if (completions != null) {
+      completions(json, completions);
+    }
+    List<FollowerStatus> followers = status.followers();
+    if (followers != null) {
+      json.writeArrayFieldStart("followers");
+      for (FollowerStatus follower : followers) {
+        follower(json, follower);
+      }
+      json.writeEndArray();
+    }
+  }
+
+  private static void identity(JsonGenerator json, NodeStatus status) throws IOException {
+    json.writeStringField("id", status.id());
+    json.writeStringField("role", status.role().label());
+    json.writeNumberField("epoch", status.epoch());
+    JsonText.field(json, "leader", status.leaderId());
+    JsonText.field(json, "leader_url", status.leaderUrl());
+    json.writeStringField("incarnation", status.incarnation());
+    json.writeStringField("transport", status.transport());
+    json.writeStringField("replication_formats", NodeStatus.FORMATS);
+  }
+
+  private static void versions(JsonGenerator json, NodeStatus status) throws IOException {
+    json.writeNumberField("last_version", status.lastVersion());
+    json.writeNumberField("applied_version", status.appliedVersion());
+    json.writeNumberField("confirmed_version", status.confirmedVersion());
+    heldBackBy(json, status.heldBackBy());
+  }
+
+  private static void heldBackBy(JsonGenerator json, @Nullable HeldBack held) throws IOException {
+    if (held == null) {
+      json.writeNullField("held_back_by");
+      return;
+    }
+    json.writeObjectFieldStart("held_back_by");
+    json.writeNumberField("epoch", held.epoch());
+    json.writeNumberField("version", held.version());
+    json.writeNumberField("required", held.required());
+    json.writeNumberField("acks", held.acknowledgements());
+    json.writeEndObject();
+  }
+
+  private static void settings(JsonGenerator json, NodeStatus status) throws IOException {
+    Integer quorum = status.writeQuorum();
+    JsonText.field(json, "write_quorum", quorum == null ? null : Long.valueOf(quorum));
+    JsonText.millis(json, "min_delay_ms", status.minDelayNanos());
+    JsonText.millis(json, "max_delay_ms", status.maxDelayNanos());
+  }
+
+  private static void leadership(JsonGenerator json, ElectionStatus state) throws IOException {
+    json.writeStringField("cluster_id", state.clusterId());
+    json.writeBooleanField("unclean", state.unclean());
+    json.writeNumberField("granted_epoch", state.votedEpoch());
+    json.writeNumberField("min_write_quorum", state.minWriteQuorum());
+    JsonText.millis(json, "lease_ms", state.leaseNanos());
+    if (state.leaseLeftNanos() != null) {
+      JsonText.millis(json, "lease_left_ms", state.leaseLeftNanos());
+    }
+    if (state.serving() != null) {
+      json.writeBooleanField("serving", state.serving());
+    }
+    json.writeStringField("failover", state.automaticFailover() ? "automatic" : "manual");
+    if (state.spareNodes() != null) {
+      json.writeNumberField("spare_nodes", state.spareNodes());
+    }
+  }
+
+  private static void durability(JsonGenerator json, Durability durability) throws IOException {
+    json.writeObjectFieldStart("durability");
+    json.writeBooleanField("data_dir", durability.dataDirectory());
+    json.writeStringField("fsync", durability.fsync());
+    json.writeStringField("may_lose", durability.mayLose());
+    json.writeEndObject();
+    json.writeNumberField("log_bytes", durability.logBytes());
+    json.writeNumberField("snapshot_version", durability.snapshotVersion());
+  }
+
+  private static void access(JsonGenerator json, Credentials.SecurityStatus access)
+      throws IOException {
+    json.writeObjectFieldStart("access");
+    json.writeStringField("tls", access.tls().name().toLowerCase(Locale.ROOT));
+    json.writeBooleanField("nodes_known", access.authenticatesNodes());
+    json.writeBooleanField("clients_known", access.authenticatesClients());
+    Long days = access.daysLeft();
+    JsonText.field(json, "certificate_days_left", days);
+    json.writeArrayFieldStart("problems");
+    for (Optional<String> problem : access.problems().values()) {
+      if (problem.isPresent()) {
+        json.writeString(problem.get());
+      }
+    }
+    json.writeEndArray();
+    json.writeEndObject();
+  }
+
+  private static void completions(JsonGenerator json, List<QuorumCompletions> completions)
+      throws IOException {
+    json.writeArrayFieldStart("completions");
+    for (QuorumCompletions quorum : completions) {
+      json.writeStartObject();
+      json.writeNumberField("w", quorum.required());
+      json.writeNumberField("writes", quorum.writes());
+      json.writeArrayFieldStart("followers");
+      for (QuorumCompletions.Completed follower : quorum.followers()) {
+        json.writeStartObject();
+        json.writeStringField("id", follower.id());
+        json.writeNumberField("count", follower.count());
+        json.writeEndObject();
+      }
+      json.writeEndArray();
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+
+  private static void follower(JsonGenerator json, FollowerStatus follower) throws IOException {
+    json.writeStartObject();
+    json.writeStringField("id", follower.id());
+    json.writeStringField("url", follower.url());
+    json.writeStringField("state", follower.state());
+    json.writeBooleanField("learner", follower.learner());
+    json.writeNumberField("acknowledged_version", follower.acknowledgedVersion());
+    json.writeNumberField("lag", follower.lag());
+    json.writeNumberField("in_flight", follower.inFlight());
+    JsonText.field(json, "last_contact_ms", follower.lastContactMillis());
+    JsonText.field(json, "problem", follower.problem());
+    DelayError error = follower.delayError();
+    json.writeObjectFieldStart("injected_delay_error_us");
+    json.writeNumberField("count", error.count());
+    json.writeNumberField("p50", error.p50Micros());
+    json.writeNumberField("p99", error.p99Micros());
+    json.writeNumberField("max", error.maxMicros());
+    json.writeEndObject();
+    roundTrip(json, follower.roundTrip());
+    json.writeNumberField("sent_bytes", follower.sentBytes());
+    Integer format = follower.format();
+    JsonText.field(json, "replication_format", format == null ? null : Long.valueOf(format));
+    json.writeEndObject();
+  }
+
+  private static void roundTrip(JsonGenerator json, RoundTrip roundTrip) throws IOException {
+    json.writeObjectFieldStart("round_trip");
+    json.writeNumberField("count", roundTrip.count());
+    json.writeNumberField("p50_us", roundTrip.p50Micros());
+    json.writeNumberField("p90_us", roundTrip.p90Micros());
+    json.writeNumberField("p99_us", roundTrip.p99Micros());
+    json.writeNumberField("max_us", roundTrip.maxMicros());
+    json.writeEndObject();
+  }
+}

@@ -1,0 +1,67 @@
+package io.quorate.http.exchange;
+
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.quorate.access.Login;
+import io.quorate.core.data.Key;
+import io.quorate.http.text.Query;
+import io.quorate.http.text.RequestTarget;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A complete request decoded on the fast path. {@code FastPathHeadParser} defines which requests
+ * qualify.
+ *
+ * @param key null if the form has no key
+ * @param body the complete body; empty if there is none
+ * @param login the caller's identity
+ * @param authorization the Authorization value; empty if there is none
+ * @param cluster the cluster ID header of a peer request; null if there is none
+ */
+@SuppressWarnings("ArrayRecordComponent") // handed over, never compared
+public record FastPathRequest(
+    Form form,
+    @Nullable Key key,
+    Query query,
+    byte[] body,
+    Login login,
+    byte[] authorization,
+    @Nullable String cluster) {
+
+  /**
+   * A method and path that the fast path recognizes, with their route.
+   *
+   * @param path the full path, or the part before the key
+   * @param linePrefix the method, a space and the path
+   * @param hasKey whether a key and an optional query follow
+   * @param hasBody whether the request has a Content-Length and a body of that length
+   * @param match the route
+   */
+  @SuppressWarnings("ArrayRecordComponent") // only compared with input, never modified
+  public record Form(
+      HttpMethod method,
+      String path,
+      byte[] linePrefix,
+      boolean hasKey,
+      boolean hasBody,
+      Routes.Match match) {
+
+    /** Returns the form for this method and path. A trailing slash means that a key follows. */
+    public static Form of(Routes routes, HttpMethod method, String path) {
+      return new Form(
+          method,
+          path,
+          (method + " " + path).getBytes(StandardCharsets.US_ASCII),
+          path.endsWith("/"),
+          method.equals(HttpMethod.PUT) || method.equals(HttpMethod.POST),
+          routes.find(method, path).of(EmptyHttpHeaders.INSTANCE));
+    }
+
+    /** Reconstructs the target of the request line. */
+    public RequestTarget target(@Nullable Key key, Query query) {
+      String fullPath = key == null ? path : path + key;
+      return RequestTarget.of(query.isEmpty() ? fullPath : fullPath + '?' + query.text());
+    }
+  }
+}

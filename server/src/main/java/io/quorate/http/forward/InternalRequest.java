@@ -1,0 +1,106 @@
+package io.quorate.http.forward;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.EventLoop;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.quorate.http.exchange.Response;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+/** A request that a node sends on its own behalf, not for a client. Owned by one event loop. */
+public final class InternalRequest implements LeaderConnectionHandler.Receiver {
+
+  /** The response timeout. Needed because a dead host does not close its connections. */
+  public static final long TIMEOUT_SECONDS = 10;
+
+  /** Enough for the status of the largest cluster. */
+  private static final int MAX_RESPONSE_BYTES = 2 << 20;
+
+  private final HttpMethod method;
+  private final String target;
+  private final String body;
+  private final BiConsumer<HttpResponseStatus, String> callback;
+  private boolean done;
+
+  /**
+   * @param target path and query
+   * @param callback receives the response status and body, or 503 and the reason if there is no
+   *     response
+   */
+  public InternalRequest(
+      HttpMethod method,
+      String target,
+      String body,
+      BiConsumer<HttpResponseStatus, String> callback) {
+    this.method = method;
+    this.target = target;
+    this.body = body;
+    this.callback = callback;
+  }
+
+  public void send(String url, LeaderConnections connections, EventLoop loop) {
+    connections.acquire(
+        loop,
+        url,
+        false,
+        (connection, failure) -> {
+          if (connection == null) {
+            onFailure("it cannot be reached");
+          } else {
+            loop.schedule(() -> expire(connection), TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            connection.send(request(connection.host(), connections.authorization()), this);
+          }
+        });
+  }
+
+  private FullHttpRequest request(String host, String authorization) {
+    FullHttpRequest request =
+        new DefaultFullHttpRequest(
+            HttpVersion.HTTP_1_1,
+            method,
+            target,
+            Unpooled.copiedBuffer(body, StandardCharsets.UTF_8));
+    request
+        .headers()
+        .set(HttpHeaderNames.HOST, host)
+        // A name may resolve to several nodes, so let the next request reach another one.
+        .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE)
+        .set(HttpHeaderNames.CONTENT_LENGTH, request.content().readableBytes());
+    if (!authorization.isEmpty()) {
+      request.headers().set(HttpHeaderNames.AUTHORIZATION, authorization);
+    }
+    return request;
+  }
+
+  private void expire(LeaderConnectionHandler connection) {
+    if (!done) {
+      connection.fail("it did not respond in time");
+    }
+  }
+
+  @Override
+  public int maxBufferedBytes() {
+    return MAX_RESPONSE_BYTES;
+  }
+
+  @Override
+  public void onResponse(Response response) {
+    done = true;
+    String text = response.body().toString(StandardCharsets.UTF_8);
+    response.release();
+    callback.accept(response.status(), text);
+  }
+
+  @Override
+  public void onFailure(String reason) {
+    done = true;
+    callback.accept(HttpResponseStatus.SERVICE_UNAVAILABLE, reason);
+  }
+}

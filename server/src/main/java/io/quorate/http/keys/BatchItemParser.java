@@ -1,0 +1,226 @@
+package io.quorate.http.keys;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Revision;
+import io.quorate.core.leader.Change;
+import io.quorate.core.leader.Condition;
+import io.quorate.core.store.EntityTags;
+import io.quorate.http.text.JsonStringDecoder;
+import io.quorate.http.text.Parameters;
+import io.quorate.http.text.PercentEncoding;
+import io.quorate.http.text.ValidationErrors;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses one item of a batch.
+ *
+ * <pre>
+ *  {"op": "put", "key": text, "value": text or "value_base64": text}    may have ttl
+ *  {"op": "delete", "key": text}
+ *  both may have if_match, if_none_match: "*", a revision as "1.42", or a list of revisions
+ * </pre>
+ */
+final class BatchItemParser {
+
+  private static final String EXPECTED_TAGS =
+      ": it takes \"*\", a version such as \"1.42\", or a list of versions";
+
+  private static final String UNPAIRED_SURROGATE = "value has half of a surrogate pair";
+  private static final String NOT_BASE64 = "value_base64 is not Base64";
+
+  /** Values in a larger body are decoded directly to bytes, without an intermediate string. */
+  private static final int LARGE_BYTES = 64 << 10;
+
+  private final byte[] body;
+  private final ValidationErrors errors;
+
+  private String op = "";
+  private Key key = PercentEncoding.NO_KEY;
+  private byte @Nullable [] value;
+  private @Nullable EntityTags match;
+  private @Nullable EntityTags noneMatch;
+  private long ttlMillis;
+
+  private BatchItemParser(byte[] body, ValidationErrors errors) {
+    this.body = body;
+    this.errors = errors;
+  }
+
+  /**
+   * Returns the change that an item describes.
+   *
+   * @param parser positioned at the start of the item, and left at its end unless there is an error
+   * @param body the input of {@code parser}
+   */
+  static Change read(JsonParser parser, byte[] body, ValidationErrors errors) throws IOException {
+    BatchItemParser item = new BatchItemParser(body, errors);
+    while (!errors.any() && parser.nextToken() == JsonToken.FIELD_NAME) {
+      String name = parser.currentName();
+      parser.nextToken();
+      item.readField(parser, name);
+    }
+    item.validate();
+    return new Change(item.key, item.value, item.condition(), item.ttlMillis);
+  }
+
+  private void validate() {
+    if (key.equals(PercentEncoding.NO_KEY)) {
+      errors.badRequest("key is missing");
+    }
+    if (op.isEmpty()) {
+      errors.badRequest("op is missing; op takes put or delete");
+    } else if (op.equals("put") && value == null) {
+      errors.badRequest("a put takes value or value_base64");
+    } else if (op.equals("delete") && value != null) {
+      errors.badRequest("a delete takes no value");
+    } else if (op.equals("delete") && ttlMillis > 0) {
+      errors.badRequest("a delete takes no ttl");
+    }
+  }
+
+  private Condition condition() {
+    return match == null && noneMatch == null ? Condition.NONE : new Condition(match, noneMatch);
+  }
+
+  private void readField(JsonParser parser, String name) throws IOException {
+    switch (name) {
+      case "if_match" -> match = readTags(parser, name, false);
+      case "if_none_match" -> noneMatch = readTags(parser, name, true);
+      case "op", "key", "value", "value_base64", "ttl" -> {
+        if (parser.currentToken() != JsonToken.VALUE_STRING) {
+          errors.badRequest(name + " takes a string");
+          return;
+        }
+        long begin = parser.currentTokenLocation().getByteOffset();
+        boolean large = body.length > LARGE_BYTES && begin >= 0 && body[(int) begin] == '"';
+        if (large && name.startsWith("value")) {
+          readLargeValue(name, JsonStringDecoder.utf8(body, (int) begin));
+        } else {
+          readField(name, parser.getText());
+        }
+      }
+      default ->
+          errors.badRequest(
+              PercentEncoding.excerpt(name)
+                  + " is not a field of an item; the fields are op, key, value, value_base64, ttl,"
+                  + " if_match and if_none_match");
+    }
+  }
+
+  private void readField(String name, String text) {
+    switch (name) {
+      case "op" -> {
+        op = text;
+        if (!text.equals("put") && !text.equals("delete")) {
+          errors.badRequest("op=" + PercentEncoding.excerpt(text) + ": op takes put or delete");
+        }
+      }
+      case "key" -> readKey(text);
+      case "ttl" -> ttlMillis = Parameters.ttlMillis(text, errors);
+      case "value" -> setValue(utf8(text), UNPAIRED_SURROGATE);
+      default -> setValue(base64(text.getBytes(StandardCharsets.UTF_8)), NOT_BASE64);
+    }
+  }
+
+  private void readLargeValue(String name, byte @Nullable [] text) {
+    if (name.equals("value") || text == null) {
+      setValue(text, UNPAIRED_SURROGATE);
+    } else {
+      setValue(base64(text), NOT_BASE64);
+    }
+  }
+
+  private void readKey(String text) {
+    byte[] bytes = utf8(text);
+    if (bytes == null) {
+      errors.badRequest("key has half of a surrogate pair; a key is 1 to 512 bytes of UTF-8");
+    } else if (bytes.length == 0 || bytes.length > Key.MAX_BYTES) {
+      errors.badRequest("key has " + bytes.length + " bytes; a key is 1 to 512 bytes of UTF-8");
+    } else {
+      key = new Key(bytes);
+    }
+  }
+
+  private void setValue(byte @Nullable [] bytes, String errorIfNull) {
+    if (value != null) {
+      errors.badRequest("the item has value and value_base64; a put takes only one of them");
+    } else if (bytes == null) {
+      errors.badRequest(errorIfNull);
+    }
+    value = bytes;
+  }
+
+  private @Nullable EntityTags readTags(JsonParser parser, String name, boolean weakComparison)
+      throws IOException {
+    EntityTags tags = tags(parser, weakComparison);
+    if (tags == null) {
+      errors.badRequest(name + EXPECTED_TAGS);
+    }
+    return tags;
+  }
+
+  /** Returns null if the text has an unpaired surrogate. */
+  private static byte @Nullable [] utf8(String text) {
+    try {
+      ByteBuffer encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
+      byte[] bytes = new byte[encoded.remaining()];
+      encoded.get(bytes);
+      return bytes;
+    } catch (CharacterCodingException unpairedSurrogate) {
+      return null;
+    }
+  }
+
+  private static byte @Nullable [] base64(byte[] text) {
+    try {
+      return Base64.getDecoder().decode(text);
+    } catch (IllegalArgumentException other) {
+      return null;
+    }
+  }
+
+  /** Null if the value is neither a tag nor a list of tags. */
+  private static @Nullable EntityTags tags(JsonParser parser, boolean weakComparison)
+      throws IOException {
+    if (parser.currentToken() == JsonToken.VALUE_STRING) {
+      return tags(parser.getText(), weakComparison);
+    }
+    if (parser.currentToken() != JsonToken.START_ARRAY) {
+      return null;
+    }
+    List<Revision> revisions = new ArrayList<>();
+    boolean nonEmpty = false;
+    boolean weak = false;
+    while (parser.nextToken() == JsonToken.VALUE_STRING) {
+      EntityTags one = tags(parser.getText(), weakComparison);
+      if (one == null || one.any()) {
+        return null;
+      }
+      nonEmpty = true;
+      weak |= one.weak();
+      revisions.addAll(one.revisions());
+    }
+    return nonEmpty && parser.currentToken() == JsonToken.END_ARRAY
+        ? new EntityTags(false, revisions, weak)
+        : null;
+  }
+
+  /** Accepts a bare revision or an entity tag as it appears in responses. */
+  private static @Nullable EntityTags tags(String text, boolean weakComparison) {
+    Optional<Revision> revision = Parameters.revision(text);
+    return revision.isPresent()
+        ? new EntityTags(false, List.of(revision.get()))
+        : Conditions.tags(text, weakComparison);
+  }
+}

@@ -1,0 +1,80 @@
+package io.quorate.http.keys;
+
+import io.quorate.core.data.Refusal;
+import io.quorate.core.leader.Change;
+import io.quorate.core.leader.Waiter;
+import io.quorate.core.leader.Write;
+import io.quorate.core.leader.WriteRequest;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Problem;
+import io.quorate.http.text.Parameters;
+import io.quorate.http.text.Query;
+import io.quorate.http.text.QuorumRange;
+import io.quorate.http.text.ValidationErrors;
+import io.quorate.replication.api.LeaderReplica;
+import io.quorate.replication.api.Settings;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of a write, apart from the changes themselves.
+ *
+ * @param required the write quorum
+ * @param timeoutNanos how long the client waits for the quorum
+ * @param idempotencyKey empty if there is none
+ * @param badQuorum why {@code w} is invalid, if the request has an idempotency key. The quorum may
+ *     have been valid for the original request, before a node was removed
+ */
+record WriteOptions(
+    int required, long timeoutNanos, Optional<String> idempotencyKey, @Nullable String badQuorum) {
+
+  /** No cluster has this quorum, so the leader accepts the write only as a retry. */
+  private static final int IMPOSSIBLE = -1;
+
+  static WriteOptions of(Exchange exchange, LeaderReplica leader, ValidationErrors errors) {
+    Settings settings = leader.settings();
+    Query query = exchange.query();
+    QuorumRange range = new QuorumRange(leader.followers(), leader.minWriteQuorum());
+    Optional<String> key = IdempotencyKey.of(exchange, errors);
+    ValidationErrors quorumErrors = key.isPresent() ? new ValidationErrors() : errors;
+    int required = Parameters.quorum(query, range, settings.writeQuorum(), quorumErrors);
+    long timeoutNanos = Parameters.timeoutNanos(query, settings.writeTimeoutNanos(), errors);
+    return key.isPresent() && quorumErrors.any()
+        ? new WriteOptions(IMPOSSIBLE, timeoutNanos, key, quorumErrors.detail())
+        : new WriteOptions(required, timeoutNanos, key, null);
+  }
+
+  /** Wraps a response format so that the rejection of a {@link #badQuorum} is a 400. */
+  WriteResponder.ResponseFormat responses(WriteResponder.ResponseFormat delegate) {
+    String detail = badQuorum;
+    if (detail == null) {
+      return delegate;
+    }
+    return new WriteResponder.ResponseFormat() {
+      @Override
+      public byte[] confirmed(Write write) {
+        return delegate.confirmed(write);
+      }
+
+      @Override
+      public Problem refused(Refusal refusal, Exchange exchange) {
+        return refusal.kind() == Refusal.Kind.IMPOSSIBLE_QUORUM
+            ? Problem.badRequest(detail)
+            : delegate.refused(refusal, exchange);
+      }
+    };
+  }
+
+  /**
+   * Builds the write request for these changes, with its timeout starting at {@code startNanos}.
+   */
+  WriteRequest request(List<Change> changes, long startNanos, Waiter waiter) {
+    return new WriteRequest(
+        changes,
+        IdempotencyKey.withDigest(idempotencyKey, changes),
+        required,
+        startNanos + timeoutNanos,
+        waiter);
+  }
+}

@@ -1,0 +1,84 @@
+package io.quorate.http.keys;
+
+import io.quorate.core.data.Refusal;
+import io.quorate.core.leader.Waiter;
+import io.quorate.core.leader.Write;
+import io.quorate.http.exchange.Action;
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.HttpCounts;
+import io.quorate.http.exchange.Problem;
+import org.jspecify.annotations.Nullable;
+
+/** Responds to a write once its outcome is known. Owned by the leader's event loop. */
+final class WriteResponder implements Waiter {
+
+  /** Formats the responses for one kind of write request. */
+  interface ResponseFormat {
+
+    /** Returns the response body for a write that reached its quorum. */
+    byte[] confirmed(Write write);
+
+    /** Returns the problem for a rejected write. */
+    Problem refused(Refusal refusal, Exchange exchange);
+  }
+
+  private final Exchange exchange;
+  private final ResponseFormat format;
+  private final HttpCounts counts;
+  private final long startNanos;
+
+  /**
+   * Dispatches the request again if this node has lost leadership; null if clients are redirected.
+   */
+  private final @Nullable Runnable redispatch;
+
+  private boolean replayed;
+
+  /**
+   * @param startNanos when the write was first dispatched
+   * @param currentRole dispatches a request again after a role change; null if clients are
+   *     redirected
+   */
+  WriteResponder(
+      Exchange exchange,
+      ResponseFormat format,
+      HttpCounts counts,
+      long startNanos,
+      @Nullable Action currentRole) {
+    this.exchange = exchange;
+    this.format = format;
+    this.counts = counts;
+    this.startNanos = startNanos;
+    this.redispatch = currentRole == null ? null : redispatch(exchange, startNanos, currentRole);
+  }
+
+  private static Runnable redispatch(Exchange exchange, long startNanos, Action currentRole) {
+    byte[] body = exchange.body();
+    return () -> {
+      exchange.body(body);
+      exchange.markWaitStart(startNanos);
+      currentRole.handle(exchange);
+    };
+  }
+
+  @Override
+  public void onDuplicate() {
+    replayed = true;
+  }
+
+  @Override
+  public void completed(Write write, Waiter.Outcome outcome) {
+    counts.recordWrite(write.required(), System.nanoTime() - startNanos);
+    var response = WriteResponses.completed(write, outcome, format);
+    exchange.respond(replayed ? response.with(WriteResponses.REPLAYED) : response);
+  }
+
+  @Override
+  public void refused(Refusal refusal) {
+    if (refusal.kind() == Refusal.Kind.MOVED && redispatch != null) {
+      exchange.loop().execute(redispatch);
+    } else {
+      exchange.refuse(format.refused(refusal, exchange));
+    }
+  }
+}

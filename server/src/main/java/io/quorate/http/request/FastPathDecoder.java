@@ -1,0 +1,85 @@
+package io.quorate.http.request;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http.HttpMethod;
+import io.quorate.access.Login;
+import io.quorate.http.exchange.BodyBudget;
+import io.quorate.http.exchange.Caller;
+import io.quorate.http.exchange.FastPathRequest;
+import io.quorate.http.exchange.FastPathRequest.Form;
+import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.Paths;
+import io.quorate.http.exchange.Routes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fast path for the most frequent requests: key reads and writes, and replication appends. A
+ * request that does not qualify, is incomplete or is too large falls back to Netty's decoder, which
+ * also produces any rejection.
+ */
+public final class FastPathDecoder {
+
+  private static final byte[] EMPTY = {};
+
+  private final Form[] forms;
+  private final int maxHeadBytes;
+
+  private FastPathDecoder(int maxHeadBytes, Form... forms) {
+    this.maxHeadBytes = maxHeadBytes;
+    this.forms = forms;
+  }
+
+  public static FastPathDecoder of(Routes routes, HttpOptions options) {
+    return new FastPathDecoder(
+        Math.min(options.maxInitialLineBytes(), options.maxHeaderBytes()),
+        Form.of(routes, HttpMethod.GET, Paths.KEYS),
+        Form.of(routes, HttpMethod.PUT, Paths.KEYS),
+        Form.of(routes, HttpMethod.POST, Paths.APPEND),
+        Form.of(routes, HttpMethod.HEAD, Paths.KEYS),
+        Form.of(routes, HttpMethod.DELETE, Paths.KEYS));
+  }
+
+  /** Returns an instance with the fast path disabled. */
+  public static FastPathDecoder none() {
+    return new FastPathDecoder(0);
+  }
+
+  /**
+   * Decodes the next request. Returns null and consumes nothing if the request must fall back.
+   *
+   * @param caller the remote end of the connection
+   */
+  public @Nullable FastPathRequest read(ByteBuf in, Caller caller) {
+    FastPathHeadParser head = FastPathHeadParser.ofThisThread();
+    Form form = head.read(in, forms, maxHeadBytes);
+    if (form == null) {
+      return null;
+    }
+    int bodyBytes = Math.max(0, head.contentLength());
+    if (bodyBytes > in.readableBytes() - head.length() || !acceptsBody(form.match(), bodyBytes)) {
+      return null;
+    }
+    in.skipBytes(head.length());
+    byte[] body = EMPTY;
+    if (bodyBytes > 0) {
+      body = new byte[bodyBytes];
+      in.readBytes(body);
+    }
+    Login login = head.login(caller);
+    return new FastPathRequest(
+        form,
+        form.hasKey() ? head.key() : null,
+        head.query(),
+        body,
+        login,
+        head.hasLogin() ? caller.lastAuthorization() : EMPTY,
+        head.cluster());
+  }
+
+  private static boolean acceptsBody(Routes.Match match, int bodyBytes) {
+    BodyBudget budget = match.budget();
+    return budget == null
+        ? bodyBytes == 0
+        : bodyBytes <= match.maxBodyBytes() && budget.fits(bodyBytes);
+  }
+}

@@ -1,0 +1,356 @@
+package io.quorate.http.request;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.util.AsciiString;
+import io.netty.util.concurrent.FastThreadLocal;
+import io.quorate.access.Login;
+import io.quorate.core.data.Key;
+import io.quorate.http.exchange.Caller;
+import io.quorate.http.exchange.FastPathRequest.Form;
+import io.quorate.http.text.HostName;
+import io.quorate.http.text.Query;
+import io.quorate.replication.api.NodeServices;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses the head of a fast-path request: one that is unambiguous, violates no rule or limit, and
+ * has no headers that affect its handling other than those below. Any other request is left to
+ * {@link RequestDecoder}.
+ *
+ * <pre>
+ *  head    = beginning [ key [ "?" query ] ] " HTTP/1.1" CRLF *( field CRLF ) CRLF
+ *  beginning                            a method, a space and the path of a form: "GET /v1/kv/"
+ *  key     = 1*512( letter / digit / one of -._~!$&amp;'()*+,;=:@/ )    where the form has one
+ *  query   = 1*( letter / digit / one of -._~=&amp; )
+ *
+ *  field   = "Host:" *SP a {@link HostName} that is not empty            exactly once
+ *          / "Content-Length:" *SP 1*9digit                             once with a body, else never
+ *          / "Connection:" *SP "keep-alive"
+ *          / "Accept:" *SP "*" "/*"
+ *          / ( "User-Agent:" / "Accept-Encoding:" / "Content-Type:" ) *( SP / visible )
+ *          / "Authorization:" *SP *( SP / visible )                     at most once
+ *          / "Quorate-Cluster:" *SP 16hexdigit                          at most once
+ * </pre>
+ *
+ * Field names and keep-alive may be in any letter case; SP is a space, visible is 0x21 to 0x7e.
+ * Each thread has one instance: its results are valid until the thread parses the next head.
+ */
+public final class FastPathHeadParser {
+
+  /** Size of the first copy, which covers most heads. */
+  private static final int INITIAL_BYTES = 512;
+
+  private static final int MAX_BYTES = 2048;
+  private static final int MAX_LENGTH_DIGITS = 9;
+
+  private static final int CLUSTER_DIGITS = 16;
+  private static final int KEY = 1;
+  private static final int QUERY = 2;
+  private static final int VALUE = 4;
+
+  /** The character classes of each byte, as a bit set. */
+  private static final byte[] CHAR_CLASSES = charClasses();
+
+  private static final AsciiString END_OF_LINE = AsciiString.cached(" HTTP/1.1\r\n");
+  private static final AsciiString HOST_NAME = AsciiString.cached("host:");
+  private static final AsciiString LENGTH_NAME = AsciiString.cached("content-length:");
+  private static final AsciiString CONNECTION_NAME = AsciiString.cached("connection:");
+  private static final AsciiString ACCEPT_NAME = AsciiString.cached("accept:");
+  private static final AsciiString AUTHORIZATION_NAME = AsciiString.cached("authorization:");
+  private static final AsciiString AGENT_NAME = AsciiString.cached("user-agent:");
+  private static final AsciiString ENCODING_NAME = AsciiString.cached("accept-encoding:");
+  private static final AsciiString TYPE_NAME = AsciiString.cached("content-type:");
+  private static final AsciiString CLUSTER_NAME = AsciiString.cached(NodeServices.CLUSTER + ":");
+  private static final AsciiString KEEP_ALIVE = AsciiString.cached("keep-alive");
+  private static final AsciiString ANYTHING = AsciiString.cached("*/*");
+
+  private static final FastThreadLocal<FastPathHeadParser> THREAD_LOCAL =
+      new FastThreadLocal<>() {
+        @Override
+        protected FastPathHeadParser initialValue() {
+          return new FastPathHeadParser();
+        }
+      };
+
+  /** The copied part of the head, followed by a zero, which no rule accepts. */
+  private final byte[] bytes = new byte[MAX_BYTES + 1];
+
+  /** Index of the next byte to read. */
+  private int at;
+
+  private int keyStart;
+  private int keyEnd;
+  private int queryEnd;
+  private boolean hostSeen;
+  private int contentLength;
+  private int loginStart;
+
+  /** 0 if the head has no Authorization header. */
+  private int loginEnd;
+
+  /** The last parsed query, cached because consecutive requests often repeat it. */
+  private Query lastQuery = Query.NONE;
+
+  private boolean clusterSeen;
+
+  /** The last parsed cluster ID, cached because all appends have the same one. */
+  private String lastCluster = "";
+
+  private FastPathHeadParser() {}
+
+  static FastPathHeadParser ofThisThread() {
+    return THREAD_LOCAL.get();
+  }
+
+  private static byte[] charClasses() {
+    byte[] charClasses = new byte[256];
+    for (int c = ' '; c <= '~'; c++) {
+      boolean common = Character.isLetterOrDigit(c) || "-._".indexOf(c) >= 0;
+      charClasses[c] =
+          (byte)
+              (VALUE
+                  | (common || "~!$&'()*+,;=:@/".indexOf(c) >= 0 ? KEY : 0)
+                  | (common || "~=&".indexOf(c) >= 0 ? QUERY : 0));
+    }
+    return charClasses;
+  }
+
+  /**
+   * Parses the head at the reader index of {@code in}, without advancing the index.
+   *
+   * @param maxBytes maximum head length
+   * @return the request's form, or null if the head is incomplete or does not qualify
+   */
+  @Nullable Form read(ByteBuf in, Form[] forms, int maxBytes) {
+    int available = Math.min(in.readableBytes(), Math.min(maxBytes, MAX_BYTES));
+    int copied = Math.min(available, INITIAL_BYTES);
+    copy(in, copied);
+    for (Form form : forms) {
+      if (startsWith(form.linePrefix())) {
+        return parse(form) || (copied < available && copyAndParse(in, available, form))
+            ? form
+            : null;
+      }
+    }
+    return null;
+  }
+
+  private boolean copyAndParse(ByteBuf in, int count, Form form) {
+    copy(in, count);
+    return parse(form);
+  }
+
+  private void copy(ByteBuf in, int count) {
+    in.getBytes(in.readerIndex(), bytes, 0, count);
+    bytes[count] = 0;
+  }
+
+  /** Returns the length of the head. */
+  int length() {
+    return at;
+  }
+
+  /** The declared length of the body; -1 if there is no body. */
+  int contentLength() {
+    return contentLength;
+  }
+
+  /** Whether the head has an Authorization header. */
+  boolean hasLogin() {
+    return loginEnd > 0;
+  }
+
+  /** Returns the caller's identity. */
+  Login login(Caller caller) {
+    return !hasLogin() ? caller.login() : caller.login(bytes, loginStart, loginEnd);
+  }
+
+  /** The value of Quorate-Cluster; null if there is none. */
+  @Nullable String cluster() {
+    return clusterSeen ? lastCluster : null;
+  }
+
+  Key key() {
+    return new Key(Arrays.copyOfRange(bytes, keyStart, keyEnd));
+  }
+
+  Query query() {
+    if (queryEnd == keyEnd) {
+      return Query.NONE;
+    }
+    if (!isQuery(lastQuery.text())) {
+      lastQuery =
+          new Query(
+              new String(bytes, keyEnd + 1, queryEnd - keyEnd - 1, StandardCharsets.US_ASCII));
+    }
+    return lastQuery;
+  }
+
+  private boolean isQuery(String text) {
+    int start = keyEnd + 1;
+    if (text.length() != queryEnd - start) {
+      return false;
+    }
+    for (int i = 0; i < text.length(); i++) {
+      if (bytes[start + i] != text.charAt(i)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean parse(Form form) {
+    at = form.linePrefix().length;
+    keyEnd = at;
+    queryEnd = at;
+    hostSeen = false;
+    clusterSeen = false;
+    contentLength = -1;
+    loginEnd = 0;
+    if ((form.hasKey() && !consumeKey()) || !consume(END_OF_LINE)) {
+      return false;
+    }
+    while (bytes[at] != '\r') {
+      if (!consumeHeader()) {
+        return false;
+      }
+    }
+    return endOfLine() && hostSeen && form.hasBody() == (contentLength >= 0);
+  }
+
+  private boolean consumeKey() {
+    keyStart = at;
+    skip(KEY);
+    keyEnd = at;
+    if (bytes[at] == '?') {
+      at++;
+      skip(QUERY);
+    }
+    queryEnd = at;
+    return keyEnd > keyStart && keyEnd - keyStart <= Key.MAX_BYTES && queryEnd != keyEnd + 1;
+  }
+
+  /** Returns false for any header not listed here, because it may affect the request. */
+  private boolean consumeHeader() {
+    return switch (bytes[at] | 0x20) {
+      case 'h' -> consume(HOST_NAME) && host();
+      case 'q' -> consume(CLUSTER_NAME) && clusterOnce();
+      case 'u' -> consume(AGENT_NAME) && anyValue();
+      case 'a' ->
+          consume(ACCEPT_NAME)
+              ? value(ANYTHING)
+              : consume(AUTHORIZATION_NAME) ? loginOnce() : consume(ENCODING_NAME) && anyValue();
+      case 'c' ->
+          consume(LENGTH_NAME)
+              ? contentLengthOnce()
+              : consume(CONNECTION_NAME) ? value(KEEP_ALIVE) : consume(TYPE_NAME) && anyValue();
+      default -> false;
+    };
+  }
+
+  private boolean host() {
+    boolean duplicate = hostSeen;
+    hostSeen = true;
+    skipSpaces();
+    int start = at;
+    at = HostName.end(bytes, start, bytes.length);
+    return !duplicate && at > start && endOfLine();
+  }
+
+  private boolean contentLengthOnce() {
+    boolean duplicate = contentLength >= 0;
+    skipSpaces();
+    int start = at;
+    int number = 0;
+    while (bytes[at] >= '0' && bytes[at] <= '9' && at - start < MAX_LENGTH_DIGITS) {
+      number = 10 * number + bytes[at++] - '0';
+    }
+    contentLength = number;
+    return !duplicate && at > start && endOfLine();
+  }
+
+  private boolean loginOnce() {
+    boolean duplicate = loginEnd > 0;
+    skipSpaces();
+    loginStart = at;
+    skip(VALUE);
+    loginEnd = at;
+    while (loginEnd > loginStart && bytes[loginEnd - 1] == ' ') {
+      loginEnd--;
+    }
+    return !duplicate && endOfLine();
+  }
+
+  private boolean clusterOnce() {
+    boolean duplicate = clusterSeen;
+    clusterSeen = true;
+    skipSpaces();
+    int start = at;
+    boolean same = !lastCluster.isEmpty();
+    while (at - start < CLUSTER_DIGITS && HexFormat.isHexDigit(bytes[at])) {
+      same = same && bytes[at] == lastCluster.charAt(at - start);
+      at++;
+    }
+    if (duplicate || at - start < CLUSTER_DIGITS) {
+      return false;
+    }
+    if (!same) {
+      lastCluster = new String(bytes, start, CLUSTER_DIGITS, StandardCharsets.US_ASCII);
+    }
+    return endOfLine();
+  }
+
+  private boolean value(AsciiString expected) {
+    skipSpaces();
+    return consume(expected) && endOfLine();
+  }
+
+  private boolean anyValue() {
+    skip(VALUE);
+    return endOfLine();
+  }
+
+  private boolean endOfLine() {
+    boolean ends = bytes[at] == '\r' && bytes[at + 1] == '\n';
+    at += ends ? 2 : 0;
+    return ends;
+  }
+
+  private void skipSpaces() {
+    while (bytes[at] == ' ') {
+      at++;
+    }
+  }
+
+  private void skip(int charClass) {
+    while ((CHAR_CLASSES[bytes[at] & 0xff] & charClass) != 0) {
+      at++;
+    }
+  }
+
+  private boolean consume(AsciiString expected) {
+    boolean matches = matchesAt(expected, at);
+    at += matches ? expected.length() : 0;
+    return matches;
+  }
+
+  private boolean startsWith(byte[] beginning) {
+    return Arrays.equals(bytes, 0, beginning.length, beginning, 0, beginning.length);
+  }
+
+  /** Lower-case letters of {@code expected} match either case. */
+  private boolean matchesAt(AsciiString expected, int start) {
+    byte[] wanted = expected.array();
+    for (int i = 0; i < wanted.length; i++) {
+      byte b = bytes[start + i];
+      byte c = wanted[i];
+      if (b != c && (c < 'a' || c > 'z' || (b | 0x20) != c)) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

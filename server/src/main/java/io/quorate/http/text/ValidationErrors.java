@@ -1,0 +1,53 @@
+package io.quorate.http.text;
+
+import io.netty.handler.codec.http.HttpResponseStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects validation errors while a request is parsed, and keeps only the first. A placeholder
+ * replaces each invalid value so that parsing can continue, and the caller checks once at the end.
+ */
+public final class ValidationErrors {
+
+  private @Nullable HttpResponseStatus status;
+  private String detail = "";
+
+  /**
+   * Records an error with status 400.
+   *
+   * @param message states what is invalid, what was received and what is allowed
+   * @return the placeholder
+   */
+  public <T> T badRequest(String message, T placeholder) {
+    badRequest(message);
+    return placeholder;
+  }
+
+  /** Records an error with status 400. */
+  public void badRequest(String message) {
+    add(HttpResponseStatus.BAD_REQUEST, message);
+  }
+
+  /** Records an error with this status. */
+  public void add(HttpResponseStatus errorStatus, String message) {
+    if (status == null) {
+      status = errorStatus;
+      detail = message;
+    }
+  }
+
+  /** Whether an error was recorded. */
+  public boolean any() {
+    return status != null;
+  }
+
+  /** Returns the status of the first error. Meaningful only if there is one. */
+  public HttpResponseStatus status() {
+    return status == null ? HttpResponseStatus.BAD_REQUEST : status;
+  }
+
+  /** Returns the message of the first error, or an empty string. */
+  public String detail() {
+    return detail;
+  }
+}

@@ -1,0 +1,88 @@
+package io.quorate.http.wire;
+
+import io.quorate.http.exchange.Exchange;
+import io.quorate.http.exchange.Response;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests of one connection whose responses are not yet written, oldest first. A completed
+ * response waits here until all earlier ones are written. Owned by the connection's event loop.
+ */
+final class PendingRequests {
+
+  /** Maximum response bytes queued behind an incomplete request. */
+  private static final long MAX_HELD_BYTES = 1 << 20;
+
+  private final int capacity;
+
+  /**
+   * Invariant: at most {@link #capacity} entries, because reading pauses while the queue is full.
+   */
+  private final ArrayDeque<Exchange> queue = new ArrayDeque<>();
+
+  /** Total body size of the completed responses in {@link #queue}. */
+  private long heldBytes;
+
+  PendingRequests(int capacity) {
+    this.capacity = capacity;
+  }
+
+  /** Whether no further request may be accepted. */
+  boolean isFull() {
+    return queue.size() >= capacity || heldBytes > MAX_HELD_BYTES;
+  }
+
+  boolean isEmpty() {
+    return queue.isEmpty();
+  }
+
+  int size() {
+    return queue.size();
+  }
+
+  /** Returns the total body size of the queued responses. */
+  long heldBytes() {
+    return heldBytes;
+  }
+
+  void add(Exchange exchange) {
+    queue.add(exchange);
+  }
+
+  /** Removes a request that has no response yet. */
+  void remove(Exchange exchange) {
+    queue.remove(exchange);
+  }
+
+  /** Stores a request's response until it can be written. */
+  void setResponse(Exchange exchange, Response response) {
+    exchange.setResponse(response);
+    heldBytes += response.body().readableBytes();
+  }
+
+  /** Returns the oldest request, or null. */
+  @Nullable Exchange first() {
+    return queue.peek();
+  }
+
+  /** Removes the oldest request, whose response is given. */
+  void removeFirst(Response response) {
+    queue.remove();
+    heldBytes -= response.body().readableBytes();
+  }
+
+  /** Abandons all requests and releases the queued responses. */
+  void drop() {
+    for (Exchange dropped : queue) {
+      Response response = dropped.response();
+      if (response == null) {
+        dropped.drop();
+      } else {
+        response.release();
+      }
+    }
+    queue.clear();
+    heldBytes = 0;
+  }
+}

@@ -1,0 +1,40 @@
+package io.quorate.log;
+
+import io.quorate.log.storage.Storage;
+import io.quorate.log.storage.StorageFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster's failover mode: the file {@code failover} of a data directory, which contains {@code
+ * automatic} or {@code manual}. A directory of release b189245 has no such file, and its cluster
+ * uses manual failover.
+ */
+final class FailoverFile {
+
+  static final String FILE = "failover";
+
+  private static final String AUTOMATIC = "automatic";
+  private static final String MANUAL = "manual";
+
+  private FailoverFile() {}
+
+  /** Whether failover is automatic; null if no mode is stored. */
+  static @Nullable Boolean read(Storage storage) throws IOException {
+    if (!storage.list().contains(FILE)) {
+      return null;
+    }
+    ByteBuffer bytes = ByteBuffer.allocate(AUTOMATIC.length() + 1);
+    try (StorageFile file = storage.openToRead(FILE)) {
+      file.read(bytes, 0);
+    }
+    return StandardCharsets.US_ASCII.decode(bytes.flip()).toString().equals(AUTOMATIC);
+  }
+
+  static void write(Storage storage, boolean automatic) throws IOException {
+    DataDirectory.replace(
+        storage, FILE, StandardCharsets.US_ASCII.encode(automatic ? AUTOMATIC : MANUAL));
+  }
+}

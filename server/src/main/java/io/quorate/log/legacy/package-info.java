@@ -1,0 +1,8 @@
+/**
+ * Repairs data directories of release b189245 whose file names have localized digits, and merges
+ * their logs.
+ */
+@NullMarked
+package io.quorate.log.legacy;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,171 @@
+package io.quorate.log.record;
+
+import io.quorate.core.data.EpochState;
+import io.quorate.core.data.EpochState.Ancestor;
+import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Membership;
+import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.data.VersionRanges;
+import io.quorate.core.state.StateHead;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes and decodes the core's records. Big-endian; a flag is one byte, 0 or 1.
+ *
+ * <pre>
+ *  leadership  epoch i64 | id i64
+ *  epoch state leadership | base i64 | own flag | unclean flag | ancestors i32 | ancestor ...
+ *  ancestor    leadership | through i64
+ *  membership  self i32 | write quorum i32 | min delay i64 | max delay i64 |
+ *              urls i32 | url ... | config, only after a membership change
+ *  config      epoch i64 | incoming i64 | outgoing i64 | learner i32 | replaced i32
+ *  url         bytes i32 | UTF-8
+ *  snapshot    leadership | attempt i64 | version i64 | since i64 | tombstone floor i64 |
+ *  head        epoch state
+ *  state head  epoch state | voted-for leadership | last version i64 | applied version i64 |
+ *              ranges i32 | range ... | tombstone floor i64 | complete flag |
+ *              has membership flag | membership
+ *  range       first i64 | last i64
+ * </pre>
+ */
+public final class RecordCodec {
+
+  private RecordCodec() {}
+
+  static void write(GrowableBuffer out, Leadership leadership) {
+    out.i64(leadership.epoch()).i64(leadership.id());
+  }
+
+  static Leadership leadership(ByteBuffer in) {
+    return new Leadership(in.getLong(), in.getLong());
+  }
+
+  static void write(GrowableBuffer out, EpochState epochState) {
+    write(out, epochState.leadership());
+    out.i64(epochState.base())
+        .flag(epochState.ledBySelf())
+        .flag(epochState.unclean())
+        .i32(epochState.ancestors().size());
+    for (Ancestor ancestor : epochState.ancestors()) {
+      write(out, ancestor.leadership());
+      out.i64(ancestor.through());
+    }
+  }
+
+  static EpochState epochState(ByteBuffer in) {
+    Leadership leadership = leadership(in);
+    long base = in.getLong();
+    boolean own = flag(in);
+    boolean unclean = flag(in);
+    int count = in.getInt();
+    List<Ancestor> ancestors = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      ancestors.add(new Ancestor(leadership(in), in.getLong()));
+    }
+    return new EpochState(leadership, base, own, unclean, ancestors);
+  }
+
+  static void write(GrowableBuffer out, Membership membership) {
+    out.i32(membership.self()).i32(membership.writeQuorum());
+    out.i64(membership.minDelayNanos()).i64(membership.maxDelayNanos());
+    out.i32(membership.urls().size());
+    for (String url : membership.urls()) {
+      byte[] text = url.getBytes(StandardCharsets.UTF_8);
+      out.i32(text.length).array(text);
+    }
+    JointConfig config = membership.config();
+    if (config.epoch() > 0) {
+      out.i64(config.epoch()).i64(config.incoming()).i64(config.outgoing());
+      out.i32(config.learner()).i32(config.replaced());
+    }
+  }
+
+  /** Reads a membership, which is always the last field of the enclosing structure. */
+  static Membership membership(ByteBuffer in) {
+    int self = in.getInt();
+    int writeQuorum = in.getInt();
+    long minDelayNanos = in.getLong();
+    long maxDelayNanos = in.getLong();
+    int count = in.getInt();
+    List<String> urls = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      byte[] text = new byte[Math.min(in.getInt(), in.remaining())];
+      in.get(text);
+      urls.add(new String(text, StandardCharsets.UTF_8));
+    }
+    Membership initial = new Membership(urls, self, writeQuorum, minDelayNanos, maxDelayNanos);
+    return in.hasRemaining()
+        ? initial.with(
+            new JointConfig(in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.getInt()))
+        : initial;
+  }
+
+  static void write(GrowableBuffer out, SnapshotHead head) {
+    write(out, head.leadership());
+    out.i64(head.attempt()).i64(head.version()).i64(head.since()).i64(head.tombstoneFloor());
+    write(out, head.epochState());
+  }
+
+  static SnapshotHead snapshotHead(ByteBuffer in) {
+    return new SnapshotHead(
+        leadership(in), in.getLong(), in.getLong(), in.getLong(), in.getLong(), epochState(in));
+  }
+
+  public static void write(GrowableBuffer out, StateHead head) {
+    write(out, head.epochState());
+    write(out, head.votedFor());
+    out.i64(head.lastVersion()).i64(head.appliedVersion());
+    write(out, head.appliedAbove());
+    out.i64(head.tombstoneFloor()).flag(head.complete());
+    Membership membership = head.membership();
+    out.flag(membership != null);
+    if (membership != null) {
+      write(out, membership);
+    }
+  }
+
+  public static StateHead stateHead(ByteBuffer in) {
+    EpochState epochState = epochState(in);
+    Leadership votedFor = leadership(in);
+    long lastVersion = in.getLong();
+    long appliedVersion = in.getLong();
+    VersionRanges appliedAbove = ranges(in);
+    long tombstoneFloor = in.getLong();
+    boolean complete = flag(in);
+    @Nullable Membership membership = flag(in) ? membership(in) : null;
+    return new StateHead(
+        epochState,
+        votedFor,
+        lastVersion,
+        appliedVersion,
+        appliedAbove,
+        tombstoneFloor,
+        complete,
+        membership);
+  }
+
+  private static void write(GrowableBuffer out, VersionRanges ranges) {
+    out.i32(ranges.size());
+    for (int i = 0; i < ranges.size(); i++) {
+      out.i64(ranges.first(i)).i64(ranges.last(i));
+    }
+  }
+
+  private static VersionRanges ranges(ByteBuffer in) {
+    int count = in.getInt();
+    VersionRanges ranges = new VersionRanges();
+    for (int i = 0; i < count; i++) {
+      ranges.add(in.getLong(), in.getLong());
+    }
+    return ranges;
+  }
+
+  private static boolean flag(ByteBuffer in) {
+    return in.get() != 0;
+  }
+}

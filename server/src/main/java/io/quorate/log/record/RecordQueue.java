@@ -1,0 +1,105 @@
+package io.quorate.log.record;
+
+import io.quorate.core.data.Journal;
+import java.nio.ByteBuffer;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Double buffer of records that are appended but not yet written. One thread appends; the consumer
+ * takes all records at once and writes them while appending continues.
+ */
+public final class RecordQueue {
+
+  private final Object lock = new Object();
+
+  /** Receives new records. Guarded by the lock. */
+  private RecordWriter filling;
+
+  /** Position of the first record in {@link #filling}. Guarded by the lock. */
+  private long fillingFrom;
+
+  /**
+   * Records that are being written. Swapped with {@link #filling} under the lock; otherwise only
+   * the consumer uses it.
+   */
+  private RecordWriter draining;
+
+  /** End of all appended records. Written under the lock. */
+  private volatile long position;
+
+  private volatile @Nullable Thread consumer;
+
+  /**
+   * The consumer while it waits, otherwise null: unparking a thread that does not wait costs as
+   * much as waking it.
+   */
+  private volatile @Nullable Thread waiting;
+
+  /** Creates a queue whose backlog is expected to stay below the limit. */
+  public RecordQueue(int limitBytes) {
+    filling = new RecordWriter(limitBytes);
+    draining = new RecordWriter(limitBytes);
+  }
+
+  /** Resumes at a position. Must be called before any other method. */
+  public void resume(long from) {
+    fillingFrom = from;
+    position = from;
+  }
+
+  public long position() {
+    return position;
+  }
+
+  public void append(Consumer<Journal> call) {
+    synchronized (lock) {
+      call.accept(filling);
+      position = fillingFrom + filling.size();
+    }
+    LockSupport.unpark(waiting);
+  }
+
+  /** All records appended since the last call. Valid until the next call. */
+  public ByteBuffer take() {
+    synchronized (lock) {
+      RecordWriter empty = draining;
+      empty.clear();
+      draining = filling;
+      filling = empty;
+      fillingFrom = position;
+      return draining.records();
+    }
+  }
+
+  /** Sets the thread that takes records and waits for them. */
+  public void setConsumer(Thread thread) {
+    consumer = thread;
+  }
+
+  /** Waits until the timeout, a new record or {@link #wake}. Consumer only. */
+  public void await(long nanos) {
+    waiting = Thread.currentThread();
+    if (isEmpty()) {
+      LockSupport.parkNanos(this, nanos);
+    }
+    waiting = null;
+  }
+
+  /** Waits until the timeout or {@link #wake}, ignoring new records. Consumer only. */
+  public void pause(long nanos) {
+    LockSupport.parkNanos(this, nanos);
+  }
+
+  /** Ends the current {@link #await} or {@link #pause}, or else the next one. Any thread. */
+  public void wake() {
+    LockSupport.unpark(consumer);
+  }
+
+  private boolean isEmpty() {
+    synchronized (lock) {
+      return filling.size() == 0;
+    }
+  }
+}

@@ -1,0 +1,24 @@
+package io.quorate.log.storage;
+
+/**
+ * The content of a data directory's {@code identity} file. {@code DataDirectory} has the format.
+ *
+ * @param incarnation a random ID, chosen when the directory was created
+ * @param minWriteQuorum the cluster's {@code MIN_WRITE_QUORUM}, which never changes
+ * @param leaseNanos how long a leader may rely on a response from the node's latest process; 0
+ *     before the first
+ * @param clockOffsetMillis how far the cluster time is ahead of the machine's wall clock
+ * @param reconfigured whether the cluster's membership has ever changed
+ */
+public record DirectoryIdentity(
+    long incarnation,
+    int minWriteQuorum,
+    long leaseNanos,
+    long clockOffsetMillis,
+    boolean reconfigured) {
+
+  /** For a directory that no process has used yet. */
+  public DirectoryIdentity(long incarnation, int floor) {
+    this(incarnation, floor, 0, 0, false);
+  }
+}

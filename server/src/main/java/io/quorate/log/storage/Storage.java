@@ -1,0 +1,47 @@
+package io.quorate.log.storage;
+
+import java.io.IOException;
+
+/**
+ * One directory of a file system, with the operations that the log needs. A file's content survives
+ * a machine crash once the file is fsynced; creations, renames and deletions do once the directory
+ * is.
+ */
+public interface Storage extends StoredFiles, AutoCloseable {
+
+  /** Suffix of incomplete files, which the next start deletes. */
+  String UNFINISHED = ".unfinished";
+
+  /**
+   * Locks the directory for this process until the storage is closed.
+   *
+   * @return false when it is already locked
+   */
+  boolean lock() throws IOException;
+
+  /** Creates an empty file, or empties an existing one of that name. */
+  StorageFile create(String file) throws IOException;
+
+  /** Opens an existing file for reading and writing. */
+  StorageFile open(String file) throws IOException;
+
+  /** Renames a file atomically, replacing any file of the new name. */
+  void rename(String from, String to) throws IOException;
+
+  /**
+   * Deletes a file if it exists.
+   *
+   * @throws NoSpaceException if the file system is too full even for that
+   */
+  void delete(String file) throws IOException;
+
+  /** Makes creations, renames and deletions durable. */
+  void fsyncDirectory() throws IOException;
+
+  /** The approximate free space of the file system. */
+  long usableBytes() throws IOException;
+
+  /** Unlocks the directory. */
+  @Override
+  void close() throws IOException;
+}

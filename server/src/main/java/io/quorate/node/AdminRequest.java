@@ -1,0 +1,201 @@
+package io.quorate.node;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.quorate.access.CommandCredentials;
+import io.quorate.access.TlsFailure;
+import io.quorate.access.UnusableFileException;
+import io.quorate.http.text.DurationParser;
+import io.quorate.node.config.OneLine;
+import io.quorate.replication.api.HttpUrl;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URL;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
+
+/** An HTTP request from the command line to a running node. */
+final class AdminRequest {
+
+  private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
+
+  /** A little longer than the longest timeout that a request can have. */
+  private static final int RESPONSE_TIMEOUT_MILLIS = 3_610_000;
+
+  private static final int OK = 200;
+  private static final int TEMPORARY_REDIRECT = 307;
+  private static final int PERMANENT_REDIRECT = 308;
+  private static final int MAX_REDIRECTS = 5;
+  private static final int BAD_REQUEST = 400;
+  private static final int MAX_PRINTED_CHARS = 200;
+
+  private record Response(int status, String body) {}
+
+  private final String url;
+  private final StringBuilder target;
+
+  AdminRequest(String url, String path) {
+    this.url = url;
+    this.target = new StringBuilder(path);
+  }
+
+  /** Adds a query parameter. */
+  AdminRequest with(String name, String value) {
+    target.append(target.indexOf("?") < 0 ? '?' : '&').append(name).append('=');
+    target.append(URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20"));
+    return this;
+  }
+
+  /**
+   * Adds the timeout, if there is one.
+   *
+   * @throws ParameterException if the text is not a valid timeout
+   */
+  AdminRequest timeout(@Nullable String text, CommandLine line) {
+    if (text == null) {
+      return this;
+    }
+    if (DurationParser.timeoutNanos(text).isEmpty()) {
+      throw new ParameterException(
+          line, "--timeout: got \"" + text + "\"; takes " + DurationParser.TIMEOUT);
+    }
+    return with("timeout", text);
+  }
+
+  /**
+   * Sends the request, follows redirects to the leader, and prints the response in one line.
+   *
+   * @param label the name of the URL argument, for error messages
+   * @param access the credentials to present to the node
+   * @return the exit status: 0 on success, 1 if refused or without a response, 2 for invalid input
+   */
+  int post(String label, ConnectionOptions access, CommandLine line) {
+    return send("POST", label, access, line);
+  }
+
+  /** Like {@link #post}, for a GET request. */
+  int get(String label, ConnectionOptions access, CommandLine line) {
+    return send("GET", label, access, line);
+  }
+
+  private int send(String method, String label, ConnectionOptions access, CommandLine line) {
+    Optional<HttpUrl> node = HttpUrl.parse(url);
+    if (node.isEmpty()) {
+      line.getErr()
+          .println(
+              label + ": got \"" + OneLine.of(url) + "\"; takes a URL such as http://host:8080");
+      return NodeLauncher.EXIT_BAD_INPUT;
+    }
+    try {
+      CommandCredentials credentials = access.read();
+      return print(execute(method, new URL(node.get() + target.toString()), credentials), line);
+    } catch (UnusableFileException unusable) {
+      line.getErr().println(unusable.getMessage());
+      return NodeLauncher.EXIT_BAD_INPUT;
+    } catch (SSLException failed) {
+      line.getErr()
+          .println(
+              url
+                  + ": "
+                  + TlsFailure.of(failed).getMessage()
+                  + "; --ca takes the CA of the node's certificate");
+      return NodeLauncher.EXIT_FAILED;
+    } catch (IOException failed) {
+      String reason = failed.getMessage();
+      line.getErr()
+          .println(
+              url
+                  + " does not respond"
+                  + (reason == null || reason.isBlank() ? "" : ": " + reason));
+      return NodeLauncher.EXIT_FAILED;
+    }
+  }
+
+  /** Sends the request, follows redirects, and returns the final response. */
+  private static Response execute(String method, URL first, CommandCredentials credentials)
+      throws IOException {
+    // If a response is lost, only the operator can decide whether to send the request again.
+    System.setProperty("sun.net.http.retryPost", "false");
+    URL to = first;
+    for (int redirects = 0; ; redirects++) {
+      HttpURLConnection connection = send(method, to, credentials);
+      int status = connection.getResponseCode();
+      String location = connection.getHeaderField("Location");
+      if ((status != TEMPORARY_REDIRECT && status != PERMANENT_REDIRECT)
+          || location == null
+          || redirects == MAX_REDIRECTS) {
+        return new Response(status, body(connection, status));
+      }
+      to = new URL(to, location);
+    }
+  }
+
+  /**
+   * Uses Java's older client, because {@link java.net.http.HttpClient} rejects host names with an
+   * underscore.
+   */
+  private static HttpURLConnection send(String method, URL to, CommandCredentials credentials)
+      throws IOException {
+    HttpURLConnection connection = (HttpURLConnection) to.openConnection();
+    if (connection instanceof HttpsURLConnection encrypted) {
+      encrypted.setSSLSocketFactory(credentials.sockets());
+    }
+    if (!credentials.authorization().isEmpty()) {
+      connection.setRequestProperty("Authorization", credentials.authorization());
+    }
+    connection.setRequestMethod(method);
+    connection.setInstanceFollowRedirects(false);
+    connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
+    connection.setReadTimeout(RESPONSE_TIMEOUT_MILLIS);
+    if (method.equals("POST")) {
+      connection.setDoOutput(true);
+      connection.getOutputStream().close();
+    }
+    return connection;
+  }
+
+  private static String body(HttpURLConnection connection, int status) throws IOException {
+    try (InputStream body =
+        status < BAD_REQUEST ? connection.getInputStream() : connection.getErrorStream()) {
+      return body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  private static int print(Response response, CommandLine line) {
+    if (response.status() == OK) {
+      line.getOut().println(response.body());
+      return 0;
+    }
+    line.getErr().println(detail(response));
+    return response.status() == BAD_REQUEST
+        ? NodeLauncher.EXIT_BAD_INPUT
+        : NodeLauncher.EXIT_FAILED;
+  }
+
+  /** The {@code detail} of a problem document; otherwise the beginning of the body, as one line. */
+  private static String detail(Response response) {
+    String body = response.body();
+    try (JsonParser json = new JsonFactory().createParser(body)) {
+      int depth = 0;
+      for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+        depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+        if (depth == 1 && token == JsonToken.FIELD_NAME && json.currentName().equals("detail")) {
+          return String.valueOf(json.nextTextValue());
+        }
+      }
+    } catch (IOException notJson) {
+      // not a problem document: print the raw body below
+    }
+    String excerpt =
+        body.substring(0, Math.min(MAX_PRINTED_CHARS, body.length())).replaceAll("\\s+", " ");
+    return "responded with status " + response.status() + ": " + excerpt;
+  }
+}

@@ -1,0 +1,349 @@
+package io.quorate.node;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.util.concurrent.EventExecutor;
+import io.quorate.access.Credentials;
+import io.quorate.access.UnusableFileException;
+import io.quorate.core.data.Membership;
+import io.quorate.core.state.NodeState;
+import io.quorate.http.HttpServer;
+import io.quorate.http.forward.LeaderConnections;
+import io.quorate.log.recovery.ReadProgress;
+import io.quorate.node.config.HeapBudget;
+import io.quorate.node.config.InvalidVariableException;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.StoredMembers;
+import io.quorate.node.config.Variable;
+import io.quorate.node.control.CloneCheck;
+import io.quorate.node.control.SettingsPusher;
+import io.quorate.node.control.SpareController;
+import io.quorate.node.logs.NodeLogContext;
+import io.quorate.replication.NodeDriver;
+import io.quorate.replication.Persistence;
+import io.quorate.replication.api.Failover;
+import io.quorate.replication.api.Fatal;
+import io.quorate.replication.api.HttpUrl;
+import io.quorate.replication.api.Identity;
+import io.quorate.replication.api.Role;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A running node: its event loops, replica and HTTP server. */
+final class NodeRuntime {
+
+  private static final Logger LOG = LoggerFactory.getLogger(NodeRuntime.class);
+
+  /**
+   * Requests wait for log recovery for this long. After that, the node responds that it is still
+   * starting.
+   */
+  private static final long STARTUP_GRACE_MILLIS = 200;
+
+  private static final long QUIET_MILLIS = 50;
+  private static final long CLOSE_MILLIS = 2_000;
+
+  private final NodeConfig config;
+  private final EventLoopGroup loops;
+  private final HttpServer http;
+  private final NodeDriver driver;
+  private final @Nullable NodeStorage disk;
+  private final AtomicBoolean stopping;
+  private final String url;
+
+  private NodeRuntime(
+      NodeConfig config,
+      EventLoopGroup loops,
+      HttpServer http,
+      NodeDriver driver,
+      @Nullable NodeStorage disk,
+      AtomicBoolean stopping,
+      String url) {
+    this.config = config;
+    this.loops = loops;
+    this.http = http;
+    this.driver = driver;
+    this.disk = disk;
+    this.stopping = stopping;
+    this.url = url;
+  }
+
+  /**
+   * Binds the port and starts the node. A leader starts connecting to its followers.
+   *
+   * @throws CannotStartException if the node cannot start; the message is one line
+   * @throws InvalidVariableException if FOLLOWER_URLS contains this node's own URL
+   */
+  static NodeRuntime start(NodeConfig config)
+      throws CannotStartException, InvalidVariableException {
+    long startedNanos = System.nanoTime();
+    Transport transport =
+        Transport.choose(config.transport())
+            .orElseThrow(
+                () ->
+                    new CannotStartException(
+                        "TRANSPORT: "
+                            + config.transport()
+                            + " is not available on this machine; takes auto or nio"));
+    Credentials credentials = credentials(config);
+    EventLoopGroup loops = transport.newGroup(config.eventLoops());
+    LeaderConnections toLeader =
+        new LeaderConnections(
+            transport.clientChannel(), credentials, config.limits().linkTimeoutNanos());
+    HttpServer http =
+        new HttpServer(config.http(), credentials, toLeader, config.forwardsToLeader());
+    Channel listening = listen(config, transport, loops, http);
+    try {
+      NodeRuntime node =
+          start(config, transport, loops, http, credentials, toLeader, listening, startedNanos);
+      LOG.info(
+          "connections are served by {}, EVENT_LOOPS={}", transport.name(), config.eventLoops());
+      if (credentials.tls() != Credentials.Tls.OFF) {
+        LOG.info("TLS is {}, provided by {}", credentials.tls(), Credentials.tlsProvider());
+      }
+      SecurityWarnings.warning(config.bindAddress(), credentials.status()).ifPresent(LOG::warn);
+      return node;
+    } catch (CannotStartException | InvalidVariableException failure) {
+      close(loops);
+      throw failure;
+    }
+  }
+
+  private static Credentials credentials(NodeConfig config) throws CannotStartException {
+    try {
+      return Credentials.read(config.credentials());
+    } catch (UnusableFileException unusable) {
+      throw new CannotStartException(String.valueOf(unusable.getMessage()));
+    }
+  }
+
+  private static NodeRuntime start(
+      NodeConfig config,
+      Transport transport,
+      EventLoopGroup loops,
+      HttpServer http,
+      Credentials credentials,
+      LeaderConnections toLeader,
+      Channel listening,
+      long startedNanos)
+      throws CannotStartException, InvalidVariableException {
+    int port = ((InetSocketAddress) listening.localAddress()).getPort();
+    Addresses addresses = Addresses.of(config, port);
+    checkNotOwnFollower(config, addresses);
+    SecureRandom random = new SecureRandom();
+    NodeState state =
+        new NodeState(
+            config.limits().backlogBytes(),
+            HeapBudget.ofThisNode().followerStoreBytes(config.limits()));
+    EventLoop owner = loops.next();
+    ReadProgress progress = new ReadProgress();
+    Future<?> startingResponses =
+        owner.schedule(
+            () -> http.serveRecovering(progress), STARTUP_GRACE_MILLIS, TimeUnit.MILLISECONDS);
+    NodeStorage disk =
+        config.dataDirectory().isEmpty()
+            ? null
+            : NodeStorage.open(
+                config, config.dataDirectory().get(), state, owner, random.nextLong(), progress);
+    Optional<String> refusal = StoredMembers.check(config, addresses.forNodes(), state);
+    if (refusal.isPresent()) {
+      throw new CannotStartException(refusal.get());
+    }
+    long incarnation = disk == null ? random.nextLong() : disk.incarnation();
+    Identity identity =
+        new Identity(
+            addresses.id(),
+            addresses.forClients(),
+            addresses.forNodes(),
+            config.clusterUrls(),
+            transport.name(),
+            incarnation,
+            startedNanos);
+    Failover failover = disk == null ? Failover.inMemory() : disk.failover();
+    NodeDriver driver =
+        new NodeDriver(
+            identity,
+            owner,
+            transport.clientChannel(),
+            CoreSettings.of(
+                config,
+                identity.incarnation(),
+                disk == null ? 0 : disk.earlierLeaseNanos(),
+                failover::isAutomatic,
+                addresses.forNodes(),
+                disk == null ? MachineClock.of(null) : disk.clock(),
+                random),
+            credentials,
+            failover,
+            state,
+            disk == null ? Persistence.NOTHING : disk.persistence(),
+            config.settings(),
+            config.linkConnections(),
+            random.nextLong(),
+            http::serve);
+    AtomicBoolean stopping = new AtomicBoolean();
+    for (EventExecutor loop : loops) {
+      loop.terminationFuture().addListener(terminated -> onLoopTerminated(stopping));
+    }
+    if (disk != null) {
+      disk.start(driver::persisted);
+    }
+    new NodeLogContext(identity.id(), driver::epoch).install();
+    boolean ignoresList = StoredMembers.ignoresList(config, state);
+    CloneCheck cloneCheck =
+        new CloneCheck(identity, driver::unreachedUrl, toLeader, owner, Fatal::unusableData);
+    Membership stored = state.membership();
+    if (config.role() == Role.LEADER
+        && stored != null
+        && !stored.isRemoved()
+        && stored.find(addresses.forNodes()) != stored.self()) {
+      // The start replaces the first node's stored URL with the configured one.
+      cloneCheck.checkNow(stored.urls().get(stored.self()));
+    }
+    driver.start().toCompletableFuture().join();
+    startingResponses.cancel(false);
+    if (config.role() == Role.LEADER && disk != null && !ignoresList) {
+      new SettingsPusher(
+              config.settings(),
+              config.followerUrls().size(),
+              addresses.forNodes(),
+              failover,
+              driver.services().leaderSearch(),
+              toLeader,
+              owner)
+          .schedulePush();
+    }
+    if (disk != null) {
+      cloneCheck.start();
+    }
+    if (!config.spareFor().isEmpty()) {
+      new SpareController(
+              config.spareFor(),
+              addresses.forNodes(),
+              config.leaseNanos(),
+              driver::isSettled,
+              toLeader,
+              owner)
+          .schedulePoll();
+    }
+    return new NodeRuntime(config, loops, http, driver, disk, stopping, addresses.listening());
+  }
+
+  private static void checkNotOwnFollower(NodeConfig config, Addresses addresses)
+      throws InvalidVariableException {
+    Optional<HttpUrl> ownUrl = HttpUrl.parse(addresses.forNodes());
+    if (ownUrl.filter(config.followerUrls()::contains).isPresent()) {
+      throw new InvalidVariableException(
+          Variable.FOLLOWER_URLS,
+          config.followerUrls().stream().map(HttpUrl::toString).collect(Collectors.joining(",")));
+    }
+  }
+
+  /** Exits the process if an event loop terminated while the node is not stopping. */
+  private static void onLoopTerminated(AtomicBoolean stopping) {
+    if (!stopping.get()) {
+      Fatal.halt("an event loop terminated unexpectedly");
+    }
+  }
+
+  private static Channel listen(
+      NodeConfig config, Transport transport, EventLoopGroup loops, HttpServer http)
+      throws CannotStartException {
+    ChannelFuture bound =
+        http.bind(loops, transport.serverChannel(), config.bindAddress(), config.port())
+            .awaitUninterruptibly();
+    if (bound.isSuccess()) {
+      return bound.channel();
+    }
+    close(loops);
+    throw new CannotStartException(
+        "BIND_ADDRESS and PORT: cannot listen on "
+            + HttpUrl.inUrl(config.bindAddress())
+            + ":"
+            + config.port()
+            + ": "
+            + describe(bound.cause())
+            + "; PORT takes a free port, BIND_ADDRESS an address of this machine");
+  }
+
+  /** The message without the name of the failed call, which Netty's native sockets put in front. */
+  private static String describe(Throwable failure) {
+    String message = String.valueOf(failure.getMessage());
+    return message.substring(message.lastIndexOf(':') + 1).strip();
+  }
+
+  private static void close(EventLoopGroup loops) {
+    loops.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS).awaitUninterruptibly(CLOSE_MILLIS);
+  }
+
+  /** The cluster's ID; null until the nodes have agreed on one. */
+  @Nullable String clusterId() {
+    return driver.clusterId();
+  }
+
+  /** The URL where the node listens. */
+  String url() {
+    return url;
+  }
+
+  /**
+   * Shuts down gracefully: transfers leadership if configured to, stops accepting connections,
+   * waits a bounded time for in-flight requests, and reports the outcome of pending writes as
+   * unknown.
+   */
+  void stop() {
+    stopping.set(true);
+    if (config.transfersLeadershipOnStop()) {
+      awaitCompletion(
+          driver.transferLeadership().toCompletableFuture(), config.stopTimeout().toMillis());
+    }
+    CompletableFuture<Void> idle = http.stop().toCompletableFuture();
+    boolean quiet = awaitCompletion(idle, config.stopTimeout().toMillis());
+    CompletableFuture<Void> stopped = driver.stop().toCompletableFuture();
+    if (!awaitCompletion(stopped, CLOSE_MILLIS)
+        || (!quiet && !awaitCompletion(idle, CLOSE_MILLIS))) {
+      LOG.warn("closing connections that still have requests in progress");
+    }
+    closeDisk();
+    loops
+        .shutdownGracefully(QUIET_MILLIS, CLOSE_MILLIS, TimeUnit.MILLISECONDS)
+        .awaitUninterruptibly(2 * CLOSE_MILLIS);
+    LOG.info("stopped");
+  }
+
+  private void closeDisk() {
+    if (disk != null) {
+      try {
+        disk.persistence().close();
+      } catch (IOException failed) {
+        LOG.error("the log could not be closed: {}", failed.toString());
+      }
+    }
+  }
+
+  private static boolean awaitCompletion(CompletableFuture<Void> future, long timeoutMillis) {
+    try {
+      future.get(timeoutMillis, TimeUnit.MILLISECONDS);
+      return true;
+    } catch (TimeoutException timedOut) {
+      return false;
+    } catch (ExecutionException | InterruptedException failed) {
+      LOG.warn("stopping: {}", failed.toString());
+      return true;
+    }
+  }
+}

@@ -1,0 +1,196 @@
+package io.quorate.node;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.quorate.core.state.NodeState;
+import io.quorate.log.ClusterStore;
+import io.quorate.log.DataDirectory;
+import io.quorate.log.Log;
+import io.quorate.log.LogThreads;
+import io.quorate.log.recovery.ReadProgress;
+import io.quorate.log.recovery.RecoverySummary;
+import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.RefusedException;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.Variable;
+import io.quorate.replication.Persistence;
+import io.quorate.replication.api.Background;
+import io.quorate.replication.api.Failover;
+import io.quorate.replication.api.Fatal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node's data directory, opened and replayed into the node's state.
+ *
+ * @param incarnation the random id of the data
+ * @param earlierLeaseNanos the lease that an earlier process promised to a leader; 0 for none
+ * @param failover whether failover is automatic
+ * @param clock resumes from the cluster time that an earlier process stored
+ * @param persistence the log, which writes nothing before {@link #start}
+ * @param events receives the log's callbacks
+ */
+record NodeStorage(
+    long incarnation,
+    long earlierLeaseNanos,
+    Failover failover,
+    MachineClock clock,
+    Persistence persistence,
+    Events events) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(NodeStorage.class);
+
+  /** Relays persisted positions on the log's thread. A disk failure exits the process. */
+  static final class Events implements Log.Listener {
+    private volatile @Nullable LongConsumer listener;
+
+    @Override
+    public void persisted(long position) {
+      LongConsumer to = listener;
+      if (to != null) {
+        to.accept(position);
+      }
+    }
+
+    @Override
+    public void failed(IOException cause) {
+      Fatal.diskFailed(String.valueOf(cause.getMessage()));
+    }
+  }
+
+  /**
+   * Opens or creates the directory, and replays the log.
+   *
+   * @param state receives the stored state
+   * @param loop the thread that owns the state
+   * @param newIncarnation a random id, used if the directory is new
+   * @param progress counts the bytes read
+   * @throws CannotStartException when the directory cannot be used or is damaged; the message is
+   *     one line
+   */
+  static NodeStorage open(
+      NodeConfig config,
+      Path path,
+      NodeState state,
+      Executor loop,
+      long newIncarnation,
+      ReadProgress progress)
+      throws CannotStartException {
+    try {
+      DataDirectory directory = DataDirectory.open(path, config.minWriteQuorum(), newIncarnation);
+      long earlierLeaseNanos = storeLease(directory, config.leaseNanos());
+      Events events = new Events();
+      Log log = new Log(directory, config.log(), System::nanoTime, events);
+      RecoverySummary recovered = log.replay(state.replay(config.limits()), progress);
+      if (recovered.droppedBytes() > 0) {
+        LOG.warn("{}: {}", directory.name(), recovered.text());
+      } else {
+        LOG.info("{}: {}", directory.name(), recovered.text());
+      }
+      state.attach(log);
+      state.cluster().attach(directory.cluster(), new ClusterStore(directory));
+      Persistence persistence =
+          new Persistence(log, new LogThreads(log, loop), config.log().fsync());
+      return new NodeStorage(
+          directory.incarnation(),
+          earlierLeaseNanos,
+          failover(config, directory),
+          MachineClock.of(directory),
+          persistence,
+          events);
+    } catch (RefusedException refused) {
+      throw new CannotStartException("DATA_DIR: " + refused.getMessage());
+    } catch (CorruptionException corrupt) {
+      throw new CannotStartException(
+          "DATA_DIR: "
+              + path
+              + " is damaged, so this node does not start: "
+              + corrupt.getMessage()
+              + "; move the directory away and restart the node, which then copies the data from the other nodes");
+    } catch (IOException unusable) {
+      throw new CannotStartException(
+          "DATA_DIR: "
+              + path
+              + " cannot be used: "
+              + FileFailure.describe(unusable)
+              + "; takes "
+              + Variable.DATA_DIR.accepts);
+    }
+  }
+
+  /**
+   * The configured failover mode, or else the cluster's. The mode is persisted for later starts.
+   */
+  private static Failover failover(NodeConfig config, DataDirectory directory) throws IOException {
+    Optional<Boolean> configured = config.automaticFailover();
+    if (configured.isPresent()) {
+      if (!configured.get().equals(directory.automaticFailover())) {
+        directory.storeFailover(configured.get());
+      }
+      return Failover.configured(configured.get());
+    }
+    Background writer = new Background("failover");
+    return Failover.inherited(
+        directory.automaticFailover(),
+        automatic -> writer.call(Executors.callable(() -> storeFailover(directory, automatic))));
+  }
+
+  private static void storeFailover(DataDirectory directory, boolean automatic) {
+    try {
+      directory.storeFailover(automatic);
+    } catch (IOException failed) {
+      LOG.warn(
+          "cannot store the failover mode in {}: {}",
+          directory.name(),
+          FileFailure.describe(failed));
+    }
+  }
+
+  /**
+   * Persists the lease duration. A partitioned leader may still rely on the lease that the previous
+   * process promised, so a shorter duration is stored only after that lease has expired.
+   *
+   * @return the lease that the previous process promised
+   */
+  private static long storeLease(DataDirectory directory, long leaseNanos) throws IOException {
+    long earlierNanos = directory.leaseNanos();
+    if (earlierNanos <= leaseNanos) {
+      directory.storeLease(leaseNanos);
+      return earlierNanos;
+    }
+    // Twice as long, to more than cover the drift between two clocks.
+    long delayNanos = 2 * earlierNanos;
+    LOG.info(
+        "LEASE_MS was {} until now, and a leader may still rely on that lease; this node does not vote for another node until it expires",
+        NANOSECONDS.toMillis(earlierNanos));
+    CompletableFuture.delayedExecutor(delayNanos, NANOSECONDS)
+        .execute(() -> storeShorterLease(directory, leaseNanos));
+    return earlierNanos;
+  }
+
+  private static void storeShorterLease(DataDirectory directory, long leaseNanos) {
+    try {
+      directory.storeLease(leaseNanos);
+    } catch (IOException failed) {
+      LOG.warn(
+          "cannot store LEASE_MS in {}; the longer value remains stored", directory.name(), failed);
+    }
+  }
+
+  /** Starts the log's threads, which report persisted positions to the listener. */
+  void start(LongConsumer persisted) {
+    events.listener = persisted;
+    LogThreads threads = persistence.threads();
+    if (threads != null) {
+      threads.start();
+    }
+  }
+}

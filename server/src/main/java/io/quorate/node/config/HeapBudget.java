@@ -1,0 +1,86 @@
+package io.quorate.node.config;
+
+import io.quorate.core.state.LeaderLimits;
+import io.quorate.replication.link.BatchLane;
+import java.util.Optional;
+
+/**
+ * Divides up the node's heap. Default limits are derived from the heap size, and configured limits
+ * are checked against it.
+ *
+ * @param heapBytes the maximum size of the heap
+ */
+public record HeapBudget(long heapBytes) {
+
+  private static final int MAX_TOMBSTONES = 1_000_000;
+
+  /** About the size of a tombstone with a short key. */
+  private static final int TOMBSTONE_BYTES = 160;
+
+  private static final long MIN_VALUE_LIMIT_BYTES = 1 << 20;
+
+  public static HeapBudget ofThisNode() {
+    return new HeapBudget(Runtime.getRuntime().maxMemory());
+  }
+
+  /**
+   * The largest value that is accepted. While a value arrives, the heap holds it twice, beside the
+   * stored ones.
+   */
+  int valueBytes(long configured) {
+    return (int) Math.min(configured, Math.max(heapBytes / 10, MIN_VALUE_LIMIT_BYTES));
+  }
+
+  /**
+   * The largest body accepted from another node, up to {@code maxBytes}. Where the heap limits the
+   * size of values, a batch has at most one of the largest.
+   */
+  int replicationBytes(int maxBytes) {
+    int largest = valueBytes(DiskVariables.VALUE_BYTES_LIMIT);
+    return largest < DiskVariables.VALUE_BYTES_LIMIT
+        ? largest + 2 * BatchLane.BATCH_BYTES
+        : maxBytes;
+  }
+
+  /**
+   * The default size of the store: half of the heap, or less if needed to leave space for a few
+   * maximum-size values.
+   */
+  long storeBytes(int valueBytes) {
+    return Math.min(heapBytes / 2, heapBytes / 4 * 3 - 3L * valueBytes);
+  }
+
+  /** The default number of tombstones, which take at most a quarter of the heap. */
+  int tombstones() {
+    return (int) Math.min(MAX_TOMBSTONES, heapBytes / 4 / TOMBSTONE_BYTES);
+  }
+
+  /** The store limit of a follower, which exceeds the leader's if both have the same heap size. */
+  public long followerStoreBytes(LeaderLimits limits) {
+    return Math.max(heapBytes / 8 * 5, limits.storeBytes());
+  }
+
+  /** A one-line warning if the heap is too small for the limits. */
+  public Optional<String> warning(long configuredValueBytes, LeaderLimits limits) {
+    int valueBytes = valueBytes(configuredValueBytes);
+    if (valueBytes < configuredValueBytes) {
+      return Optional.of(
+          "MAX_VALUE_BYTES is "
+              + configuredValueBytes
+              + ", but a heap of "
+              + heapBytes
+              + " bytes limits values to "
+              + valueBytes
+              + " bytes; larger ones are refused until the heap is increased");
+    }
+    long totalBytes = limits.storeBytes() + limits.backlogBytes() + limits.pendingBytes();
+    return totalBytes <= heapBytes
+        ? Optional.empty()
+        : Optional.of(
+            "MAX_STORE_BYTES, BACKLOG_BYTES and MAX_PENDING_BYTES are "
+                + totalBytes
+                + " bytes together, but the heap has "
+                + heapBytes
+                + " bytes: this node may run out of memory before it refuses writes; lower the limits or increase the heap");
+  }
+}

@@ -1,0 +1,14 @@
+package io.quorate.node.config;
+
+/**
+ * A variable has an invalid value. The message is one line with the name, the value, and the
+ * accepted values.
+ */
+public final class InvalidVariableException extends Exception {
+
+  private static final long serialVersionUID = 1;
+
+  public InvalidVariableException(Variable variable, String got) {
+    super(variable.name() + ": got \"" + OneLine.of(got) + "\"; takes " + variable.accepts);
+  }
+}

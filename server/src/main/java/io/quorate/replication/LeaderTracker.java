@@ -1,0 +1,106 @@
+package io.quorate.replication;
+
+import static java.util.Comparator.comparingLong;
+
+import io.netty.channel.EventLoop;
+import io.quorate.core.Node;
+import io.quorate.core.data.Membership;
+import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.leader.Leader;
+import io.quorate.replication.api.Identity;
+import io.quorate.replication.api.LeaderSearch;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/** Tracks the current leader, and the requests that wait for one. */
+final class LeaderTracker implements LeaderSearch {
+
+  private record PendingLookup(
+      long deadlineNanos, CompletableFuture<Optional<LeaderAddress>> found) {}
+
+  /** Requests beyond this number are rejected at once. */
+  private static final int MAX_WAITING = 100_000;
+
+  /** Deadlines are compared as offsets from this time, because nanoTime values may overflow. */
+  private static final long STARTED_NANOS = System.nanoTime();
+
+  private final EventLoop loop;
+  private final Identity identity;
+
+  /** Null while no leader is known. Written by the loop, like {@link #leaderExpected}. */
+  private volatile @Nullable LeaderAddress found;
+
+  private volatile boolean leaderExpected;
+
+  /** Ordered by deadline. Owned by the loop. */
+  private final PriorityQueue<PendingLookup> waiting =
+      new PriorityQueue<>(comparingLong(lookup -> lookup.deadlineNanos() - STARTED_NANOS));
+
+  LeaderTracker(EventLoop loop, Identity identity) {
+    this.loop = loop;
+    this.identity = identity;
+  }
+
+  /**
+   * Updates what other threads read, and completes the waits that are finished. Runs on the loop.
+   */
+  void refresh(Node core, long nowNanos) {
+    leaderExpected = core.view().expectsLeader();
+    found = find(core);
+    completeWaits(nowNanos);
+  }
+
+  private @Nullable LeaderAddress find(Node core) {
+    Leader leading = core.leader();
+    if (leading != null) {
+      Membership members = core.state().membership();
+      return leaderExpected && !leading.servingState().isServing()
+          ? null
+          : new LeaderAddress(
+              identity.advertiseUrl(), members == null ? null : members.urls().get(members.self()));
+    }
+    return core.view().leaderAddress().orElse(null);
+  }
+
+  private void completeWaits(long nowNanos) {
+    LeaderAddress known = found;
+    boolean finished = known != null || !leaderExpected;
+    for (PendingLookup first = waiting.peek();
+        first != null && (finished || first.deadlineNanos() - nowNanos <= 0);
+        first = waiting.peek()) {
+      waiting.remove();
+      first.found().complete(Optional.ofNullable(known));
+    }
+  }
+
+  @Override
+  public Optional<LeaderAddress> found() {
+    return Optional.ofNullable(found);
+  }
+
+  @Override
+  public boolean expectsLeader() {
+    return leaderExpected;
+  }
+
+  @Override
+  public CompletionStage<Optional<LeaderAddress>> await(long timeoutNanos) {
+    long deadline = System.nanoTime() + timeoutNanos;
+    CompletableFuture<Optional<LeaderAddress>> awaited = new CompletableFuture<>();
+    loop.execute(
+        () -> {
+          if (waiting.size() < MAX_WAITING) {
+            waiting.add(new PendingLookup(deadline, awaited));
+            completeWaits(System.nanoTime());
+          } else {
+            awaited.completeExceptionally(
+                new RejectedExecutionException("too many requests are waiting for a leader"));
+          }
+        });
+    return awaited;
+  }
+}

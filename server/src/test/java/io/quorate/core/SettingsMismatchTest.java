@@ -1,0 +1,107 @@
+package io.quorate.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.data.Heartbeat;
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.Reply;
+import io.quorate.core.data.VoteRequest;
+import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.NodeSettings;
+import io.quorate.core.state.NodeState;
+import io.quorate.core.state.TestLimits;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Nodes that differ in settings that all nodes of a cluster must share. */
+final class SettingsMismatchTest {
+
+  private static final int MIN_WRITE_QUORUM = 1;
+  private static final long LEASE_NANOS = 1_000;
+  private static final Leadership FIRST = new Leadership(1, 11);
+  private static final Leadership SECOND = new Leadership(2, 22);
+  private static final LeaderLimits LIMITS =
+      new TestLimits().linkTimeoutNanos(1).heartbeatNanos(1, 1).make();
+
+  private final NodeState state = new NodeState(1 << 20);
+  private final Node node =
+      new Node(
+          new NodeSettings(
+              new ProcessIdentity(1, 1),
+              null,
+              0,
+              true,
+              () -> false,
+              MIN_WRITE_QUORUM,
+              LEASE_NANOS,
+              LEASE_NANOS,
+              LIMITS,
+              Cores.WALL,
+              () -> 99),
+          state,
+          new NoOpOutbox(),
+          () -> {},
+          0);
+  private final List<Reply> replies = new ArrayList<>();
+
+  private Reply.Verdict heartbeat(Leadership leadership, int minWriteQuorum, long leaseNanos) {
+    Heartbeat heartbeat =
+        new Heartbeat(
+            leadership,
+            ProcessIdentity.NONE,
+            0,
+            true,
+            false,
+            0,
+            0,
+            0,
+            0,
+            minWriteQuorum,
+            leaseNanos);
+    node.onHeartbeat(heartbeat, new LeaderAddress("http://leader", null), null, replies::add, 0);
+    return replies.get(replies.size() - 1).verdict();
+  }
+
+  private Reply.Verdict requestVote(int minWriteQuorum, long leaseNanos) {
+    node.onVoteRequest(
+        new VoteRequest(SECOND, Leadership.NONE, false, minWriteQuorum, leaseNanos, 0),
+        replies::add,
+        0);
+    return replies.get(replies.size() - 1).verdict();
+  }
+
+  @Test
+  void followerRejectsALeaderWithAnotherMinWriteQuorumOrLease() {
+    assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM + 1, LEASE_NANOS))
+        .isEqualTo(Reply.Verdict.OTHER_MIN_WRITE_QUORUM);
+    for (long other : new long[] {0, LEASE_NANOS - 1, LEASE_NANOS + 1}) {
+      assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM, other)).isEqualTo(Reply.Verdict.OTHER_LEASE);
+    }
+    assertThat(state.votedFor()).isEqualTo(Leadership.NONE);
+    assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM, LEASE_NANOS)).isEqualTo(Reply.Verdict.ACCEPTED);
+    assertThat(state.votedFor()).isEqualTo(FIRST);
+  }
+
+  @Test
+  void followerDoesNotVoteForACandidateWithAnotherMinWriteQuorumOrLease() {
+    assertThat(requestVote(MIN_WRITE_QUORUM + 1, LEASE_NANOS))
+        .isEqualTo(Reply.Verdict.OTHER_MIN_WRITE_QUORUM);
+    assertThat(requestVote(MIN_WRITE_QUORUM, LEASE_NANOS - 1)).isEqualTo(Reply.Verdict.OTHER_LEASE);
+    assertThat(state.votedFor()).isEqualTo(Leadership.NONE);
+    assertThat(requestVote(MIN_WRITE_QUORUM, LEASE_NANOS)).isEqualTo(Reply.Verdict.ACCEPTED);
+  }
+
+  @Test
+  void probeWithAnotherLeaseIsRejectedAndItsReplyDoesNotCount() {
+    heartbeat(FIRST, MIN_WRITE_QUORUM, LEASE_NANOS);
+    assertThat(heartbeat(Leadership.NONE, MIN_WRITE_QUORUM, LEASE_NANOS + 1))
+        .isEqualTo(Reply.Verdict.OTHER_LEASE);
+    assertThat(replies.get(1).isEligible()).isFalse();
+    assertThat(heartbeat(Leadership.NONE, MIN_WRITE_QUORUM, LEASE_NANOS))
+        .isEqualTo(Reply.Verdict.ACCEPTED);
+    assertThat(replies.get(2).isEligible()).isTrue();
+  }
+}

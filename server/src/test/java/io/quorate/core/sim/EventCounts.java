@@ -1,0 +1,49 @@
+package io.quorate.core.sim;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Counts how often each event occurred. */
+final class EventCounts {
+
+  private final Map<SimEvent, AtomicLong> counts = new EnumMap<>(SimEvent.class);
+
+  void record(SimEvent event) {
+    count(event).incrementAndGet();
+  }
+
+  long of(SimEvent event) {
+    return count(event).get();
+  }
+
+  void add(EventCounts other) {
+    other.counts.forEach((event, count) -> count(event).addAndGet(count.get()));
+  }
+
+  private AtomicLong count(SimEvent event) {
+    return counts.computeIfAbsent(event, any -> new AtomicLong());
+  }
+
+  /** The events that never occurred. */
+  List<SimEvent> missing() {
+    List<SimEvent> missing = new ArrayList<>();
+    for (SimEvent event : SimEvent.values()) {
+      if (of(event) == 0) {
+        missing.add(event);
+      }
+    }
+    return missing;
+  }
+
+  String table() {
+    StringBuilder table = new StringBuilder();
+    for (SimEvent event : SimEvent.values()) {
+      table.append(String.format(Locale.ROOT, "  %,12d  %s%n", of(event), event.text()));
+    }
+    return table.toString();
+  }
+}

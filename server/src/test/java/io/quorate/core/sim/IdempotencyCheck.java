@@ -1,0 +1,250 @@
+package io.quorate.core.sim;
+
+import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Receipt;
+import io.quorate.core.data.Refusal;
+import io.quorate.core.data.Revision;
+import io.quorate.core.leader.Waiter;
+import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.sim.InvariantViolation.Invariant;
+import io.quorate.core.state.NodeState;
+import io.quorate.core.store.Entry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that a write with an idempotency key is applied once in each leadership that holds it,
+ * however often it is retried before its receipt expires. A retry gets the original result.
+ */
+final class IdempotencyCheck {
+
+  private record Appended(ClientWrite last, Receipt receipt, long atNanos) {}
+
+  private final SimWorld world;
+  private final Oracle oracle;
+
+  /** Writes by idempotency key, newest first. Without disks, two of them may share a revision. */
+  private final Map<String, List<Appended>> byId = new HashMap<>();
+
+  IdempotencyCheck(SimWorld world, Oracle oracle) {
+    this.world = world;
+    this.oracle = oracle;
+  }
+
+  private List<Appended> of(String id) {
+    return byId.computeIfAbsent(id, first -> new ArrayList<>());
+  }
+
+  /** Whether every node must still have the receipt, regardless of wall clocks and drift. */
+  private boolean isUnexpired(Appended appended) {
+    double fastNanos = (world.timeline.nowNanos() - appended.atNanos()) * (1 + Plan.MAX_DRIFT);
+    return fastNanos + Plan.MILLI < world.plan.limits().receiptMillis() * Plan.MILLI;
+  }
+
+  /** Checks and records an appended write that has an idempotency key. */
+  void appended(Ledger ledger, ClientWrite last, Receipt receipt) {
+    for (Appended earlier : of(receipt.id())) {
+      if (isUnexpired(earlier) && ledger.holds(earlier.last())) {
+        throw new InvariantViolation(
+            Invariant.IDEMPOTENCY, last + " repeats " + earlier.last() + ", as " + receipt.id());
+      }
+    }
+    if (!of(receipt.id()).isEmpty()) {
+      world.events.record(SimEvent.RETRY_APPLIED_AGAIN);
+    }
+    if (!ledger.isNow(receipt.appendedMillis()) || receipt.writes() != last.batch.size()) {
+      throw new InvariantViolation(
+          Invariant.IDEMPOTENCY, last + " at " + ledger.millis() + ": " + receipt);
+    }
+    int kept = receipts(ledger.leader.node().state()).size();
+    if (kept > world.plan.limits().receipts()) {
+      throw new InvariantViolation(Invariant.LIMITS, kept + " receipts kept with that of " + last);
+    }
+    of(receipt.id()).add(0, new Appended(last, receipt, world.timeline.nowNanos()));
+  }
+
+  /**
+   * Checks the response to a request with an idempotency key.
+   *
+   * @return the write whose revision is in the response
+   */
+  ClientWrite completed(ClientRequest request, Revision revision, Waiter.Outcome outcome) {
+    WriteRequest.Idempotency idempotency = request.idempotency;
+    for (Appended appended : idempotency == null ? List.<Appended>of() : of(idempotency.id())) {
+      if (appended.last().revision.equals(revision)) {
+        if (idempotency == null || !appended.receipt().payload().equals(idempotency.payload())) {
+          throw new InvariantViolation(
+              Invariant.IDEMPOTENCY,
+              request + " got the result of another payload: " + appended.last());
+        }
+        Ledger ledger = oracle.ledgerOf(request.node);
+        if (outcome == Waiter.Outcome.CONFIRMED && ledger != null) {
+          recordEvent(appended, request, ledger);
+          requireHeld(appended.last(), ledger);
+        } else if (ledger != null
+            && ledger != appended.last().ledger
+            && outcome == Waiter.Outcome.UNCONFIRMED) {
+          world.events.record(SimEvent.RETRY_LACKED_QUORUM);
+          if (appended.last().reportedConfirmed && ledger.holds(appended.last())) {
+            throw new InvariantViolation(
+                Invariant.IDEMPOTENCY, request + " did not get the result of " + appended.last());
+          }
+        }
+        return appended.last();
+      }
+    }
+    throw new InvariantViolation(
+        Invariant.IDEMPOTENCY, request + " completed with the unknown revision " + revision);
+  }
+
+  private void recordEvent(Appended appended, ClientRequest request, Ledger ledger) {
+    if (appended.last().ledger != ledger) {
+      world.events.record(SimEvent.RETRY_OF_INHERITED);
+    } else if (appended.atNanos() < request.sentNanos) {
+      boolean atOnce = world.timeline.nowNanos() == request.sentNanos;
+      world.events.record(atOnce ? SimEvent.RETRY_COMPLETED_AT_ONCE : SimEvent.RETRY_WAITED);
+    }
+  }
+
+  /** Checks that a leadership that confirms a write of an earlier epoch has inherited it. */
+  private void requireHeld(ClientWrite last, Ledger ledger) {
+    for (ClientWrite write : last.ledger == ledger ? List.<ClientWrite>of() : last.batch) {
+      Entry inherited = ledger.inherited(write.key);
+      if (write.ledger.leadership.epoch() >= ledger.leadership.epoch()
+          || (inherited == null ? !oracle.mayBeAbsent(write) : !write.isCoveredBy(inherited))) {
+        throw new InvariantViolation(
+            Invariant.IDEMPOTENCY,
+            ledger.leadership + " confirms " + write + " but inherited " + inherited);
+      }
+    }
+  }
+
+  /** Checks the refusal of a request with an idempotency key. */
+  void refused(ClientRequest request, Refusal refusal) {
+    WriteRequest.Idempotency idempotency = request.idempotency;
+    if (idempotency == null) {
+      throw new InvariantViolation(
+          Invariant.IDEMPOTENCY, request + " has no idempotency key: " + refusal);
+    }
+    Ledger ledger = oracle.ledgerOf(request.node);
+    boolean others = false;
+    for (Appended appended : of(idempotency.id())) {
+      boolean same = appended.receipt().payload().equals(idempotency.payload());
+      others |= !same;
+      if (same
+          && appended.last().ledger == ledger
+          && appended.atNanos() < request.sentNanos
+          && isUnexpired(appended)
+          && !appliesToAllWrites(refusal.kind())) {
+        throw new InvariantViolation(
+            Invariant.IDEMPOTENCY,
+            request + " repeats " + appended.last() + ", refused: " + refusal);
+      }
+    }
+    if (refusal.kind() == Refusal.Kind.OTHER_PAYLOAD && !others) {
+      throw new InvariantViolation(
+          Invariant.IDEMPOTENCY, request + " has the original payload: " + refusal);
+    }
+    if (refusal.kind() == Refusal.Kind.TOO_MANY_RECEIPTS
+        && receipts(request.node.node().state()).size() < world.plan.limits().receipts()) {
+      throw new InvariantViolation(Invariant.IDEMPOTENCY, request + ": " + refusal);
+    }
+  }
+
+  /** Whether this refusal means that the node accepts no writes at present. */
+  private static boolean appliesToAllWrites(Refusal.Kind kind) {
+    return switch (kind) {
+      case NOT_LEADING, MOVED, TOO_MANY_WAITING -> true;
+      case IMPOSSIBLE_QUORUM,
+          TOO_FEW_CONNECTED,
+          STORE_FULL,
+          DISK_FULL,
+          CONDITION_UNMET,
+          CONDITION_UNCERTAIN,
+          OTHER_PAYLOAD,
+          TOO_MANY_RECEIPTS ->
+          false;
+    };
+  }
+
+  /** Checks that a node has all unexpired receipts of the leadership that it has entered. */
+  void checkReceipts(NodeState state, Ledger entered, String where) {
+    Map<String, Revision> found = receipts(state);
+    for (List<Appended> all : byId.values()) {
+      for (Appended appended : all) {
+        ClientWrite last = appended.last();
+        Revision revision = found.get(appended.receipt().id());
+        boolean due =
+            isUnexpired(appended)
+                && (last.ledger == entered
+                    ? last.revision.version() <= state.appliedVersion()
+                    : entered.holds(last));
+        if (due && (revision == null || revision.compareTo(last.revision) < 0)) {
+          throw new InvariantViolation(
+              Invariant.IDEMPOTENCY,
+              where + " has forgotten " + appended.receipt().id() + " of " + last);
+        }
+      }
+    }
+  }
+
+  /** Checks that a new leadership has the receipt of each write that it inherited. */
+  void inherited(Ledger begun) {
+    if (oracle.hasDuplicateEpochs()) {
+      return;
+    }
+    long sinceEpoch = begun.partialBatchesBelowEpoch();
+    Map<String, Revision> found = receipts(begun.leader.node().state());
+    for (List<Appended> all : byId.values()) {
+      for (Appended appended : all) {
+        ClientWrite last = appended.last();
+        Revision revision = found.get(appended.receipt().id());
+        if (isUnexpired(appended)
+            && last.revision.epoch() >= sinceEpoch
+            && last.batch.stream().anyMatch(write -> isInherited(write, begun))
+            && (revision == null || revision.compareTo(last.revision) < 0)) {
+          throw new InvariantViolation(
+              Invariant.IDEMPOTENCY,
+              begun.leadership + " inherited " + last + " without its receipt");
+        }
+      }
+    }
+  }
+
+  private static boolean isInherited(ClientWrite write, Ledger begun) {
+    Entry inherited = begun.inherited(write.key);
+    return inherited != null && inherited.revision().equals(write.revision);
+  }
+
+  private static Map<String, Revision> receipts(NodeState state) {
+    Map<String, Revision> found = new HashMap<>();
+    for (Mutation kept : state.store().copyOfReceipts()) {
+      Receipt receipt = kept.attributes().receipt();
+      if (receipt != null) {
+        found.put(receipt.id(), kept.revision());
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Describes a receipt that a caught-up node should have dropped long ago; null if there is none.
+   * Inherited receipts date from the start of the leadership at the latest.
+   */
+  @Nullable String overdue(SimNode node, Ledger ledger) {
+    long earliestMillis =
+        ledger.millis() - Plan.CLEANUP_SLACK_MILLIS - world.plan.limits().receiptMillis();
+    for (Mutation kept : node.node().store().copyOfReceipts()) {
+      Receipt receipt = kept.attributes().receipt();
+      boolean own = kept.epoch() == ledger.leadership.epoch();
+      if (receipt != null
+          && (own ? receipt.appendedMillis() : ledger.beganMillis()) < earliestMillis) {
+        return node + " keeps at " + ledger.millis() + " " + receipt;
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,94 @@
+package io.quorate.core.sim;
+
+/** Thrown when the oracle finds a violated invariant. */
+final class InvariantViolation extends AssertionError {
+
+  private static final long serialVersionUID = 1;
+
+  /** The invariants that the simulator checks. */
+  enum Invariant {
+    /** A write confirmed with quorum w is on w followers, and stays there. */
+    CONFIRMED_IS_HELD,
+    /** The follower's store has all versions through the applied one, or newer entries. */
+    APPLIED_IS_A_PREFIX,
+    /** An older write never overwrites a newer one; nothing held vanishes. */
+    NEWER_STAYS,
+    /** Stores hold only what was written. */
+    ONLY_WHAT_WAS_WRITTEN,
+    /** A confirmed read returns what reached its quorum, and never an older state. */
+    CONFIRMED_READS,
+    /** All versions through the confirmed one reached their quorum; it never decreases. */
+    CONFIRMED_IS_A_PREFIX,
+    /**
+     * A conditional write is applied only if its condition holds, and fails only if it does not.
+     */
+    CONDITIONS,
+    /** A value expires after its time to live and not before, regardless of wall clocks. */
+    EXPIRY,
+    /** A batch is visible completely or not at all. */
+    BATCH_ATOMICITY,
+    /** A write with an idempotency key is applied once. */
+    IDEMPOTENCY,
+    /** A node that has waited for a write's revision returns that write or a newer one. */
+    READ_YOUR_WRITES,
+    /** A watch gets every confirmed write once, in order, and nothing else. */
+    WATCHED,
+    /** Each write gets one response, and "unconfirmed" not before the deadline. */
+    RESPONSES,
+    /** Exactly the follower that completed a quorum is counted for it. */
+    COMPLETIONS,
+    /** All nodes catch up when faults are over. */
+    CONVERGENCE,
+    /** Data of another leadership is never merged, wiped or ignored by a new leader. */
+    OTHER_LEADERSHIP,
+    /** A listing shows exactly the keys that have a value, in byte order. */
+    LISTED,
+    /** The backlog, windows and sets of versions are bounded. */
+    LIMITS,
+    /** A confirmed write is in the state of every later clean leadership. */
+    LEADER_COMPLETENESS,
+    /** A node replies only with what its disk has persisted. */
+    PERSISTED_FIRST,
+    /** A disk returns what it has persisted. */
+    RECOVERY,
+    /** No node begins to lead while another leader may serve confirmed reads. */
+    LEASE,
+    /** A node that has voted in an epoch acknowledges nothing of an older one. */
+    OLDER_REFUSED,
+    /** A node votes once per epoch. */
+    ONE_VOTE_PER_EPOCH,
+    /** A leadership needs the votes of a quorum of nodes that have lost no data. */
+    ELECTION_QUORUM,
+    /** After faults, a leader is elected without an operator if enough nodes have lost no data. */
+    ELECTED,
+    /** No election timeout leads to a vote request while a quorum still follows a leader. */
+    LEADER_STABILITY,
+    /** An epoch has only one leadership. */
+    ONE_LEADERSHIP,
+    /** A node that knows of its removal neither serves nor starts an election. */
+    REMOVED,
+    /** Between two leaderships that serve, at most one voter is added and one removed. */
+    ONE_CHANGE,
+    /** Once a new configuration serves, no node with an older one can be elected. */
+    CHANGE_STAYS,
+    /** A leadership begins above all versions that it inherits. */
+    VERSIONS_RISE,
+    /** A node that has entered an epoch holds nothing that the epoch's leader did not. */
+    ENTERED_EXACTLY,
+    /** A leader serves nothing before enough followers have entered its epoch. */
+    ENTERED_BEFORE_SERVICE,
+    /** The core follows the contract of its outbox. */
+    OUTBOX
+  }
+
+  private final Invariant invariant;
+
+  InvariantViolation(Invariant violated, String message) {
+    super(violated + ": " + message);
+    this.invariant = violated;
+  }
+
+  Invariant invariant() {
+    return invariant;
+  }
+}

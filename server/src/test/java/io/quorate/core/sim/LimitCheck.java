@@ -1,0 +1,64 @@
+package io.quorate.core.sim;
+
+import io.quorate.core.data.Revision;
+import io.quorate.core.leader.FollowerView;
+import io.quorate.core.leader.Leader;
+import io.quorate.core.leader.WriteView;
+import io.quorate.core.sim.InvariantViolation.Invariant;
+import java.util.List;
+
+/** Checks that a leader keeps its limits. */
+final class LimitCheck {
+
+  private LimitCheck() {}
+
+  static void check(SimWorld world, SimNode node, List<SimLink> links) {
+    Leader leader = node.node().leader();
+    if (leader == null) {
+      return;
+    }
+    if (node.node().state().incoming().isInProgress()) {
+      throw new InvariantViolation(Invariant.LIMITS, node + " leads, and waits for a snapshot");
+    }
+    for (FollowerView view : leader.followers().views(node.nowNanos())) {
+      if (view.inFlight() < 0
+          || view.inFlight() >= world.plan.limits().windowVersions() + Plan.MAX_BATCH_KEYS) {
+        throw new InvariantViolation(Invariant.LIMITS, "in flight: " + view.inFlight());
+      }
+    }
+    links.forEach(SimLink::checkFollower);
+    checkBacklog(world, leader);
+  }
+
+  /**
+   * Confirmed writes that a leader still knows are in the backlog. The newest one is kept whatever
+   * its size.
+   */
+  private static void checkBacklog(SimWorld world, Leader leader) {
+    long bytes = 0;
+    long last = leader.lastVersion();
+    for (long version = last - 1; version > 0; version--) {
+      WriteView write = leader.write(new Revision(leader.leadership().epoch(), version));
+      if (write == null) {
+        break;
+      }
+      bytes += write.confirmed() ? write.mutation().sizeBytes() : 0;
+    }
+    if (bytes > world.plan.limits().backlogBytes()) {
+      throw new InvariantViolation(Invariant.LIMITS, "backlog of " + bytes + " bytes");
+    }
+  }
+
+  /**
+   * Records that the tombstone limit took effect if the floor is above a follower's applied
+   * version.
+   */
+  static void observeTombstoneFloor(SimWorld world, SimNode node, long floor) {
+    for (SimNode other : world.nodes) {
+      if (other != node && other.isRunning() && floor > other.node().state().appliedVersion()) {
+        world.events.record(SimEvent.TOMBSTONE_DROPPED_EARLY);
+        return;
+      }
+    }
+  }
+}

@@ -1,0 +1,288 @@
+package io.quorate.core.sim;
+
+import io.quorate.core.data.Append;
+import io.quorate.core.data.Key;
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Reply;
+import io.quorate.core.data.Revision;
+import io.quorate.core.data.VersionRanges;
+import io.quorate.core.sim.InvariantViolation.Invariant;
+import io.quorate.core.state.NodeState;
+import io.quorate.core.state.StateHead;
+import io.quorate.core.store.Entry;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Monitors one incarnation of a node: its store, the versions that it reports as applied, and what
+ * its disk has persisted.
+ */
+final class NodeMonitor {
+
+  final int node;
+
+  /** Grows with each incarnation of this node. */
+  final int ordinal;
+
+  private final SimWorld world;
+  private final @Nullable SimDisk disk;
+
+  /** The state of the running process, or of the last one. */
+  private NodeState state = new NodeState(0);
+
+  private StateChanges changes;
+  private StoreMonitor store;
+  private AtomicityMonitor atomicity;
+
+  /** Checks the state that would survive a crash now. */
+  private final @Nullable AtomicityMonitor persistedAtomicity;
+
+  /** How much the disk had persisted when {@link #persistedAtomicity} last checked. */
+  private long persistedChecked;
+
+  /** Per epoch: the candidate that received this incarnation's vote reply. */
+  private final Map<Long, Leadership> sentVotes = new HashMap<>();
+
+  private Leadership votedFor = Leadership.NONE;
+
+  /** Per vote: whether the node still held everything that it had ever acknowledged. */
+  private final Map<Leadership, Boolean> completeAtVote = new HashMap<>();
+
+  /** Per key: the last local read, and its epoch. */
+  private final Revision[] readLocally;
+
+  private final long[] readInEpoch;
+
+  NodeMonitor(SimWorld world, int node, int ordinal, @Nullable SimDisk disk) {
+    this.world = world;
+    this.node = node;
+    this.ordinal = ordinal;
+    this.disk = disk;
+    int keys = world.plan.keys();
+    this.readLocally = new Revision[keys];
+    this.readInEpoch = new long[keys];
+    this.changes = new StateChanges(state, world.oracle.keys);
+    this.store = new StoreMonitor(world, state, toString());
+    this.atomicity = new AtomicityMonitor(world, state, toString());
+    this.persistedAtomicity =
+        disk == null ? null : new AtomicityMonitor(world, disk.shadow(), this + ", persisted,");
+  }
+
+  /** Starts monitoring a new process that has recovered this incarnation's data. */
+  void begin(NodeState recovered) {
+    state = recovered;
+    changes = new StateChanges(recovered, world.oracle.keys);
+    store = new StoreMonitor(world, recovered, toString());
+    atomicity = new AtomicityMonitor(world, recovered, toString());
+    votedFor = recovered.votedFor();
+    if (disk != null) {
+      checkRecovered(disk.shadow(), recovered);
+    }
+  }
+
+  private void checkRecovered(NodeState persisted, NodeState recovered) {
+    StateHead durable = persisted.head();
+    StateHead found = recovered.head();
+    if (!durable.epochState().equals(found.epochState())
+        || !durable.votedFor().equals(found.votedFor())
+        || durable.appliedVersion() != found.appliedVersion()
+        || !durable.appliedAbove().equals(found.appliedAbove())
+        || durable.complete() != found.complete()) {
+      throw new InvariantViolation(
+          Invariant.RECOVERY, this + " recovered " + found + " of " + durable);
+    }
+    for (Key key : world.oracle.keys) {
+      Entry had = persisted.store().newest(key);
+      Entry has = recovered.store().newest(key);
+      boolean collected =
+          has == null
+              && had != null
+              && had.isTombstone()
+              && had.version() <= found.tombstoneFloor();
+      if (!collected && (had == null ? has != null : has == null || !isSame(had, has))) {
+        throw new InvariantViolation(
+            Invariant.RECOVERY,
+            this + " recovered " + key + ": " + revisionOf(has) + " of " + revisionOf(had));
+      }
+    }
+  }
+
+  private static boolean isSame(Entry had, Entry has) {
+    return had.revision().equals(has.revision()) && had.expiresAtMillis() == has.expiresAtMillis();
+  }
+
+  private static @Nullable Revision revisionOf(@Nullable Entry entry) {
+    return entry == null ? null : entry.revision();
+  }
+
+  /** The state that would survive a crash now; without a disk, the state in memory. */
+  NodeState durableState() {
+    return disk == null ? state : disk.shadow();
+  }
+
+  /** Runs after each step of the node. */
+  void check() {
+    Leadership now = state.votedFor();
+    if (!now.equals(votedFor)) {
+      votedFor = now;
+      boolean own = state.epochState().leadership().equals(now);
+      if (!own) {
+        completeAtVote.put(now, !state.isUninitialised() && state.isComplete());
+      }
+    }
+    if (changes.poll()) {
+      store.check();
+      atomicity.check();
+    }
+    if (persistedAtomicity != null && disk != null && disk.persisted() != persistedChecked) {
+      persistedChecked = disk.persisted();
+      persistedAtomicity.check();
+    }
+  }
+
+  /**
+   * Whether the node voted for this leadership while it held everything it had ever acknowledged.
+   */
+  boolean wasCompleteAtVote(Leadership leadership) {
+    return completeAtVote.getOrDefault(leadership, false);
+  }
+
+  boolean hasSentVote(Leadership leadership) {
+    return leadership.equals(sentVotes.get(leadership.epoch()));
+  }
+
+  /**
+   * Checks a reply to a vote request. A second vote in an epoch is allowed only for a leadership
+   * that has already begun.
+   */
+  void checkVoteReply(Leadership candidate, Reply reply) {
+    if (reply.verdict() != Reply.Verdict.ACCEPTED) {
+      if (reply.verdict() == Reply.Verdict.LEASED) {
+        world.events.record(SimEvent.VOTE_BLOCKED_BY_LEASE);
+      }
+      return;
+    }
+    world.events.record(SimEvent.VOTED);
+    Leadership before = sentVotes.putIfAbsent(candidate.epoch(), candidate);
+    boolean begun = world.oracle.ledger(candidate) != null;
+    if (before != null && !before.equals(candidate) && !begun) {
+      throw new InvariantViolation(
+          Invariant.ONE_VOTE_PER_EPOCH, this + " voted for " + candidate + " and " + before);
+    }
+  }
+
+  /** Checks a reply to an append. */
+  void checkAppendReply(Append append, Reply reply) {
+    checkReply(reply);
+    long newest = sentVotes.keySet().stream().mapToLong(Long::longValue).max().orElse(0);
+    if (reply.verdict() == Reply.Verdict.ACCEPTED && newest > append.leadership().epoch()) {
+      throw new InvariantViolation(
+          Invariant.OLDER_REFUSED,
+          this + " voted in epoch " + newest + " and accepts an append of " + append.leadership());
+    }
+  }
+
+  /** Checks that the disk has persisted everything that the reply reports. */
+  void checkReply(Reply reply) {
+    if (disk == null || reply.leading() || reply.verdict() != Reply.Verdict.ACCEPTED) {
+      return;
+    }
+    StateHead persisted = disk.shadow().head();
+    long epochOfState = persisted.epochState().leadership().epoch();
+    boolean notPersisted =
+        persisted.votedFor().epoch() < reply.votedFor().epoch()
+            || epochOfState < reply.leadership().epoch()
+            || (persisted.epochState().leadership().equals(reply.leadership())
+                && (persisted.appliedVersion() < reply.appliedVersion()
+                    || !covers(persisted, reply.acknowledged())));
+    if (notPersisted) {
+      throw new InvariantViolation(
+          Invariant.PERSISTED_FIRST, this + " replies " + reply + ", persisted is " + persisted);
+    }
+  }
+
+  private static boolean covers(StateHead persisted, VersionRanges acknowledged) {
+    for (int range = 0; range < acknowledged.size(); range++) {
+      for (long v = acknowledged.first(range); v <= acknowledged.last(range); v++) {
+        if (v > persisted.appliedVersion() && !contains(persisted.appliedAbove(), v)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  private static boolean contains(VersionRanges ranges, long version) {
+    for (int range = 0; range < ranges.size(); range++) {
+      if (ranges.first(range) <= version && version <= ranges.last(range)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether the complete write, or something newer, would survive a crash now. */
+  boolean coversAll(ClientWrite write) {
+    for (ClientWrite each : write.batch) {
+      if (!covers(each)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Whether this mutation, or something newer, would survive a crash now. */
+  boolean covers(ClientWrite write) {
+    NodeState durable = durableState();
+    Entry held = durable.store().newest(world.oracle.keys.get(write.key));
+    if (held != null) {
+      return write.isCoveredBy(held);
+    }
+    Leadership epochState = durable.epochState().leadership();
+    boolean passed =
+        epochState.epoch() > write.revision.epoch()
+            || (epochState.epoch() == write.revision.epoch()
+                && durable.head().appliedVersion() >= write.revision.version());
+    return passed && world.oracle.mayBeAbsent(write);
+  }
+
+  /** Records the mutations of an incoming append that a newer entry supersedes. */
+  void observeSkipped(Append append) {
+    if (!append.leadership().equals(state.epochState().leadership())) {
+      return;
+    }
+    StateHead head = state.head();
+    for (Mutation mutation : append.mutations()) {
+      Entry held = state.store().newest(mutation.key());
+      if (held != null
+          && mutation.version() > head.appliedVersion()
+          && !contains(head.appliedAbove(), mutation.version())
+          && held.revision().compareTo(mutation.revision()) > 0) {
+        world.events.record(SimEvent.SKIPPED_OLDER);
+      }
+    }
+  }
+
+  /** Checks that local reads are monotonic within an epoch. */
+  void readLocally(int key, @Nullable Entry entry) {
+    Revision read = entry == null ? Revision.NONE : entry.revision();
+    long epoch = state.epochState().leadership().epoch();
+    Revision before = readLocally[key];
+    if (before != null
+        && readInEpoch[key] == epoch
+        && read.compareTo(before) < 0
+        && !(entry == null && world.oracle.hasDelete(key, before))) {
+      throw new InvariantViolation(
+          Invariant.NEWER_STAYS, this + " returned key" + key + " @" + before + ", then @" + read);
+    }
+    readLocally[key] = read;
+    readInEpoch[key] = epoch;
+  }
+
+  @Override
+  public String toString() {
+    return "n" + node + " in incarnation " + ordinal;
+  }
+}

@@ -1,0 +1,50 @@
+package io.quorate.log;
+
+/** A promise of the log was not kept. */
+final class LogInvariantViolation extends AssertionError {
+
+  private static final long serialVersionUID = 1;
+
+  /** The promises of the log. */
+  enum Invariant {
+    /** A start finds everything that was reported as persisted. */
+    PERSISTED_IS_KEPT,
+    /** A start finds a prefix of the appended records, and nothing else. */
+    A_PREFIX,
+    /** A start replays at most one snapshot, head first, and then the log. */
+    REPLAY_ORDER,
+    /** Only bit rot makes a start fail. */
+    STARTS,
+    /** After bit rot, a start loses at most the last write, or fails. */
+    BIT_ROT_IS_DETECTED,
+    /** After a failure nothing more is reported as persisted. */
+    FAILURE_IS_FINAL,
+    /** A full disk does not fail the log. */
+    FULL_IS_NO_FAILURE,
+    /** Accepted records are persisted without needing more disk space. */
+    ACCEPTED_RECORDS_FIT,
+    /** The log accepts writes again once space is free. */
+    RESUMES_AFTER_FULL_DISK,
+    /** A start leaves the log with a clean end. */
+    TAIL_IS_CUT,
+    /** {@code verify} changes nothing and finds what a start finds. */
+    VERIFY
+  }
+
+  private final Invariant promise;
+
+  LogInvariantViolation(Invariant promise, String message) {
+    super(promise + ": " + message);
+    this.promise = promise;
+  }
+
+  Invariant promise() {
+    return promise;
+  }
+
+  static void check(boolean kept, Invariant promise, String message) {
+    if (!kept) {
+      throw new LogInvariantViolation(promise, message);
+    }
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.log.legacy;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.log.record;
+
+import org.jspecify.annotations.NullMarked;

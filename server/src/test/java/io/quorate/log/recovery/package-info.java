@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.log.recovery;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.log.storage;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,63 @@
+package io.quorate.node.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.state.TestLimits;
+import org.junit.jupiter.api.Test;
+
+final class HeapBudgetTest {
+
+  private static final int MIB = 1 << 20;
+  private static final int LARGEST = 16 * MIB;
+
+  private final HeapBudget small = new HeapBudget(64L * MIB);
+  private final HeapBudget usual = new HeapBudget(200L * MIB);
+
+  private static LeaderLimits limits(long storeBytes) {
+    return new TestLimits()
+        .storeBytes(storeBytes)
+        .backlogBytes(MIB)
+        .pendingBytes(MIB)
+        .linkTimeoutNanos(1)
+        .heartbeatNanos(1, 1)
+        .make();
+  }
+
+  @Test
+  void valueLimitIsLoweredOnlyForASmallHeap() {
+    assertThat(usual.valueBytes(LARGEST)).isEqualTo(LARGEST);
+    assertThat(usual.warning(LARGEST, limits(MIB))).isEmpty();
+    assertThat(small.valueBytes(LARGEST)).isEqualTo(64 * MIB / 10);
+    assertThat(small.warning(LARGEST, limits(MIB)).orElse(""))
+        .contains("MAX_VALUE_BYTES is 16777216", "values of 6710886");
+    assertThat(new HeapBudget(4L * MIB).valueBytes(MIB))
+        .as("the default always fits")
+        .isEqualTo(MIB);
+  }
+
+  @Test
+  void storeMayTakeHalfTheHeapWhenValuesAreSmall() {
+    assertThat(usual.storeBytes(LARGEST)).isEqualTo(100L * MIB);
+    assertThat(small.storeBytes(MIB)).isEqualTo(32L * MIB);
+    assertThat(small.storeBytes(8 * MIB)).isEqualTo(24L * MIB);
+  }
+
+  @Test
+  void replicationBodyLimitFitsTheHeap() {
+    assertThat(usual.replicationBytes(32 * MIB)).isEqualTo(32 * MIB);
+    assertThat(small.replicationBytes(32 * MIB)).isEqualTo(64 * MIB / 10 + 2 * MIB);
+  }
+
+  @Test
+  void limitsBeyondTheHeapCauseAWarning() {
+    assertThat(small.warning(MIB, limits(62L * MIB))).isEmpty();
+    assertThat(small.warning(MIB, limits(63L * MIB)).orElse("")).contains("MAX_STORE_BYTES");
+  }
+
+  @Test
+  void tombstoneLimitGrowsWithTheHeapUpToAMillion() {
+    assertThat(usual.tombstones()).isBetween(300_000, 350_000);
+    assertThat(new HeapBudget(1L << 32).tombstones()).isEqualTo(1_000_000);
+  }
+}
