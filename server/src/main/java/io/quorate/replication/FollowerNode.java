@@ -32,8 +32,8 @@ final class FollowerNode implements FollowerReplica, PublishedRole {
     this.reconfiguring = driver.core().view().reconfiguring();
   }
 
-  @Override
-  public void refresh(long nowNanos) {
+  /** Updates the fields that other threads read. Runs on the loop. */
+void refresh() {
     Node core = driver.core();
     caughtUp = core.isCaughtUp();
     removed = core.view().removed();

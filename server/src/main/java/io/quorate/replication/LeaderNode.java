@@ -113,8 +113,8 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
     readableUntilNanos = Long.MIN_VALUE;
   }
 
-  @Override
-  public void refresh(long nowNanos) {
+  /** Updates the fields that other threads read. Runs on the loop. */
+void refresh(long nowNanos) {
     servingState = leader.servingState();
     connected = leader.followers().connected(nowNanos);
     readableUntilNanos = leader.readableUntilNanos();

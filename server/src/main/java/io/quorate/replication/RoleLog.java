@@ -1,5 +1,7 @@
 package io.quorate.replication;
 
+import io.quorate.core.state.ServingState;
+import io.quorate.core.role.RoleState;
 import io.quorate.core.Node;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Membership;
@@ -16,13 +18,10 @@ final class RoleLog {
 
   private static final long WARNING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** The value of {@link #last} while the node serves. */
-  private static final String SERVING = "none";
+  /** The state that was logged last. */
+private ServingState last = ServingState.Basic.FOLLOWER;
 
-  /** What was logged last; empty for a node that is neither leader nor candidate. */
-  private String last = "";
-
-  /** Whether the node was removed from its cluster at the last call. */
+/** Whether the node was removed from its cluster at the last call. */
   private boolean removed;
 
   private String loggedClusterId = "";
@@ -65,15 +64,12 @@ final class RoleLog {
               ? "this node was removed from its cluster: it serves nothing, and may be stopped"
               : "this node is in a cluster again");
     }
-    boolean leaderOrCandidate = core.leader() != null || core.role().isCandidate();
-    String state =
-        !leaderOrCandidate
-            ? ""
-            : core.servingState().isServing() ? SERVING : core.servingState().describe();
-    if (state.equals(last)) {
+    boolean follower = core.role() instanceof RoleState.FollowerRole;
+ServingState state = follower ? ServingState.Basic.FOLLOWER : core.servingState();
+if (state.equals(last)) {
       return;
     }
-    if (state.equals(SERVING)) {
+    if (state.isServing()) {
       EpochState epochState = core.state().epochState();
       LOG.info(
           "leading with epoch {} from version {} on; {}{}",
@@ -81,12 +77,12 @@ final class RoleLog {
           epochState.base(),
           faultTolerance(core),
           epochState.unclean() ? "; confirmed writes may have been lost before it" : "");
-    } else if (!state.isEmpty()) {
+    } else if (!follower) {
       if (nowNanos - loggedNanos < WARNING_INTERVAL_NANOS) {
         return;
       }
       loggedNanos = nowNanos;
-      LOG.warn("not leading: {}", state);
+      LOG.warn("not leading: {}", state.describe());
     }
     last = state;
   }

@@ -115,8 +115,14 @@ final class RolePublisher {
       predecessor = null; // another node was elected
       publish(new FollowerNode(driver));
     }
-    published.refresh(now);
-    leaderTracker.refresh(core, now);
+    // The tracker resumes requests that read the leader's state, and a follower reads the tracker's.
+if (published instanceof LeaderNode leader) {
+leader.refresh(now);
+}
+leaderTracker.refresh(core, now);
+if (published instanceof FollowerNode follower) {
+follower.refresh();
+}
     epoch = core.state().epochState().leadership().epoch();
     lastResort = core.isLeaderlessWithData(now);
     log.logChanges(core, driver.clusterId(), now);

@@ -132,7 +132,7 @@ public final class HttpConnectionHandler implements AutoCloseable {
     write(opened, request);
   }
 
-  /** Reports a failed write to {@link LossHandler}, without a promise for each write. */
+  /** Reports a failed write to {@link DisconnectHandler}, without a promise for each write. */
   private void write(Channel open, ByteBuf request) {
     sentNanos = clock.getAsLong();
     open.writeAndFlush(request, open.voidPromise());

@@ -7,19 +7,25 @@ import io.quorate.core.leader.Leader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's role. {@link RoleManager#transitionTo} makes these transitions, and no others:
+ * A node's role; every node starts as a follower. {@link RoleManager#transitionTo} makes these transitions, and no others:
  *
  * <pre>
- *                         a promotion or a new list of addresses restarts the election
- *                                           +-----+
- *             election timeout, promotion,  |     v
- *             or the node led last        +-----------+    the election is won    +--------+
- *  FOLLOWER ----------------------------> | CANDIDATE | ------------------------> | LEADER |
- *   ^ ^ |                                 +-----------+                           +--------+
- *   | | |    the election is lost               |                                   ^    |
- *   | +-|---------------------------------------+                                   |    |
- *   |   +-------- at start-up, on the configured leader of nodes without disks -----+    |
- *   +------------ a later epoch, a stalled disk, or a membership change -----------------+
+ *                         +---+ 3
+ *                         v   |
+ *  FOLLOWER ---- 1 ---> CANDIDATE ---- 4 ---> LEADER
+ *   ^  ^  |                 |                  ^  |
+ *   |  +--|------- 2 -------+                  |  |
+ *   |     +-------------------- 5 -------------+  |
+ *   +-------------------------- 6 ----------------+
+ *
+ *  1  the election timer expires, the node led last, an operator promotes it, the leader
+ *     transfers its leadership to it, or the members have new addresses
+ *  2  the election is lost, or a leader makes contact
+ *  3  a promotion or new addresses restart the election
+ *  4  the election is won
+ *  5  at start-up, on the configured leader of nodes without disks
+ *  6  the leader learns of a later epoch (as when it votes in a switchover), its disk stalls, it is
+ *     promoted anew, or it begins a membership change
  * </pre>
  *
  * A membership change ends the leader's epoch: the leader steps down and at once runs for the next
@@ -96,7 +102,7 @@ public sealed interface RoleState {
   }
 
   /**
-   * Leads. The leader's {@link ServingState} determines whether it serves yet.
+   * Leads. The leader's {@code ServingState} determines whether it serves yet.
    *
    * @param sinceNanos when the node assumed this role
    */
