@@ -130,7 +130,7 @@ public final class LeaderFixture implements Outbox {
   public void pull(int follower, long number, Pull pull) {}
 
   @Override
-  public void invite(int follower, Leadership leadership) {}
+  public void timeoutNow(int follower, Leadership leadership) {}
 
   @Override
   public void openSession(int follower, long session) {}

@@ -39,7 +39,7 @@ final class CommitNotifier {
   /** As {@link Node#awaitVersion}. */
   Runnable await(
       Revision revision, long deadlineNanos, Consumer<VersionWaitOutcome> callback, long nowNanos) {
-    if (state.cluster().get().hasLost(revision)) {
+    if (state.clusterIdentity().get().hasLost(revision)) {
       callback.accept(VersionWaitOutcome.LOST);
     } else if (has(revision)) {
       callback.accept(VersionWaitOutcome.REACHED);
@@ -81,7 +81,7 @@ final class CommitNotifier {
     if (roles.current() instanceof LeaderRole leading && leading.isServing()) {
       Leader leader = leading.leader();
       feed.publish(leader.confirmedVersion());
-    } else if (!roles.current().isLeader() && follower.hasEntered()) {
+    } else if (!roles.current().isLeader() && follower.hasEnteredEpoch()) {
       feed.publish(Math.min(follower.confirmedVersion(), state.applied().through()));
     }
   }

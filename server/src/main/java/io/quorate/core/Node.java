@@ -65,7 +65,7 @@ public final class Node {
   private final MembershipChange change;
   private final PeerRequestHandler peerRequests;
   private final CommitNotifier notifier;
-  private final ClusterGuard guard;
+  private final ClusterIdGuard guard;
 
   /**
    * Creates a node that is idle until {@link #start}.
@@ -93,7 +93,7 @@ public final class Node {
         new RoleFactory(settings, state, follower, persistence, outbox, clock, waits);
     this.roles = new RoleManager(settings, state, factory, persistence, outbox, roleChanged);
     this.notifier = new CommitNotifier(state, follower, roles, waits);
-    this.guard = new ClusterGuard(settings, state, roles, persistence);
+    this.guard = new ClusterIdGuard(settings, state, roles, persistence);
     this.gate = new WriteGate(roles, slot, follower, settings.limits());
     this.switchover = new Switchover(roles, state, slot, outbox, settings.limits());
     MembershipRules rules = new MembershipRules(settings.durable(), settings.minWriteQuorum());
@@ -216,8 +216,8 @@ public final class Node {
   }
 
   /** Handles the transfer target's reply to its invitation. */
-  public void onInviteReply(Reply reply, long nowNanos) {
-    switchover.onInviteReply(reply);
+  public void onTimeoutNowReply(Reply reply, long nowNanos) {
+    switchover.onTimeoutNowReply(reply);
     advance(nowNanos);
   }
 
@@ -246,14 +246,14 @@ public final class Node {
    * @param clusterMillis 0 if the reply had none
    */
   public void onClusterTime(Reply reply, long clusterMillis, long nowNanos) {
-    if (clusterMillis != 0 && reply.isEligible()) {
+    if (clusterMillis != 0 && reply.hasIntactData()) {
       clock.syncIfUncertain(clusterMillis, nowNanos);
     }
   }
 
   /** Handles the leader's invitation to take over: the equivalent of Raft's TimeoutNow. */
-  public void onInvite(Leadership from, Consumer<Reply> callback, long nowNanos) {
-    peerRequests.onInvite(from, callback, nowNanos);
+  public void onTimeoutNow(Leadership from, Consumer<Reply> callback, long nowNanos) {
+    peerRequests.onTimeoutNow(from, callback, nowNanos);
     advance(nowNanos);
   }
 
@@ -393,7 +393,7 @@ public final class Node {
   }
 
   /** Checks the messages of other nodes before they are passed to this one. */
-  public ClusterGuard guard() {
+  public ClusterIdGuard guard() {
     return guard;
   }
 
@@ -420,7 +420,7 @@ public final class Node {
     boolean leaderless = roles.current().isLeader() ? !roles.current().isServing() : noLiveLeader;
     return leaderless
         && !roles.isStopped()
-        && state.isComplete()
+        && state.isIntact()
         && !state.isUninitialised()
         && !roles.isRemoved();
   }

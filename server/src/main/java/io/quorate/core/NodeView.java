@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param leaderAddress of the leader that the node follows; empty if it follows none
  * @param removed whether the node was removed from its cluster, and so serves nothing
  * @param automaticFailover whether the nodes elect a new leader without an operator
- * @param electionTimedOut whether the node is a candidate because no leader made contact
+ * @param candidateAfterTimeout whether the node is a candidate because no leader made contact
  * @param wantsToLead whether the node leads, is a candidate without an operator's request, or has
  *     such an election scheduled
  * @param reconfiguring whether the node is ending its epoch, or has ended it, for a membership
@@ -22,7 +22,7 @@ public record NodeView(
     Optional<LeaderAddress> leaderAddress,
     boolean removed,
     boolean automaticFailover,
-    boolean electionTimedOut,
+    boolean candidateAfterTimeout,
     boolean wantsToLead,
     boolean reconfiguring,
     boolean expectsLeader,

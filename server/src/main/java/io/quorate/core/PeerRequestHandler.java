@@ -135,11 +135,11 @@ final class PeerRequestHandler {
     }
     Membership members = state.membership();
     if (members != null && members.config().epoch() > request.membersEpoch()) {
-      Reply outdated = reply(Reply.Verdict.OTHER_MEMBERS, nowNanos);
+      Reply outdated = reply(Reply.Verdict.STALE_MEMBERSHIP, nowNanos);
       persistence.afterPersisted(() -> respond.accept(outdated));
       return;
     }
-    boolean newer = request.candidate().epoch() > state.votedFor().epoch();
+    boolean newer = request.proposed().epoch() > state.votedFor().epoch();
     Reply reply = follower.onVoteRequest(request, nowNanos);
     if (newer && reply.verdict() == Reply.Verdict.ACCEPTED) {
       roles.stepDown(nowNanos);
@@ -159,10 +159,10 @@ final class PeerRequestHandler {
     persistence.afterPersisted(() -> respond.accept(chunk));
   }
 
-  void onInvite(Leadership from, Consumer<Reply> respond, long nowNanos) {
+  void onTimeoutNow(Leadership from, Consumer<Reply> respond, long nowNanos) {
     boolean follows = !roles.current().isLeader() && from.equals(state.epochState().leadership());
     if (follows) {
-      roles.onInvited(nowNanos);
+      roles.onTimeoutNow(nowNanos);
     }
     respond.accept(
         reply(follows ? Reply.Verdict.ACCEPTED : Reply.Verdict.OTHER_LEADERSHIP, nowNanos));

@@ -34,14 +34,14 @@ final class GroupCommit {
   private final LongSupplier nanoTime;
   private final Log.Listener listener;
   private final Supplier<ByteBuffer> records;
-  private final BooleanSupplier formatAllows;
+  private final BooleanSupplier formatUpgraded;
   private final AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
 
   /** Records taken from the queue but not yet written, for lack of disk space. */
   private ByteBuffer unwritten = NO_RECORDS;
 
   /** Whether records are waiting for a directory format upgrade that failed for lack of space. */
-  private boolean awaitsFormat;
+  private boolean awaitsFormatUpgrade;
 
   /** The pending tail repair; null once it is done. */
   private @Nullable TailRepair pendingRepair;
@@ -55,7 +55,7 @@ final class GroupCommit {
    * Position through which a drain fsyncs before it reports records as persisted, whatever the
    * fsync policy.
    */
-  private volatile long promised;
+  private volatile long mustFsyncThrough;
 
   GroupCommit(
       SegmentWriter segments,
@@ -69,7 +69,7 @@ final class GroupCommit {
     this.nanoTime = nanoTime;
     this.listener = listener;
     this.records = records;
-    this.formatAllows = formatAllows;
+    this.formatUpgraded = formatAllows;
   }
 
   /**
@@ -114,12 +114,13 @@ final class GroupCommit {
         return DISK_FULL_RETRY_NANOS;
       }
       long before = segments.written();
-      awaitsFormat = !formatAllows.getAsBoolean();
-      if (!awaitsFormat && !unwritten.hasRemaining()) {
+      awaitsFormatUpgrade = !formatUpgraded.getAsBoolean();
+      if (!awaitsFormatUpgrade && !unwritten.hasRemaining()) {
         unwritten = records.get();
-        awaitsFormat = !formatAllows.getAsBoolean(); // for a record that was appended just now
+        awaitsFormatUpgrade =
+            !formatUpgraded.getAsBoolean(); // for a record that was appended just now
       }
-      if (!awaitsFormat) {
+      if (!awaitsFormatUpgrade) {
         segments.write(unwritten);
       }
       long now = nanoTime.getAsLong();
@@ -130,7 +131,7 @@ final class GroupCommit {
       segments.prepareSpare(
           Math.max(MIN_PREALLOCATION_BYTES, 2 * (segments.written() - before)), now);
       segments.publishCapacity();
-      return awaitsFormat ? DISK_FULL_RETRY_NANOS : nextNanos(now);
+      return awaitsFormatUpgrade ? DISK_FULL_RETRY_NANOS : nextNanos(now);
     } catch (IOException error) {
       fail(error);
       return NOTHING_TO_DO;
@@ -142,14 +143,14 @@ final class GroupCommit {
    * drain earlier.
    */
   boolean isDiskFull() {
-    return awaitsFormat
+    return awaitsFormatUpgrade
         || pendingRepair != null
         || unwritten.hasRemaining()
         || segments.backoffNanos() > 0;
   }
 
   private boolean isFsyncDue(long now) {
-    if (segments.fsynced() < Math.max(wanted, promised)) {
+    if (segments.fsynced() < Math.max(wanted, mustFsyncThrough)) {
       return true;
     }
     return switch (fsync.kind()) {
@@ -175,7 +176,7 @@ final class GroupCommit {
     }
     boolean canContinue = unwritten.hasRemaining() && segments.hasSpare();
     if (canContinue
-        || segments.fsynced() < Math.min(Math.max(wanted, promised), segments.written())) {
+        || segments.fsynced() < Math.min(Math.max(wanted, mustFsyncThrough), segments.written())) {
       return 0;
     }
     long next = segments.hasSpare() ? NOTHING_TO_DO : segments.spareWaitNanos(now);
@@ -206,8 +207,8 @@ final class GroupCommit {
    * Marks the next record, which starts at this position, as a promise to other nodes: it counts as
    * persisted only after an fsync, whatever the fsync policy. Called on the appending thread.
    */
-  void promise(long position) {
-    promised = position + 1;
+  void requireFsync(long position) {
+    mustFsyncThrough = position + 1;
   }
 
   /** Writes and fsyncs as much as the free disk space allows. */

@@ -246,7 +246,7 @@ public final class Log implements Disk {
 
   @Override
   public void voted(Leadership leadership) {
-    commit.promise(queue.position());
+    commit.requireFsync(queue.position());
     queue.append(records -> records.voted(leadership));
   }
 
@@ -282,7 +282,7 @@ public final class Log implements Disk {
 
   @Override
   public void entered(EpochState entered) {
-    commit.promise(queue.position());
+    commit.requireFsync(queue.position());
     queue.append(records -> records.entered(entered));
   }
 
@@ -290,7 +290,7 @@ public final class Log implements Disk {
   public void membership(Membership membership) {
     if (membership.config().epoch() > 0) {
       needsFormatUpgrade = true;
-      commit.promise(queue.position());
+      commit.requireFsync(queue.position());
     }
     queue.append(records -> records.membership(membership));
   }

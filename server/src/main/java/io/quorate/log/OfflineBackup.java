@@ -53,7 +53,7 @@ public final class OfflineBackup {
       NodeState state = new NodeState(HISTORY_BYTES);
       new Recovery(storage, identity.incarnation(), state.replay()).run();
       state.attach(Disk.NONE);
-      if (state.isUninitialised() || !state.isComplete()) {
+      if (state.isUninitialised() || !state.isIntact()) {
         throw new RefusedException(
             directory + " has not received all data from its leader; use another node's DATA_DIR");
       }

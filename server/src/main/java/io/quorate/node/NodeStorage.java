@@ -96,7 +96,7 @@ record NodeStorage(
         LOG.info("{}: {}", directory.name(), recovered.text());
       }
       state.attach(log);
-      state.cluster().attach(directory.cluster(), new ClusterStore(directory));
+      state.clusterIdentity().attach(directory.cluster(), new ClusterStore(directory));
       Persistence persistence =
           new Persistence(log, new LogThreads(log, loop), config.log().fsync());
       return new NodeStorage(

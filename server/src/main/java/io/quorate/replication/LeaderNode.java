@@ -114,7 +114,7 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
   }
 
   /** Updates the fields that other threads read. Runs on the loop. */
-void refresh(long nowNanos) {
+  void refresh(long nowNanos) {
     servingState = leader.servingState();
     connected = leader.followers().connected(nowNanos);
     readableUntilNanos = leader.readableUntilNanos();
@@ -162,7 +162,7 @@ void refresh(long nowNanos) {
     long version = leader.lastVersion();
     if (version > before) {
       samples.onAppended(
-          new Revision(leader.leadership().epoch(), version), request.required(), nowNanos);
+          new Revision(leader.leadership().epoch(), version), request.writeQuorum(), nowNanos);
     }
   }
 
@@ -257,7 +257,7 @@ void refresh(long nowNanos) {
 
   @Override
   public CompletionStage<Optional<WriteReport>> find(Revision revision) {
-    return driver.onLoop(() -> Optional.ofNullable(leader.write(revision)).map(reports::write));
+    return driver.onLoop(() -> Optional.ofNullable(leader.findWrite(revision)).map(reports::write));
   }
 
   @Override
@@ -273,11 +273,11 @@ void refresh(long nowNanos) {
   @Override
   public CompletionStage<Convergence> convergence(long timeoutNanos) {
     long deadline = System.nanoTime() + timeoutNanos;
-    Supplier<ConvergenceCheck.ClusterState> standing =
+    Supplier<ConvergenceCheck.ClusterState> clusterState =
         () -> reports.clusterState(isCurrent(), System.nanoTime());
     ConvergenceCheck check =
-        new ConvergenceCheck(new ComparedNodes(loop, leader, links, standing, deadline));
-    return new ConvergenceWait(loop, standing, () -> comparisons.call(check::compare), deadline)
+        new ConvergenceCheck(new ComparedNodes(loop, leader, links, clusterState, deadline));
+    return new ConvergenceWait(loop, clusterState, () -> comparisons.call(check::compare), deadline)
         .start();
   }
 

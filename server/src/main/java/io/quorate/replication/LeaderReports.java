@@ -76,7 +76,7 @@ final class LeaderReports {
         driver.electionStatus(
             leaseLeftNanos(nowNanos),
             leader.servingState().isServing(),
-            Math.max(0, leader.followers().spareNodes(nowNanos))));
+            Math.max(0, leader.followers().failuresTolerated(nowNanos))));
   }
 
   /** Null when confirmed reads need no lease. */

@@ -69,7 +69,7 @@ final class LocalServices implements NodeServices {
           new Transition.Promoted(
               driver.identity().id(),
               outcome.epochState().leadership().epoch(),
-              outcome.epochState().base(),
+              outcome.epochState().startVersion(),
               outcome.epochState().unclean());
       case REFUSED -> new Transition.Refused(outcome.reason(), outcome.votes(), outcome.needed());
       case TIMED_OUT -> new Transition.TimedOut(outcome.reason());
@@ -100,8 +100,8 @@ final class LocalServices implements NodeServices {
   }
 
   @Override
-  public boolean isLastResort() {
-    return driver.publisher().isLastResort();
+  public boolean isLeaderlessWithData() {
+    return driver.publisher().isLeaderlessWithData();
   }
 
   @Override

@@ -297,7 +297,7 @@ public final class NodeDriver {
 
   /** The cluster's ID; null until it is binding. Any thread may call. */
   public @Nullable String clusterId() {
-    ClusterIdentity cluster = core.state().cluster().get();
+    ClusterIdentity cluster = core.state().clusterIdentity().get();
     return cluster.isBinding() ? cluster.hex() : null;
   }
 

@@ -116,7 +116,7 @@ final class PeerRequestDispatcher {
         case ReplicationFormat.PULL ->
             core.onPull(ReplicationFormat.readPull(body), responder::pulled, now);
         case ReplicationFormat.INVITE ->
-            core.onInvite(ReplicationFormat.readInvite(body), responder, now);
+            core.onTimeoutNow(ReplicationFormat.readInvite(body), responder, now);
         case DigestFormat.DIGESTS -> {
           return digests.serveSums();
         }

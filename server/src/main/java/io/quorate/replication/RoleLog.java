@@ -1,11 +1,11 @@
 package io.quorate.replication;
 
-import io.quorate.core.state.ServingState;
-import io.quorate.core.role.RoleState;
 import io.quorate.core.Node;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Membership;
+import io.quorate.core.role.RoleState;
 import io.quorate.core.state.ElectionQuorum;
+import io.quorate.core.state.ServingState;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,9 +19,9 @@ final class RoleLog {
   private static final long WARNING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** The state that was logged last. */
-private ServingState last = ServingState.Basic.FOLLOWER;
+  private ServingState last = ServingState.Basic.FOLLOWER;
 
-/** Whether the node was removed from its cluster at the last call. */
+  /** Whether the node was removed from its cluster at the last call. */
   private boolean removed;
 
   private String loggedClusterId = "";
@@ -65,8 +65,8 @@ private ServingState last = ServingState.Basic.FOLLOWER;
               : "this node is in a cluster again");
     }
     boolean follower = core.role() instanceof RoleState.FollowerRole;
-ServingState state = follower ? ServingState.Basic.FOLLOWER : core.servingState();
-if (state.equals(last)) {
+    ServingState state = follower ? ServingState.Basic.FOLLOWER : core.servingState();
+    if (state.equals(last)) {
       return;
     }
     if (state.isServing()) {
@@ -74,7 +74,7 @@ if (state.equals(last)) {
       LOG.info(
           "leading with epoch {} from version {} on; {}{}",
           epochState.leadership().epoch(),
-          epochState.base(),
+          epochState.startVersion(),
           faultTolerance(core),
           epochState.unclean() ? "; confirmed writes may have been lost before it" : "");
     } else if (!follower) {

@@ -31,7 +31,7 @@ final class RolePublisher {
   private @Nullable LeaderNode predecessor;
 
   private volatile long epoch;
-  private volatile boolean lastResort;
+  private volatile boolean leaderlessWithData;
 
   /**
    * @param subscriber receives the role at the start and at every change
@@ -115,16 +115,17 @@ final class RolePublisher {
       predecessor = null; // another node was elected
       publish(new FollowerNode(driver));
     }
-    // The tracker resumes requests that read the leader's state, and a follower reads the tracker's.
-if (published instanceof LeaderNode leader) {
-leader.refresh(now);
-}
-leaderTracker.refresh(core, now);
-if (published instanceof FollowerNode follower) {
-follower.refresh();
-}
+    // The tracker resumes requests that read the leader's state, and a follower reads the
+    // tracker's.
+    if (published instanceof LeaderNode leader) {
+      leader.refresh(now);
+    }
+    leaderTracker.refresh(core, now);
+    if (published instanceof FollowerNode follower) {
+      follower.refresh();
+    }
     epoch = core.state().epochState().leadership().epoch();
-    lastResort = core.isLeaderlessWithData(now);
+    leaderlessWithData = core.isLeaderlessWithData(now);
     log.logChanges(core, driver.clusterId(), now);
   }
 
@@ -137,7 +138,7 @@ follower.refresh();
     return epoch;
   }
 
-  boolean isLastResort() {
-    return lastResort;
+  boolean isLeaderlessWithData() {
+    return leaderlessWithData;
   }
 }

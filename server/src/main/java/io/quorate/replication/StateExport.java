@@ -63,7 +63,7 @@ final class StateExport {
       return leader.servingState().isServing();
     }
     return core.isCaughtUp()
-        && state.isComplete()
+        && state.isIntact()
         && core.state().appliedVersion() == core.state().lastVersion();
   }
 

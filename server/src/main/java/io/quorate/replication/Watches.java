@@ -73,7 +73,7 @@ final class Watches {
       @Nullable Revision requested, Key prefix, long heartbeatNanos, EventTexts shared) {
     Feed feed = core.feed();
     Revision after = requested == null ? feed.latest() : requested;
-    if (!feed.reachesBackTo(after) || core.state().cluster().get().hasLost(after)) {
+    if (!feed.reachesBackTo(after) || core.state().clusterIdentity().get().hasLost(after)) {
       return new WatchStart.Gone(feed.oldest());
     }
     texts = shared;

@@ -72,7 +72,7 @@ final class FullFollowerTest {
       assertThat(sendChunk(leadership, number)).as("%d", number).isEqualTo(Reply.Verdict.ACCEPTED);
       assertThat(state.store().sizeBytes()).isLessThan(STORE_BYTES + CHUNK_BYTES);
     }
-    assertThat(state.isComplete()).isTrue();
+    assertThat(state.isIntact()).isTrue();
     assertThat(state.appliedVersion()).isEqualTo(200);
     assertThat(state.store().keys()).isEqualTo(KEYS);
     assertThat(state.store().newest(Key.of("old1"))).isNull();
@@ -116,7 +116,7 @@ final class FullFollowerTest {
     for (int number = 0; number < KEYS - 1; number++) {
       assertThat(sendChunk(FIRST, number)).isEqualTo(Reply.Verdict.ACCEPTED);
     }
-    assertThat(append(put("late", 1, KEYS + 1))).isEqualTo(Reply.Verdict.OTHER_SNAPSHOT);
+    assertThat(append(put("late", 1, KEYS + 1))).isEqualTo(Reply.Verdict.UNEXPECTED_CHUNK);
     assertThat(state.appliedVersion()).isEqualTo(KEYS);
   }
 

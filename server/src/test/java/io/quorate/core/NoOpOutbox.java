@@ -37,5 +37,5 @@ public class NoOpOutbox implements Outbox {
   public void pull(int follower, long number, Pull pull) {}
 
   @Override
-  public void invite(int follower, Leadership leadership) {}
+  public void timeoutNow(int follower, Leadership leadership) {}
 }

@@ -76,9 +76,9 @@ final class SettingsMismatchTest {
   @Test
   void followerRejectsALeaderWithAnotherMinWriteQuorumOrLease() {
     assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM + 1, LEASE_NANOS))
-        .isEqualTo(Reply.Verdict.OTHER_MIN_WRITE_QUORUM);
+        .isEqualTo(Reply.Verdict.MIN_WRITE_QUORUM_MISMATCH);
     for (long other : new long[] {0, LEASE_NANOS - 1, LEASE_NANOS + 1}) {
-      assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM, other)).isEqualTo(Reply.Verdict.OTHER_LEASE);
+      assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM, other)).isEqualTo(Reply.Verdict.LEASE_MISMATCH);
     }
     assertThat(state.votedFor()).isEqualTo(Leadership.NONE);
     assertThat(heartbeat(FIRST, MIN_WRITE_QUORUM, LEASE_NANOS)).isEqualTo(Reply.Verdict.ACCEPTED);
@@ -88,8 +88,9 @@ final class SettingsMismatchTest {
   @Test
   void followerDoesNotVoteForACandidateWithAnotherMinWriteQuorumOrLease() {
     assertThat(requestVote(MIN_WRITE_QUORUM + 1, LEASE_NANOS))
-        .isEqualTo(Reply.Verdict.OTHER_MIN_WRITE_QUORUM);
-    assertThat(requestVote(MIN_WRITE_QUORUM, LEASE_NANOS - 1)).isEqualTo(Reply.Verdict.OTHER_LEASE);
+        .isEqualTo(Reply.Verdict.MIN_WRITE_QUORUM_MISMATCH);
+    assertThat(requestVote(MIN_WRITE_QUORUM, LEASE_NANOS - 1))
+        .isEqualTo(Reply.Verdict.LEASE_MISMATCH);
     assertThat(state.votedFor()).isEqualTo(Leadership.NONE);
     assertThat(requestVote(MIN_WRITE_QUORUM, LEASE_NANOS)).isEqualTo(Reply.Verdict.ACCEPTED);
   }
@@ -98,10 +99,10 @@ final class SettingsMismatchTest {
   void probeWithAnotherLeaseIsRejectedAndItsReplyDoesNotCount() {
     heartbeat(FIRST, MIN_WRITE_QUORUM, LEASE_NANOS);
     assertThat(heartbeat(Leadership.NONE, MIN_WRITE_QUORUM, LEASE_NANOS + 1))
-        .isEqualTo(Reply.Verdict.OTHER_LEASE);
-    assertThat(replies.get(1).isEligible()).isFalse();
+        .isEqualTo(Reply.Verdict.LEASE_MISMATCH);
+    assertThat(replies.get(1).hasIntactData()).isFalse();
     assertThat(heartbeat(Leadership.NONE, MIN_WRITE_QUORUM, LEASE_NANOS))
         .isEqualTo(Reply.Verdict.ACCEPTED);
-    assertThat(replies.get(2).isEligible()).isTrue();
+    assertThat(replies.get(2).hasIntactData()).isTrue();
   }
 }

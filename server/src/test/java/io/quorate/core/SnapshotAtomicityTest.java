@@ -44,7 +44,7 @@ final class SnapshotAtomicityTest {
 
   private static void applyFirstWrite(NodeState node) {
     node.voteFor(FIRST);
-    node.enter(LED);
+    node.enterEpoch(LED);
     node.apply(mutation("a", "before", 1, 1));
   }
 
@@ -89,7 +89,7 @@ final class SnapshotAtomicityTest {
     assertThat(state.incoming().isInProgress()).isFalse();
     assertThat(versionOf(A)).isEqualTo(1);
     assertThat(state.head().lastVersion()).isEqualTo(1);
-    assertThat(state.isComplete()).isTrue();
+    assertThat(state.isIntact()).isTrue();
   }
 
   @Test
@@ -119,11 +119,11 @@ final class SnapshotAtomicityTest {
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 0, 0, LED));
     state.incoming().receiveMutation(mutation("a", "shown", 1, 2));
     assertThat(state.store().isPartial()).isTrue();
-    assertThat(state.isComplete()).isFalse();
+    assertThat(state.isIntact()).isFalse();
     state.voteFor(LATER);
     assertThat(state.store().newest(A)).isNull();
     assertThat(state.store().isPartial()).isFalse();
-    assertThat(state.isComplete()).isTrue();
+    assertThat(state.isIntact()).isTrue();
     assertThat(state.isEmpty()).isTrue();
     assertThat(state.store().keys()).isZero();
   }
@@ -132,10 +132,10 @@ final class SnapshotAtomicityTest {
   void enteringTheEpochDirectlyAbandonsTheIncomingSnapshot() {
     state.voteFor(FIRST);
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 0, 0, LED));
-    state.enter(LED);
+    state.enterEpoch(LED);
     assertThat(state.incoming().isInProgress()).isFalse();
     assertThat(state.store().isPartial()).isFalse();
-    assertThat(state.isComplete()).isTrue();
+    assertThat(state.isIntact()).isTrue();
   }
 
   @Test
@@ -148,7 +148,7 @@ final class SnapshotAtomicityTest {
     state.collectTombstones();
     var old = new SnapshotHead(FIRST, 1, 1, 0, 0, LED);
     var chunk = new SnapshotChunk(old, process, 0, true, List.of(mutation("a", "before", 1, 1)));
-    assertThat(follower.onSnapshot(chunk, 0).verdict()).isEqualTo(Reply.Verdict.OTHER_SNAPSHOT);
+    assertThat(follower.onSnapshot(chunk, 0).verdict()).isEqualTo(Reply.Verdict.UNEXPECTED_CHUNK);
     assertThat(state.store().newest(A)).as("deleted, and its tombstone collected").isNull();
     assertThat(state.incoming().isInProgress()).isFalse();
   }
@@ -221,12 +221,12 @@ final class SnapshotAtomicityTest {
     small.incoming().begin(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
     small.incoming().receiveMutation(mutation("a", "after", 1, 2));
     assertThat(small.store().isPartial()).isTrue();
-    assertThat(small.isComplete()).isFalse();
+    assertThat(small.isIntact()).isFalse();
     assertThat(small.head().lastVersion()).isEqualTo(2);
     small.incoming().receiveMutation(mutation("b", "after", 1, 3));
     small.incoming().complete();
     assertThat(small.store().isPartial()).isFalse();
-    assertThat(small.isComplete()).isTrue();
+    assertThat(small.isIntact()).isTrue();
     assertThat(small.store().keys()).isEqualTo(2);
   }
 
@@ -243,7 +243,7 @@ final class SnapshotAtomicityTest {
         .isTrue();
     small.apply(mutation("a", "after", 1, 4));
     assertThat(small.incoming().isInProgress()).isFalse();
-    assertThat(small.isComplete()).isTrue();
+    assertThat(small.isIntact()).isTrue();
     assertThat(small.store().isPartial()).isFalse();
   }
 
@@ -251,13 +251,13 @@ final class SnapshotAtomicityTest {
   @Test
   void pulledStateReplacesRemainsOfAnInPlaceSnapshot() {
     state.voteFor(FIRST);
-    state.enter(LED);
+    state.enterEpoch(LED);
     state.incoming().begin(new SnapshotHead(FIRST, 1, 1, 0, 0, LED));
     state.incoming().receiveMutation(withReceipt(B, 5));
     state.apply(mutation("a", "cut", 1, 4));
     state.voteFor(LATER);
     assertThat(versionOf(B)).as("kept in case no other node has more").isEqualTo(5);
-    assertThat(state.isComplete()).isFalse();
+    assertThat(state.isIntact()).isFalse();
     state.incoming().begin(new SnapshotHead(FIRST, 1, 3, 0, 0, LED));
     state.incoming().receiveMutation(mutation("a", "of another", 1, 3));
     state.incoming().complete();
@@ -268,7 +268,7 @@ final class SnapshotAtomicityTest {
     assertThat(state.head().appliedAbove().size()).isZero();
     assertThat(state.head().lastVersion()).isEqualTo(3);
     assertThat(state.epochState().leadership()).isEqualTo(FIRST);
-    assertThat(state.isComplete()).isFalse();
+    assertThat(state.isIntact()).isFalse();
   }
 
   /**
@@ -278,7 +278,7 @@ final class SnapshotAtomicityTest {
   private static NodeState nodeWithLostState(EpochState entered) {
     NodeState small = new NodeState(1);
     small.voteFor(FIRST);
-    small.enter(entered);
+    small.enterEpoch(entered);
     small.apply(mutation("a", "before", 1, 1));
     small.incoming().begin(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
     small.incoming().receiveMutation(mutation("b", "cut", 1, 3));
@@ -329,7 +329,7 @@ final class SnapshotAtomicityTest {
     state.incoming().begin(new SnapshotHead(FIRST, 1, 1_000, 0, 0, LED));
     state.incoming().receiveMutation(mutation("a", "shown", 1, 1_000));
     state.voteFor(LATER);
-    state.enter(new EpochState(LATER, 990, false, false, List.of()));
+    state.enterEpoch(new EpochState(LATER, 990, false, false, List.of()));
     state.apply(mutation("a", "later", 3, 991));
     assertThat(state.history().holdsAllAfter(990)).isTrue();
     assertThat(versionOf(A)).isEqualTo(991);
@@ -350,12 +350,12 @@ final class SnapshotAtomicityTest {
   void recoveryReadsFromTheLogWhetherASnapshotWasInstalledInPlace() {
     NodeState small = new NodeState(1);
     replayOfPartialSnapshot(small).voted(LATER);
-    assertThat(small.isComplete()).isTrue();
+    assertThat(small.isIntact()).isTrue();
     assertThat(small.epochState()).isEqualTo(LED);
     Replay replay = replayOfPartialSnapshot(state);
     replay.switchedToInPlace();
     replay.voted(LATER);
-    assertThat(state.isComplete()).isFalse();
+    assertThat(state.isIntact()).isFalse();
     assertThat(state.epochState().isAbandoned()).isTrue();
     assertThat(versionOf(A)).isEqualTo(2);
   }
@@ -388,11 +388,11 @@ final class SnapshotAtomicityTest {
     small.incoming().begin(new SnapshotHead(FIRST, 1, 3, 1, 0, LED));
     small.incoming().receiveMutation(mutation("b", "x".repeat(200), 1, 2));
     small.incoming().begin(new SnapshotHead(FIRST, 2, 3, 1, 0, LED));
-    assertThat(small.isComplete()).isFalse();
+    assertThat(small.isIntact()).isFalse();
     small.apply(mutation("b", "x".repeat(200), 1, 2));
     small.apply(mutation("a", "after", 1, 3));
     assertThat(small.incoming().isInProgress()).isFalse();
-    assertThat(small.isComplete()).isTrue();
+    assertThat(small.isIntact()).isTrue();
   }
 
   @Test
@@ -404,7 +404,7 @@ final class SnapshotAtomicityTest {
     small.incoming().begin(new SnapshotHead(second, 1, 9, 0, 0, LED));
     small.incoming().receiveMutation(mutation("b", "cut", 2, 8));
     small.voteFor(LATER);
-    small.enter(new EpochState(LATER, 9, true, true, List.of()));
+    small.enterEpoch(new EpochState(LATER, 9, true, true, List.of()));
     assertThat(small.history().reachesBackTo(new Revision(2, 7))).isFalse();
     assertThat(small.history().reachesBackTo(new Revision(3, 9))).isTrue();
   }

@@ -28,7 +28,7 @@ final class SnapshotBeyondItsVersionTest {
   @BeforeEach
   void installSnapshot() {
     state.voteFor(FIRST);
-    state.enter(LED);
+    state.enterEpoch(LED);
     state.apply(mutation("a", "first", 1, 1));
     state.incoming().begin(new SnapshotHead(FIRST, 1, 2, 1, 0, LED));
     state.incoming().receiveMutation(mutation("b", "beyond", 1, 5));
@@ -36,7 +36,7 @@ final class SnapshotBeyondItsVersionTest {
   }
 
   private static void assertHistoryHasAGapAsLeader(NodeState node) {
-    node.enter(new EpochState(SECOND, 5, true, false, List.of()));
+    node.enterEpoch(new EpochState(SECOND, 5, true, false, List.of()));
     assertThat(node.history().holdsAllAfter(4)).isFalse();
     assertThat(node.history().holdsAllAfter(5)).isTrue();
   }

@@ -66,7 +66,7 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
 
   @Override
   public void append(int index, ProcessIdentity process, List<Mutation> write) {
-    Append append = leader.append(process, write);
+    Append append = leader.newAppendRequest(process, write);
     messages.add(() -> leader.onAppendReply(0, follower.onAppend(append, 1), 1));
   }
 

@@ -161,7 +161,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
                 pending.follower(),
                 Cores.send(
                     followers.get(pending.follower()),
-                    leader.append(pending.process(), pending.write()),
+                    leader.newAppendRequest(pending.process(), pending.write()),
                     nowNanos),
                 nowNanos));
   }
@@ -272,7 +272,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
         new WriteRequest(
             request.changes(),
             request.idempotency(),
-            request.required(),
+            request.writeQuorum(),
             nowNanos + timeoutNanos,
             request.waiter()),
         nowNanos);
@@ -281,7 +281,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
 
   @Override
   public synchronized CompletionStage<Optional<WriteReport>> find(Revision revision) {
-    WriteView write = leader.write(revision);
+    WriteView write = leader.findWrite(revision);
     if (write == null) {
       return CompletableFuture.completedFuture(Optional.empty());
     }

@@ -98,7 +98,7 @@ public class TestNode implements NodeServices {
   }
 
   @Override
-  public boolean isLastResort() {
+  public boolean isLeaderlessWithData() {
     return false;
   }
 

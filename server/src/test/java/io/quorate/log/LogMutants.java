@@ -45,20 +45,20 @@ final class LogMutants {
             "a promise to other nodes counts as persisted before its fsync",
             Invariant.PERSISTED_IS_KEPT,
             "GroupCommit.java",
-            "if (segments.fsynced() < Math.max(wanted, promised)) {",
+            "if (segments.fsynced() < Math.max(wanted, mustFsyncThrough)) {",
             "if (segments.fsynced() < wanted) {"),
         Mutant.of(
             "a vote does not require an fsync",
             Invariant.PERSISTED_IS_KEPT,
             "Log.java",
-            "commit.promise(queue.position()); queue.append(records -> "
+            "commit.requireFsync(queue.position()); queue.append(records -> "
                 + "records.voted(leadership));",
             "queue.append(records -> records.voted(leadership));"),
         Mutant.of(
             "entering an epoch does not require an fsync",
             Invariant.PERSISTED_IS_KEPT,
             "Log.java",
-            "commit.promise(queue.position()); queue.append(records -> "
+            "commit.requireFsync(queue.position()); queue.append(records -> "
                 + "records.entered(entered));",
             "queue.append(records -> records.entered(entered));"),
         Mutant.of(

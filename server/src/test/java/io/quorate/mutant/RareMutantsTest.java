@@ -61,8 +61,8 @@ final class RareMutantsTest {
               "required() <= maxHolders + 1;"),
           Mutant.of(
               "a restored node accepts a node without a cluster header",
-              "ClusterGuardTest#restoredNodeRefusesANodeWithoutHeader",
-              "ClusterGuard.java",
+              "ClusterIdGuardTest#restoredNodeRefusesANodeWithoutHeader",
+              "ClusterIdGuard.java",
               "own.backup() == null || own.isBinding()",
               "true"),
           Mutant.of(

@@ -2,7 +2,7 @@ package io.quorate.bench.peers;
 
 import io.quorate.bench.tools.Bench;
 import io.quorate.loadgen.client.CommandException;
-import io.quorate.loadgen.client.HttpConnectionHandler;
+import io.quorate.loadgen.client.HttpConnection;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Response;
 import java.time.Duration;
@@ -42,13 +42,13 @@ public final class FailoverClients implements AutoCloseable {
     return clients;
   }
 
-  private HttpConnectionHandler connection(int server) {
+  private HttpConnection connection(int server) {
     List<NodeUrl> urls = servers.urls();
     return bench.client().connection(urls.get(server % urls.size()), RESPONSE_TIMEOUT);
   }
 
   /** Sends the next write once this one has completed. */
-  private void write(int client, int server, HttpConnectionHandler connection) {
+  private void write(int client, int server, HttpConnection connection) {
     if (stopped) {
       connection.close();
       return;

@@ -76,15 +76,14 @@ public final class HttpClient implements AutoCloseable {
   }
 
   /** A connection to {@code node}, opened by its first request, and again after it was lost. */
-  public HttpConnectionHandler connection(NodeUrl node, Duration responseTimeout) {
+  public HttpConnection connection(NodeUrl node, Duration responseTimeout) {
     EventLoop loop = group.next();
-    return new HttpConnectionHandler(
-        loop, clock, bootstrap.clone(loop), node, access, responseTimeout);
+    return new HttpConnection(loop, clock, bootstrap.clone(loop), node, access, responseTimeout);
   }
 
   /** Sends one request on its own connection, and waits for the response or a timeout. */
   public Response execute(NodeUrl node, Request request, Duration responseTimeout) {
-    try (HttpConnectionHandler connection = connection(node, responseTimeout)) {
+    try (HttpConnection connection = connection(node, responseTimeout)) {
       return connection.submit(request).join();
     }
   }

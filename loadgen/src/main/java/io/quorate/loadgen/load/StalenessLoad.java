@@ -2,7 +2,7 @@ package io.quorate.loadgen.load;
 
 import io.netty.channel.EventLoop;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.HttpConnectionHandler;
+import io.quorate.loadgen.client.HttpConnection;
 import io.quorate.loadgen.client.KeyVersion;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Request;
@@ -29,8 +29,8 @@ public final class StalenessLoad implements AutoCloseable {
   private record Written(String key, KeyVersion version, long confirmedNanos) {}
 
   private final EventLoop loop;
-  private final HttpConnectionHandler leader;
-  private final List<HttpConnectionHandler> followers;
+  private final HttpConnection leader;
+  private final List<HttpConnection> followers;
   private final String putSuffix;
   private final String timeoutParameter;
   private final WriteLog log;
@@ -171,6 +171,6 @@ public final class StalenessLoad implements AutoCloseable {
   public void close() {
     end();
     leader.close();
-    followers.forEach(HttpConnectionHandler::close);
+    followers.forEach(HttpConnection::close);
   }
 }

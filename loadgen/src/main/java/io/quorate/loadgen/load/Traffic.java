@@ -3,7 +3,7 @@ package io.quorate.loadgen.load;
 import io.netty.buffer.ByteBuf;
 import io.quorate.charts.Sweep;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.HttpConnectionHandler;
+import io.quorate.loadgen.client.HttpConnection;
 import io.quorate.loadgen.client.NodeUrl;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -141,7 +141,7 @@ public final class Traffic implements AutoCloseable {
     return writesBegun;
   }
 
-  HttpConnectionHandler connect(int node) {
+  HttpConnection connect(int node) {
     return client.connection(nodes.get(node), config.responseTimeout());
   }
 

@@ -2,7 +2,7 @@ package io.quorate.loadgen.load;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.quorate.loadgen.client.HttpConnectionHandler;
+import io.quorate.loadgen.client.HttpConnection;
 import io.quorate.loadgen.client.KeyVersion;
 import io.quorate.loadgen.client.Response;
 import java.util.function.Consumer;
@@ -19,7 +19,7 @@ final class Worker implements Consumer<Response> {
   private static final int REQUEST_BYTES = 512;
 
   private final Traffic traffic;
-  private final @Nullable HttpConnectionHandler[] connections;
+  private final @Nullable HttpConnection[] connections;
 
   /** Reused for every request. Invariant: any other reference belongs to a pending write. */
   private ByteBuf request = ByteBufAllocator.DEFAULT.directBuffer(REQUEST_BYTES);
@@ -33,7 +33,7 @@ final class Worker implements Consumer<Response> {
 
   Worker(Traffic traffic, int nodes) {
     this.traffic = traffic;
-    connections = new HttpConnectionHandler[nodes];
+    connections = new HttpConnection[nodes];
   }
 
   /** Sends the next request of the mix. No request may be in flight. */
@@ -47,7 +47,7 @@ final class Worker implements Consumer<Response> {
     }
     request.clear();
     int node = traffic.encodeNext(this, request);
-    HttpConnectionHandler connection = connections[node];
+    HttpConnection connection = connections[node];
     if (connection == null) {
       connection = traffic.connect(node);
       connections[node] = connection;
@@ -123,7 +123,7 @@ final class Worker implements Consumer<Response> {
       }
     }
     inFlight = false;
-    for (HttpConnectionHandler connection : connections) {
+    for (HttpConnection connection : connections) {
       if (connection != null) {
         connection.close();
       }

@@ -3,7 +3,7 @@ package io.quorate.loadgen.sweep;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.json.JsonValue;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.HttpConnectionHandler;
+import io.quorate.loadgen.client.HttpConnection;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Request;
@@ -66,11 +66,11 @@ public final class ReplicaVerifier {
     String digest = checkLeaderReport(leader, followers.size(), stop);
     List<NodeUrl> nodes = new ArrayList<>(List.of(leader));
     nodes.addAll(followers);
-    List<HttpConnectionHandler> connections =
+    List<HttpConnection> connections =
         nodes.stream().map(node -> client.connection(node, RESPONSE_SLACK)).toList();
     requireDistinct(nodes, connections);
     int compared = readAll(nodes, connections, keys, stop);
-    connections.forEach(HttpConnectionHandler::close);
+    connections.forEach(HttpConnection::close);
     if (compared < keys.size()) {
       problem("only " + compared + " of " + keys.size() + " keys were compared on every node");
     }
@@ -112,7 +112,7 @@ public final class ReplicaVerifier {
   /** Waits for the leader's response, or for the user's stop. */
   private Response convergence(NodeUrl leader, StopSignal stop) {
     String target = "/v1/convergence?timeout=" + convergenceTimeout.toMillis() + "ms";
-    try (HttpConnectionHandler connection =
+    try (HttpConnection connection =
         client.connection(leader, convergenceTimeout.plus(RESPONSE_SLACK))) {
       CompletableFuture<Response> response = connection.submit(Request.get(target));
       while (!response.isDone()) {
@@ -125,7 +125,7 @@ public final class ReplicaVerifier {
   }
 
   /** Reports a node that is reachable under two URLs: it is only one replica. */
-  private void requireDistinct(List<NodeUrl> nodes, List<HttpConnectionHandler> connections) {
+  private void requireDistinct(List<NodeUrl> nodes, List<HttpConnection> connections) {
     List<CompletableFuture<Response>> pending =
         connections.stream().map(each -> each.submit(Request.get("/v1/status"))).toList();
     Map<String, NodeUrl> byIncarnation = new HashMap<>();
@@ -146,10 +146,7 @@ public final class ReplicaVerifier {
 
   /** Reads every key from every node, and returns how many were compared on all of them. */
   private int readAll(
-      List<NodeUrl> nodes,
-      List<HttpConnectionHandler> connections,
-      List<Integer> keys,
-      StopSignal stop) {
+      List<NodeUrl> nodes, List<HttpConnection> connections, List<Integer> keys, StopSignal stop) {
     boolean[] unreadable = new boolean[nodes.size()];
     int compared = 0;
     for (int key : keys) {

@@ -7,8 +7,8 @@ import java.util.List;
  *
  * @param leadership {@link Leadership#NONE} if the node has entered no epoch; {@link
  *     Leadership#isAbandoned abandoned} if it has lost that epoch's state
- * @param base the version at which the node entered: through it, the node's state equalled the
- *     leader's
+ * @param startVersion the version at which the node entered: through it, the node's state equalled
+ *     the leader's
  * @param ledBySelf whether the node is the epoch's leader, or was until it lost its state
  * @param unclean whether confirmed writes may have been lost, in this epoch or an ancestor, through
  *     a forced promotion or an election without disks
@@ -16,7 +16,7 @@ import java.util.List;
  */
 public record EpochState(
     Leadership leadership,
-    long base,
+    long startVersion,
     boolean ledBySelf,
     boolean unclean,
     List<Ancestor> ancestors) {

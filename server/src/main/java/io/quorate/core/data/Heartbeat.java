@@ -5,7 +5,7 @@ package io.quorate.core.data;
  * a leadership, the message is a pre-vote request.
  *
  * @param leadership {@link Leadership#NONE} in a pre-vote request
- * @param base the version at which the leadership began
+ * @param startVersion the version at which the leadership began
  * @param process the receiver's process; {@link ProcessIdentity#NONE} if the sender does not know
  *     it yet
  * @param elected whether the sender won an election. Only then does a node with data of another
@@ -21,7 +21,7 @@ package io.quorate.core.data;
 public record Heartbeat(
     Leadership leadership,
     ProcessIdentity process,
-    long base,
+    long startVersion,
     boolean elected,
     boolean unclean,
     long lastVersion,

@@ -177,7 +177,7 @@ public record Membership(
   }
 
   /** A copy in which the latest change can no longer be undone. */
-  public Membership settled() {
+  public Membership leaveJoint() {
     return with(config.settled());
   }
 

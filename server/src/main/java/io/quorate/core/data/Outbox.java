@@ -46,5 +46,5 @@ public interface Outbox {
   void pull(int follower, long number, Pull pull);
 
   /** Invites a follower to start an election at once: the equivalent of Raft's TimeoutNow. */
-  void invite(int follower, Leadership leadership);
+  void timeoutNow(int follower, Leadership leadership);
 }

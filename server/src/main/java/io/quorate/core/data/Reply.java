@@ -44,24 +44,24 @@ public record Reply(
   public enum Verdict {
     ACCEPTED,
     /** The request was meant for another incarnation or boot. */
-    OTHER_PROCESS,
+    WRONG_PROCESS,
     /**
      * The node has voted in a later epoch, or for another candidate in this one. Or it has not
      * entered this epoch, or has data of another leadership.
      */
     OTHER_LEADERSHIP,
     /** The node does not expect this snapshot chunk. */
-    OTHER_SNAPSHOT,
+    UNEXPECTED_CHUNK,
     /** The node cannot vote yet, because a leader may still hold a lease from it. */
     LEASED,
     /** The node has a different minimum write quorum. */
-    OTHER_MIN_WRITE_QUORUM,
+    MIN_WRITE_QUORUM_MISMATCH,
     /** The node has a different lease duration, or none because it has no disk. */
-    OTHER_LEASE,
+    LEASE_MISMATCH,
     /** The node's disk or store is full. */
     FULL,
     /** The candidate has missed the latest membership change. */
-    OTHER_MEMBERS
+    STALE_MEMBERSHIP
   }
 
   /**
@@ -179,8 +179,8 @@ public record Reply(
    * Whether the node's vote or lease may count towards a quorum: it has the same settings as the
    * requester, has entered an epoch, and still has everything that it acknowledged.
    */
-  public boolean isEligible() {
-    if (verdict == Verdict.OTHER_MIN_WRITE_QUORUM || verdict == Verdict.OTHER_LEASE) {
+  public boolean hasIntactData() {
+    if (verdict == Verdict.MIN_WRITE_QUORUM_MISMATCH || verdict == Verdict.LEASE_MISMATCH) {
       return false;
     }
     return complete && !isUninitialised();

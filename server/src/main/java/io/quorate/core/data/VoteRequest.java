@@ -4,8 +4,8 @@ package io.quorate.core.data;
  * A candidate's request for a vote. As with a prepare in Paxos, the voter promises to refuse every
  * lower epoch, and does not compare its data with the candidate's.
  *
- * @param candidate the leadership to vote for
- * @param released a leadership whose own leader has already voted for the candidate, which voids
+ * @param proposed the leadership to vote for
+ * @param resigned a leadership whose own leader has already voted for the candidate, which voids
  *     its leases; else {@link Leadership#NONE}
  * @param force whether to ignore leases, at the risk of losing confirmed writes
  * @param minWriteQuorum the cluster's minimum write quorum
@@ -13,8 +13,8 @@ package io.quorate.core.data;
  * @param membersEpoch the {@link JointConfig#epoch} of the candidate's membership
  */
 public record VoteRequest(
-    Leadership candidate,
-    Leadership released,
+    Leadership proposed,
+    Leadership resigned,
     boolean force,
     int minWriteQuorum,
     long leaseNanos,

@@ -46,7 +46,7 @@ public final class Election {
 
   private final ElectionSettings settings;
   private final NodeState state;
-  private final Follower self;
+  private final Follower localVoter;
   private final PersistenceWaits persistence;
   private final Outbox outbox;
   private final LeaderLimits limits;
@@ -74,7 +74,7 @@ public final class Election {
   public Election(
       ElectionSettings settings,
       NodeState state,
-      Follower self,
+      Follower localVoter,
       PersistenceWaits persistence,
       Membership members,
       LeaderLimits limits,
@@ -83,7 +83,7 @@ public final class Election {
       long nowNanos) {
     this.settings = settings;
     this.state = state;
-    this.self = self;
+    this.localVoter = localVoter;
     this.persistence = persistence;
     this.outbox = outbox;
     this.limits = limits;
@@ -91,8 +91,8 @@ public final class Election {
     this.progressNanos = nowNanos;
     this.members = members;
     this.electorate =
-        new Electorate(state, self.process(), members, settings.maxMissingVoters(), numbers);
-    this.preVote = new PreVote(settings, electorate, state, self, limits, outbox, nowNanos);
+        new Electorate(state, localVoter.process(), members, settings.maxMissingVoters(), numbers);
+    this.preVote = new PreVote(settings, electorate, state, localVoter, limits, outbox, nowNanos);
     this.votes = preVote.votes();
     this.reason = preVote.reason();
   }
@@ -135,7 +135,7 @@ public final class Election {
    */
   public boolean isReadable() {
     return electorate.isAlone()
-        && electorate.isSelfEligible()
+        && electorate.hasIntactData()
         && leadership.epoch() > 0
         && runsFor(state.votedFor());
   }
@@ -241,7 +241,7 @@ public final class Election {
   }
 
   /** Handles the reply to a pre-vote request. */
-  public void onHeartbeatReply(int peer, long number, Reply reply, long nowNanos) {
+  public void onPreVoteReply(int peer, long number, Reply reply, long nowNanos) {
     Peer from = electorate.peer(peer);
     boolean expected = from.acceptReply(number);
     // A non-voter may belong to another cluster, so its membership is ignored.
@@ -276,7 +276,13 @@ public final class Election {
         new Leadership(electorate.latestEpoch() + 1 + skippedEpochs(), settings.leadershipId());
     voteCollector =
         new VoteCollector(
-            settings, leadership, electorate, self, persistence, outbox, limits.heartbeatNanos());
+            settings,
+            leadership,
+            electorate,
+            localVoter,
+            persistence,
+            outbox,
+            limits.heartbeatNanos());
     enter(Stage.VOTING, nowNanos);
     requestVotes(nowNanos);
   }
@@ -329,13 +335,13 @@ public final class Election {
       return;
     }
     List<Peer> voters = collector.eligibleVoters(nowNanos);
-    votes = electorate.tally(electorate.isSelfEligible(), voters);
+    votes = electorate.tally(electorate.hasIntactData(), voters);
     reason = electorate.describeShortfall(votes, "has votes from", peer -> peer.voteReply);
     boolean waited = settings.hasWaited(stageSinceNanos, limits, nowNanos);
     boolean enough = newCluster ? collector.allVoted(nowNanos) : votes.isEnough();
     if (enough ? (collector.allReachableVoted(nowNanos) || waited) : (settings.force() && waited)) {
       withoutQuorum = !enough;
-      statePull = new StatePull(state, self, leadership, voters, outbox);
+      statePull = new StatePull(state, localVoter, leadership, voters, outbox);
       enter(Stage.PULLING, nowNanos);
       advancePull(nowNanos);
     }
@@ -351,23 +357,24 @@ public final class Election {
       reason = pull.reason();
       return;
     }
-    state.cluster().propose(leadership.epoch(), leadership.id());
-    state.enter(new EpochState(leadership, base(pull), true, isUnclean(), pull.ancestors()));
-    if (settings.cause() == ElectionSettings.Cause.MOVED) {
+    state.clusterIdentity().propose(leadership.epoch(), leadership.id());
+    state.enterEpoch(
+        new EpochState(leadership, startVersion(pull), true, isUnclean(), pull.ancestors()));
+    if (settings.cause() == ElectionSettings.Cause.ADDRESS_CHANGE) {
       state.storeMembership(members);
     }
     if (settings.cause() == ElectionSettings.Cause.MEMBERSHIP_CHANGE
         || electorate.membersEpoch() > 0) {
       // A forced election settles the change, because the outgoing voters may be gone for good.
       state.storeMembership(
-          (withoutQuorum ? members.settled() : members).atEpoch(leadership.epoch()));
+          (withoutQuorum ? members.leaveJoint() : members).atEpoch(leadership.epoch()));
     }
     enter(Stage.PERSISTING, nowNanos);
     persistence.afterPersisted(() -> stage = stage == Stage.PERSISTING ? Stage.WON : stage);
   }
 
   /** Only a cluster's first leadership begins at 0, and only its followers may enter it empty. */
-  private long base(StatePull pull) {
+  private long startVersion(StatePull pull) {
     return newCluster
         ? 0
         : Math.max(1, Math.max(electorate.newestVersion(), pull.highestVersion()));
@@ -408,7 +415,7 @@ public final class Election {
     Peer failed = electorate.peer(peer);
     failed.onRequestFailed();
     if (stage == Stage.PRE_VOTE) {
-      failed.lastReply = null;
+      failed.preVoteReply = null;
     }
   }
 
@@ -416,12 +423,14 @@ public final class Election {
   public LeaderSettings leaderSettings() {
     StatePull pull = statePull;
     return new LeaderSettings(
-        self.process(),
-        state.epochState().base(),
+        localVoter.process(),
+        state.epochState().startVersion(),
         true,
         state.epochState().unclean(),
         settings.minWriteQuorum(),
         settings.leaseNanos(),
-        newCluster ? electorate.votedIncarnations() : pull == null ? Set.of() : pull.merged());
+        newCluster
+            ? electorate.votedIncarnations()
+            : pull == null ? Set.of() : pull.mergedIncarnations());
   }
 }

@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 public final class ElectionSchedule {
 
   /** With manual failover, a leader that stepped down runs again after this many link timeouts. */
-  private static final int RETURN_TIMEOUTS = 12;
+  private static final int REELECTION_DELAY_TIMEOUTS = 12;
 
   /**
    * Link timeouts between elections at new addresses: time for a pause and a pre-vote at the stored
    * ones.
    */
-  private static final int MOVE_PAUSE_TIMEOUTS = 4;
+  private static final int ADDRESS_CHANGE_PAUSE_TIMEOUTS = 4;
 
   private final LeaderLimits limits;
 
@@ -31,23 +31,23 @@ public final class ElectionSchedule {
   /**
    * The epoch that this node gave up for a membership change. Voters need not wait for its lease.
    */
-  private Leadership released = Leadership.NONE;
+  private Leadership resigned = Leadership.NONE;
 
   /**
    * The configured nodes, if they may be the stored ones at new addresses; null once there is a
    * leader.
    */
-  private @Nullable Membership moved;
+  private @Nullable Membership readdressedMembers;
 
-  private long nextMoveNanos;
+  private long nextAddressChangeNanos;
 
   public ElectionSchedule(LeaderLimits limits) {
     this.limits = limits;
   }
 
   public void start(@Nullable Membership movedMembers, long nowNanos) {
-    moved = movedMembers;
-    nextMoveNanos = nowNanos;
+    readdressedMembers = movedMembers;
+    nextAddressChangeNanos = nowNanos;
     lastDefeatNanos = nowNanos - limits.linkTimeoutNanos();
   }
 
@@ -61,8 +61,8 @@ public final class ElectionSchedule {
     return ledLast;
   }
 
-  public Leadership released() {
-    return released;
+  public Leadership resigned() {
+    return resigned;
   }
 
   public boolean isDue(long nowNanos) {
@@ -74,21 +74,21 @@ public final class ElectionSchedule {
   }
 
   /** The nodes at their new addresses, if an election among them is due; else null. */
-  public @Nullable Membership dueMove(long nowNanos) {
-    return nowNanos >= nextMoveNanos ? moved : null;
+  public @Nullable Membership dueAddressChange(long nowNanos) {
+    return nowNanos >= nextAddressChangeNanos ? readdressedMembers : null;
   }
 
   public void onWon() {
-    released = Leadership.NONE;
+    resigned = Leadership.NONE;
     ledLast = true;
-    moved = null;
+    readdressedMembers = null;
   }
 
   public void onLost(Election election, long nowNanos) {
     Cause cause = election.cause();
     lastDefeatNanos = nowNanos;
-    if (cause == Cause.MOVED) {
-      nextMoveNanos = nowNanos + MOVE_PAUSE_TIMEOUTS * limits.linkTimeoutNanos();
+    if (cause == Cause.ADDRESS_CHANGE) {
+      nextAddressChangeNanos = nowNanos + ADDRESS_CHANGE_PAUSE_TIMEOUTS * limits.linkTimeoutNanos();
     }
     ledLast = (cause == Cause.LED_LAST || ledLast) && !election.isReplaced();
     long pauseNanos =
@@ -102,24 +102,25 @@ public final class ElectionSchedule {
 
   public void onSteppedDown(boolean automaticFailover, long nowNanos) {
     ledLast = !automaticFailover;
-    notBeforeNanos = ledLast ? nowNanos + RETURN_TIMEOUTS * limits.linkTimeoutNanos() : nowNanos;
+    notBeforeNanos =
+        ledLast ? nowNanos + REELECTION_DELAY_TIMEOUTS * limits.linkTimeoutNanos() : nowNanos;
   }
 
   /** The node gave up this epoch for a membership change, and runs again if the change fails. */
-  public void onReleased(Leadership ended, long nowNanos) {
-    released = ended;
+  public void onResigned(Leadership ended, long nowNanos) {
+    resigned = ended;
     ledLast = true;
     notBeforeNanos = nowNanos;
   }
 
   /** The node no longer runs just because it led last. */
-  public void cancelReturn() {
+  public void cancelReelection() {
     ledLast = false;
   }
 
   public void onFollowing() {
-    moved = null;
+    readdressedMembers = null;
     ledLast = false;
-    released = Leadership.NONE;
+    resigned = Leadership.NONE;
   }
 }

@@ -8,7 +8,7 @@ import io.quorate.core.state.LeaderLimits;
  *
  * @param cause why the election was started
  * @param force whether to win without an election quorum, and to ignore leases
- * @param released a leadership that this process gave up, which voids its leases; else {@link
+ * @param resigned a leadership that this process gave up, which voids its leases; else {@link
  *     Leadership#NONE}
  * @param leadershipId random
  * @param durable whether the nodes have disks; without them, confirmed writes may always be lost
@@ -19,7 +19,7 @@ import io.quorate.core.state.LeaderLimits;
 public record ElectionSettings(
     Cause cause,
     boolean force,
-    Leadership released,
+    Leadership resigned,
     long leadershipId,
     boolean durable,
     int minWriteQuorum,
@@ -39,12 +39,12 @@ public record ElectionSettings(
      * The configured addresses differ from the stored ones. Every node must vote from its new
      * address with its data intact, which proves that the nodes moved and were not replaced.
      */
-    MOVED
+    ADDRESS_CHANGE
   }
 
   /** At most this many voters may be missing. */
   int maxMissingVoters() {
-    return cause == Cause.MOVED ? 0 : minWriteQuorum;
+    return cause == Cause.ADDRESS_CHANGE ? 0 : minWriteQuorum;
   }
 
   /** Whether the node retries this election without an operator. */

@@ -22,24 +22,24 @@ import org.jspecify.annotations.Nullable;
 /** A candidate's view of all nodes of the cluster. Owned by {@link Election}. */
 final class Electorate {
 
-  private final NodeState self;
+  private final NodeState state;
   private final ProcessIdentity process;
   private final Membership members;
   private final int minWriteQuorum;
   private final List<Peer> peers = new ArrayList<>();
 
   /**
-   * @param self this node's state
+   * @param state this node's state
    * @param process this node's process; a peer with the same one is this node under a second name
    * @param members the membership that holds the election, which includes this node
    */
   Electorate(
-      NodeState self,
+      NodeState state,
       ProcessIdentity process,
       Membership members,
       int minWriteQuorum,
       RequestNumbers numbers) {
-    this.self = self;
+    this.state = state;
     this.process = process;
     this.members = members;
     this.minWriteQuorum = minWriteQuorum;
@@ -109,48 +109,49 @@ final class Electorate {
         || peers.stream()
             .filter(this::isVoter)
             .anyMatch(
-                peer -> peer.lastReply != null && peer.lastReply.process().sharesDataWith(other));
+                peer ->
+                    peer.preVoteReply != null && peer.preVoteReply.process().sharesDataWith(other));
   }
 
   boolean allResponded() {
-    return peers.stream().allMatch(peer -> peer.lastReply != null);
+    return peers.stream().allMatch(peer -> peer.preVoteReply != null);
   }
 
   boolean allRespondedOrFailed() {
-    return peers.stream().allMatch(peer -> peer.lastReply != null || peer.failed);
+    return peers.stream().allMatch(peer -> peer.preVoteReply != null || peer.failed);
   }
 
   /** Whether every node is known to have never held any data. */
   boolean isNewCluster() {
-    return self.isUninitialised() && peers.stream().allMatch(Peer::isUninitialised);
+    return state.isUninitialised() && peers.stream().allMatch(Peer::isUninitialised);
   }
 
   /** Whether this node's own vote counts: it still has everything that it acknowledged. */
-  boolean isSelfEligible() {
-    return self.isComplete() && !self.isUninitialised();
+  boolean hasIntactData() {
+    return state.isIntact() && !state.isUninitialised();
   }
 
   /** Counts the eligible voters that have responded, this node included. */
   Tally reachable() {
-    return tally(isSelfEligible(), eligiblePeers(peer -> peer.lastReply, reply -> true));
+    return tally(hasIntactData(), eligiblePeers(peer -> peer.preVoteReply, reply -> true));
   }
 
   /**
    * Counts the reachable voters that could vote now: no leader holds a lease from them, or the
    * leader that does is reachable and can be made to vote first.
    *
-   * @param released a leadership that this node gave up, which voids its leases
+   * @param resigned a leadership that this node gave up, which voids its leases
    * @param selfLeftNanos how long a leader still holds a lease from this node
    */
-  Tally freeToVote(Leadership released, long selfLeftNanos) {
+  Tally freeToVote(Leadership resigned, long selfLeftNanos) {
     Peer leader = leader();
     Leadership current =
-        leader == null || leader.lastReply == null ? released : leader.lastReply.leadership();
-    boolean selfFree = selfLeftNanos == 0 || current.equals(self.votedFor());
+        leader == null || leader.preVoteReply == null ? resigned : leader.preVoteReply.leadership();
+    boolean selfFree = selfLeftNanos == 0 || current.equals(state.votedFor());
     return tally(
-        isSelfEligible() && selfFree,
+        hasIntactData() && selfFree,
         eligiblePeers(
-            peer -> peer.lastReply,
+            peer -> peer.preVoteReply,
             reply -> reply.leaseLeftNanos() == 0 || reply.votedFor().equals(current)));
   }
 
@@ -168,7 +169,7 @@ final class Electorate {
       Reply reply = replyOf.apply(peer);
       if (reply != null
           && isVoter(peer)
-          && reply.isEligible()
+          && reply.hasIntactData()
           && filter.test(reply)
           && disks.add(reply.process().incarnation())) {
         eligible.add(peer);
@@ -180,7 +181,7 @@ final class Electorate {
   /** The names of the peers from which a leader still holds a lease. */
   String leasedNames() {
     return peers.stream()
-        .filter(peer -> peer.lastReply != null && peer.lastReply.leaseLeftNanos() > 0)
+        .filter(peer -> peer.preVoteReply != null && peer.preVoteReply.leaseLeftNanos() > 0)
         .map(peer -> peer.name)
         .collect(Collectors.joining(", "));
   }
@@ -190,7 +191,7 @@ final class Electorate {
     Peer latest = null;
     long epoch = 0;
     for (Peer peer : peers) {
-      Reply reply = peer.lastReply;
+      Reply reply = peer.preVoteReply;
       if (reply != null && reply.leading() && !peer.failed && isVoter(peer)) {
         if (latest == null || reply.leadership().epoch() > epoch) {
           latest = peer;
@@ -204,10 +205,10 @@ final class Electorate {
   /** A node that leads, or has entered a later epoch than this node; null when there is none. */
   @Nullable Peer successor() {
     for (Peer peer : peers) {
-      Reply reply = peer.lastReply;
+      Reply reply = peer.preVoteReply;
       if (reply != null && isVoter(peer)) {
-        boolean later = reply.leadership().epoch() > self.epochState().leadership().epoch();
-        if (reply.leading() || (!self.isUninitialised() && later)) {
+        boolean later = reply.leadership().epoch() > state.epochState().leadership().epoch();
+        if (reply.leading() || (!state.isUninitialised() && later)) {
           return peer;
         }
       }
@@ -224,8 +225,8 @@ final class Electorate {
   int peersAhead() {
     int ahead = 0;
     for (Peer peer : peers) {
-      Reply reply = peer.lastReply;
-      if (reply != null && isVoter(peer) && reply.isEligible() && isAhead(reply)) {
+      Reply reply = peer.preVoteReply;
+      if (reply != null && isVoter(peer) && reply.hasIntactData() && isAhead(reply)) {
         ahead++;
       }
     }
@@ -236,16 +237,16 @@ final class Electorate {
     Revision theirs = new Revision(reply.leadership().epoch(), reply.appliedVersion());
     int compared =
         theirs.compareTo(
-            new Revision(self.epochState().leadership().epoch(), self.applied().through()));
+            new Revision(state.epochState().leadership().epoch(), state.applied().through()));
     return compared == 0 ? reply.process().incarnation() > process.incarnation() : compared > 0;
   }
 
   /** The highest epoch in which this node or any responding peer has voted. */
   long latestEpoch() {
-    long latest = self.votedFor().epoch();
+    long latest = state.votedFor().epoch();
     for (Peer peer : peers) {
-      if (peer.lastReply != null) {
-        latest = Math.max(latest, peer.lastReply.votedFor().epoch());
+      if (peer.preVoteReply != null) {
+        latest = Math.max(latest, peer.preVoteReply.votedFor().epoch());
       }
     }
     return latest;
@@ -253,10 +254,10 @@ final class Electorate {
 
   /** The newest version at this node or in any pre-vote reply. */
   long newestVersion() {
-    long newest = self.lastVersion();
+    long newest = state.lastVersion();
     for (Peer peer : peers) {
-      if (peer.lastReply != null) {
-        newest = Math.max(newest, peer.lastReply.lastVersion());
+      if (peer.preVoteReply != null) {
+        newest = Math.max(newest, peer.preVoteReply.lastVersion());
       }
     }
     return newest;
@@ -287,18 +288,18 @@ final class Electorate {
         missing.add(peer.name + " " + peer.describeSilence());
       } else if (reply.verdict() != Reply.Verdict.ACCEPTED) {
         missing.add(peer.name + " " + Peer.describeRefusal(reply));
-      } else if (!reply.isEligible()) {
+      } else if (!reply.hasIntactData()) {
         missing.add(peer.name + " has lost its data, or never had any");
       }
     }
-    if (!isSelfEligible()) {
+    if (!hasIntactData()) {
       missing.add("this node has lost its data, or never had any");
     }
     return "the election needs "
         + tally.needed()
         + (tally.needed() == 1 ? " voter" : " voters")
         + " with intact data"
-        + (self.isUninitialised() ? " (all " + (peers.size() + 1) + " in a new cluster)" : "")
+        + (state.isUninitialised() ? " (all " + (peers.size() + 1) + " in a new cluster)" : "")
         + (", and " + verb + " " + tally.nodes())
         + (missing.isEmpty() ? "" : ": " + String.join(", ", missing))
         + "; without them, confirmed writes that only they hold could be lost";

@@ -12,7 +12,7 @@ final class Peer {
   final String name;
 
   /** The latest reply to a pre-vote request; null if there is none. */
-  @Nullable Reply lastReply;
+  @Nullable Reply preVoteReply;
 
   /** The latest reply to a vote request; null if there is none. */
   @Nullable Reply voteReply;
@@ -92,10 +92,10 @@ final class Peer {
   }
 
   boolean isUninitialised() {
-    return lastReply != null
-        && lastReply.verdict() == Reply.Verdict.ACCEPTED
-        && lastReply.isUninitialised()
-        && lastReply.isEmpty();
+    return preVoteReply != null
+        && preVoteReply.verdict() == Reply.Verdict.ACCEPTED
+        && preVoteReply.isUninitialised()
+        && preVoteReply.isEmpty();
   }
 
   /** Why there is no reply, worded to follow the peer's name. */
@@ -108,13 +108,13 @@ final class Peer {
     return switch (reply.verdict()) {
       case ACCEPTED -> "has no usable data";
       case LEASED -> "is still bound by a leader's lease";
-      case OTHER_MIN_WRITE_QUORUM -> "has a different MIN_WRITE_QUORUM";
-      case OTHER_LEASE -> "has a different LEASE_MS from this node, or no DATA_DIR";
+      case MIN_WRITE_QUORUM_MISMATCH -> "has a different MIN_WRITE_QUORUM";
+      case LEASE_MISMATCH -> "has a different LEASE_MS from this node, or no DATA_DIR";
       case OTHER_LEADERSHIP ->
           "has voted for another candidate in epoch " + reply.votedFor().epoch();
-      case OTHER_PROCESS, OTHER_SNAPSHOT -> "has restarted";
+      case WRONG_PROCESS, UNEXPECTED_CHUNK -> "has restarted";
       case FULL -> Reply.NO_CAPACITY;
-      case OTHER_MEMBERS -> "has a newer membership";
+      case STALE_MEMBERSHIP -> "has a newer membership";
     };
   }
 }

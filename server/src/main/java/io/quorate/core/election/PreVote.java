@@ -31,7 +31,7 @@ final class PreVote {
   private final ElectionSettings settings;
   private final Electorate electorate;
   private final NodeState state;
-  private final Follower self;
+  private final Follower localVoter;
   private final LeaderLimits limits;
   private final Outbox outbox;
   private final long sinceNanos;
@@ -43,14 +43,14 @@ final class PreVote {
       ElectionSettings settings,
       Electorate electorate,
       NodeState state,
-      Follower self,
+      Follower localVoter,
       LeaderLimits limits,
       Outbox outbox,
       long nowNanos) {
     this.settings = settings;
     this.electorate = electorate;
     this.state = state;
-    this.self = self;
+    this.localVoter = localVoter;
     this.limits = limits;
     this.outbox = outbox;
     this.sinceNanos = nowNanos;
@@ -80,7 +80,7 @@ final class PreVote {
   }
 
   void onReply(Peer from, Reply reply, long nowNanos) {
-    from.lastReply = reply;
+    from.preVoteReply = reply;
     from.roundTripNanos = nowNanos - from.sentNanos;
     from.retryWhenLeaseEnds(reply, nowNanos);
   }
@@ -90,14 +90,14 @@ final class PreVote {
         switch (settings.cause()) {
           case PROMOTION -> null;
           case LED_LAST, MEMBERSHIP_CHANGE -> electorate.successor();
-          case TIMEOUT, MOVED -> electorate.leader();
+          case TIMEOUT, ADDRESS_CHANGE -> electorate.leader();
         };
-    if (successor != null && successor.lastReply != null) {
+    if (successor != null && successor.preVoteReply != null) {
       reason =
           "another leadership has begun: "
               + successor.name
               + " is at epoch "
-              + successor.lastReply.votedFor().epoch();
+              + successor.preVoteReply.votedFor().epoch();
       return Verdict.LOST;
     }
     if (electorate.isLeaving()) {
@@ -105,14 +105,14 @@ final class PreVote {
       return Verdict.PENDING;
     }
     Tally reachable = electorate.reachable();
-    reason = electorate.describeShortfall(reachable, "can reach", peer -> peer.lastReply);
+    reason = electorate.describeShortfall(reachable, "can reach", peer -> peer.preVoteReply);
     boolean waited = settings.hasWaited(sinceNanos, limits, nowNanos);
     if ((!electorate.allRespondedOrFailed() && !waited) || !isOwnTurn(nowNanos)) {
       return Verdict.PENDING;
     }
     boolean waitIsOver = electorate.allResponded() || waited;
     boolean enough = reachable.isEnough();
-    Tally free = electorate.freeToVote(settings.released(), self.leaseLeftNanos(nowNanos));
+    Tally free = electorate.freeToVote(settings.resigned(), localVoter.leaseLeftNanos(nowNanos));
     if (awaitsLearner(nowNanos)) {
       return Verdict.PENDING;
     }
@@ -147,7 +147,7 @@ final class PreVote {
     Peer learner = electorate.learner();
     return learner != null
         && settings.cause() == ElectionSettings.Cause.MEMBERSHIP_CHANGE
-        && learner.lastReply == null
+        && learner.preVoteReply == null
         && !learner.failed
         && nowNanos - sinceNanos < limits.linkTimeoutNanos();
   }
@@ -158,7 +158,7 @@ final class PreVote {
     if (learner == null || settings.cause() != ElectionSettings.Cause.MEMBERSHIP_CHANGE) {
       return null;
     }
-    Reply reply = learner.lastReply;
+    Reply reply = learner.preVoteReply;
     if (reply == null) {
       return learner.name + " " + learner.describeSilence();
     } else if (reply.verdict() != Reply.Verdict.ACCEPTED) {

@@ -27,12 +27,12 @@ final class StatePull {
   private record Part(Peer from, ProcessIdentity process, long since) {}
 
   private final NodeState state;
-  private final Follower self;
-  private final Leadership candidate;
+  private final Follower localVoter;
+  private final Leadership proposed;
   private final Outbox outbox;
   private final List<Peer> voters;
   private final ArrayDeque<Part> parts = new ArrayDeque<>();
-  private final Set<Long> merged = new HashSet<>();
+  private final Set<Long> mergedIncarnations = new HashSet<>();
 
   /** The newest version that the candidate or any voter has seen. */
   private long highestVersion;
@@ -42,10 +42,10 @@ final class StatePull {
   private int nextNumber;
 
   StatePull(
-      NodeState state, Follower self, Leadership candidate, List<Peer> voters, Outbox outbox) {
+      NodeState state, Follower localVoter, Leadership proposed, List<Peer> voters, Outbox outbox) {
     this.state = state;
-    this.self = self;
-    this.candidate = candidate;
+    this.localVoter = localVoter;
+    this.proposed = proposed;
     this.outbox = outbox;
     this.voters = voters;
     this.highestVersion = state.lastVersion();
@@ -59,7 +59,7 @@ final class StatePull {
         furthest = peer;
       }
     }
-    boolean selfCounts = state.isComplete() && !state.isUninitialised();
+    boolean selfCounts = state.isIntact() && !state.isUninitialised();
     if (best != null
         && furthest != null
         && (!selfCounts
@@ -94,7 +94,7 @@ final class StatePull {
     for (Peer peer : voters) {
       Reply vote = voteOf(peer);
       if (vote.leadership().equals(state.epochState().leadership())) {
-        merged.add(vote.process().incarnation());
+        mergedIncarnations.add(vote.process().incarnation());
         if (vote.lastVersion() > through) {
           parts.add(new Part(peer, vote.process(), through));
         }
@@ -118,7 +118,7 @@ final class StatePull {
       outbox.pull(
           part.from().index,
           part.from().requestNumber,
-          new Pull(candidate, part.process(), attempt, nextNumber, part.since()));
+          new Pull(proposed, part.process(), attempt, nextNumber, part.since()));
     }
   }
 
@@ -135,7 +135,7 @@ final class StatePull {
   void onChunk(SnapshotChunk chunk) {
     boolean merge = mergesPlanned;
     if (chunk.number() == 0) {
-      self.beginSnapshot(chunk.head());
+      localVoter.beginSnapshot(chunk.head());
     }
     state.incoming().receive(chunk);
     nextNumber++;
@@ -154,8 +154,8 @@ final class StatePull {
   }
 
   /** The incarnations whose data is fully contained in the candidate's state. */
-  Set<Long> merged() {
-    return merged;
+  Set<Long> mergedIncarnations() {
+    return mergedIncarnations;
   }
 
   /** The leaderships that the state comes from, newest first, without the candidate's own. */

@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 final class VoteCollector {
 
   private final ElectionSettings settings;
-  private final Leadership candidate;
+  private final Leadership proposed;
   private final Electorate electorate;
-  private final Follower self;
+  private final Follower localVoter;
   private final PersistenceWaits persistence;
   private final Outbox outbox;
   private final long retryNanos;
 
   /** A leadership whose leader has voted for this candidate, which voids its leases. */
-  private Leadership released;
+  private Leadership resigned;
 
   private boolean selfVoted;
   private boolean selfPersisted;
@@ -40,17 +40,17 @@ final class VoteCollector {
    */
   VoteCollector(
       ElectionSettings settings,
-      Leadership candidate,
+      Leadership proposed,
       Electorate electorate,
-      Follower self,
+      Follower localVoter,
       PersistenceWaits persistence,
       Outbox outbox,
       long retryNanos) {
     this.settings = settings;
-    this.candidate = candidate;
-    this.released = settings.released();
+    this.proposed = proposed;
+    this.resigned = settings.resigned();
     this.electorate = electorate;
-    this.self = self;
+    this.localVoter = localVoter;
     this.persistence = persistence;
     this.outbox = outbox;
     this.retryNanos = retryNanos;
@@ -81,8 +81,8 @@ final class VoteCollector {
 
   private VoteRequest request() {
     return new VoteRequest(
-        candidate,
-        released,
+        proposed,
+        resigned,
         settings.force(),
         settings.minWriteQuorum(),
         settings.leaseNanos(),
@@ -90,7 +90,7 @@ final class VoteCollector {
   }
 
   private void request(Peer peer, long nowNanos) {
-    if (peer.lastReply != null && !isFresh(peer, nowNanos, 2) && peer.isIdle(nowNanos)) {
+    if (peer.preVoteReply != null && !isFresh(peer, nowNanos, 2) && peer.isIdle(nowNanos)) {
       peer.onRequestSent(nowNanos, retryNanos);
       outbox.requestVote(peer.index, peer.requestNumber, request());
     }
@@ -100,13 +100,13 @@ final class VoteCollector {
    * Whether the peer has voted, for a request no older than the lease divided by {@code divisor}.
    */
   private boolean isFresh(Peer peer, long nowNanos, int divisor) {
-    return peer.hasVotedFor(candidate)
+    return peer.hasVotedFor(proposed)
         && (settings.leaseNanos() == 0
             || nowNanos - peer.voteRequestedNanos <= settings.leaseNanos() / divisor);
   }
 
   private void voteForSelf(long nowNanos) {
-    Reply reply = self.onVoteRequest(request(), nowNanos);
+    Reply reply = localVoter.onVoteRequest(request(), nowNanos);
     leased = reply.verdict() == Reply.Verdict.LEASED;
     if (reply.verdict() == Reply.Verdict.OTHER_LEADERSHIP) {
       failure = "this node has voted for another candidate in epoch " + reply.votedFor().epoch();
@@ -118,7 +118,7 @@ final class VoteCollector {
   }
 
   private boolean overridesLease(Reply reply) {
-    return settings.force() && released.equals(Leadership.NONE) && reply.leaseLeftNanos() > 0;
+    return settings.force() && resigned.equals(Leadership.NONE) && reply.leaseLeftNanos() > 0;
   }
 
   /** Handles the reply to a vote request. */
@@ -128,13 +128,13 @@ final class VoteCollector {
     from.retryWhenLeaseEnds(reply, nowNanos);
     if (reply.verdict() == Reply.Verdict.ACCEPTED) {
       ignoredLease |= overridesLease(reply);
-      if (from.lastReply != null && from.lastReply.leading()) {
-        released = from.lastReply.leadership();
+      if (from.preVoteReply != null && from.preVoteReply.leading()) {
+        resigned = from.preVoteReply.leadership();
       }
     } else if (reply.verdict() == Reply.Verdict.OTHER_LEADERSHIP
-        && reply.votedFor().epoch() >= candidate.epoch()) {
+        && reply.votedFor().epoch() >= proposed.epoch()) {
       failure = from.name + " has voted for another candidate in epoch " + reply.votedFor().epoch();
-    } else if (reply.verdict() == Reply.Verdict.OTHER_MEMBERS && electorate.isVoter(from)) {
+    } else if (reply.verdict() == Reply.Verdict.STALE_MEMBERSHIP && electorate.isVoter(from)) {
       failure = from.name + " " + Peer.describeRefusal(reply);
     }
     if (failure == null) {
@@ -156,7 +156,7 @@ final class VoteCollector {
   /** Whether every peer that responded to the pre-vote has voted. */
   boolean allReachableVoted(long nowNanos) {
     return electorate.peers().stream()
-        .allMatch(peer -> isFresh(peer, nowNanos, 1) || peer.lastReply == null);
+        .allMatch(peer -> isFresh(peer, nowNanos, 1) || peer.preVoteReply == null);
   }
 
   /** Whether this node's own vote is persisted. */

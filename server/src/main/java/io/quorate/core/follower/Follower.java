@@ -87,21 +87,21 @@ public final class Follower {
       return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
     }
     lease.renew(heartbeat.leadership(), leaseNanos, nowNanos);
-    if (hasEntered()) {
+    if (hasEnteredEpoch()) {
       state.store().receipts().forgetThrough(heartbeat.receiptFloor());
     }
     adoptWatermarks(heartbeat.confirmedVersion(), heartbeat.tombstoneFloor());
     updateCaughtUp();
-    boolean full = hasEntered() && state.disk().freeBytes() <= 0;
+    boolean full = hasEnteredEpoch() && state.disk().freeBytes() <= 0;
     return reply(full ? Reply.Verdict.FULL : Reply.Verdict.ACCEPTED, nowNanos);
   }
 
   /** Compares the settings that all nodes must share; null if they match. */
   public Reply.@Nullable Verdict settingsMismatch(int otherQuorum, long otherLeaseNanos) {
     if (otherQuorum != minWriteQuorum) {
-      return Reply.Verdict.OTHER_MIN_WRITE_QUORUM;
+      return Reply.Verdict.MIN_WRITE_QUORUM_MISMATCH;
     }
-    return otherLeaseNanos == leaseNanos ? null : Reply.Verdict.OTHER_LEASE;
+    return otherLeaseNanos == leaseNanos ? null : Reply.Verdict.LEASE_MISMATCH;
   }
 
   /**
@@ -124,7 +124,7 @@ public final class Follower {
       state.voteFor(leadership);
     }
     if (entersAtOnce(heartbeat)) {
-      state.enter(new EpochState(leadership, 0, false, heartbeat.unclean(), List.of()));
+      state.enterEpoch(new EpochState(leadership, 0, false, heartbeat.unclean(), List.of()));
     }
     if (!following.equals(leadership)) {
       following = leadership;
@@ -145,7 +145,7 @@ public final class Follower {
   private boolean entersAtOnce(Heartbeat heartbeat) {
     return !state.epochState().leadership().equals(heartbeat.leadership())
         && state.isEmpty()
-        && heartbeat.base() == 0
+        && heartbeat.startVersion() == 0
         && (state.disk() == Disk.NONE
             || (lastVote.equals(heartbeat.leadership()) && heartbeat.lastVersion() == 0));
   }
@@ -165,7 +165,7 @@ public final class Follower {
       return reply(Reply.Verdict.FULL, nowNanos);
     }
     if (!mutations.isEmpty() && state.incoming().supersedes(mutations.get(0).version())) {
-      return reply(Reply.Verdict.OTHER_SNAPSHOT, nowNanos);
+      return reply(Reply.Verdict.UNEXPECTED_CHUNK, nowNanos);
     }
     for (int begin = 0; begin < mutations.size(); ) {
       int end = begin + 1 + mutations.get(begin).attributes().mutationsAfter();
@@ -206,7 +206,7 @@ public final class Follower {
     }
     if (install == null || !install.expects(chunk)) {
       boolean duplicate = install != null && install.hasReceived(chunk);
-      return reply(duplicate ? Reply.Verdict.ACCEPTED : Reply.Verdict.OTHER_SNAPSHOT, nowNanos);
+      return reply(duplicate ? Reply.Verdict.ACCEPTED : Reply.Verdict.UNEXPECTED_CHUNK, nowNanos);
     }
     receive(chunk);
     return reply(Reply.Verdict.ACCEPTED, nowNanos);
@@ -218,7 +218,7 @@ public final class Follower {
    */
   public void beginSnapshot(SnapshotHead head) {
     state.incoming().begin(head);
-    caughtUp &= state.isComplete();
+    caughtUp &= state.isIntact();
   }
 
   private boolean isNewSnapshot(SnapshotHead head, @Nullable SnapshotInstall install) {
@@ -244,23 +244,23 @@ public final class Follower {
    * refuses every lower epoch.
    */
   public Reply onVoteRequest(VoteRequest request, long nowNanos) {
-    if (!request.candidate().equals(state.votedFor())) {
-      if (request.candidate().epoch() <= state.votedFor().epoch()) {
+    if (!request.proposed().equals(state.votedFor())) {
+      if (request.proposed().epoch() <= state.votedFor().epoch()) {
         return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
       }
-      if (lease.isOver(request.released(), nowNanos)) {
+      if (lease.isOver(request.resigned(), nowNanos)) {
         lease.end(nowNanos);
       } else if (!request.force()) {
         return reply(Reply.Verdict.LEASED, nowNanos);
       }
-      state.voteFor(request.candidate());
-      lastVote = request.candidate();
+      state.voteFor(request.proposed());
+      lastVote = request.proposed();
     }
     return reply(Reply.Verdict.ACCEPTED, nowNanos);
   }
 
   private @Nullable Reply refusal(ProcessIdentity intended, long nowNanos) {
-    return intended.equals(process) ? null : reply(Reply.Verdict.OTHER_PROCESS, nowNanos);
+    return intended.equals(process) ? null : reply(Reply.Verdict.WRONG_PROCESS, nowNanos);
   }
 
   /**
@@ -269,7 +269,7 @@ public final class Follower {
    */
   private void adoptWatermarks(long newConfirmedVersion, long tombstoneFloor) {
     confirmedVersion = Math.max(confirmedVersion, newConfirmedVersion);
-    if (hasEntered()) {
+    if (hasEnteredEpoch()) {
       state.allowCollection(Math.min(tombstoneFloor, state.applied().through()));
     }
   }
@@ -279,12 +279,12 @@ public final class Follower {
   }
 
   /** Whether this node has entered the epoch of the leader that it follows. */
-  public boolean hasEntered() {
+  public boolean hasEnteredEpoch() {
     return state.epochState().leadership().equals(following) && !following.equals(Leadership.NONE);
   }
 
   private void updateCaughtUp() {
-    caughtUp |= hasEntered() && state.applied().through() >= caughtUpVersion;
+    caughtUp |= hasEnteredEpoch() && state.applied().through() >= caughtUpVersion;
   }
 
   /** A reply with this node's identity and progress. */
@@ -301,7 +301,7 @@ public final class Follower {
         state.votedFor(),
         state.applied().through(),
         state.lastVersion(),
-        state.isComplete(),
+        state.isIntact(),
         false,
         lease.leftNanos(nowNanos),
         install == null || !install.head().leadership().equals(following)
@@ -345,6 +345,6 @@ public final class Follower {
    * key by key.
    */
   public boolean isCaughtUp() {
-    return caughtUp && state.isComplete() && !state.store().isPartial();
+    return caughtUp && state.isIntact() && !state.store().isPartial();
   }
 }

@@ -34,7 +34,7 @@ final class Admission {
 
   /** Why the write is refused; null if it is admitted. */
   @Nullable Refusal refusal(WriteRequest request, long nowNanos) {
-    Refusal refusal = checkQuorumAndLoad(request.required(), nowNanos);
+    Refusal refusal = checkQuorumAndLoad(request.writeQuorum(), nowNanos);
     if (refusal == null) {
       refusal = checkCapacity(request);
     }

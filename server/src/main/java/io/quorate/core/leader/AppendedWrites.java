@@ -31,7 +31,7 @@ final class AppendedWrites {
   private final UnmetConditions unmet;
   private final DuplicateRequests duplicates = new DuplicateRequests();
   private Consumer<Mutation> confirmListener = mutation -> {};
-  private final Completions completions;
+  private final QuorumCompletionCounts completions;
   private final LeaderLimits limits;
 
   /** Bit f is set if follower f is a voter. */
@@ -43,7 +43,7 @@ final class AppendedWrites {
   private long persistedPosition;
 
   /** All versions that this leader assigns are above this one. */
-  private final long base;
+  private final long startVersion;
 
   /** Whether the writes inherited from earlier epochs are confirmed. */
   private boolean serving;
@@ -53,9 +53,9 @@ final class AppendedWrites {
     this.state = state;
     this.store = state.store();
     this.backlog = state.history().backlog();
-    this.base = state.lastVersion();
+    this.startVersion = state.lastVersion();
     this.unmet = new UnmetConditions(store);
-    this.completions = new Completions(followers.size());
+    this.completions = new QuorumCompletionCounts(followers.size());
     this.voterMask =
         followers.stream()
             .filter(follower -> follower.voter)
@@ -133,7 +133,7 @@ final class AppendedWrites {
       duplicates.awaitHolders(original, request);
     } else {
       DuplicateRequests.completeConfirmed(
-          original, followers.holdersOf(original.version()), request);
+          original, followers.ackMaskOf(original.version()), request);
     }
     return true;
   }
@@ -147,7 +147,7 @@ final class AppendedWrites {
   Write append(WriteRequest request, long timeMillis) {
     List<Mutation> mutations = Mutations.of(request, epoch(), backlog.last() + 1, timeMillis);
     Write write =
-        new Write(mutations, request.required(), request.deadlineNanos(), request.waiter());
+        new Write(mutations, request.writeQuorum(), request.deadlineNanos(), request.waiter());
     append(write);
     return write;
   }
@@ -166,7 +166,7 @@ final class AppendedWrites {
   }
 
   private void append(Write write) {
-    state.append(write.mutations(), write.required());
+    state.append(write.mutations(), write.writeQuorum());
     pending.add(write);
     write.appendedAt(state.disk().position());
     if (!write.isPersisted(persistedPosition)) {
@@ -204,8 +204,8 @@ final class AppendedWrites {
     } else {
       store.confirmBatch(mutations);
     }
-    if (write.required() > 0) {
-      completions.count(write.required(), write.completedBy());
+    if (write.writeQuorum() > 0) {
+      completions.count(write.writeQuorum(), write.decidingFollower());
     }
     write.confirm();
     duplicates.onCompleted(write, Waiter.Outcome.CONFIRMED);
@@ -285,7 +285,7 @@ final class AppendedWrites {
     return pending;
   }
 
-  Completions completions() {
+  QuorumCompletionCounts completions() {
     return completions;
   }
 
@@ -335,12 +335,12 @@ final class AppendedWrites {
    * backlog; else null.
    */
   @Nullable WriteView find(long version) {
-    if (version <= base) {
+    if (version <= startVersion) {
       return null;
     }
     Write write = pending.covering(version);
     if (write != null) {
-      return new WriteView(write.from(version).get(0), write.required(), false);
+      return new WriteView(write.from(version).get(0), write.writeQuorum(), false);
     }
     Mutation mutation = backlog.get(version);
     return mutation == null ? null : new WriteView(mutation, backlog.required(version), true);

@@ -95,7 +95,7 @@ public final class Followers {
   }
 
   /** The voters that have entered the epoch and acknowledged this version: bit f is follower f. */
-  long holdersOf(long version) {
+  long ackMaskOf(long version) {
     long holders = 0;
     for (FollowerProgress follower : voters) {
       boolean holds = follower.entered && follower.acknowledged.contains(version);
@@ -255,15 +255,15 @@ public final class Followers {
    * How many more nodes, this one included, may fail before the rest can no longer elect a leader;
    * negative if they already cannot.
    */
-  public int spareNodes(long nowNanos) {
-    return spareNodes(nowNanos, JointConfig.NO_NODE);
+  public int failuresTolerated(long nowNanos) {
+    return failuresTolerated(nowNanos, JointConfig.NO_NODE);
   }
 
   /**
-   * As {@link #spareNodes(long)}, after removing a follower; {@link JointConfig#NO_NODE} removes
-   * none.
+   * As {@link #failuresTolerated(long)}, after removing a follower; {@link JointConfig#NO_NODE}
+   * removes none.
    */
-  public int spareNodes(long nowNanos, int without) {
+  public int failuresTolerated(long nowNanos, int without) {
     int available = 1;
     int voterCount = 0;
     for (FollowerProgress follower : all) {

@@ -233,31 +233,31 @@ public final class Leader {
 
   /** Claims the epoch and starts to serve, each as soon as its preconditions hold. */
   public void advance(long nowNanos) {
-    if (!claim.isWon() && claim.tryWin()) {
+    if (!claim.hasEpoch() && claim.tryClaimEpoch()) {
       // Until here the clock follows the followers' time, since a restarted leader may be refused.
       clock.onBecameLeader(nowNanos);
-      state.cluster().propose(claim.leadership().epoch(), claim.leadership().id());
-      state.enter(new EpochState(claim.leadership(), 0, true, false, List.of()));
+      state.clusterIdentity().propose(claim.leadership().epoch(), claim.leadership().id());
+      state.enterEpoch(new EpochState(claim.leadership(), 0, true, false, List.of()));
       replicator.heartbeatAll(nowNanos);
     }
     if (!serving
-        && claim.isWon()
+        && claim.hasEpoch()
         && followers.entered() >= settings.servingQuorum(followers.size())
         && followers.isMembershipCommitted()) {
       serving = true;
-      settleMembers();
+      leaveJointConfig();
       writes.startServing(claim.leadership().epoch());
     }
-    writes.setInheritedHolders(followers.holdersOf(settings.base()));
+    writes.setInheritedHolders(followers.ackMaskOf(settings.startVersion()));
   }
 
   /**
    * Leaves the joint configuration, since no node that missed the change can be elected any more.
    */
-  private void settleMembers() {
+  private void leaveJointConfig() {
     Membership members = state.membership();
     if (members != null) {
-      state.storeMembership(members.settled());
+      state.storeMembership(members.leaveJoint());
     }
   }
 
@@ -273,7 +273,7 @@ public final class Leader {
   }
 
   /** Sets the listener that is called with each confirmed mutation. */
-  public void onConfirmed(Consumer<Mutation> listener) {
+  public void setConfirmListener(Consumer<Mutation> listener) {
     writes.onConfirmed(listener);
   }
 
@@ -328,7 +328,7 @@ public final class Leader {
    * An append of these mutations to {@code process}, with the current confirmed version and
    * tombstone floor.
    */
-  public Append append(ProcessIdentity process, List<Mutation> mutations) {
+  public Append newAppendRequest(ProcessIdentity process, List<Mutation> mutations) {
     return new Append(
         leadership(),
         process,
@@ -374,7 +374,7 @@ public final class Leader {
     if (stopped) {
       return ServingState.Basic.STOPPING;
     }
-    if (!claim.isWon()) {
+    if (!claim.hasEpoch()) {
       return claim.servingState();
     }
     if (serving) {
@@ -398,7 +398,8 @@ public final class Leader {
         followers.minAcknowledged(),
         oldest == null
             ? null
-            : new LeaderStatus.Pending(oldest.last(), oldest.required(), oldest.acknowledgements()),
+            : new LeaderStatus.Pending(
+                oldest.last(), oldest.writeQuorum(), oldest.acknowledgements()),
         new LeaderLoad(
             pending.waiting(),
             pending.overdue(),
@@ -407,13 +408,13 @@ public final class Leader {
   }
 
   /** Whether this leader was elected, but some follower has not entered its epoch yet. */
-  public boolean lacksFollowers() {
+  public boolean hasFollowerOutsideEpoch() {
     return settings.elected() && followers.entered() < followers.size();
   }
 
   /** Whether this leader has its epoch, even if it does not serve yet. */
-  public boolean isWon() {
-    return claim.isWon();
+  public boolean hasEpoch() {
+    return claim.hasEpoch();
   }
 
   public LeaderSettings settings() {
@@ -438,7 +439,7 @@ public final class Leader {
   }
 
   /** The write with this revision, while it is pending or in the backlog; else null. */
-  public @Nullable WriteView write(Revision revision) {
+  public @Nullable WriteView findWrite(Revision revision) {
     return revision.epoch() == leadership().epoch() ? writes.find(revision.version()) : null;
   }
 

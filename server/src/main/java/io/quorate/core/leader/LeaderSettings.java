@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The fixed parameters of one leadership.
  *
  * @param process the leader's process
- * @param base the version at which the leadership began
+ * @param startVersion the version at which the leadership began
  * @param elected whether the leader won an election, rather than finding its followers empty
  * @param unclean whether confirmed writes of earlier epochs may have been lost
  * @param minWriteQuorum the minimum write quorum; 0 without followers
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record LeaderSettings(
     ProcessIdentity process,
-    long base,
+    long startVersion,
     boolean elected,
     boolean unclean,
     int minWriteQuorum,
@@ -33,7 +33,7 @@ public record LeaderSettings(
     return new LeaderSettings(process, 0, false, false, minWriteQuorum, 0, Set.of());
   }
 
-  boolean isMerged(ProcessIdentity process) {
+  boolean containsDataOf(ProcessIdentity process) {
     return merged.contains(process.incarnation());
   }
 

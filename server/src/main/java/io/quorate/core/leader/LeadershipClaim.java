@@ -34,13 +34,13 @@ final class LeadershipClaim {
     return leadership;
   }
 
-  boolean isWon() {
+  boolean hasEpoch() {
     return leadership.epoch() > 0;
   }
 
   /** Claims the epoch if the preconditions hold, and returns whether they did. */
-  boolean tryWin() {
-    if (responded() < needed || !holders().isEmpty()) {
+  boolean tryClaimEpoch() {
+    if (responded() < needed || !describeNonEmptyFollowers().isEmpty()) {
       return false;
     }
     long highest = 0;
@@ -56,7 +56,7 @@ final class LeadershipClaim {
 
   /** Why the claim is not won yet. */
   ServingState servingState() {
-    String holders = holders();
+    String holders = describeNonEmptyFollowers();
     return holders.isEmpty()
         ? new ServingState.AwaitingFollowers(responded(), needed)
         : new ServingState.FollowersHoldData(holders);
@@ -70,7 +70,7 @@ final class LeadershipClaim {
     return responded;
   }
 
-  private String holders() {
+  private String describeNonEmptyFollowers() {
     List<String> holders = new ArrayList<>();
     for (FollowerProgress follower : followers) {
       if (follower.lastReply != null && !follower.lastReply.isEmpty()) {

@@ -27,7 +27,7 @@ final class Mutations {
             : new Receipt(idempotency.id(), idempotency.payload(), changes.size(), timeMillis);
     if (last == 0) {
       return List.of(
-          of(changes.get(0), epoch, firstVersion, request.required(), 0, receipt, timeMillis));
+          of(changes.get(0), epoch, firstVersion, request.writeQuorum(), 0, receipt, timeMillis));
     }
     List<Mutation> mutations = new ArrayList<>(changes.size());
     for (int i = 0; i <= last; i++) {
@@ -36,7 +36,7 @@ final class Mutations {
               changes.get(i),
               epoch,
               firstVersion + i,
-              request.required(),
+              request.writeQuorum(),
               last - i,
               i == last ? receipt : null,
               timeMillis));

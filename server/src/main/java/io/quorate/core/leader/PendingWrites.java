@@ -70,7 +70,7 @@ final class PendingWrites {
       batches.put(write.firstVersion(), write);
     }
     size++;
-    countByQuorum[write.required()]++;
+    countByQuorum[write.writeQuorum()]++;
     sizeBytes += write.sizeBytes();
     earliestDeadlineNanos = Math.min(earliestDeadlineNanos, write.deadlineNanos());
   }
@@ -113,7 +113,7 @@ final class PendingWrites {
       batches.remove(write.firstVersion());
     }
     size--;
-    countByQuorum[write.required()]--;
+    countByQuorum[write.writeQuorum()]--;
     sizeBytes -= write.sizeBytes();
     overdue -= write.isOverdue() ? 1 : 0;
   }

@@ -86,7 +86,7 @@ final class Replicator {
   }
 
   private Heartbeat heartbeat(@Nullable ProcessIdentity process) {
-    return claim.isWon()
+    return claim.hasEpoch()
         ? leaderHeartbeat(process == null ? ProcessIdentity.NONE : process)
         : Heartbeat.preVote(settings.minWriteQuorum(), settings.leaseNanos());
   }
@@ -95,7 +95,7 @@ final class Replicator {
     return new Heartbeat(
         claim.leadership(),
         process,
-        settings.base(),
+        settings.startVersion(),
         settings.elected(),
         settings.unclean(),
         writes.lastVersion(),
@@ -142,14 +142,14 @@ final class Replicator {
       follower.problem = mismatch;
       return;
     }
-    if (!claim.isWon()) {
+    if (!claim.hasEpoch()) {
       follower.lastReply = reply;
       follower.problem = reply.isEmpty() ? null : reply.describeData();
       follower.retryNanos = limits.heartbeatNanos();
       return;
     }
     if (!reply.process().equals(follower.process)) {
-      if (follower.process == null && reply.isEligible()) {
+      if (follower.process == null && reply.hasIntactData()) {
         follower.initialRevision = new Revision(reply.leadership().epoch(), reply.lastVersion());
       }
       switchProcess(follower, reply.process(), nowNanos);
@@ -172,12 +172,12 @@ final class Replicator {
         backOff(follower, nowNanos);
         follower.problem = Reply.NO_CAPACITY;
       }
-      case OTHER_PROCESS,
-          OTHER_SNAPSHOT,
+      case WRONG_PROCESS,
+          UNEXPECTED_CHUNK,
           LEASED,
-          OTHER_MIN_WRITE_QUORUM,
-          OTHER_LEASE,
-          OTHER_MEMBERS ->
+          MIN_WRITE_QUORUM_MISMATCH,
+          LEASE_MISMATCH,
+          STALE_MEMBERSHIP ->
           backOff(follower, nowNanos);
     }
   }
@@ -208,9 +208,9 @@ final class Replicator {
    */
   private @Nullable String describeMismatch(Reply.Verdict verdict) {
     return switch (verdict) {
-      case OTHER_MIN_WRITE_QUORUM ->
+      case MIN_WRITE_QUORUM_MISMATCH ->
           "has a different MIN_WRITE_QUORUM from this leader's " + settings.minWriteQuorum();
-      case OTHER_LEASE ->
+      case LEASE_MISMATCH ->
           settings.leaseNanos() == 0
               ? "has a DATA_DIR, and this leader has none"
               : "has a different LEASE_MS from this leader's "
@@ -223,7 +223,8 @@ final class Replicator {
   private void onAccepted(FollowerProgress follower, Reply reply) {
     follower.retryNanos = limits.heartbeatNanos();
     recordLease(follower, reply);
-    follower.storedMembership |= reply.isEligible() && reply.votedFor().equals(claim.leadership());
+    follower.storedMembership |=
+        reply.hasIntactData() && reply.votedFor().equals(claim.leadership());
     if (follower.leaving) {
       return;
     }
@@ -236,7 +237,7 @@ final class Replicator {
       }
       follower.state = FollowerState.CATCHING_UP;
       if (follower.snapshot == null && !catchUp.resume(follower, reply)) {
-        catchUp.beginEntering(follower, reply, settings.isMerged(reply.process()));
+        catchUp.beginEntering(follower, reply, settings.containsDataOf(reply.process()));
       }
       return;
     }
@@ -251,7 +252,7 @@ final class Replicator {
 
   /** With its reply, the follower has promised not to vote for another node during the lease. */
   private static void recordLease(FollowerProgress follower, Reply reply) {
-    if (reply.isEligible()) {
+    if (reply.hasIntactData()) {
       follower.leaseFromNanos = follower.heartbeatSentNanos;
     }
   }
@@ -265,7 +266,7 @@ final class Replicator {
     long sinceNanos = follower.processSinceNanos + Lease.withMargin(settings.leaseNanos());
     return !settings.elected()
         || settings.unclean()
-        || settings.isMerged(process)
+        || settings.containsDataOf(process)
         || (followers.isMembershipCommitted()
             && followers.respondedSince(sinceNanos, follower)
                 >= settings.leaseQuorum(followers.size()));
@@ -274,7 +275,7 @@ final class Replicator {
   /** Records a follower's vote in a later epoch, which means that this leader must step down. */
   private void recordNewerVote(FollowerProgress follower, Reply reply) {
     if (!follower.leaving
-        && claim.isWon()
+        && claim.hasEpoch()
         && reply.votedFor().epoch() > claim.leadership().epoch()) {
       newerLeadership = reply.votedFor();
     }
@@ -341,7 +342,7 @@ final class Replicator {
       return reply.votedFor().equals(claim.leadership());
     }
     recordNewerVote(follower, reply);
-    boolean stale = sameProcess && reply.verdict() == Reply.Verdict.OTHER_PROCESS;
+    boolean stale = sameProcess && reply.verdict() == Reply.Verdict.WRONG_PROCESS;
     if (!stale && follower.state != FollowerState.PROBING) {
       backOff(follower, nowNanos);
       follower.problem = reply.verdict() == Reply.Verdict.FULL ? Reply.NO_CAPACITY : null;

@@ -17,7 +17,7 @@ public final class Write {
   /** Version of the last mutation. */
   private final long version;
 
-  private final int required;
+  private final int writeQuorum;
   private final long deadlineNanos;
 
   /**
@@ -35,7 +35,7 @@ public final class Write {
   private int onceAcknowledged;
 
   /** The follower whose acknowledgement completed the quorum. */
-  private int completedBy;
+  private int decidingFollower;
 
   private boolean overdue;
 
@@ -52,10 +52,10 @@ public final class Write {
   /**
    * @param mutations at least one, of the same epoch, in version order
    */
-  public Write(List<Mutation> mutations, int required, long deadlineNanos, Waiter waiter) {
+  public Write(List<Mutation> mutations, int writeQuorum, long deadlineNanos, Waiter waiter) {
     this.mutations = mutations;
     this.version = mutations.get(mutations.size() - 1).version();
-    this.required = required;
+    this.writeQuorum = writeQuorum;
     this.deadlineNanos = deadlineNanos;
     this.waiter = waiter;
   }
@@ -94,8 +94,8 @@ public final class Write {
   }
 
   /** The write's quorum, in follower acknowledgements. */
-  public int required() {
-    return required;
+  public int writeQuorum() {
+    return writeQuorum;
   }
 
   /** How many followers have acknowledged the write, up to the time that it was confirmed. */
@@ -117,7 +117,7 @@ public final class Write {
     boolean hadQuorum = hasQuorum();
     acknowledgedBy |= 1L << follower;
     if (!hadQuorum && hasQuorum()) {
-      completedBy = follower;
+      decidingFollower = follower;
     }
   }
 
@@ -134,15 +134,15 @@ public final class Write {
    */
   void heldBy(long followers, boolean hadQuorum) {
     acknowledgedBy = followers;
-    onceAcknowledged = hadQuorum ? required : 0;
+    onceAcknowledged = hadQuorum ? writeQuorum : 0;
   }
 
-  int completedBy() {
-    return completedBy;
+  int decidingFollower() {
+    return decidingFollower;
   }
 
   boolean hasQuorum() {
-    return acknowledgements() >= required;
+    return acknowledgements() >= writeQuorum;
   }
 
   void appendedAt(long position) {
@@ -151,7 +151,7 @@ public final class Write {
 
   /** A write with w=0 does not wait for the disk. */
   boolean isPersisted(long position) {
-    return diskPosition <= position || required == 0;
+    return diskPosition <= position || writeQuorum == 0;
   }
 
   void confirm() {

@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param changes at least one, each for a different key; applied atomically
  * @param idempotency identifies the request, so that it is executed once however often it is sent;
  *     null if a retry may be executed again
- * @param required the quorum, in follower acknowledgements; with 0 the write is confirmed at once
- *     and promises nothing
+ * @param writeQuorum the quorum, in follower acknowledgements; with 0 the write is confirmed at
+ *     once and promises nothing
  * @param deadlineNanos when to stop waiting
  * @param waiter receives the outcome
  */
 public record WriteRequest(
     List<Change> changes,
     @Nullable Idempotency idempotency,
-    int required,
+    int writeQuorum,
     long deadlineNanos,
     Waiter waiter) {
 

@@ -202,7 +202,9 @@ public final class MembershipChange {
   private void beginNextStep(Membership members, Leader serving, long nowNanos) {
     // Without an election quorum, this node could not be re-elected.
     Step next =
-        serving.followers().spareNodes(nowNanos) < 0 ? null : nextStep(members, serving, nowNanos);
+        serving.followers().failuresTolerated(nowNanos) < 0
+            ? null
+            : nextStep(members, serving, nowNanos);
     if (next != null && !next.members().isVoter()) {
       // The node to be removed has become the leader meanwhile, and must transfer leadership first.
       int transferTarget = serving.followers().transferTarget(nowNanos);

@@ -23,7 +23,7 @@ public record MembershipRules(boolean durable, int minWriteQuorum) {
     boolean removesLearner =
         request.add() == null && leaving != JointConfig.NO_NODE && leaving == config.learner();
     if (removesLearner) {
-      return checkElectionQuorum(leader.followers().spareNodes(nowNanos));
+      return checkElectionQuorum(leader.followers().failuresTolerated(nowNanos));
     } else if (!durable) {
       return "membership changes need a DATA_DIR on every node";
     } else if (config.size() == 1) {
@@ -50,7 +50,7 @@ public record MembershipRules(boolean durable, int minWriteQuorum) {
     int followers = members.config().size() - 1;
     return followers >= Leader.MAX_FOLLOWERS
         ? "the leader has " + followers + " followers, which is the limit"
-        : checkElectionQuorum(leader.followers().spareNodes(nowNanos));
+        : checkElectionQuorum(leader.followers().failuresTolerated(nowNanos));
   }
 
   private @Nullable String checkRemoval(
@@ -65,8 +65,8 @@ public record MembershipRules(boolean durable, int minWriteQuorum) {
     // The joint configuration needs an election quorum of both the old and the new voters.
     return checkElectionQuorum(
         Math.min(
-            leader.followers().spareNodes(nowNanos),
-            leader.followers().spareNodes(nowNanos, members.followerOf(leaving))));
+            leader.followers().failuresTolerated(nowNanos),
+            leader.followers().failuresTolerated(nowNanos, members.followerOf(leaving))));
   }
 
   private static @Nullable String checkElectionQuorum(int spare) {

@@ -99,7 +99,7 @@ public final class Switchover {
     if (followers.views(nowNanos).get(to).learner()) {
       return "the follower is still a learner";
     }
-    int spare = followers.spareNodes(nowNanos);
+    int spare = followers.failuresTolerated(nowNanos);
     return spare < 0
         ? "too few nodes can be reached to elect a leader: " + -spare + " more are needed"
         : null;
@@ -132,7 +132,7 @@ public final class Switchover {
         && role.leader().isDrained()
         && role.leader().followers().isCaughtUp(current.to(), nowNanos)) {
       invited = true;
-      outbox.invite(current.to(), current.from());
+      outbox.timeoutNow(current.to(), current.from());
     }
     if (nowNanos >= current.deadlineNanos()) {
       TransitionOutcome outcome =
@@ -166,7 +166,7 @@ public final class Switchover {
   }
 
   /** Handles the target's reply to the invitation. A refusal aborts the transfer. */
-  public void onInviteReply(Reply reply) {
+  public void onTimeoutNowReply(Reply reply) {
     targetIsCandidate = reply.candidate();
     if (reply.verdict() != Reply.Verdict.ACCEPTED) {
       abort("the follower did not take over");

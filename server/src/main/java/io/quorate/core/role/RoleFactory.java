@@ -46,7 +46,7 @@ public final class RoleFactory {
   /** A leader without disks, which has yet to claim its epoch. */
   Leader inMemory(Membership members, long nowNanos) {
     state.storeMembership(members);
-    state.cluster().beginElection();
+    state.clusterIdentity().beginElection();
     outbox.open(members.others());
     Leader leader =
         Leader.inMemory(
@@ -61,7 +61,7 @@ public final class RoleFactory {
             outbox,
             numbers,
             nowNanos);
-    leader.onConfirmed(waits::confirmed);
+    leader.setConfirmListener(waits::confirmed);
     leader.advance(nowNanos); // at once if there are no followers to poll
     return leader;
   }
@@ -69,22 +69,22 @@ public final class RoleFactory {
   /**
    * A new election.
    *
-   * @param released a leadership that this process gave up; else {@link Leadership#NONE}
+   * @param resigned a leadership that this process gave up; else {@link Leadership#NONE}
    * @param members the membership that holds the election, and that the winner leads
    */
   Election election(
       ElectionSettings.Cause cause,
       boolean force,
-      Leadership released,
+      Leadership resigned,
       Membership members,
       long nowNanos) {
-    state.cluster().beginElection();
+    state.clusterIdentity().beginElection();
     outbox.open(members.others());
     return new Election(
         new ElectionSettings(
             cause,
             force,
-            released,
+            resigned,
             settings.ids().getAsLong(),
             settings.durable(),
             settings.minWriteQuorum(),
@@ -118,7 +118,7 @@ public final class RoleFactory {
             numbers,
             nowNanos);
     leader.onPersisted(persistence.persisted());
-    leader.onConfirmed(waits::confirmed);
+    leader.setConfirmListener(waits::confirmed);
     return leader;
   }
 }

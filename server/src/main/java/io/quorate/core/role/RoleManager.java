@@ -87,7 +87,7 @@ public final class RoleManager {
     Membership configured = members.configured();
     Membership stored = members.stored();
     electionTimer.start(nowNanos);
-    schedule.start(members.moved(), nowNanos);
+    schedule.start(members.readdressed(), nowNanos);
     boolean ledLast = stored != null ? state.epochState().ledBySelf() : configured != null;
     if (configured != null && !settings.durable()) {
       transitionTo(new LeaderRole(factory.inMemory(configured, nowNanos), nowNanos));
@@ -103,7 +103,7 @@ public final class RoleManager {
   }
 
   public void tick(long nowNanos) {
-    Membership moved = schedule.dueMove(nowNanos);
+    Membership moved = schedule.dueAddressChange(nowNanos);
     if (role instanceof LeaderRole leading) {
       if (isAutomatic() && isDiskStalled(leading.leader(), nowNanos)) {
         stepDown(nowNanos);
@@ -111,7 +111,7 @@ public final class RoleManager {
         leading.leader().tick(nowNanos);
       }
     } else if (moved != null && mayRestartElection()) {
-      startElection(Cause.MOVED, false, moved, nowNanos);
+      startElection(Cause.ADDRESS_CHANGE, false, moved, nowNanos);
     } else if (role instanceof CandidateRole candidate) {
       candidate.election().tick(nowNanos);
     } else if (schedule.isDue(nowNanos)) {
@@ -126,7 +126,7 @@ public final class RoleManager {
   private boolean mayRestartElection() {
     return !(role instanceof CandidateRole candidate)
         || (!promotion.isPending()
-            && candidate.election().cause() != Cause.MOVED
+            && candidate.election().cause() != Cause.ADDRESS_CHANGE
             && candidate.election().isPreVote());
   }
 
@@ -146,7 +146,7 @@ public final class RoleManager {
     return isAutomatic()
         && electionTimer.hasExpired(nowNanos)
         && isVoter()
-        && state.isComplete()
+        && state.isIntact()
         && !state.isUninitialised();
   }
 
@@ -158,7 +158,7 @@ public final class RoleManager {
   private boolean isDiskStalled(Leader leader, long nowNanos) {
     return persistence.isStuck(STALL_TIMEOUTS * settings.limits().linkTimeoutNanos(), nowNanos)
         && state.disk().freeBytes() > 0
-        && leader.followers().spareNodes(nowNanos) > 0;
+        && leader.followers().failuresTolerated(nowNanos) > 0;
   }
 
   /**
@@ -195,7 +195,7 @@ public final class RoleManager {
   }
 
   private void startElection(Cause cause, boolean force, Membership members, long nowNanos) {
-    Election election = factory.election(cause, force, schedule.released(), members, nowNanos);
+    Election election = factory.election(cause, force, schedule.resigned(), members, nowNanos);
     leaderLost |= cause == Cause.TIMEOUT;
     transitionTo(new CandidateRole(election));
     election.tick(nowNanos);
@@ -242,7 +242,7 @@ public final class RoleManager {
     if (role instanceof LeaderRole leading) {
       Leadership ending = leading.leader().leadership();
       stepDown(nowNanos);
-      schedule.onReleased(ending, nowNanos);
+      schedule.onResigned(ending, nowNanos);
       startElection(Cause.MEMBERSHIP_CHANGE, false, members, nowNanos);
     }
   }
@@ -265,8 +265,8 @@ public final class RoleManager {
 
   private @Nullable String promotionRejection(boolean force) {
     if (role instanceof LeaderRole leading
-        && leading.leader().isWon()
-        && !(force && leading.leader().lacksFollowers())) {
+        && leading.leader().hasEpoch()
+        && !(force && leading.leader().hasFollowerOutsideEpoch())) {
       return "this node leads already";
     }
     if (promotion.isPending() || isElectionFor(Cause.PROMOTION)) {
@@ -301,7 +301,7 @@ public final class RoleManager {
    * The leader transfers its leadership to this node, like TimeoutNow (Ongaro's dissertation,
    * section 3.10).
    */
-  public void onInvited(long nowNanos) {
+  public void onTimeoutNow(long nowNanos) {
     if (!promotion.isPending() && !role.isCandidate()) {
       startElection(Cause.PROMOTION, false, nowNanos);
     }
@@ -329,7 +329,7 @@ public final class RoleManager {
           || election.hasStaleMembership()) {
         election.abort("epoch " + leadership.epoch() + " has begun");
         advanceElection(nowNanos);
-        schedule.cancelReturn();
+        schedule.cancelReelection();
       }
     }
   }
@@ -395,7 +395,7 @@ public final class RoleManager {
    */
   public boolean assertsLeadership(long nowNanos) {
     return role instanceof LeaderRole leading
-        && leading.leader().isWon()
+        && leading.leader().hasEpoch()
         && (!isAutomatic()
             || leading.leader().readableUntilNanos() > nowNanos
             || nowNanos - leading.sinceNanos() < Lease.withMargin(settings.leaseNanos()));
@@ -419,8 +419,8 @@ public final class RoleManager {
    * Whether this node is a new leader that does not serve yet, or whose followers for a write with
    * this quorum may still be connecting.
    */
-  boolean isTakingOver(int required, long nowNanos) {
-    if (stopped || !(role instanceof LeaderRole leading) || !leading.leader().isWon()) {
+  boolean isTakingOver(int writeQuorum, long nowNanos) {
+    if (stopped || !(role instanceof LeaderRole leading) || !leading.leader().hasEpoch()) {
       return false;
     }
     Leader leader = leading.leader();
@@ -430,7 +430,7 @@ public final class RoleManager {
     return !leader.isServing()
         || (isNew
             && leader.followers().connected(nowNanos)
-                < Math.min(required, leader.followers().size()));
+                < Math.min(writeQuorum, leader.followers().size()));
   }
 
   /**

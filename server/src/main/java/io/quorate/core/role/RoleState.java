@@ -7,7 +7,8 @@ import io.quorate.core.leader.Leader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's role; every node starts as a follower. {@link RoleManager#transitionTo} makes these transitions, and no others:
+ * A node's role; every node starts as a follower. {@link RoleManager#transitionTo} makes these
+ * transitions, and no others:
  *
  * <pre>
  *                         +---+ 3
@@ -82,7 +83,7 @@ public sealed interface RoleState {
 
     @Override
     public void onHeartbeatReply(int peer, long number, Reply reply, long nowNanos) {
-      election.onHeartbeatReply(peer, number, reply, nowNanos);
+      election.onPreVoteReply(peer, number, reply, nowNanos);
     }
 
     @Override

@@ -10,13 +10,16 @@ import org.jspecify.annotations.Nullable;
  * @param configured the configured membership, corrected by the stored one; null unless the node is
  *     configured to lead
  * @param stored null if the node is new or freshly restored
- * @param moved the configured nodes, if they may be the stored ones at new addresses; else null
+ * @param readdressed the configured nodes, if they may be the stored ones at new addresses; else
+ *     null
  */
 record StartupMembership(
-    @Nullable Membership configured, @Nullable Membership stored, @Nullable Membership moved) {
+    @Nullable Membership configured,
+    @Nullable Membership stored,
+    @Nullable Membership readdressed) {
 
   static StartupMembership of(@Nullable Membership configured, NodeState state) {
-    boolean isNew = state.isUninitialised() || state.cluster().get().isFreshlyRestored();
+    boolean isNew = state.isUninitialised() || state.clusterIdentity().get().isFreshlyRestored();
     Membership stored = isNew ? null : state.membership();
     if (stored == null || configured == null) {
       return new StartupMembership(configured, stored, null);

@@ -34,7 +34,7 @@ public final class WriteGate {
 
   public void put(WriteRequest request, long nowNanos) {
     release(nowNanos);
-    if (releasing || mustWait(request.required(), nowNanos)) {
+    if (releasing || mustWait(request.writeQuorum(), nowNanos)) {
       held.hold(request);
     } else {
       dispatch(request, nowNanos);
@@ -56,8 +56,8 @@ public final class WriteGate {
     }
   }
 
-  private boolean mustWait(int required, long nowNanos) {
-    return slot.isOccupied() || roles.isTakingOver(required, nowNanos) || awaitsElection();
+  private boolean mustWait(int writeQuorum, long nowNanos) {
+    return slot.isOccupied() || roles.isTakingOver(writeQuorum, nowNanos) || awaitsElection();
   }
 
   /** Whether this node does not lead, knows of no leader, and the nodes are electing one. */
@@ -81,7 +81,7 @@ public final class WriteGate {
     releasing = true;
     try {
       held.release(
-          write -> mustWait(write.required(), nowNanos), write -> dispatch(write, nowNanos));
+          write -> mustWait(write.writeQuorum(), nowNanos), write -> dispatch(write, nowNanos));
     } finally {
       releasing = false;
     }

@@ -36,8 +36,7 @@ public final class IncomingSnapshot {
     boolean entering = !head.leadership().equals(state.epochState().leadership());
     abandon();
     var prior =
-        new SnapshotInstall.PriorState(
-            state.isComplete(), state.isUninitialised(), state.isEmpty());
+        new SnapshotInstall.PriorState(state.isIntact(), state.isUninitialised(), state.isEmpty());
     var arriving = new SnapshotInstall(head, state.store(), entering, prior);
     setInstall(arriving);
     if (arriving.isInPlace()) {
@@ -155,7 +154,8 @@ public final class IncomingSnapshot {
     boolean own = before.ledBySelf() && before.isOf(sent.leadership());
     boolean fromLeader = head.leadership().equals(state.votedFor());
     state.enterAt(
-        new EpochState(sent.leadership(), sent.base(), own, sent.unclean(), sent.ancestors()),
+        new EpochState(
+            sent.leadership(), sent.startVersion(), own, sent.unclean(), sent.ancestors()),
         head.version());
     state.setComplete(fromLeader || arriving.wasComplete());
     updateHistory(arriving, entering, fromLeader);

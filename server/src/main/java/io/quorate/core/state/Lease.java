@@ -43,9 +43,9 @@ public final class Lease {
   }
 
   /** Whether the lease has expired, or its holder is {@code released} and so has given it up. */
-  public boolean isOver(Leadership released, long nowNanos) {
+  public boolean isOver(Leadership resigned, long nowNanos) {
     return leftNanos(nowNanos) == 0
-        || (!released.equals(Leadership.NONE) && released.equals(holder));
+        || (!resigned.equals(Leadership.NONE) && resigned.equals(holder));
   }
 
   /** The time until the lease expires; 0 if it has. */

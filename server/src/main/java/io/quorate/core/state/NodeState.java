@@ -26,7 +26,7 @@ public final class NodeState {
 
   private final Store store = new Store();
 
-  private final StoredIdentity cluster = new StoredIdentity();
+  private final StoredIdentity clusterIdentity = new StoredIdentity();
   private final History history;
 
   private final Capacity capacity;
@@ -246,13 +246,13 @@ public final class NodeState {
   }
 
   /** Enters an epoch whose state through its base is held now. Abandons an arriving snapshot. */
-  public void enter(EpochState entered) {
+  public void enterEpoch(EpochState entered) {
     incoming.abandon();
     incoming.markGapAfter(applied.through());
     if (epochState.isAbandoned()) {
-      history.restart(entered.leadership().epoch(), entered.base());
+      history.restart(entered.leadership().epoch(), entered.startVersion());
     }
-    enterAt(entered, entered.base());
+    enterAt(entered, entered.startVersion());
     complete = true;
     history.advance(entered.leadership().epoch(), applied.through());
     disk.entered(entered);
@@ -387,8 +387,8 @@ public final class NodeState {
   }
 
   /** The identity of the cluster that the data belongs to, which is stored beside the log. */
-  public StoredIdentity cluster() {
-    return cluster;
+  public StoredIdentity clusterIdentity() {
+    return clusterIdentity;
   }
 
   public Disk disk() {
@@ -442,7 +442,7 @@ public final class NodeState {
   }
 
   /** Whether this node still has everything that it ever acknowledged. */
-  public boolean isComplete() {
+  public boolean isIntact() {
     return complete;
   }
 

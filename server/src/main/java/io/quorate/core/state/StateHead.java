@@ -33,7 +33,7 @@ public record StateHead(
     var notOwn =
         new EpochState(
             epochState.leadership(),
-            epochState.base(),
+            epochState.startVersion(),
             false,
             epochState.unclean(),
             epochState.ancestors());

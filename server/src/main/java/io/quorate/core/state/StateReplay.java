@@ -113,7 +113,7 @@ final class StateReplay implements Replay {
 
   @Override
   public void entered(EpochState epochState) {
-    state.enter(epochState);
+    state.enterEpoch(epochState);
   }
 
   @Override

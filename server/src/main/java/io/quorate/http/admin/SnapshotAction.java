@@ -59,7 +59,7 @@ public final class SnapshotAction implements Action {
         replica instanceof LeaderReplica leader
             ? leader.servingState()
             : ServingState.Basic.SERVING;
-    boolean lastResort = replica.node().isLastResort();
+    boolean lastResort = replica.node().isLeaderlessWithData();
     if (!serving.isServing() && !lastResort) {
       exchange.refuse(Problem.unavailable("this leader cannot serve now: " + serving.describe()));
     } else if (replica instanceof FollowerReplica follower
@@ -111,7 +111,7 @@ public final class SnapshotAction implements Action {
 
   private Response response(BodyParts snapshot) {
     Response response = Response.ofParts(Response.OCTETS, snapshot);
-    return replica.node().isLastResort() ? response.with(MAY_BE_BEHIND) : response;
+    return replica.node().isLeaderlessWithData() ? response.with(MAY_BE_BEHIND) : response;
   }
 
   /** Rejects the request and refers the client to the leader, whose data has no gaps. */

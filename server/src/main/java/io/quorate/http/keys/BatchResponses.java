@@ -39,7 +39,7 @@ record BatchResponses(List<Key> keys, Set<Integer> weak) implements WriteRespond
           json.writeNumberField("epoch", write.last().epoch());
           json.writeNumberField("version", write.version());
           json.writeNumberField("acks", write.acknowledgements());
-          json.writeNumberField("required", write.required());
+          json.writeNumberField("required", write.writeQuorum());
           json.writeArrayFieldStart("writes");
           writes(json, write.version() - keys.size());
           json.writeEndArray();

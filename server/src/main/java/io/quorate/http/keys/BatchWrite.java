@@ -17,19 +17,19 @@ public final class BatchWrite implements Action {
 
   private final LeaderReplica leader;
   private final HttpCounts counts;
-  private final @Nullable Action currentRole;
+  private final @Nullable Action redispatch;
   private final int maxValueBytes;
 
   /**
    * @param maxValueBytes maximum body size
-   * @param currentRole dispatches a request again after a role change; null if clients are
+   * @param redispatch dispatches a request again after a role change; null if clients are
    *     redirected
    */
   public BatchWrite(
-      LeaderReplica leader, HttpCounts counts, int maxValueBytes, @Nullable Action currentRole) {
+      LeaderReplica leader, HttpCounts counts, int maxValueBytes, @Nullable Action redispatch) {
     this.leader = leader;
     this.counts = counts;
-    this.currentRole = currentRole;
+    this.redispatch = redispatch;
     this.maxValueBytes = maxValueBytes;
   }
 
@@ -50,7 +50,7 @@ public final class BatchWrite implements Action {
     long now = exchange.startNanos(System.nanoTime());
     WriteResponder responder =
         new WriteResponder(
-            exchange, options.responses(BatchResponses.of(changes)), counts, now, currentRole);
+            exchange, options.responses(BatchResponses.of(changes)), counts, now, redispatch);
     leader.write(options.request(changes, now, responder));
   }
 

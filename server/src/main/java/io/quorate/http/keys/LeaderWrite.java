@@ -24,18 +24,18 @@ public final class LeaderWrite implements Action {
 
   private final LeaderReplica leader;
   private final HttpCounts counts;
-  private final @Nullable Action currentRole;
+  private final @Nullable Action redispatch;
   private final WriteResponder.ResponseFormat defaultFormat;
   private final WriteResponder.ResponseFormat weakTagFormat;
 
   /**
-   * @param currentRole dispatches a request again after a role change; null if clients are
+   * @param redispatch dispatches a request again after a role change; null if clients are
    *     redirected
    */
-  public LeaderWrite(LeaderReplica leader, HttpCounts counts, @Nullable Action currentRole) {
+  public LeaderWrite(LeaderReplica leader, HttpCounts counts, @Nullable Action redispatch) {
     this.leader = leader;
     this.counts = counts;
-    this.currentRole = currentRole;
+    this.redispatch = redispatch;
     this.defaultFormat = WriteResponses.ofKey(leader.store(), false);
     this.weakTagFormat = WriteResponses.ofKey(leader.store(), true);
   }
@@ -58,7 +58,7 @@ public final class LeaderWrite implements Action {
     long now = exchange.startNanos(System.nanoTime());
     WriteResponder.ResponseFormat format =
         head.options().responses(head.condition().matchIsWeak() ? weakTagFormat : defaultFormat);
-    WriteResponder responder = new WriteResponder(exchange, format, counts, now, currentRole);
+    WriteResponder responder = new WriteResponder(exchange, format, counts, now, redispatch);
     leader.write(head.options().request(List.of(change), now, responder));
   }
 

@@ -68,7 +68,7 @@ final class WriteResponder implements Waiter {
 
   @Override
   public void completed(Write write, Waiter.Outcome outcome) {
-    counts.recordWrite(write.required(), System.nanoTime() - startNanos);
+    counts.recordWrite(write.writeQuorum(), System.nanoTime() - startNanos);
     var response = WriteResponses.completed(write, outcome, format);
     exchange.respond(replayed ? response.with(WriteResponses.REPLAYED) : response);
   }

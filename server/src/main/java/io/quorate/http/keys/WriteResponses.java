@@ -146,7 +146,7 @@ final class WriteResponses {
                 "the write timed out with "
                     + write.acknowledgements()
                     + " of "
-                    + write.required()
+                    + write.writeQuorum()
                     + " acknowledgements; the write is still being replicated and may yet be"
                     + " confirmed"),
             Problem.Outcome.UNCONFIRMED)
@@ -168,7 +168,7 @@ final class WriteResponses {
     return problem
         .outcome(outcome)
         .number("acked", write.acknowledgements())
-        .number("required", write.required())
+        .number("required", write.writeQuorum())
         .number("version", write.version())
         .number("epoch", write.last().epoch());
   }
@@ -178,7 +178,7 @@ final class WriteResponses {
     Mutation mutation = write.last();
     AsciiBuilder text = AsciiBuilder.begin().add(KEY).add(quoted(mutation.key()));
     text.add(VERSION).add(mutation.version()).add(EPOCH).add(mutation.epoch());
-    text.add(ACKS).add(write.acknowledgements()).add(REQUIRED).add(write.required());
+    text.add(ACKS).add(write.acknowledgements()).add(REQUIRED).add(write.writeQuorum());
     long expiresAtMillis = mutation.attributes().expiresAtMillis();
     if (expiresAtMillis != 0) {
       text.add(EXPIRES).add(store.wallMillis(expiresAtMillis));

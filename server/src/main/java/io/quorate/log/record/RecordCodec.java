@@ -47,7 +47,7 @@ public final class RecordCodec {
 
   static void write(GrowableBuffer out, EpochState epochState) {
     write(out, epochState.leadership());
-    out.i64(epochState.base())
+    out.i64(epochState.startVersion())
         .flag(epochState.ledBySelf())
         .flag(epochState.unclean())
         .i32(epochState.ancestors().size());

@@ -59,7 +59,7 @@ public final class LatestRevisionFinder implements Replay {
   @Override
   public void entered(EpochState epochState) {
     epoch = epochState.leadership().epoch();
-    observe(epochState.base());
+    observe(epochState.startVersion());
   }
 
   @Override

@@ -39,7 +39,7 @@ public final class StoredMembers {
     if (stored == null
         || stored.isRemoved()
         || state.isUninitialised()
-        || state.cluster().get().isFreshlyRestored()) {
+        || state.clusterIdentity().get().isFreshlyRestored()) {
       return Optional.empty();
     }
     // A URL derived from the host name may be the same on all machines.

@@ -25,7 +25,7 @@ public interface NodeServices {
   /** The HTTP header in which a node names its cluster. */
   String CLUSTER = ClusterHeader.NAME;
 
-  /** Status of a refusal by {@code ClusterGuard}; the body is the reason, in UTF-8. */
+  /** Status of a refusal by {@code ClusterIdGuard}; the body is the reason, in UTF-8. */
   int MISDIRECTED = 421;
 
   /**
@@ -83,7 +83,7 @@ public interface NodeServices {
   /**
    * Whether this node has a complete state, possibly an old one, and knows of no serving leader.
    */
-  boolean isLastResort();
+  boolean isLeaderlessWithData();
 
   /**
    * Alters a stored value without replicating the change, for tests only. Completes with whether

@@ -91,7 +91,7 @@ public final class ReplicationFormat {
     out.writeByte(format);
     Bytes.writeLeadership(out, heartbeat.leadership());
     Bytes.writeProcess(out, heartbeat.process());
-    out.writeLong(heartbeat.base());
+    out.writeLong(heartbeat.startVersion());
     out.writeByte(flags(heartbeat.elected(), heartbeat.unclean()));
     out.writeLong(heartbeat.lastVersion()).writeLong(heartbeat.confirmedVersion());
     out.writeLong(heartbeat.tombstoneFloor()).writeLong(heartbeat.receiptFloor());
@@ -191,7 +191,8 @@ public final class ReplicationFormat {
     out.writeLong(head.tombstoneFloor()).writeByte(head.everyWrite() ? 1 : 0);
     EpochState epochState = head.epochState();
     Bytes.writeLeadership(out, epochState.leadership());
-    out.writeLong(epochState.base()).writeByte(flags(epochState.ledBySelf(), epochState.unclean()));
+    out.writeLong(epochState.startVersion())
+        .writeByte(flags(epochState.ledBySelf(), epochState.unclean()));
     out.writeByte(epochState.ancestors().size());
     for (EpochState.Ancestor ancestor : epochState.ancestors()) {
       Bytes.writeLeadership(out, ancestor.leadership());
@@ -239,8 +240,8 @@ public final class ReplicationFormat {
 
   public static void writeVoteRequest(ByteBuf out, int format, VoteRequest request) {
     out.writeByte(format);
-    Bytes.writeLeadership(out, request.candidate());
-    Bytes.writeLeadership(out, request.released());
+    Bytes.writeLeadership(out, request.proposed());
+    Bytes.writeLeadership(out, request.resigned());
     out.writeByte(request.force() ? 1 : 0).writeInt(request.minWriteQuorum());
     out.writeLong(request.leaseNanos());
     if (Formats.supportsMembershipChanges(format)) {

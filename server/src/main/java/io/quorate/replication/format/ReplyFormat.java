@@ -159,28 +159,28 @@ public final class ReplyFormat {
   private static int code(Reply.Verdict verdict, int format) {
     return switch (verdict) {
       case ACCEPTED -> 0;
-      case OTHER_PROCESS -> 1;
+      case WRONG_PROCESS -> 1;
       case OTHER_LEADERSHIP -> 2;
-      case OTHER_SNAPSHOT -> 3;
+      case UNEXPECTED_CHUNK -> 3;
       case LEASED -> 4;
-      case OTHER_MIN_WRITE_QUORUM -> 5;
-      case OTHER_LEASE -> 7;
+      case MIN_WRITE_QUORUM_MISMATCH -> 5;
+      case LEASE_MISMATCH -> 7;
       case FULL -> 6;
-      case OTHER_MEMBERS -> Formats.supportsMembershipChanges(format) ? 8 : 2;
+      case STALE_MEMBERSHIP -> Formats.supportsMembershipChanges(format) ? 8 : 2;
     };
   }
 
   private static Reply.Verdict verdict(int code) {
     return switch (code) {
       case 0 -> Reply.Verdict.ACCEPTED;
-      case 1 -> Reply.Verdict.OTHER_PROCESS;
+      case 1 -> Reply.Verdict.WRONG_PROCESS;
       case 2 -> Reply.Verdict.OTHER_LEADERSHIP;
-      case 3 -> Reply.Verdict.OTHER_SNAPSHOT;
+      case 3 -> Reply.Verdict.UNEXPECTED_CHUNK;
       case 4 -> Reply.Verdict.LEASED;
-      case 5 -> Reply.Verdict.OTHER_MIN_WRITE_QUORUM;
-      case 7 -> Reply.Verdict.OTHER_LEASE;
+      case 5 -> Reply.Verdict.MIN_WRITE_QUORUM_MISMATCH;
+      case 7 -> Reply.Verdict.LEASE_MISMATCH;
       case 6 -> Reply.Verdict.FULL;
-      case 8 -> Reply.Verdict.OTHER_MEMBERS;
+      case 8 -> Reply.Verdict.STALE_MEMBERSHIP;
       default -> throw new CorruptedFrameException("replication format: verdict is " + code);
     };
   }

@@ -61,7 +61,7 @@ public final class BatchLane implements LanePriority.Lane {
     void onResponse(long nowNanos);
   }
 
-  private final FlushScheduler turns;
+  private final FlushScheduler flushScheduler;
   private final Supplier<Leader> leader;
   private final BatchEncoder encoder;
   private final InjectedDelay delay;
@@ -108,7 +108,7 @@ public final class BatchLane implements LanePriority.Lane {
    * @param format the current format of messages to the follower
    */
   public BatchLane(
-      FlushScheduler turns,
+      FlushScheduler flushScheduler,
       Supplier<Leader> leader,
       BatchEncoder encoder,
       InjectedDelay delay,
@@ -117,7 +117,7 @@ public final class BatchLane implements LanePriority.Lane {
       Sender sender,
       Consumer<Throwable> failed,
       LanePriority priority) {
-    this.turns = turns;
+    this.flushScheduler = flushScheduler;
     this.leader = leader;
     this.encoder = encoder;
     this.delay = delay;
@@ -126,7 +126,8 @@ public final class BatchLane implements LanePriority.Lane {
     this.sender = sender;
     this.failed = failed;
     this.priority = priority;
-    this.waiting = new DelayedMutations(turns.loop(), System::nanoTime, delay, due, this::flush);
+    this.waiting =
+        new DelayedMutations(flushScheduler.loop(), System::nanoTime, delay, due, this::flush);
     priority.putLast(this);
   }
 
@@ -144,7 +145,7 @@ public final class BatchLane implements LanePriority.Lane {
     process = target;
     newestVersion = write.get(write.size() - 1).version();
     if (!delay.isOn()) {
-      due.add(turns.dueNow(write));
+      due.add(flushScheduler.dueNow(write));
       scheduleFlush();
       return;
     }
@@ -171,7 +172,7 @@ public final class BatchLane implements LanePriority.Lane {
   private void scheduleFlush() {
     if (!flushScheduled) {
       flushScheduled = true;
-      turns.thisTurn(this);
+      flushScheduler.thisTurn(this);
     }
   }
 
@@ -195,7 +196,7 @@ public final class BatchLane implements LanePriority.Lane {
     }
     if (!releaseScheduled) {
       releaseScheduled = true;
-      turns.loop().schedule(this::release, leftNanos, TimeUnit.NANOSECONDS);
+      flushScheduler.loop().schedule(this::release, leftNanos, TimeUnit.NANOSECONDS);
     }
     return true;
   }
@@ -209,7 +210,7 @@ public final class BatchLane implements LanePriority.Lane {
   void flush() {
     if (isFilling()) {
       flushScheduled = true;
-      turns.nextTurn(this);
+      flushScheduler.nextTurn(this);
       return;
     }
     flushScheduled = false;
@@ -238,7 +239,7 @@ public final class BatchLane implements LanePriority.Lane {
     ByteBuf body = ByteBufAllocator.DEFAULT.buffer(bytes);
     try {
       ReplicationFormat.writeAppendHead(
-          body, format.getAsInt(), leader.get().append(target, mutations));
+          body, format.getAsInt(), leader.get().newAppendRequest(target, mutations));
       encoder.encode(mutations, body);
     } catch (RuntimeException | OutOfMemoryError failure) {
       body.release();

@@ -25,7 +25,7 @@ final class ClusterHeaders {
 
   /** For appends, which name a process that a heartbeat has checked: a binding ID is enough. */
   String brief() {
-    ClusterIdentity identity = core.state().cluster().get();
+    ClusterIdentity identity = core.state().clusterIdentity().get();
     if (!identity.isBinding()) {
       return full();
     }

@@ -217,7 +217,7 @@ public final class FollowerLink {
     post(
         ReplicationFormat.INVITE,
         body -> ReplicationFormat.writeInvite(body, format.next(), ending),
-        core::onInviteReply);
+        core::onTimeoutNowReply);
   }
 
   /** A chunk is delayed like a mutation. */
@@ -358,7 +358,7 @@ public final class FollowerLink {
       }
       long now = System.nanoTime();
       core.onClusterTime(message.reply(), message.sentMillis(), now);
-      if (message.reply().isEligible()) { // a new node does not have its cluster's setting yet
+      if (message.reply().hasIntactData()) { // a new node does not have its cluster's setting yet
         failover.adoptIfUnset(message.automaticFailover());
       }
       onReply.handle(message.reply(), now);

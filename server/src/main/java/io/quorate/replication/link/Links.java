@@ -280,7 +280,7 @@ public final class Links implements Outbox {
   }
 
   @Override
-  public void invite(int follower, Leadership leadership) {
+  public void timeoutNow(int follower, Leadership leadership) {
     links.get(follower).invite(leadership);
   }
 }

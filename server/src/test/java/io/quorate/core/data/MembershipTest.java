@@ -58,7 +58,7 @@ final class MembershipTest {
   void nodeIsJoiningUntilTheChangeIsSettled() {
     assertThat(THREE.withLearner(D, NO_NODE).seenBy(D).isJoining()).isTrue();
     assertThat(withAddedVoter(THREE).seenBy(D).isJoining()).isTrue();
-    assertThat(withAddedVoter(THREE).settled().seenBy(D).isJoining()).isFalse();
+    assertThat(withAddedVoter(THREE).leaveJoint().seenBy(D).isJoining()).isFalse();
     assertThat(withAddedVoter(THREE).isJoining()).isFalse();
   }
 
@@ -69,9 +69,9 @@ final class MembershipTest {
     assertThat(promoted.config()).isEqualTo(new JointConfig(0, 0b1111, 0b0111, NO_NODE, NO_NODE));
     assertThat(promoted.config().isSettled()).isFalse();
     assertThat(promoted.config().isChanging()).isTrue();
-    assertThat(promoted.settled().config())
+    assertThat(promoted.leaveJoint().config())
         .isEqualTo(new JointConfig(0, 0b1111, 0b1111, NO_NODE, NO_NODE));
-    assertThat(promoted.settled().config().isChanging()).isFalse();
+    assertThat(promoted.leaveJoint().config().isChanging()).isFalse();
   }
 
   @Test
@@ -84,7 +84,7 @@ final class MembershipTest {
     assertThat(replaced.urls()).containsExactly(A, C, D, B);
     assertThat(replaced.self()).isEqualTo(1);
     assertThat(replaced.config()).isEqualTo(new JointConfig(0, 0b0111, 0b1011, NO_NODE, NO_NODE));
-    assertThat(replaced.settled().withoutRemoved())
+    assertThat(replaced.leaveJoint().withoutRemoved())
         .isEqualTo(new Membership(List.of(A, C, D), 1, 2, 5, 9));
   }
 
@@ -98,7 +98,7 @@ final class MembershipTest {
     assertThat(without.seenBy(A).isVoter()).isFalse();
     assertThat(without.withoutRemoved()).isEqualTo(without);
 
-    Membership settled = without.settled();
+    Membership settled = without.leaveJoint();
     assertThat(settled.urls()).contains(A);
     assertThat(settled.seenBy(A).isRemoved()).isTrue();
     assertThat(settled.seenBy(A).others()).containsExactly(B, C, A);
@@ -107,7 +107,7 @@ final class MembershipTest {
 
   @Test
   void removedNodeIsDroppedInTheNextStep() {
-    Membership gone = THREE.without(0).settled();
+    Membership gone = THREE.without(0).leaveJoint();
     assertThat(gone.withLearner(D, 0).urls()).containsExactly(B, C, D);
     assertThat(gone.withLearner(D, 0).config()).isEqualTo(new JointConfig(0, 0b11, 0b11, 2, 0));
     assertThat(gone.without(0).urls()).containsExactly(C, B);
@@ -215,9 +215,9 @@ final class MembershipTest {
     assertThat(without.config())
         .isEqualTo(new JointConfig(0, Long.MAX_VALUE, -1, NO_NODE, NO_NODE));
     assertThat(without.writeQuorum()).isEqualTo(MAX_NODES - 2);
-    assertThat(without.settled().seenBy(MAX_NODES - 1).isRemoved()).isTrue();
+    assertThat(without.leaveJoint().seenBy(MAX_NODES - 1).isRemoved()).isTrue();
 
-    Membership withLearner = without.settled().withLearner(D, NO_NODE);
+    Membership withLearner = without.leaveJoint().withLearner(D, NO_NODE);
     assertThat(withLearner.find(D)).isEqualTo(MAX_NODES - 1);
     assertThat(withLearner.config().learner()).isEqualTo(MAX_NODES - 1);
     assertThat(withLearner.withLearnerPromoted().config())

@@ -47,7 +47,7 @@ final class ElectionTest {
   }
 
   private Election election(ElectionSettings.Cause cause, boolean force) {
-    state.enter(new EpochState(HELD, 0, false, false, List.of()));
+    state.enterEpoch(new EpochState(HELD, 0, false, false, List.of()));
     return new Election(
         new ElectionSettings(
             cause, force, Leadership.NONE, 22, true, MIN_WRITE_QUORUM, LEASE_NANOS),
@@ -77,7 +77,7 @@ final class ElectionTest {
   }
 
   private void replyToPreVote(Election election, int peer, long leaseLeftNanos, long nowNanos) {
-    election.onHeartbeatReply(
+    election.onPreVoteReply(
         peer, sent.latest(peer), reply(peer, HELD, 5, leaseLeftNanos), nowNanos);
   }
 
@@ -127,7 +127,7 @@ final class ElectionTest {
     Election election = election(false);
     election.tick(0);
     replyToPreVote(election, 0, 500, 1);
-    election.onHeartbeatReply(1, sent.latest(1), reply(1, HELD, 5, 0).asLeader(), 1);
+    election.onPreVoteReply(1, sent.latest(1), reply(1, HELD, 5, 0).asLeader(), 1);
     assertThat(election.stage()).isEqualTo(Election.Stage.VOTING);
     assertThat(sent.voteRequests).isEqualTo(1);
     assertThat(state.votedFor()).isEqualTo(HELD);
@@ -151,8 +151,8 @@ final class ElectionTest {
             0,
             Reply.Install.NONE,
             new VersionRanges());
-    election.onHeartbeatReply(0, sent.latest(0), ofAnother, 1);
-    election.onHeartbeatReply(1, sent.latest(1), lostItsData, 1);
+    election.onPreVoteReply(0, sent.latest(0), ofAnother, 1);
+    election.onPreVoteReply(1, sent.latest(1), lostItsData, 1);
     assertThat(election.stage()).isEqualTo(Election.Stage.PRE_VOTE);
   }
 

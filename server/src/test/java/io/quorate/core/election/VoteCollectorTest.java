@@ -56,7 +56,7 @@ final class VoteCollectorTest {
 
   @BeforeEach
   void requestVotes() {
-    other.lastReply = reply(HELD);
+    other.preVoteReply = reply(HELD);
     collector.request(0);
     assertThat(collector.isSelfPersisted()).isTrue();
   }

@@ -64,7 +64,7 @@ final class LeaderTest {
   /** Starts leading with the current state. */
   private Leader lead() {
     base = state.lastVersion();
-    state.enter(new EpochState(CURRENT, base, true, false, List.of()));
+    state.enterEpoch(new EpochState(CURRENT, base, true, false, List.of()));
     Leader leader =
         Leader.elected(
             state,
@@ -91,7 +91,7 @@ final class LeaderTest {
   /** Applies a write of the earlier leadership, with the idempotency key {@code id}. */
   private void applyInherited(String id, int required, long version) {
     if (state.isUninitialised()) {
-      state.enter(new EpochState(EARLIER, 0, false, false, List.of()));
+      state.enterEpoch(new EpochState(EARLIER, 0, false, false, List.of()));
     }
     Receipt receipt = new Receipt(id, PAYLOAD, 1, BEGAN_MILLIS);
     state.apply(
@@ -106,7 +106,7 @@ final class LeaderTest {
   /** Applies a value of the earlier leadership that has expired. */
   private void applyExpired(String key, int required, long version) {
     if (state.isUninitialised()) {
-      state.enter(new EpochState(EARLIER, 0, false, false, List.of()));
+      state.enterEpoch(new EpochState(EARLIER, 0, false, false, List.of()));
     }
     Attributes attributes = Attributes.expiring(required, BEGAN_MILLIS - 1);
     state.apply(new Mutation(Key.of(key), new byte[1], EARLIER.epoch(), version, attributes));
@@ -187,7 +187,7 @@ final class LeaderTest {
               + ", "
               + write.acknowledgements()
               + " of "
-              + write.required());
+              + write.writeQuorum());
     }
 
     @Override

@@ -29,13 +29,13 @@ final class LeadershipClaimTest {
   @Test
   void claimWaitsForTheStartQuorum() {
     followers.get(0).lastReply = reply(0, 0);
-    assertThat(claim.tryWin()).isFalse();
-    assertThat(claim.isWon()).isFalse();
+    assertThat(claim.tryClaimEpoch()).isFalse();
+    assertThat(claim.hasEpoch()).isFalse();
     assertThat(claim.leadership()).isEqualTo(Leadership.NONE);
     assertThat(claim.servingState().describe())
         .contains("1 of the 2 followers needed to lead have responded");
     followers.get(2).lastReply = reply(0, 0);
-    assertThat(claim.tryWin()).isTrue();
+    assertThat(claim.tryClaimEpoch()).isTrue();
     assertThat(claim.leadership()).isEqualTo(new Leadership(1, 77));
   }
 
@@ -43,7 +43,7 @@ final class LeadershipClaimTest {
   void newEpochIsAboveAllReportedOnes() {
     followers.get(0).lastReply = reply(4, 0);
     followers.get(1).lastReply = reply(9, 0);
-    assertThat(claim.tryWin()).isTrue();
+    assertThat(claim.tryClaimEpoch()).isTrue();
     assertThat(claim.leadership().epoch()).isEqualTo(10);
     assertThat(followers.get(0).lastReply).isNull();
   }
@@ -53,18 +53,18 @@ final class LeadershipClaimTest {
     followers.get(0).lastReply = reply(0, 0);
     followers.get(1).lastReply = reply(5, 12);
     followers.get(2).lastReply = reply(0, 0);
-    assertThat(claim.tryWin()).isFalse();
+    assertThat(claim.tryClaimEpoch()).isFalse();
     assertThat(claim.servingState().describe()).contains("f2:80 holds mutations through 5.12");
     followers.get(1).lastReply = reply(0, 0);
-    assertThat(claim.tryWin()).isTrue();
+    assertThat(claim.tryClaimEpoch()).isTrue();
   }
 
   @Test
   void claimNeedsAReplyOnlyIfThereAreFollowers() {
     LeadershipClaim eager = new LeadershipClaim(followers, 1, 0);
-    assertThat(eager.tryWin()).isFalse();
+    assertThat(eager.tryClaimEpoch()).isFalse();
     followers.get(1).lastReply = reply(0, 0);
-    assertThat(eager.tryWin()).isTrue();
-    assertThat(new LeadershipClaim(List.of(), 1, 3).tryWin()).isTrue();
+    assertThat(eager.tryClaimEpoch()).isTrue();
+    assertThat(new LeadershipClaim(List.of(), 1, 3).tryClaimEpoch()).isTrue();
   }
 }

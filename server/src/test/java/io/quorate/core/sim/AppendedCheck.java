@@ -44,7 +44,7 @@ final class AppendedCheck {
   }
 
   private static WriteView view(Leader leader, Ledger ledger, long version) {
-    WriteView view = leader.write(new Revision(ledger.leadership.epoch(), version));
+    WriteView view = leader.findWrite(new Revision(ledger.leadership.epoch(), version));
     if (view == null) {
       throw new InvariantViolation(
           Invariant.LIMITS, "version " + version + " is neither pending nor in the backlog");

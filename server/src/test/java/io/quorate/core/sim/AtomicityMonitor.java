@@ -18,7 +18,7 @@ final class AtomicityMonitor {
 
   void check() {
     Ledger ledger = world.oracle.ledger(state.epochState().leadership());
-    if (ledger != null && state.isComplete() && !state.store().isPartial()) {
+    if (ledger != null && state.isIntact() && !state.store().isPartial()) {
       requireEndOfWrite(ledger, state.appliedVersion());
       world.oracle.atomicity.checkVisible(
           name,

@@ -100,7 +100,7 @@ final class ClientRequest implements Waiter {
     requireNotDone(newOutcome);
     oracle.observeAppended(node);
     outcome = newOutcome;
-    if (newOutcome == Outcome.CONFIRMED && write.acknowledgements() < write.required()) {
+    if (newOutcome == Outcome.CONFIRMED && write.acknowledgements() < write.writeQuorum()) {
       throw new InvariantViolation(
           Invariant.RESPONSES, this + " confirmed with " + write.acknowledgements());
     }

@@ -41,14 +41,14 @@ final class LeadershipMutants {
             "the leader confirms what its own disk has not persisted",
             Invariant.PERSISTED_FIRST,
             "Write.java",
-            "return diskPosition <= position || required == 0;",
-            "return diskPosition <= position || required >= 0;"),
+            "return diskPosition <= position || writeQuorum == 0;",
+            "return diskPosition <= position || writeQuorum >= 0;"),
         Mutant.of(
             "a node votes twice in an epoch",
             Invariant.ONE_VOTE_PER_EPOCH,
             "Follower.java",
-            "request.candidate().epoch() <= state.votedFor().epoch()",
-            "request.candidate().epoch() < state.votedFor().epoch()"),
+            "request.proposed().epoch() <= state.votedFor().epoch()",
+            "request.proposed().epoch() < state.votedFor().epoch()"),
         Mutant.of(
             "a vote is sent before it is persisted",
             Invariant.PERSISTED_FIRST,
@@ -72,7 +72,7 @@ final class LeadershipMutants {
             Invariant.CONVERGENCE,
             "StatePull.java",
             "if (vote.leadership().equals(state.epochState().leadership())) {",
-            "if (vote.isEligible()) {"),
+            "if (vote.hasIntactData()) {"),
         Mutant.of(
             "only the state of the most up-to-date voter is merged",
             Invariant.LEADER_COMPLETENESS,

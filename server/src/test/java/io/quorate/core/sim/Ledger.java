@@ -76,7 +76,7 @@ final class Ledger {
       Plan plan) {
     this.durable = plan.durable();
     this.leadership = epochState.leadership();
-    this.base = epochState.base();
+    this.base = epochState.startVersion();
     this.unclean = epochState.unclean();
     this.leader = leader;
     this.members = members;

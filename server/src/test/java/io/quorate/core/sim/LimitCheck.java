@@ -38,7 +38,7 @@ final class LimitCheck {
     long bytes = 0;
     long last = leader.lastVersion();
     for (long version = last - 1; version > 0; version--) {
-      WriteView write = leader.write(new Revision(leader.leadership().epoch(), version));
+      WriteView write = leader.findWrite(new Revision(leader.leadership().epoch(), version));
       if (write == null) {
         break;
       }

@@ -24,8 +24,8 @@ final class MembershipMutants {
             List.of(
                 "nodes += JointConfig.contains(voters, members.nodeOf(peer.index)) ? 1 : 0;",
                 "nodes += voters != 0 ? 1 : 0;",
-                "&& isVoter(peer) && reply.isEligible() && filter",
-                "&& reply.isEligible() && filter")),
+                "&& isVoter(peer) && reply.hasIntactData() && filter",
+                "&& reply.hasIntactData() && filter")),
         Mutant.of(
             "a removed node votes",
             Invariant.ELECTION_QUORUM,

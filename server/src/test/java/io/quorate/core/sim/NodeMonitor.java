@@ -129,7 +129,7 @@ final class NodeMonitor {
       votedFor = now;
       boolean own = state.epochState().leadership().equals(now);
       if (!own) {
-        completeAtVote.put(now, !state.isUninitialised() && state.isComplete());
+        completeAtVote.put(now, !state.isUninitialised() && state.isIntact());
       }
     }
     if (changes.poll()) {

@@ -120,7 +120,7 @@ final class Operator {
         world.nodes.stream()
             .filter(node -> node.isRunning() && node.isIn(members, voters))
             .map(node -> node.node().state())
-            .filter(state -> state.isComplete() && !state.isUninitialised())
+            .filter(state -> state.isIntact() && !state.isUninitialised())
             .count();
     return eligible >= world.plan.votesNeeded(Long.bitCount(voters));
   }

@@ -160,7 +160,7 @@ final class Oracle {
   void checkReceipts(SimNode node) {
     NodeState state = node.node().state();
     Ledger entered = ledgers.get(state.epochState().leadership());
-    if (entered != null && state.isComplete() && !state.incoming().isInProgress()) {
+    if (entered != null && state.isIntact() && !state.incoming().isInProgress()) {
       idempotency.checkReceipts(state, entered, node.toString());
     }
   }

@@ -92,8 +92,8 @@ final class ReplicationMutants {
             "one acknowledgement too few confirms",
             Invariant.CONFIRMED_IS_A_PREFIX,
             "Write.java",
-            "return acknowledgements() >= required;",
-            "return acknowledgements() + 1 >= required;"),
+            "return acknowledgements() >= writeQuorum;",
+            "return acknowledgements() + 1 >= writeQuorum;"),
         Mutant.of(
             "a key whose first write is a delete is never listed",
             Invariant.LISTED,
@@ -168,7 +168,7 @@ final class ReplicationMutants {
             "a restarted leader ignores its followers' data",
             Invariant.OTHER_LEADERSHIP,
             "LeadershipClaim.java",
-            "responded() < needed || !holders().isEmpty()",
+            "responded() < needed || !describeNonEmptyFollowers().isEmpty()",
             "responded() < needed"),
         Mutant.of(
             "a write times out before its deadline",
@@ -186,14 +186,14 @@ final class ReplicationMutants {
             "a quorum counts for another follower than the one that completed it",
             Invariant.COMPLETIONS,
             "AppendedWrites.java",
-            "completions.count(write.required(), write.completedBy());",
-            "completions.count(write.required(), write.completedBy() / 2);"),
+            "completions.count(write.writeQuorum(), write.decidingFollower());",
+            "completions.count(write.writeQuorum(), write.decidingFollower() / 2);"),
         Mutant.of(
             "a quorum completed after the deadline is not counted",
             Invariant.COMPLETIONS,
             "AppendedWrites.java",
-            "if (write.required() > 0) {",
-            "if (write.required() > 0 && !write.isOverdue()) {"),
+            "if (write.writeQuorum() > 0) {",
+            "if (write.writeQuorum() > 0 && !write.isOverdue()) {"),
         Mutant.of(
             "a snapshot begins without resetting a full window",
             Invariant.OUTBOX,

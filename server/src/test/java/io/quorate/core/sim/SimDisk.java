@@ -127,7 +127,7 @@ final class SimDisk implements Disk {
     }
     records.forEach(each -> each.accept(replay));
     state.attach(this);
-    state.cluster().attach(cluster, this::storeCluster);
+    state.clusterIdentity().attach(cluster, this::storeCluster);
     return state;
   }
 

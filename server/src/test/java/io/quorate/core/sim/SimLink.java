@@ -105,7 +105,7 @@ final class SimLink {
   }
 
   void heartbeat(long number, Heartbeat message) {
-    if (owner.node().view().electionTimedOut() && owner.votesCast > votesCastAtOpen) {
+    if (owner.node().view().candidateAfterTimeout() && owner.votesCast > votesCastAtOpen) {
       throw new InvariantViolation(
           InvariantViolation.Invariant.LEADER_STABILITY,
           owner + " continues its pre-vote after voting for another");
@@ -149,15 +149,15 @@ final class SimLink {
         (node, respond) -> {
           Leadership before = node.state().votedFor();
           node.onVoteRequest(message, respond, target.nowNanos());
-          if (!before.equals(message.candidate())
-              && node.state().votedFor().equals(message.candidate())) {
+          if (!before.equals(message.proposed())
+              && node.state().votedFor().equals(message.proposed())) {
             target.votesCast++;
             MembershipCheck.onVote(node, message);
           }
         },
         reply -> {
           target.checkReply(reply);
-          target.monitor().checkVoteReply(message.candidate(), reply);
+          target.monitor().checkVoteReply(message.proposed(), reply);
         },
         reply -> {
           request.done = true;
@@ -183,9 +183,9 @@ final class SimLink {
   void invite(Leadership leadership) {
     this.<Reply>transmit(
         new Request(session),
-        (node, respond) -> node.onInvite(leadership, respond, target.nowNanos()),
+        (node, respond) -> node.onTimeoutNow(leadership, respond, target.nowNanos()),
         reply -> {},
-        reply -> owner.node().onInviteReply(reply, owner.nowNanos()));
+        reply -> owner.node().onTimeoutNowReply(reply, owner.nowNanos()));
   }
 
   private @Nullable ClusterHeader requestHeader() {
@@ -251,7 +251,7 @@ final class SimLink {
     if (closed || receiver == null || leader == null || batch.isEmpty()) {
       return;
     }
-    Append message = leader.append(receiver, SimEncoder.asSent(leader, batch));
+    Append message = leader.newAppendRequest(receiver, SimEncoder.asSent(leader, batch));
     world.oracle.atomicity.sent(message);
     LimitCheck.observeTombstoneFloor(world, owner, message.tombstoneFloor());
     this.<Reply>transmit(
@@ -405,7 +405,7 @@ final class SimLink {
     if (closed) {
       return; // another link may have its number by now
     }
-    if (value instanceof Reply reply && reply.verdict() == Reply.Verdict.OTHER_PROCESS) {
+    if (value instanceof Reply reply && reply.verdict() == Reply.Verdict.WRONG_PROCESS) {
       world.events.record(SimEvent.OTHER_PROCESS_MET);
     }
     world.oracle.beginReplyDelivery(owner, peer);

@@ -378,7 +378,7 @@ final class SimNode implements Outbox {
 
   @Override
   public void requestVote(int follower, long number, VoteRequest request) {
-    if (node().view().electionTimedOut()) {
+    if (node().view().candidateAfterTimeout()) {
       world.events.record(SimEvent.ELECTION_TIMED_OUT);
       LeadershipCheck.onElectionTimeout(world, this);
     }
@@ -393,7 +393,7 @@ final class SimNode implements Outbox {
   }
 
   @Override
-  public void invite(int follower, Leadership leadership) {
+  public void timeoutNow(int follower, Leadership leadership) {
     world.trace(() -> this + ": transfers leadership to " + links.get(follower));
     links.get(follower).invite(leadership);
   }

@@ -36,7 +36,7 @@ final class StateChanges {
             state.epochState().leadership(),
             state.votedFor(),
             state.appliedVersion(),
-            state.isComplete(),
+            state.isIntact(),
             state.store().isPartial());
     boolean changed = !current.equals(summary);
     summary = current;

@@ -62,12 +62,12 @@ final class StoreMonitor {
   void check() {
     checkListed();
     enterLedger();
-    if (state.epochState().isAbandoned() && state.isComplete()) {
+    if (state.epochState().isAbandoned() && state.isIntact()) {
       throw new InvariantViolation(
           Invariant.OTHER_LEADERSHIP, name + " is complete, but has no leadership's state");
     }
     Ledger present = ledger;
-    if (present == null || !state.isComplete()) {
+    if (present == null || !state.isIntact()) {
       return;
     }
     long nowApplied = state.appliedVersion();

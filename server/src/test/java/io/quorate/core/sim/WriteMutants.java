@@ -162,8 +162,8 @@ final class WriteMutants {
             "a retry is applied again once its write is confirmed",
             Invariant.IDEMPOTENCY,
             "AppendedWrites.java",
-            "DuplicateRequests.completeConfirmed(original,"
-                + " followers.holdersOf(original.version()), request);",
+            "DuplicateRequests.completeConfirmed(original, "
+                + "followers.ackMaskOf(original.version()), request);",
             "      return false;"),
         Mutant.of(
             "a retry of a confirmed write waits for failed followers",
@@ -176,7 +176,7 @@ final class WriteMutants {
             Invariant.CONFIRMED_IS_HELD,
             "AppendedWrites.java",
             "if (write != null) { duplicates",
-            "if (write != null && request.required() < 0) { duplicates"),
+            "if (write != null && request.writeQuorum() < 0) { duplicates"),
         Mutant.of(
             "the payload of a retry is not compared",
             Invariant.IDEMPOTENCY,

@@ -90,7 +90,7 @@ final class LeaseTest {
   @Test
   void restartedLeaderIsBoundByNoLease() {
     requestVote(SECOND, FIRST, 1);
-    state.enter(new EpochState(SECOND, 1, true, false, List.of()));
+    state.enterEpoch(new EpochState(SECOND, 1, true, false, List.of()));
     assertThat(requestVote(started(state), THIRD, Leadership.NONE, false, 0))
         .isEqualTo(Reply.Verdict.ACCEPTED);
   }

@@ -161,7 +161,7 @@ final class MixUpOracle {
   void check() {
     intruders.forEach(this::checkIntruder);
     for (StoryNode node : members()) {
-      ClusterIdentity cluster = node.node().state().cluster().get();
+      ClusterIdentity cluster = node.node().state().clusterIdentity().get();
       if (cluster.isBinding()) {
         id = id == 0 ? cluster.id() : id;
         require(
@@ -226,7 +226,7 @@ final class MixUpOracle {
         + ": "
         + state.epochState().leadership()
         + ", "
-        + state.cluster().get()
+        + state.clusterIdentity().get()
         + ", "
         + node.node().servingState().describe();
   }

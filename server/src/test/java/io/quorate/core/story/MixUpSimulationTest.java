@@ -34,7 +34,7 @@ final class MixUpSimulationTest {
           Mutant.of(
               "a node handles the requests of another cluster",
               Invariant.KEPT_APART,
-              "ClusterGuard.java",
+              "ClusterIdGuard.java",
               "return conflict != null || sender.to().isEmpty() ? conflict : "
                   + "addressConflict(sender.to());",
               "return sender.to().isEmpty() ? null : addressConflict(sender.to());"),
@@ -47,49 +47,49 @@ final class MixUpSimulationTest {
           Mutant.of(
               "a restored node is not recognized",
               Invariant.NEW_REVISIONS,
-              "ClusterGuard.java",
+              "ClusterIdGuard.java",
               "stored.derive(ClusterIdentity.restoredFrom(contents));",
               ""),
           Mutant.of(
               "a restored cluster continues with the next epoch",
               Invariant.NEW_REVISIONS,
-              "ClusterGuard.java",
+              "ClusterIdGuard.java",
               "Math.max(state.votedFor().epoch() + 1, wallMillis)",
               "state.votedFor().epoch() + 1"),
           Mutant.of(
               "a restored node keeps its data in an established cluster",
               Invariant.REPAIRED,
-              "ClusterGuard.java",
+              "ClusterIdGuard.java",
               "      discardRestored();\n",
               ""),
           Mutant.of(
               "a restored node drops its data for a leader that does not serve",
               Invariant.NEW_REVISIONS,
-              "ClusterGuard.java",
+              "ClusterIdGuard.java",
               "&& sender.serving()",
               ""),
           Mutant.of(
               "the responses of another cluster are accepted",
               Invariant.KEPT_APART,
-              "ClusterGuard.java",
+              "ClusterIdGuard.java",
               "if (conflict != null) {",
               "if (conflict != null && responder != null) {"),
           Mutant.of(
               "an empty first node is elected by its own list",
               Invariant.REPAIRED,
-              "ClusterGuard.java",
+              "ClusterIdGuard.java",
               "boolean same =",
               "boolean same = !urls.isEmpty() ||"),
           Mutant.of(
               "a new node list takes effect although one of its nodes is missing",
               Invariant.REPAIRED,
               "ElectionSettings.java",
-              "cause == Cause.MOVED ? 0 : minWriteQuorum",
+              "cause == Cause.ADDRESS_CHANGE ? 0 : minWriteQuorum",
               "minWriteQuorum"),
           Mutant.of(
               "a disk is used at the address of another node",
               Invariant.KEPT_APART,
-              "ClusterGuard.java",
+              "ClusterIdGuard.java",
               "hasOwnDisk() ?",
               "hasOwnDisk() && url.isEmpty() ?"),
           Mutant.of(
@@ -107,13 +107,13 @@ final class MixUpSimulationTest {
           Mutant.of(
               "an ID is binding before any follower has stored it",
               Invariant.ONE_ID,
-              "ClusterGuard.java",
+              "ClusterIdGuard.java",
               "holders >= Math.min(",
               "holders >= 0 * Math.min("),
           Mutant.of(
               "a new leader ignores the IDs of its voters",
               Invariant.REPAIRED,
-              "ClusterGuard.java",
+              "ClusterIdGuard.java",
               "      stored.observe(peer, theirs.identity());\n",
               ""));
 

@@ -82,7 +82,7 @@ final class StoryDisk {
     }
     Class<?>[] type = {Disk.class};
     state.attach((Disk) Proxy.newProxyInstance(Disk.class.getClassLoader(), type, this::called));
-    state.cluster().attach(cluster, this::storeCluster);
+    state.clusterIdentity().attach(cluster, this::storeCluster);
     return state;
   }
 

@@ -1,6 +1,6 @@
 package io.quorate.core.story;
 
-import io.quorate.core.ClusterGuard;
+import io.quorate.core.ClusterIdGuard;
 import io.quorate.core.Cores;
 import io.quorate.core.NoOpOutbox;
 import io.quorate.core.Node;
@@ -124,7 +124,7 @@ final class StoryLinks extends NoOpOutbox {
   }
 
   private static @Nullable String conflict(
-      ClusterGuard guard, @Nullable ClusterHeader sender, Membership members) {
+      ClusterIdGuard guard, @Nullable ClusterHeader sender, Membership members) {
     String conflict = guard.checkRequest(sender);
     return conflict != null ? conflict : guard.checkMembership(sender, members);
   }
@@ -159,7 +159,7 @@ final class StoryLinks extends NoOpOutbox {
 
   @Override
   public void append(int peer, ProcessIdentity process, List<Mutation> write) {
-    Append append = Cores.leaderOf(owner.node()).append(process, write);
+    Append append = Cores.leaderOf(owner.node()).newAppendRequest(process, write);
     this.<Reply>send(
         peer,
         "append " + Wording.of(write),
@@ -185,9 +185,9 @@ final class StoryLinks extends NoOpOutbox {
   public void requestVote(int peer, long number, VoteRequest request) {
     this.<Reply>send(
         peer,
-        "vote request for epoch " + request.candidate().epoch(),
+        "vote request for epoch " + request.proposed().epoch(),
         (to, respond) -> to.onVoteRequest(request, respond, story.nowNanos()),
-        reply -> Wording.of(reply, "votes in epoch " + request.candidate().epoch()),
+        reply -> Wording.of(reply, "votes in epoch " + request.proposed().epoch()),
         reply -> owner.node().onVoteReply(peer, number, reply, story.nowNanos()));
   }
 
@@ -202,12 +202,12 @@ final class StoryLinks extends NoOpOutbox {
   }
 
   @Override
-  public void invite(int peer, Leadership from) {
+  public void timeoutNow(int peer, Leadership from) {
     this.<Reply>send(
         peer,
         "leadership transfer",
-        (to, respond) -> to.onInvite(from, respond, story.nowNanos()),
+        (to, respond) -> to.onTimeoutNow(from, respond, story.nowNanos()),
         reply -> Wording.of(reply, "election started"),
-        reply -> owner.node().onInviteReply(reply, story.nowNanos()));
+        reply -> owner.node().onTimeoutNowReply(reply, story.nowNanos()));
   }
 }

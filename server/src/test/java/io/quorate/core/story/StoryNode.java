@@ -146,7 +146,7 @@ final class StoryNode implements Waiter {
           case UNCONFIRMED -> "timed out waiting to confirm ";
           case UNKNOWN -> "outcome unknown for ";
         };
-    print(result + write.last().revision() + ", w=" + write.required());
+    print(result + write.last().revision() + ", w=" + write.writeQuorum());
   }
 
   @Override

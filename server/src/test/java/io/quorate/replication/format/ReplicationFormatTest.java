@@ -141,7 +141,7 @@ public class ReplicationFormatTest {
         List.of(
             members.withLearner("http://new:1", 1).atEpoch(9),
             members.without(1).atEpoch(9),
-            members.without(1).atEpoch(9).settled().seenBy("http://f:1"))) {
+            members.without(1).atEpoch(9).leaveJoint().seenBy("http://f:1"))) {
       assertThat(ReplicationFormat.readHeartbeat(heartbeat(heartbeatTo(sent))))
           .isEqualTo(heartbeatTo(sent));
     }

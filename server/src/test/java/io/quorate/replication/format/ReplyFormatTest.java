@@ -107,7 +107,8 @@ final class ReplyFormatTest {
   @CsvSource({"6, OTHER_LEADERSHIP", "7, OTHER_LEADERSHIP", "8, OTHER_MEMBERS"})
   void earlierFormatGetsAVerdictThatItSupports(int format, Reply.Verdict understood) {
     ByteBuf body = Unpooled.buffer();
-    ReplyFormat.write(body, format, reply(Reply.Verdict.OTHER_MEMBERS, true, false, ACKNOWLEDGED));
+    ReplyFormat.write(
+        body, format, reply(Reply.Verdict.STALE_MEMBERSHIP, true, false, ACKNOWLEDGED));
     assertThat(read(body).reply().verdict()).isEqualTo(understood);
   }
 

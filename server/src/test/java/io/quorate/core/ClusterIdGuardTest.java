@@ -16,7 +16,7 @@ import io.quorate.core.state.TestLimits;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class ClusterGuardTest {
+final class ClusterIdGuardTest {
 
   private static final Leadership EARLIER = new Leadership(3, 33);
 
@@ -45,7 +45,7 @@ final class ClusterGuardTest {
 
   @Test
   void restoredNodeRefusesANodeWithoutHeader() {
-    state.enter(new EpochState(EARLIER, 0, false, false, List.of()));
+    state.enterEpoch(new EpochState(EARLIER, 0, false, false, List.of()));
     assertThat(startFirstNode().guard().checkRequest(null)).contains("was restored from a backup");
   }
 
@@ -57,10 +57,10 @@ final class ClusterGuardTest {
         new Reply(
             Reply.Verdict.ACCEPTED, new ProcessIdentity(2, 2), EARLIER, 0, 0, new VersionRanges());
     assertThat(node.guard().checkResponse(0, foreign, reply)).isNull();
-    assertThat(state.cluster().preferred().id()).isEqualTo(7);
+    assertThat(state.clusterIdentity().preferred().id()).isEqualTo(7);
 
     node.onRequestFailed(0, 1, 0);
 
-    assertThat(state.cluster().preferred()).isEqualTo(ClusterIdentity.NONE);
+    assertThat(state.clusterIdentity().preferred()).isEqualTo(ClusterIdentity.NONE);
   }
 }

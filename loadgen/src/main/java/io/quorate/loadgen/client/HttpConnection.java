@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Closes an abandoned channel without waiting for the result.
  */
 @SuppressWarnings("FutureReturnValueIgnored")
-public final class HttpConnectionHandler implements AutoCloseable {
+public final class HttpConnection implements AutoCloseable {
   private static final long TIMEOUT_CHECK_MILLIS = 100;
 
   private final EventLoop loop;
@@ -44,7 +44,7 @@ public final class HttpConnectionHandler implements AutoCloseable {
   private long sentNanos;
   private boolean closed;
 
-  HttpConnectionHandler(
+  HttpConnection(
       EventLoop loop,
       LongSupplier clock,
       Bootstrap bootstrap,

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * core sees it. A null header means that the sender runs release b189245 or c5182e6. Owned by
  * {@link Node}.
  */
-public final class ClusterGuard {
+public final class ClusterIdGuard {
 
   /** The largest epoch after a restore that leaves JavaScript's exact integers ample headroom. */
   private static final long MAX_RESTORE_EPOCH = 1L << 52;
@@ -41,11 +41,11 @@ public final class ClusterGuard {
 
   private ClusterIdentity echoed = ClusterIdentity.NONE;
 
-  ClusterGuard(
+  ClusterIdGuard(
       NodeSettings settings, NodeState state, RoleManager roles, PersistenceWaits persistence) {
     this.settings = settings;
     this.state = state;
-    this.stored = state.cluster();
+    this.stored = state.clusterIdentity();
     this.roles = roles;
     this.persistence = persistence;
   }
@@ -89,7 +89,7 @@ public final class ClusterGuard {
 
   private boolean isElecting() {
     return roles.current() instanceof LeaderRole leading
-        ? !leading.leader().isWon()
+        ? !leading.leader().hasEpoch()
         : roles.current().isCandidate();
   }
 
@@ -217,7 +217,7 @@ public final class ClusterGuard {
       stored.observe(peer, theirs.identity());
     } else if (roles.current() instanceof LeaderRole leading
         && !stored.get().isBinding()
-        && reply.isEligible()
+        && reply.hasIntactData()
         && reply.votedFor().equals(leading.leader().leadership())) {
       recordEcho(peer, theirs.identity());
     }

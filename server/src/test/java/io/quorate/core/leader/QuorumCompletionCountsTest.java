@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Which follower completed the quorum of each write. */
-final class CompletionsTest {
+final class QuorumCompletionCountsTest {
 
   private static final int FOLLOWERS = 3;
   private static final long DEADLINE = 100;

@@ -10,14 +10,14 @@ package io.quorate.core.leader;
  * acknowledgement that was withdrawn before the quorum was complete is ignored. Writes with a
  * quorum of 0 are not counted, because no acknowledgement confirms them.
  */
-final class Completions {
+final class QuorumCompletionCounts {
 
   private final int followers;
 
   /** The count for quorum w and follower f is at {@code (w - 1) * followers + f}. */
   private final long[] counts;
 
-  Completions(int followers) {
+  QuorumCompletionCounts(int followers) {
     this.followers = followers;
     this.counts = new long[followers * followers];
   }
