@@ -247,7 +247,7 @@ final class Operator {
       if (holds) {
         world.tally.note(Happening.REFUSED_TO_LEAD);
       }
-      if (holds || views.get(peer).problem() != null) {
+      if (holds || views.get(peer).problem() != null || node.isRefusedBy(peer)) {
         world.trace(() -> "operator restarts " + other);
         other.crash();
         other.start();

@@ -75,6 +75,9 @@ final class SimLink {
   /** The last reply to a heartbeat in this session. */
   @Nullable Reply standing;
 
+  /** Whether the target belonged to another cluster when the last request arrived. */
+  boolean foreign;
+
   SimLink(SimNode home, SimWorld world, SimNode target, int peer) {
     this.home = home;
     this.grantsAtOpening = home.grantsToOthers;
@@ -361,7 +364,8 @@ final class SimLink {
     Runnable refuse = () -> world.network.send(target.index, home.index, () -> fail(request));
     Runnable handle =
         () -> {
-          if (target.node().guard().checkRequest(sender) == null) {
+          foreign = target.node().guard().checkRequest(sender) != null;
+          if (!foreign) {
             ask.accept(target.node(), answer);
           } else {
             refuse.run();

@@ -145,6 +145,11 @@ final class SimNode implements Outbox {
     return standings;
   }
 
+  /** Whether the link reports that this peer belongs to another cluster. */
+  boolean isRefusedBy(int peer) {
+    return links.get(peer).foreign;
+  }
+
   /** Whether any incarnation has replied that it grants this leadership. */
   boolean everAnswered(Leadership leadership) {
     return watches.stream().anyMatch(each -> each.hasAnswered(leadership));
