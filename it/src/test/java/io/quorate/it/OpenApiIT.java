@@ -34,6 +34,9 @@ final class OpenApiIT {
       Set.of(
           // a delete gets it only when the disk is full
           "DELETE /v1/kv/{key} 507",
+          // only after a restore: ClusterIdentityIT
+          "GET /v1/kv/{key} 410",
+          "HEAD /v1/kv/{key} 410",
           // more than sixteen digests at once, of large stores
           "GET /v1/digest 503",
           "HEAD /v1/digest 503",

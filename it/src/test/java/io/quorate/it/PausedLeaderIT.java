@@ -32,11 +32,14 @@ final class PausedLeaderIT {
     // Assigned a version before the leader is paused, and confirmed by nobody.
     cluster.followers().forEach(NodeHandle::pause);
     CompletableFuture<Written> waiting =
-        CompletableFuture.supplyAsync(() -> toTheOld.put("waiting", "waiting", "w=2&timeout=7s"));
+        CompletableFuture.supplyAsync(() -> toTheOld.put("waiting", "waiting", "w=2&timeout=60s"));
     Eventually.asserted(
         () -> assertThat(old.client().status().path("last_version").asLong()).isEqualTo(2));
     old.pause();
-    cluster.followers().forEach(NodeHandle::resume);
+    // If both followers resumed, they would acknowledge the write from their socket buffers.
+    cluster.follower(1).resume();
+    cluster.follower(2).kill();
+    cluster.follower(2).start();
     // Sent while it is paused: it receives them only once it resumes.
     List<CompletableFuture<Answer>> reads = new ArrayList<>();
     for (int count = 0; count < READS; count++) {
