@@ -248,7 +248,7 @@ final class Operator {
       if (holds) {
         world.events.record(SimEvent.REFUSED_TO_LEAD);
       }
-      if (holds || views.get(peer).problem() != null) {
+      if (holds || views.get(peer).problem() != null || node.isRefusedBy(peer)) {
         world.trace(() -> "operator restarts " + other);
         other.crash();
         other.start();

@@ -75,6 +75,9 @@ final class SimLink {
   /** The last reply to a heartbeat in this session. */
   @Nullable Reply lastHeartbeatReply;
 
+  /** Whether the target belonged to another cluster when the last request arrived. */
+  boolean foreign;
+
   SimLink(SimNode owner, SimWorld world, SimNode target, int peer) {
     this.owner = owner;
     this.votesCastAtOpen = owner.votesCast;
@@ -371,7 +374,8 @@ final class SimLink {
     Runnable refuse = () -> world.network.send(target.index, owner.index, () -> fail(request));
     Runnable handle =
         () -> {
-          if (target.node().guard().checkRequest(sender) == null) {
+          foreign = target.node().guard().checkRequest(sender) != null;
+          if (!foreign) {
             handler.accept(target.node(), respond);
           } else {
             refuse.run();

@@ -143,6 +143,11 @@ final class SimNode implements Outbox {
     return replies;
   }
 
+  /** Whether the link reports that this peer belongs to another cluster. */
+  boolean isRefusedBy(int peer) {
+    return links.get(peer).foreign;
+  }
+
   /** Whether any incarnation has sent a vote for this leadership. */
   boolean hasSentVote(Leadership leadership) {
     return monitors.stream().anyMatch(each -> each.hasSentVote(leadership));
