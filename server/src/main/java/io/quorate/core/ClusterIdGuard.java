@@ -36,10 +36,13 @@ public final class ClusterIdGuard {
   private final RoleManager roles;
   private final PersistenceWaits persistence;
 
-  /** The voters that have stored this leader's proposal, {@link #echoed}: bit f is follower f. */
-  private long echoes;
+  /**
+   * The voters that have stored this leader's proposal, {@link #acceptedProposal}: bit f is
+   * follower f.
+   */
+  private long acceptors;
 
-  private ClusterIdentity echoed = ClusterIdentity.NONE;
+  private ClusterIdentity acceptedProposal = ClusterIdentity.NONE;
 
   ClusterIdGuard(
       NodeSettings settings, NodeState state, RoleManager roles, PersistenceWaits persistence) {
@@ -219,20 +222,20 @@ public final class ClusterIdGuard {
         && !stored.get().isBinding()
         && reply.hasIntactData()
         && reply.votedFor().equals(leading.leader().leadership())) {
-      recordEcho(peer, theirs.identity());
+      recordAcceptance(peer, theirs.identity());
     }
     return null;
   }
 
-  private void recordEcho(int follower, ClusterIdentity theirs) {
+  private void recordAcceptance(int follower, ClusterIdentity theirs) {
     Membership members = state.membership();
     if (theirs.isBinding()) {
       stored.set(theirs);
     } else if (theirs.equals(stored.get())
         && members != null
         && JointConfig.contains(members.config().incoming(), members.nodeOf(follower))) {
-      echoes = (theirs.equals(echoed) ? echoes : 0) | 1L << follower;
-      echoed = theirs;
+      acceptors = (theirs.equals(acceptedProposal) ? acceptors : 0) | 1L << follower;
+      acceptedProposal = theirs;
     }
   }
 
@@ -249,7 +252,7 @@ public final class ClusterIdGuard {
     Leader serving = leading.leader();
     Leadership leadership = serving.leadership();
     ClusterIdentity own = stored.get();
-    int holders = own.equals(echoed) ? Long.bitCount(echoes) : 0;
+    int holders = own.equals(acceptedProposal) ? Long.bitCount(acceptors) : 0;
     if (own.proposedEpoch() != leadership.epoch()) {
       stored.propose(
           leadership.epoch(), leadership.id()); // storing the proposal failed at the election

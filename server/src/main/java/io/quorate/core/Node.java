@@ -15,7 +15,6 @@ import io.quorate.core.election.ElectionSettings;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.follower.PullServer;
-import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.MembershipChangeRequest;
@@ -27,7 +26,6 @@ import io.quorate.core.role.RoleFactory;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState;
 import io.quorate.core.role.RoleState.CandidateRole;
-import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.role.TransitionSlot;
 import io.quorate.core.role.WriteGate;
 import io.quorate.core.state.ClusterClock;
@@ -357,11 +355,6 @@ public final class Node {
 
   public RoleState role() {
     return roles.current();
-  }
-
-  /** The leader, even if it does not serve yet; null in the other roles. */
-  public @Nullable Leader leader() {
-    return roles.current() instanceof LeaderRole leading ? leading.leader() : null;
   }
 
   public ServingState servingState() {

@@ -5,6 +5,7 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.TransitionOutcome;
+import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.Background;
@@ -252,7 +253,7 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
 
   /** Whether this leadership is still the current one. Runs on the loop. */
   private boolean isCurrent() {
-    return driver.core().leader() == leader;
+    return driver.core().role() instanceof LeaderRole leading && leading.leader() == leader;
   }
 
   @Override

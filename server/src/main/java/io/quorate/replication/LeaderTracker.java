@@ -6,7 +6,7 @@ import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
 import io.quorate.core.data.Membership;
 import io.quorate.core.follower.LeaderAddress;
-import io.quorate.core.leader.Leader;
+import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.replication.api.Identity;
 import io.quorate.replication.api.LeaderSearch;
 import java.util.Optional;
@@ -55,10 +55,9 @@ final class LeaderTracker implements LeaderSearch {
   }
 
   private @Nullable LeaderAddress find(Node core) {
-    Leader leading = core.leader();
-    if (leading != null) {
+    if (core.role() instanceof LeaderRole leading) {
       Membership members = core.state().membership();
-      return leaderExpected && !leading.servingState().isServing()
+      return leaderExpected && !leading.leader().servingState().isServing()
           ? null
           : new LeaderAddress(
               identity.advertiseUrl(), members == null ? null : members.urls().get(members.self()));

@@ -8,7 +8,7 @@ import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.identity.ClusterIdentity;
-import io.quorate.core.leader.Leader;
+import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
@@ -202,7 +202,7 @@ public final class NodeDriver {
   public boolean isSettled() {
     Membership members = core.state().membership();
     boolean hasLearner = members != null && members.config().learner() != JointConfig.NO_NODE;
-    return core.leader() != null || (core.hasLiveLeader(System.nanoTime()) && !hasLearner);
+    return core.role().isLeader() || (core.hasLiveLeader(System.nanoTime()) && !hasLearner);
   }
 
   /**
@@ -240,11 +240,10 @@ public final class NodeDriver {
     loop.execute(
         () -> {
           long now = System.nanoTime();
-          Leader leading = core.leader();
           int transferTarget =
-              leading == null || !core.view().automaticFailover()
-                  ? JointConfig.NO_NODE
-                  : leading.followers().transferTarget(now);
+              core.role() instanceof LeaderRole leading && core.view().automaticFailover()
+                  ? leading.leader().followers().transferTarget(now)
+                  : JointConfig.NO_NODE;
           if (transferTarget == JointConfig.NO_NODE) {
             result.complete(null);
           } else {

@@ -195,7 +195,7 @@ final class PeerRequestDispatcher {
     if (sender != null && sender.isBlank() && core.state().isUninitialised()) {
       problems.checkCandidate(leaderInfo.id(), leaderInfo.members(), now);
     }
-    boolean followed = core.leader() == null && core.state().votedFor().equals(leadership);
+    boolean followed = !core.role().isLeader() && core.state().votedFor().equals(leadership);
     if (followed && leadership.epoch() > 0) {
       recordLeader(leaderInfo);
     }

@@ -2,7 +2,7 @@ package io.quorate.replication;
 
 import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
-import io.quorate.core.leader.Leader;
+import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeState;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.replication.api.Background;
@@ -33,7 +33,8 @@ final class StateExport {
   /** A stream that has not begun. Any thread may call. */
   SnapshotStream stream() {
     long limitBytes = Math.max(MIN_OVERWRITE_LIMIT_BYTES, Runtime.getRuntime().maxMemory() / 8);
-    return new StateStream(loop, background, barrier, core.store(), this::head, limitBytes);
+    return new StateStream(
+        loop, background, barrier, core.store(), this::head, this::isLeaderless, limitBytes);
   }
 
   /** Call this whenever the state may have changed, and every few milliseconds. */
@@ -55,16 +56,19 @@ final class StateExport {
    */
   private boolean isAtOneVersion() {
     NodeState state = core.state();
-    if (core.isLeaderlessWithData(System.nanoTime())) {
+    if (isLeaderless()) {
       return true;
     }
-    Leader leader = core.leader();
-    if (leader != null) {
-      return leader.servingState().isServing();
+    if (core.role() instanceof LeaderRole leading) {
+      return leading.leader().servingState().isServing();
     }
     return core.isCaughtUp()
         && state.isIntact()
         && core.state().appliedVersion() == core.state().lastVersion();
+  }
+
+  private boolean isLeaderless() {
+    return core.isLeaderlessWithData(System.nanoTime());
   }
 
   private SnapshotFile.Head head() {

@@ -10,6 +10,7 @@ import io.quorate.replication.api.Background;
 import io.quorate.replication.api.SnapshotStream;
 import io.quorate.replication.api.StreamAbortedException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,13 +21,14 @@ import org.jspecify.annotations.Nullable;
 final class StateStream implements SnapshotStream {
 
   /** The state at the start of the stream. */
-  record Capture(SnapshotFile.Head head, StoreCopy copy) {}
+  record Capture(SnapshotFile.Head head, StoreCopy copy, boolean leaderless) {}
 
   private final EventLoop loop;
   private final Background background;
   private final SnapshotBarrier barrier;
   private final Store store;
   private final Supplier<SnapshotFile.Head> head;
+  private final BooleanSupplier leaderless;
   private final long limitBytes;
 
   /** Written on the loop, before {@link #begin} completes. */
@@ -39,6 +41,7 @@ final class StateStream implements SnapshotStream {
    * Holds nothing before {@link #begin}.
    *
    * @param head describes the state; called on the loop, which owns it
+   * @param leaderless whether the node has no leader; called on the loop
    * @param limitBytes how much may be overwritten while the state is read
    */
   StateStream(
@@ -47,12 +50,14 @@ final class StateStream implements SnapshotStream {
       SnapshotBarrier barrier,
       Store store,
       Supplier<SnapshotFile.Head> head,
+      BooleanSupplier leaderless,
       long limitBytes) {
     this.loop = loop;
     this.background = background;
     this.barrier = barrier;
     this.store = store;
     this.head = head;
+    this.leaderless = leaderless;
     this.limitBytes = limitBytes;
   }
 
@@ -62,15 +67,25 @@ final class StateStream implements SnapshotStream {
   }
 
   private void captureState() {
-    capture = new Capture(head.get(), store.copy(limitBytes));
+    capture = new Capture(head.get(), store.copy(limitBytes), leaderless.getAsBoolean());
   }
 
   @Override
-  public CompletionStage<@Nullable ByteBuf> next() {
+  public boolean mayBeBehind() {
+    return captured().leaderless();
+  }
+
+  private Capture captured() {
     Capture state = capture;
     if (state == null) {
       throw new IllegalStateException("the stream has not begun");
     }
+    return state;
+  }
+
+  @Override
+  public CompletionStage<@Nullable ByteBuf> next() {
+    Capture state = captured();
     return background.call(() -> part(state));
   }
 

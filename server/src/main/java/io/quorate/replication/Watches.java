@@ -4,8 +4,8 @@ import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.LeaderStatus;
+import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.Feed;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.Fatal;
@@ -161,9 +161,11 @@ final class Watches {
   }
 
   private String heldBack() {
-    Leader leader = core.leader();
+
     LeaderStatus.Pending write =
-        leader == null || !leader.servingState().isServing() ? null : leader.status().heldBackBy();
+        core.role() instanceof LeaderRole leading && leading.leader().servingState().isServing()
+            ? leading.leader().status().heldBackBy()
+            : null;
     return write == null
         ? "held back: confirmed through "
             + lastFeedEnd

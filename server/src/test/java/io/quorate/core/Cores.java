@@ -10,6 +10,7 @@ import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.role.RoleState;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
@@ -37,6 +38,11 @@ public final class Cores {
   private static final int MIN_WRITE_QUORUM = 1;
 
   private Cores() {}
+
+  /** The node's leader, even if it does not serve yet; null in the other roles. */
+  public static @Nullable Leader leaderOrNull(Node node) {
+    return node.role() instanceof RoleState.LeaderRole leading ? leading.leader() : null;
+  }
 
   /** The clock of a cluster that began at 0 ns. */
   public static ClusterClock clock() {
@@ -114,7 +120,7 @@ public final class Cores {
 
   /** The node's leader role; throws if the node does not lead. */
   public static Leader leaderOf(Node node) {
-    Leader leader = node.leader();
+    Leader leader = leaderOrNull(node);
     if (leader == null) {
       throw new AssertionError("the node does not lead");
     }

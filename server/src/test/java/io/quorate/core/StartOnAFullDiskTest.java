@@ -57,7 +57,7 @@ final class StartOnAFullDiskTest {
     while (now < 100 * TIMEOUT_NANOS) {
       now += 10;
       node.tick(now);
-      assertThat(node.leader()).isNull();
+      assertThat(Cores.leaderOrNull(node)).isNull();
       assertThat(node.isCaughtUp()).isTrue();
       assertThat(node.servingState().describe()).contains("this node's disk is full");
     }
@@ -70,7 +70,7 @@ final class StartOnAFullDiskTest {
     }
 
     assertThat(node.servingState().isServing()).isTrue();
-    assertThat(Cores.leaderOf(node).leadership()).isEqualTo(new Leadership(2, 22));
+    assertThat(Cores.leaderOrNull(node).leadership()).isEqualTo(new Leadership(2, 22));
   }
 
   @Test

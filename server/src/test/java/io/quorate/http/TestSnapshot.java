@@ -28,6 +28,8 @@ public final class TestSnapshot implements SnapshotStream {
   /** The result of {@link #begin}. */
   public CompletableFuture<Boolean> beginning = CompletableFuture.completedFuture(true);
 
+  public boolean mayBeBehind;
+
   private volatile boolean begun;
 
   /** The reader's violation of the contract; empty if there is none. */
@@ -66,6 +68,11 @@ public final class TestSnapshot implements SnapshotStream {
     }
     begun = true;
     return beginning;
+  }
+
+  @Override
+  public boolean mayBeBehind() {
+    return mayBeBehind;
   }
 
   /** Returns the scripted parts, then the end of the stream. */

@@ -20,6 +20,7 @@ import io.quorate.replication.api.Settings;
 import io.quorate.replication.api.Transition;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -72,6 +73,18 @@ final class LeadershipChangeTest {
                 .thenApply(
                     done -> ((FollowerReplica) second.published()).leaderUrl().orElse("nobody")));
     assertThat(named).isEqualTo(first.url());
+  }
+
+  @Test
+  void formerLeaderIsNotReadyRightAfterSteppingDown() {
+    transferLeadership(first, second);
+    CompletableFuture<Optional<String>> notReady = new CompletableFuture<>();
+    second.onPublished(
+        role -> second.driver().loop().execute(() -> notReady.complete(role.notReadyReason())));
+
+    join(second.leader().switchOver("first", TIMEOUT_NANOS));
+
+    assertThat(join(notReady)).isPresent();
   }
 
   @Test

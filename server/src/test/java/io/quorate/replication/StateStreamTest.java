@@ -46,7 +46,8 @@ final class StateStreamTest {
   }
 
   private StateStream unstarted(long limitBytes) {
-    return new StateStream(loop, background, barrier, state.store(), this::head, limitBytes);
+    return new StateStream(
+        loop, background, barrier, state.store(), this::head, () -> false, limitBytes);
   }
 
   private StateStream stream(long limitBytes) {
@@ -288,6 +289,7 @@ final class StateStreamTest {
             () -> {
               throw new IllegalStateException("planted");
             },
+            () -> false,
             LIMIT_BYTES);
     assertThatThrownBy(() -> begin(stream)).hasMessageContaining("planted");
     stream.close();

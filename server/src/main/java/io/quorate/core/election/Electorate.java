@@ -25,7 +25,7 @@ final class Electorate {
   private final NodeState state;
   private final ProcessIdentity process;
   private final Membership members;
-  private final int minWriteQuorum;
+  private final int maxMissingVoters;
   private final List<Peer> peers = new ArrayList<>();
 
   /**
@@ -37,12 +37,12 @@ final class Electorate {
       NodeState state,
       ProcessIdentity process,
       Membership members,
-      int minWriteQuorum,
+      int maxMissingVoters,
       RequestNumbers numbers) {
     this.state = state;
     this.process = process;
     this.members = members;
-    this.minWriteQuorum = minWriteQuorum;
+    this.maxMissingVoters = maxMissingVoters;
     for (String url : members.others()) {
       peers.add(new Peer(peers.size(), Membership.name(url), numbers));
     }
@@ -94,7 +94,7 @@ final class Electorate {
     for (Peer peer : others) {
       nodes += JointConfig.contains(voters, members.nodeOf(peer.index)) ? 1 : 0;
     }
-    return new Tally(nodes, ElectionQuorum.needed(Long.bitCount(voters) - 1, minWriteQuorum));
+    return new Tally(nodes, ElectionQuorum.needed(Long.bitCount(voters) - 1, maxMissingVoters));
   }
 
   /** Whether the peer is an incoming or an outgoing voter. */

@@ -1,7 +1,7 @@
 package io.quorate.core.identity;
 
 import io.quorate.core.data.Revision;
-import java.util.Locale;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +70,6 @@ public record ClusterIdentity(
 
   /** The ID as operators see it: 16 hexadecimal digits. */
   public String hex() {
-    return String.format(Locale.ROOT, "%016x", id);
+    return HexFormat.of().toHexDigits(id);
   }
 }

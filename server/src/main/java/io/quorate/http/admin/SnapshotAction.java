@@ -59,19 +59,19 @@ public final class SnapshotAction implements Action {
         replica instanceof LeaderReplica leader
             ? leader.servingState()
             : ServingState.Basic.SERVING;
-    boolean lastResort = replica.node().isLeaderlessWithData();
-    if (!serving.isServing() && !lastResort) {
+    boolean leaderless = replica.node().isLeaderlessWithData();
+    if (!serving.isServing() && !leaderless) {
       exchange.refuse(Problem.unavailable("this leader cannot serve now: " + serving.describe()));
     } else if (replica instanceof FollowerReplica follower
         && !follower.isCaughtUp()
-        && !lastResort) {
+        && !leaderless) {
       refuse(
           exchange,
           follower.isRemoved()
               ? "this node was removed from its cluster"
               : "this follower has not caught up with its leader: its data is incomplete");
     } else if (exchange.isHead()) {
-      exchange.respond(response(EmptyBodyParts.INSTANCE));
+      exchange.respond(response(EmptyBodyParts.INSTANCE, leaderless));
     } else if (permits.tryAcquire()) {
       begin(exchange);
     } else {
@@ -102,16 +102,16 @@ public final class SnapshotAction implements Action {
         beginning,
         began -> {
           if (began) {
-            exchange.respond(response(snapshot));
+            exchange.respond(response(snapshot, snapshot.mayBeBehind()));
           } else {
             refuse(exchange, NO_CONSISTENT_VERSION);
           }
         });
   }
 
-  private Response response(BodyParts snapshot) {
+  private static Response response(BodyParts snapshot, boolean mayBeBehind) {
     Response response = Response.ofParts(Response.OCTETS, snapshot);
-    return replica.node().isLeaderlessWithData() ? response.with(MAY_BE_BEHIND) : response;
+    return mayBeBehind ? response.with(MAY_BE_BEHIND) : response;
   }
 
   /** Rejects the request and refers the client to the leader, whose data has no gaps. */
@@ -136,6 +136,11 @@ public final class SnapshotAction implements Action {
     @Override
     public CompletionStage<Boolean> begin(long timeoutNanos) {
       return snapshot.begin(timeoutNanos);
+    }
+
+    @Override
+    public boolean mayBeBehind() {
+      return snapshot.mayBeBehind();
     }
 
     @Override

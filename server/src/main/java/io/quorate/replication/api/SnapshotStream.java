@@ -11,4 +11,7 @@ public interface SnapshotStream extends BodyParts {
    * this first, and once.
    */
   CompletionStage<Boolean> begin(long timeoutNanos);
+
+  /** Whether the node had no leader when the stream began, so that others may hold newer data. */
+  boolean mayBeBehind();
 }

@@ -16,6 +16,7 @@ import io.quorate.core.data.Pull;
 import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.VoteRequest;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Identity;
@@ -102,7 +103,10 @@ public final class Links implements Outbox {
   }
 
   private Leader leader() {
-    return Objects.requireNonNull(core().leader(), "this node does not lead");
+    if (core().role() instanceof LeaderRole leading) {
+      return leading.leader();
+    }
+    throw new IllegalStateException("this node does not lead");
   }
 
   private Membership members() {

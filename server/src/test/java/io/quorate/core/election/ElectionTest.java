@@ -134,6 +134,29 @@ final class ElectionTest {
   }
 
   @Test
+  void peerWithACopyOfTheCandidatesDiskIsNotASecondVoter() {
+    Election election = election(false);
+    election.tick(0);
+    Reply ofClone =
+        new Reply(
+            Reply.Verdict.ACCEPTED,
+            new ProcessIdentity(1, 2),
+            HELD,
+            HELD,
+            5,
+            5,
+            true,
+            false,
+            0,
+            Reply.Install.NONE,
+            new VersionRanges());
+
+    election.onPreVoteReply(0, sent.latest(0), ofClone, 1);
+    assertThat(election.stage()).isNotEqualTo(Election.Stage.VOTING);
+    assertThat(sent.voteRequests).isZero();
+  }
+
+  @Test
   void replyFromAnotherLeaderDoesNotOverrideLeases() {
     Election election = election(false);
     election.tick(0);

@@ -106,7 +106,7 @@ final class Clients {
   private void send(SimNode node, ClientRequest request) {
     node.pendingRequests.add(request);
     outstanding.add(request);
-    boolean leads = node.node().leader() != null;
+    boolean leads = node.node().role().isLeader();
     node.node().put(request.toWriteRequest(), node.nowNanos());
     world.oracle.observeAppended(node);
     if (leads && request.idempotency == null && node.pendingRequests.contains(request)) {

@@ -146,7 +146,7 @@ final class Faults {
 
   private void crash(SplittableRandom random) {
     SimNode node = mostlyFirst(random);
-    if (!world.plan.durable() && node.isRunning() && node.node().leader() != null) {
+    if (!world.plan.durable() && node.isRunning() && node.node().role().isLeader()) {
       return;
     }
     if (node.isRunning()) {

@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.Cores;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.FollowerView;
 import io.quorate.core.leader.Leader;
@@ -13,7 +14,7 @@ final class LimitCheck {
   private LimitCheck() {}
 
   static void check(SimWorld world, SimNode node, List<SimLink> links) {
-    Leader leader = node.node().leader();
+    Leader leader = Cores.leaderOrNull(node.node());
     if (leader == null) {
       return;
     }

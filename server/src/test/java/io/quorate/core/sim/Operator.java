@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.Cores;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.FollowerView;
@@ -227,7 +228,7 @@ final class Operator {
 
   private void restartBlockingFollowers() {
     for (SimNode node : world.nodes) {
-      Leader leader = node.isRunning() ? node.node().leader() : null;
+      Leader leader = node.isRunning() ? Cores.leaderOrNull(node.node()) : null;
       if (leader != null && !node.mailbox().isPaused()) {
         restartBlockingFollowers(node, leader);
       }

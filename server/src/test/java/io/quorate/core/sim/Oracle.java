@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.Cores;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
@@ -72,7 +73,7 @@ final class Oracle {
 
   /** The ledger of this node's leadership; null if the node does not lead. */
   @Nullable Ledger ledgerOf(SimNode node) {
-    Leader leader = node.isRunning() ? node.node().leader() : null;
+    Leader leader = node.isRunning() ? Cores.leaderOrNull(node.node()) : null;
     Ledger ledger = leader == null ? null : ledgers.get(leader.leadership());
     if (ledger != null) {
       ledger.sampleClock();
@@ -146,7 +147,7 @@ final class Oracle {
 
   /** Records the versions that a leader has assigned since the last call. */
   void observeAppended(SimNode node) {
-    Leader leader = node.node().leader();
+    Leader leader = Cores.leaderOrNull(node.node());
     Ledger ledger = ledgerOf(node);
     if (leader != null && ledger != null && ledger.appended() < leader.lastVersion()) {
       if (!ledger.served) {

@@ -50,7 +50,7 @@ final class ReadYourWritesCheck {
 
   private void check(SimNode node, ClientWrite write, VersionWaitOutcome reached) {
     boolean readable =
-        node.isServing() || (node.node().leader() == null && node.node().isCaughtUp());
+        node.isServing() || (!node.node().role().isLeader() && node.node().isCaughtUp());
     if (reached != VersionWaitOutcome.REACHED
         || !readable
         || node.node().state().epochState().unclean()) {
@@ -59,7 +59,7 @@ final class ReadYourWritesCheck {
     }
     world.events.record(SimEvent.OWN_READ);
     @Nullable Entry result =
-        node.node().leader() != null
+        node.node().role().isLeader()
             ? node.leader().store().confirmed(world.oracle.keys.get(write.key))
             : node.node().store().newest(world.oracle.keys.get(write.key));
     boolean seen = result == null ? world.oracle.mayBeAbsent(write) : write.isCoveredBy(result);

@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.Cores;
 import io.quorate.core.Node;
 import io.quorate.core.data.Append;
 import io.quorate.core.data.Heartbeat;
@@ -241,7 +242,7 @@ final class SimLink {
 
   private void sendDue() {
     ProcessIdentity receiver = process;
-    Leader leader = owner.node().leader();
+    Leader leader = Cores.leaderOrNull(owner.node());
     List<Mutation> batch = new ArrayList<>();
     Iterator<Delayed> each = delayed.iterator();
     while (each.hasNext()) {
@@ -440,7 +441,7 @@ final class SimLink {
    * some window: of this session, of the previous one, or of one during an unfinished snapshot.
    */
   void checkFollower() {
-    if (target.isRunning() && target.node().leader() == null) {
+    if (target.isRunning() && !target.node().role().isLeader()) {
       StateHead head = target.node().state().head();
       boolean entered = head.epochState().leadership().equals(owner.leader().leadership());
       int ranges = entered ? head.appliedAbove().size() : 0;

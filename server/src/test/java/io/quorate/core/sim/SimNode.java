@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.Cores;
 import io.quorate.core.Node;
 import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.JointConfig;
@@ -116,12 +117,12 @@ final class SimNode implements Outbox {
   }
 
   boolean isServing() {
-    Leader leading = node == null ? null : node.leader();
+    Leader leading = node == null ? null : Cores.leaderOrNull(node);
     return leading != null && leading.servingState().isServing();
   }
 
   Leader leader() {
-    return Objects.requireNonNull(node().leader());
+    return Objects.requireNonNull(Cores.leaderOrNull(node()));
   }
 
   @Nullable NodeMonitor monitorOrNull() {
@@ -318,7 +319,7 @@ final class SimNode implements Outbox {
 
   /** A client reads what this node holds. */
   void readLocal(int key) {
-    if (node != null && !mailbox.isPaused() && node.leader() == null) {
+    if (node != null && !mailbox.isPaused() && !node.role().isLeader()) {
       if (node.isCaughtUp()) {
         world.events.record(SimEvent.LOCAL_READ);
         Key readKey = world.oracle.keys.get(key);

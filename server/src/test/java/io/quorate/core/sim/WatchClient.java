@@ -111,7 +111,9 @@ final class WatchClient {
       skip(event.revision());
       after = event.revision();
       world.events.record(
-          node.node().leader() != null ? SimEvent.WATCHED_AT_LEADER : SimEvent.WATCHED_AT_FOLLOWER);
+          node.node().role().isLeader()
+              ? SimEvent.WATCHED_AT_LEADER
+              : SimEvent.WATCHED_AT_FOLLOWER);
     }
     advanceTo(part.reached());
   }

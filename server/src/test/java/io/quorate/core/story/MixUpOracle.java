@@ -1,5 +1,6 @@
 package io.quorate.core.story;
 
+import io.quorate.core.Cores;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Refusal;
@@ -130,7 +131,7 @@ final class MixUpOracle {
   }
 
   private static int followers(StoryNode node) {
-    Leader leader = node.node().leader();
+    Leader leader = Cores.leaderOrNull(node.node());
     return leader == null ? 0 : leader.followers().size();
   }
 
@@ -152,7 +153,7 @@ final class MixUpOracle {
   }
 
   private boolean serves(StoryNode node) {
-    Leader leader = node.node().leader();
+    Leader leader = Cores.leaderOrNull(node.node());
     return leader != null
         && leader.servingState().isServing()
         && leader.readableUntilNanos() > story.nowNanos();

@@ -132,7 +132,7 @@ final class MixUpSimulation {
     if (story.namesReceivers && !original.node().state().epochState().ledBySelf()) {
       intrude(clone, original.disk.copy(original.disk.incarnation));
       storm();
-    } else if (clone.node().leader() == null && original.node().leader() == null) {
+    } else if (!clone.node().role().isLeader() && !original.node().role().isLeader()) {
       mount(clone, original.disk.copy(original.disk.incarnation));
       oracle.expectUnconfirmedOnAll(() -> story.run(2_000));
     }

@@ -115,7 +115,7 @@ final class StoryNode implements Waiter {
     while (disk.persist()) {
       node().onPersisted(disk.persisted(), story.nowNanos());
     }
-    Leader leader = node().leader();
+    Leader leader = Cores.leaderOrNull(node());
     boolean leads = leader != null && leader.servingState().isServing();
     String now = leads ? "leads epoch " + node().state().epochState().leadership().epoch() : "";
     if (!now.equals(role)) {
@@ -206,7 +206,7 @@ final class StoryNode implements Waiter {
 
   /** Performs a confirmed read at a leader, or a local read at any other node. */
   void read(Key key) {
-    Leader leader = node().leader();
+    Leader leader = Cores.leaderOrNull(node());
     boolean readable =
         leader == null ? node().isCaughtUp() : story.nowNanos() < leader.readableUntilNanos();
     Entry held = leader == null ? node().store().newest(key) : node().store().confirmed(key);

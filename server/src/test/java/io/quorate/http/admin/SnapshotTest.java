@@ -54,6 +54,14 @@ final class SnapshotTest {
   }
 
   @Test
+  void snapshotTakenWithoutALeaderIsMarkedEvenIfOneHasAppearedSince() {
+    assertThat(wire.call("GET", "/v1/snapshot").header("Snapshot-May-Be-Behind")).isEmpty();
+    use(new TestSnapshot()).mayBeBehind = true;
+
+    assertThat(wire.call("GET", "/v1/snapshot").header("Snapshot-May-Be-Behind")).isEqualTo("true");
+  }
+
+  @Test
   void laterResponsesFollowTheSnapshot() {
     snapshot.part("a");
     CompletableFuture<ByteBuf> later = snapshot.later();
