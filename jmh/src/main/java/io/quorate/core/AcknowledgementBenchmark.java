@@ -122,7 +122,7 @@ public class AcknowledgementBenchmark {
   private void append() {
     long now = System.nanoTime();
     Key key = keys.get((int) (leader.lastVersion() % KEYS));
-    leader.put(
+    leader.propose(
         new WriteRequest(
             key, value, Condition.NONE, required, now + TimeUnit.MINUTES.toNanos(1), waiter),
         now);

@@ -74,7 +74,7 @@ public class BatchBenchmark {
   public void make() {
     batch = PeerMessages.puts(1, mutations);
     for (Mutation mutation : batch) {
-      leader.put(
+      leader.propose(
           new WriteRequest(
               mutation.key(),
               mutation.value(),

@@ -142,7 +142,7 @@ public final class LoopbackLeader implements LeaderReplica {
 
   @Override
   public void write(WriteRequest request) {
-    fixture.leader().put(request, System.nanoTime());
+    fixture.leader().propose(request, System.nanoTime());
   }
 
   @Override

@@ -111,8 +111,8 @@ public final class Node {
    * Puts or deletes keys. The waiter gets the outcome, possibly before this method returns. During
    * a change of leadership the write is held, and no later write with the same quorum overtakes it.
    */
-  public void put(WriteRequest request, long nowNanos) {
-    gate.put(request, nowNanos);
+  public void propose(WriteRequest request, long nowNanos) {
+    gate.propose(request, nowNanos);
     advance(nowNanos);
   }
 
@@ -365,7 +365,7 @@ public final class Node {
     return new NodeView(
         Optional.ofNullable(gate.leaderAddress()),
         roles.isRemoved(),
-        roles.isAutomatic(),
+        roles.isAutomaticFailover(),
         roles.isElectionFor(ElectionSettings.Cause.TIMEOUT),
         roles.wantsToLead(),
         slot.pending() == TransitionSlot.Transition.MEMBERSHIP_CHANGE,
@@ -378,7 +378,7 @@ public final class Node {
     return !roles.isRemoved()
         && (follower.isCaughtUp()
             || (roles.current() instanceof CandidateRole candidate
-                && candidate.election().isReadable()));
+                && candidate.election().canServeReads()));
   }
 
   public int minWriteQuorum() {

@@ -8,10 +8,10 @@ import io.quorate.access.Credentials;
 import io.quorate.http.access.AccessCheckHandler;
 import io.quorate.http.access.AccessControl;
 import io.quorate.http.exchange.Caller;
+import io.quorate.http.exchange.ConnectionActivity;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Routes;
-import io.quorate.http.exchange.Traffic;
 import io.quorate.http.request.BodyAggregationHandler;
 import io.quorate.http.request.BodyLimitHandler;
 import io.quorate.http.request.CurrentRoutes;
@@ -20,12 +20,12 @@ import io.quorate.http.request.HeadValidationHandler;
 import io.quorate.http.request.RequestDecoder;
 import io.quorate.http.wire.ConnectionLimitHandler;
 import io.quorate.http.wire.DispatchHandler;
-import io.quorate.http.wire.Framing;
 import io.quorate.http.wire.HttpPipeliningHandler;
 import io.quorate.http.wire.IdleCloseHandler;
 import io.quorate.http.wire.LingeringCloseHandler;
 import io.quorate.http.wire.LoadLimitHandler;
 import io.quorate.http.wire.NodeLoad;
+import io.quorate.http.wire.ResponseHeadEncoder;
 import io.quorate.http.wire.RoutingHandler;
 import io.quorate.http.wire.TlsDetectionHandler;
 import java.util.function.BooleanSupplier;
@@ -47,7 +47,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
   private final LoadLimitHandler loadLimit;
   private final BodyLimitHandler bodyLimit = new BodyLimitHandler();
   private final ExpectContinueHandler expectContinue = new ExpectContinueHandler();
-  private final Framing framing;
+  private final ResponseHeadEncoder framing;
 
   private final ChannelGroup connections;
   private final BooleanSupplier stopping;
@@ -83,7 +83,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     this.stopping = stopping;
     this.counts = counts;
     this.options = options;
-    this.framing = new Framing(options);
+    this.framing = new ResponseHeadEncoder(options);
     this.credentials = credentials;
     this.guard = new AccessControl(credentials, options.origins());
     this.accessCheck = new AccessCheckHandler(guard);
@@ -106,7 +106,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
   protected void initChannel(Channel channel) {
     Caller caller = new Caller(credentials, channel.remoteAddress(), channel.localAddress());
     RequestDecoder decoder = new RequestDecoder(currentRoutes, options, caller);
-    Traffic traffic = new Traffic();
+    ConnectionActivity traffic = new ConnectionActivity();
     HttpPipeliningHandler pipelining =
         new HttpPipeliningHandler(decoder, traffic, caller, guard, load, framing, options, counts);
     ChannelPipeline pipeline = channel.pipeline();

@@ -49,13 +49,13 @@ final class GroupCommit {
   private volatile long persisted;
 
   /** Position through which a caller wants the log fsynced. */
-  private volatile long wanted;
+  private volatile long fsyncRequestedThrough;
 
   /**
    * Position through which a drain fsyncs before it reports records as persisted, whatever the
    * fsync policy.
    */
-  private volatile long mustFsyncThrough;
+  private volatile long fsyncBarrier;
 
   GroupCommit(
       SegmentWriter segments,
@@ -150,7 +150,7 @@ final class GroupCommit {
   }
 
   private boolean isFsyncDue(long now) {
-    if (segments.fsynced() < Math.max(wanted, mustFsyncThrough)) {
+    if (segments.fsynced() < Math.max(fsyncRequestedThrough, fsyncBarrier)) {
       return true;
     }
     return switch (fsync.kind()) {
@@ -176,7 +176,8 @@ final class GroupCommit {
     }
     boolean canContinue = unwritten.hasRemaining() && segments.hasSpare();
     if (canContinue
-        || segments.fsynced() < Math.min(Math.max(wanted, mustFsyncThrough), segments.written())) {
+        || segments.fsynced()
+            < Math.min(Math.max(fsyncRequestedThrough, fsyncBarrier), segments.written())) {
       return 0;
     }
     long next = segments.hasSpare() ? NOTHING_TO_DO : segments.spareWaitNanos(now);
@@ -200,7 +201,7 @@ final class GroupCommit {
 
   /** Makes the next drain fsync the log through the position, whatever the fsync policy. */
   void requestFsync(long position) {
-    wanted = position;
+    fsyncRequestedThrough = position;
   }
 
   /**
@@ -208,7 +209,7 @@ final class GroupCommit {
    * persisted only after an fsync, whatever the fsync policy. Called on the appending thread.
    */
   void requireFsync(long position) {
-    mustFsyncThrough = position + 1;
+    fsyncBarrier = position + 1;
   }
 
   /** Writes and fsyncs as much as the free disk space allows. */

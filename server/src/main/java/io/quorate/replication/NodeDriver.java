@@ -185,7 +185,7 @@ public final class NodeDriver {
         problems.checkOwnList(now);
       }
       refreshRole();
-      if (publisher.published() instanceof LeaderNode leading) {
+      if (publisher.published() instanceof LeaderFacade leading) {
         leading.tick(now);
       }
       export.poll(now);
@@ -225,7 +225,7 @@ public final class NodeDriver {
     loop.execute(
         () -> {
           core.onPersisted(position, System.nanoTime());
-          if (publisher.published() instanceof LeaderNode leading) {
+          if (publisher.published() instanceof LeaderFacade leading) {
             leading.refresh(System.nanoTime());
           }
         });
@@ -258,7 +258,7 @@ public final class NodeDriver {
   public CompletionStage<Void> stop() {
     return CompletableFuture.runAsync(
         () -> {
-          if (publisher.published() instanceof LeaderNode leading) {
+          if (publisher.published() instanceof LeaderFacade leading) {
             leading.stopServing(ServingState.Basic.STOPPING);
           }
           core.stop();
@@ -274,7 +274,7 @@ public final class NodeDriver {
 
   /** Called after the core has handled another node's request. */
   private void afterPeerRequest() {
-    if (publisher.published() instanceof FollowerNode following) {
+    if (publisher.published() instanceof FollowerFacade following) {
       following.refreshCaughtUp();
     }
     export.poll(System.nanoTime());
@@ -332,8 +332,8 @@ public final class NodeDriver {
    * cannot join. Runs on the loop.
    */
   CompletionStage<Optional<String>> probeJoiningNode(HttpUrl joiningUrl, long deadlineNanos) {
-    Heartbeat preVote = Heartbeat.preVote(nodeSettings.minWriteQuorum(), nodeSettings.leaseNanos());
-    return links.probeJoiningNode(joiningUrl, preVote, deadlineNanos);
+    Heartbeat probe = Heartbeat.probe(nodeSettings.minWriteQuorum(), nodeSettings.leaseNanos());
+    return links.probeJoiningNode(joiningUrl, probe, deadlineNanos);
   }
 
   Store store() {

@@ -28,7 +28,7 @@ final class RolePublisher {
    * The leader that stepped down for a membership change, whose settings the next one keeps; else
    * null.
    */
-  private @Nullable LeaderNode predecessor;
+  private @Nullable LeaderFacade predecessor;
 
   private volatile long epoch;
   private volatile boolean leaderlessWithData;
@@ -42,7 +42,7 @@ final class RolePublisher {
     this.failover = failover;
     this.subscriber = subscriber;
     this.leaderTracker = new LeaderTracker(driver.loop(), driver.identity());
-    this.published = new FollowerNode(driver);
+    this.published = new FollowerFacade(driver);
   }
 
   PublishedRole published() {
@@ -51,7 +51,7 @@ final class RolePublisher {
 
   /** Publishes the first role, unless the core has become the leader during its start. */
   void start() {
-    if (published instanceof FollowerNode) {
+    if (published instanceof FollowerFacade) {
       subscriber.accept(published);
       refresh();
     }
@@ -62,10 +62,10 @@ final class RolePublisher {
     assert driver.loop().inEventLoop();
     if (core.role() instanceof LeaderRole leading) {
       publishLeader(leading.leader());
-    } else if (published instanceof LeaderNode former) {
+    } else if (published instanceof LeaderFacade former) {
       former.stopServing(ServingState.Basic.STEPPED_DOWN);
       predecessor = core.view().reconfiguring() ? former : null;
-      publish(new FollowerNode(driver));
+      publish(new FollowerFacade(driver));
     }
     refresh();
   }
@@ -82,7 +82,7 @@ final class RolePublisher {
     if (driver.isDurable() && core.state().epochState().ancestors().isEmpty()) {
       failover.adoptIfUnset(true); // the first leadership of a new cluster
     }
-    publish(new LeaderNode(driver, leader, settings));
+    publish(new LeaderFacade(driver, leader, settings));
   }
 
   private void publish(PublishedRole role) {
@@ -109,19 +109,19 @@ final class RolePublisher {
    */
   void refresh() {
     long now = System.nanoTime();
-    if (published instanceof FollowerNode follower
+    if (published instanceof FollowerFacade follower
         && follower.isReconfiguring()
         && !core.view().reconfiguring()) {
       predecessor = null; // another node was elected
-      publish(new FollowerNode(driver));
+      publish(new FollowerFacade(driver));
     }
     // The tracker resumes requests that read the leader's state, and a follower reads the
     // tracker's.
-    if (published instanceof LeaderNode leader) {
+    if (published instanceof LeaderFacade leader) {
       leader.refresh(now);
     }
     leaderTracker.refresh(core, now);
-    if (published instanceof FollowerNode follower) {
+    if (published instanceof FollowerFacade follower) {
       follower.refresh();
     }
     epoch = core.state().epochState().leadership().epoch();

@@ -86,7 +86,7 @@ final class FullStoreTest {
   private Writes.RecordingWaiter write(Leader leader, String key, int valueBytes) {
     Writes.RecordingWaiter waiter = new Writes.RecordingWaiter();
     byte[] value = valueBytes < 0 ? null : new byte[valueBytes];
-    leader.put(
+    leader.propose(
         new WriteRequest(Key.of(key), value, Condition.NONE, 0, nowNanos + SECOND, waiter),
         nowNanos);
     return waiter;

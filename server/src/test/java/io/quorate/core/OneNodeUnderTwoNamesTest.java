@@ -64,7 +64,7 @@ class OneNodeUnderTwoNamesTest {
     assertThat(views.stream().filter(FollowerView::connected)).hasSize(1);
     assertThat(views.stream().map(FollowerView::problem))
         .containsExactlyInAnyOrder(null, "is the same node as one");
-    leader.put(
+    leader.propose(
         new WriteRequest(
             Key.of("k"), new byte[1], Condition.NONE, 2, now + SECOND, new RecordingWaiter()),
         now);

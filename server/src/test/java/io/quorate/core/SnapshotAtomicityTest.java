@@ -209,7 +209,7 @@ final class SnapshotAtomicityTest {
   }
 
   private static Mutation withReceipt(Key key, long version) {
-    var receipt = new Receipt("once", new Receipt.Payload(1, 2), 1, 0);
+    var receipt = new Receipt("once", new Receipt.Fingerprint(1, 2), 1, 0);
     var attributes = new Attributes(1, 0, false, 0, receipt, false);
     return new Mutation(key, new byte[0], 1, version, attributes);
   }

@@ -78,7 +78,7 @@ final class SnapshotUnderWritesTest extends NoOpOutbox {
   }
 
   private void write(int key) {
-    leader.put(
+    leader.propose(
         new WriteRequest(
             Key.of("key" + key),
             new byte[30],

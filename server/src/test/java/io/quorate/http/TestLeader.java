@@ -268,7 +268,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
       return;
     }
     long timeoutNanos = request.deadlineNanos() - System.nanoTime();
-    core.put(
+    core.propose(
         new WriteRequest(
             request.changes(),
             request.idempotency(),

@@ -46,7 +46,7 @@ final class JournalCalls {
     return switch (random.nextInt(8)) {
       case 0 -> new Attributes(1, 1 + version, false, 0, null, false);
       case 1 -> {
-        Receipt.Payload payload = new Receipt.Payload(random.nextLong(), random.nextLong());
+        Receipt.Fingerprint payload = new Receipt.Fingerprint(random.nextLong(), random.nextLong());
         yield new Attributes(1, 0, false, 0, new Receipt("id", payload, 1, version), false);
       }
       default -> Attributes.NONE;

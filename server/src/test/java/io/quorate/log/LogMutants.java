@@ -45,8 +45,8 @@ final class LogMutants {
             "a promise to other nodes counts as persisted before its fsync",
             Invariant.PERSISTED_IS_KEPT,
             "GroupCommit.java",
-            "if (segments.fsynced() < Math.max(wanted, mustFsyncThrough)) {",
-            "if (segments.fsynced() < wanted) {"),
+            "if (segments.fsynced() < Math.max(fsyncRequestedThrough, fsyncBarrier)) {",
+            "if (segments.fsynced() < fsyncRequestedThrough) {"),
         Mutant.of(
             "a vote does not require an fsync",
             Invariant.PERSISTED_IS_KEPT,

@@ -95,7 +95,7 @@ final class ReleasedFormatTest {
               + " "
               + mutation.version()
               + " "
-              + receipt.writes());
+              + receipt.mutationCount());
     }
     return lines.stream().sorted().toList();
   }

@@ -75,7 +75,7 @@ final class ExportedStateTest {
     StateHead state = exportedBy(nodes.second).summary().head().state();
     assertThat(state.epochState())
         .usingRecursiveComparison()
-        .ignoringFields("own")
+        .ignoringFields("ledBySelf")
         .isEqualTo(nodes.second.driver().core().state().epochState());
     assertThat(state.epochState().ledBySelf()).isFalse();
     assertThat(state.epochState().unclean()).isTrue();

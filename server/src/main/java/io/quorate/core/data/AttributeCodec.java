@@ -48,8 +48,8 @@ public final class AttributeCodec {
     to.put((byte) flags).put((byte) attributes.required());
     to.putLong(attributes.expiresAtMillis()).putShort((short) attributes.mutationsAfter());
     if (receipt != null) {
-      to.putLong(receipt.payload().high()).putLong(receipt.payload().low());
-      to.putShort((short) receipt.writes()).putLong(receipt.appendedMillis());
+      to.putLong(receipt.fingerprint().high()).putLong(receipt.fingerprint().low());
+      to.putShort((short) receipt.mutationCount()).putLong(receipt.appendedMillis());
       byte[] id = receipt.id().getBytes(StandardCharsets.ISO_8859_1);
       to.put((byte) id.length).put(id);
     }
@@ -80,12 +80,12 @@ public final class AttributeCodec {
   }
 
   private static Receipt receipt(ByteBuffer from) {
-    var payload = new Receipt.Payload(from.getLong(), from.getLong());
+    var fingerprint = new Receipt.Fingerprint(from.getLong(), from.getLong());
     int writes = Short.toUnsignedInt(from.getShort());
     long appendedMillis = from.getLong();
     byte[] id = new byte[Byte.toUnsignedInt(from.get())];
     from.get(id);
     return new Receipt(
-        new String(id, StandardCharsets.ISO_8859_1), payload, writes, appendedMillis);
+        new String(id, StandardCharsets.ISO_8859_1), fingerprint, writes, appendedMillis);
   }
 }

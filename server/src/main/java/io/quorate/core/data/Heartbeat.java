@@ -31,8 +31,10 @@ public record Heartbeat(
     int minWriteQuorum,
     long leaseNanos) {
 
-  /** A pre-vote request, which changes nothing at the receiver. */
-  public static Heartbeat preVote(int minWriteQuorum, long leaseNanos) {
+  /**
+   * Requests the state of the receiver and changes nothing there: a pre-vote, or a first contact.
+   */
+  public static Heartbeat probe(int minWriteQuorum, long leaseNanos) {
     return new Heartbeat(
         Leadership.NONE,
         ProcessIdentity.NONE,

@@ -4,16 +4,16 @@ package io.quorate.core.data;
  * The stored record of an idempotent write, which keeps a retry from being executed again.
  *
  * @param id the client's {@code Idempotency-Key}, the same for every retry
- * @param payload a digest of the request; a retry with a different one is refused
- * @param writes the number of mutations in the write
+ * @param fingerprint a digest of the request; a retry with a different one is refused
+ * @param mutationCount the number of mutations in the write
  * @param appendedMillis when the write was appended, by its leader's clock; not comparable with
  *     another leader's clock
  */
-public record Receipt(String id, Payload payload, int writes, long appendedMillis) {
+public record Receipt(String id, Fingerprint fingerprint, int mutationCount, long appendedMillis) {
 
   /** The maximum length of {@link #id}, in single-byte characters. */
   public static final int MAX_ID_LENGTH = 255;
 
   /** 128 bits of a digest of a request's content. */
-  public record Payload(long high, long low) {}
+  public record Fingerprint(long high, long low) {}
 }

@@ -53,7 +53,7 @@ public record Reply(
     /** The node does not expect this snapshot chunk. */
     UNEXPECTED_CHUNK,
     /** The node cannot vote yet, because a leader may still hold a lease from it. */
-    LEASED,
+    BLOCKED_BY_LEASE,
     /** The node has a different minimum write quorum. */
     MIN_WRITE_QUORUM_MISMATCH,
     /** The node has a different lease duration, or none because it has no disk. */

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *  PRE_VOTE -----------> VOTING -------------> PULLING --------> PERSISTING --------> WON
- *     | quorum would vote  |   quorum voted       |  state pulled           epoch persisted
- *     +------- LOST -------+----------------------+
+ *     | quorum would vote  |   quorum voted       |  state pulled    |   epoch persisted
+ *     +------- LOST -------+----------------------+------------------+
  * </pre>
  */
 public final class Election {
@@ -133,7 +133,7 @@ public final class Election {
    * Whether this node may already serve reads: it has voted for itself, and there is no other node
    * that could have led.
    */
-  public boolean isReadable() {
+  public boolean canServeReads() {
     return electorate.isAlone()
         && electorate.hasIntactData()
         && leadership.epoch() > 0
@@ -175,7 +175,7 @@ public final class Election {
       case PRE_VOTE -> {
         preVote.sendRequests(nowNanos);
         decidePreVote(nowNanos);
-        if (!settings.automatic()) {
+        if (!settings.retriesUnattended()) {
           giveUpWhenStuck(nowNanos);
         }
       }
@@ -299,7 +299,7 @@ public final class Election {
     VoteCollector collector = voteCollector;
     if (collector != null) {
       collector.request(nowNanos);
-      if (collector.isLeased()) {
+      if (collector.isBlockedByLease()) {
         reason = "a leader still holds a lease from this node";
       }
       loseIfVoteFailed(collector);

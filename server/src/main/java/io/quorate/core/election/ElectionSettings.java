@@ -28,7 +28,7 @@ public record ElectionSettings(
   /** Why a node starts an election. */
   public enum Cause {
     /** An operator promoted the node, or the leader is transferring its leadership. */
-    PROMOTION,
+    PROMOTION_OR_TRANSFER,
     /** The leader gave up its epoch to begin the next one with another membership. */
     MEMBERSHIP_CHANGE,
     /** The node led last. It retries, but yields to a node that leads now or has led since. */
@@ -42,13 +42,13 @@ public record ElectionSettings(
     ADDRESS_CHANGE
   }
 
-  /** At most this many voters may be missing. */
+  /** At most this many voters may be missing: every confirmed write is on more nodes. */
   int maxMissingVoters() {
     return cause == Cause.ADDRESS_CHANGE ? 0 : minWriteQuorum;
   }
 
   /** Whether the node retries this election without an operator. */
-  boolean automatic() {
+  boolean retriesUnattended() {
     return cause == Cause.LED_LAST || cause == Cause.TIMEOUT;
   }
 

@@ -107,7 +107,7 @@ final class Peer {
   static String describeRefusal(Reply reply) {
     return switch (reply.verdict()) {
       case ACCEPTED -> "has no usable data";
-      case LEASED -> "is still bound by a leader's lease";
+      case BLOCKED_BY_LEASE -> "is still bound by a leader's lease";
       case MIN_WRITE_QUORUM_MISMATCH -> "has a different MIN_WRITE_QUORUM";
       case LEASE_MISMATCH -> "has a different LEASE_MS from this node, or no DATA_DIR";
       case OTHER_LEADERSHIP ->

@@ -74,7 +74,7 @@ final class PreVote {
         outbox.heartbeat(
             peer.index,
             peer.requestNumber,
-            Heartbeat.preVote(settings.minWriteQuorum(), settings.leaseNanos()));
+            Heartbeat.probe(settings.minWriteQuorum(), settings.leaseNanos()));
       }
     }
   }
@@ -88,7 +88,7 @@ final class PreVote {
   Verdict decide(long nowNanos) {
     Peer successor =
         switch (settings.cause()) {
-          case PROMOTION -> null;
+          case PROMOTION_OR_TRANSFER -> null;
           case LED_LAST, MEMBERSHIP_CHANGE -> electorate.successor();
           case TIMEOUT, ADDRESS_CHANGE -> electorate.leader();
         };
@@ -135,7 +135,7 @@ final class PreVote {
     // A membership change waits only briefly for optional voters, but longer for those it needs.
     boolean mayRespond =
         !electorate.allRespondedOrFailed() && nowNanos - sinceNanos < limits.linkTimeoutNanos();
-    if (settings.automatic() || !waitIsOver || mayRespond) {
+    if (settings.retriesUnattended() || !waitIsOver || mayRespond) {
       return Verdict.PENDING;
     }
     votes = reachable;
@@ -194,7 +194,7 @@ final class PreVote {
   private String describeLeases() {
     String others = electorate.leasedNames();
     String leased = others.isEmpty() ? "this node" : others;
-    return settings.automatic()
+    return settings.retriesUnattended()
         ? "the leases from " + leased + " have not expired"
         : "a leader that does not respond still holds a lease from " + leased;
   }

@@ -29,7 +29,7 @@ final class VoteCollector {
 
   private boolean selfVoted;
   private boolean selfPersisted;
-  private boolean leased;
+  private boolean blockedByLease;
   private boolean ignoredLease;
 
   /** Why the vote has failed; null unless it has. */
@@ -75,7 +75,8 @@ final class VoteCollector {
    * Whether the peer may still vote: it has not responded yet, or is waiting for a lease to expire.
    */
   private static boolean isAwaited(Peer peer) {
-    boolean undecided = peer.voteReply == null || peer.voteReply.verdict() == Reply.Verdict.LEASED;
+    boolean undecided =
+        peer.voteReply == null || peer.voteReply.verdict() == Reply.Verdict.BLOCKED_BY_LEASE;
     return undecided && !peer.failed;
   }
 
@@ -90,7 +91,7 @@ final class VoteCollector {
   }
 
   private void request(Peer peer, long nowNanos) {
-    if (peer.preVoteReply != null && !isFresh(peer, nowNanos, 2) && peer.isIdle(nowNanos)) {
+    if (peer.preVoteReply != null && !hasRecentVote(peer, nowNanos, 2) && peer.isIdle(nowNanos)) {
       peer.onRequestSent(nowNanos, retryNanos);
       outbox.requestVote(peer.index, peer.requestNumber, request());
     }
@@ -99,7 +100,7 @@ final class VoteCollector {
   /**
    * Whether the peer has voted, for a request no older than the lease divided by {@code divisor}.
    */
-  private boolean isFresh(Peer peer, long nowNanos, int divisor) {
+  private boolean hasRecentVote(Peer peer, long nowNanos, int divisor) {
     return peer.hasVotedFor(proposed)
         && (settings.leaseNanos() == 0
             || nowNanos - peer.voteRequestedNanos <= settings.leaseNanos() / divisor);
@@ -107,7 +108,7 @@ final class VoteCollector {
 
   private void voteForSelf(long nowNanos) {
     Reply reply = localVoter.onVoteRequest(request(), nowNanos);
-    leased = reply.verdict() == Reply.Verdict.LEASED;
+    blockedByLease = reply.verdict() == Reply.Verdict.BLOCKED_BY_LEASE;
     if (reply.verdict() == Reply.Verdict.OTHER_LEADERSHIP) {
       failure = "this node has voted for another candidate in epoch " + reply.votedFor().epoch();
     } else if (reply.verdict() == Reply.Verdict.ACCEPTED) {
@@ -145,18 +146,18 @@ final class VoteCollector {
   /** The peers whose votes count. Peers that share a data directory count once. */
   List<Peer> eligibleVoters(long nowNanos) {
     return electorate.eligiblePeers(
-        peer -> isFresh(peer, nowNanos, 1) ? peer.voteReply : null, vote -> true);
+        peer -> hasRecentVote(peer, nowNanos, 1) ? peer.voteReply : null, vote -> true);
   }
 
   /** Whether every peer has voted. */
   boolean allVoted(long nowNanos) {
-    return electorate.peers().stream().allMatch(peer -> isFresh(peer, nowNanos, 1));
+    return electorate.peers().stream().allMatch(peer -> hasRecentVote(peer, nowNanos, 1));
   }
 
   /** Whether every peer that responded to the pre-vote has voted. */
   boolean allReachableVoted(long nowNanos) {
     return electorate.peers().stream()
-        .allMatch(peer -> isFresh(peer, nowNanos, 1) || peer.preVoteReply == null);
+        .allMatch(peer -> hasRecentVote(peer, nowNanos, 1) || peer.preVoteReply == null);
   }
 
   /** Whether this node's own vote is persisted. */
@@ -165,8 +166,8 @@ final class VoteCollector {
   }
 
   /** Whether a leader's lease still keeps this node from voting for itself. */
-  boolean isLeased() {
-    return leased;
+  boolean isBlockedByLease() {
+    return blockedByLease;
   }
 
   /**

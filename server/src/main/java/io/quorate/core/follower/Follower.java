@@ -251,7 +251,7 @@ public final class Follower {
       if (lease.isOver(request.resigned(), nowNanos)) {
         lease.end(nowNanos);
       } else if (!request.force()) {
-        return reply(Reply.Verdict.LEASED, nowNanos);
+        return reply(Reply.Verdict.BLOCKED_BY_LEASE, nowNanos);
       }
       state.voteFor(request.proposed());
       lastVote = request.proposed();

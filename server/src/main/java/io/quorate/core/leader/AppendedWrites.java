@@ -115,7 +115,7 @@ final class AppendedWrites {
     }
     boolean inherited = original.epoch() != epoch();
     Write write = inherited ? null : pending.get(original.version());
-    if (!receipt.payload().equals(idempotency.payload())) {
+    if (!receipt.fingerprint().equals(idempotency.fingerprint())) {
       request.waiter().refused(Refusal.payloadMismatch(idempotency.id(), original.revision()));
       return true;
     }
@@ -130,7 +130,7 @@ final class AppendedWrites {
     if (write != null) {
       duplicates.await(write, request);
     } else if (waits) {
-      duplicates.awaitHolders(original, request);
+      duplicates.awaitAcknowledgements(original, request);
     } else {
       DuplicateRequests.completeConfirmed(
           original, followers.ackMaskOf(original.version()), request);
@@ -139,8 +139,8 @@ final class AppendedWrites {
   }
 
   /** Records which followers hold all inherited writes: bit f is set for follower f. */
-  void setInheritedHolders(long followers) {
-    duplicates.setInheritedHolders(followers);
+  void setPriorEpochAckMask(long followers) {
+    duplicates.setPriorEpochAckMask(followers);
   }
 
   /** Assigns the next versions to a write and appends it. */
@@ -296,7 +296,7 @@ final class AppendedWrites {
   /** Enough followers hold the inherited writes, which are confirmed from now on. */
   void startServing(long epoch) {
     serving = true;
-    store.serve(epoch);
+    store.setLeaderEpoch(epoch);
   }
 
   /** The confirmed version to send to other nodes: 0 until this leader serves. */

@@ -42,7 +42,7 @@ final class DuplicateRequests {
   private final Set<Revision> confirmed = new HashSet<>();
 
   /** The followers that currently hold all inherited writes: bit f is set for follower f. */
-  private long holders;
+  private long priorEpochAckMask;
 
   /** The largest number of followers that have held them at one time. */
   private int maxHolders;
@@ -59,7 +59,7 @@ final class DuplicateRequests {
   /** Completes a duplicate of a confirmed write. */
   static void completeConfirmed(Mutation original, long holders, WriteRequest request) {
     Write confirmed = write(original, request);
-    confirmed.heldBy(holders, true);
+    confirmed.setAckMask(holders, true);
     request.waiter().completed(confirmed, Waiter.Outcome.CONFIRMED);
   }
 
@@ -86,11 +86,11 @@ final class DuplicateRequests {
   }
 
   /** Waits until the inherited write reaches its quorum in this epoch. */
-  void awaitHolders(Mutation original, WriteRequest request) {
+  void awaitAcknowledgements(Mutation original, WriteRequest request) {
     Write write = write(original, request);
     await(write, request);
     inherited.add(write);
-    updateHolders(write);
+    updateAcknowledgements(write);
   }
 
   private static Write write(Mutation original, WriteRequest request) {
@@ -99,17 +99,17 @@ final class DuplicateRequests {
   }
 
   /** Records which followers hold all inherited writes: bit f is set for follower f. */
-  void setInheritedHolders(long followers) {
-    if (followers != holders) {
-      holders = followers;
+  void setPriorEpochAckMask(long followers) {
+    if (followers != priorEpochAckMask) {
+      priorEpochAckMask = followers;
       maxHolders = Math.max(maxHolders, Long.bitCount(followers));
-      List.copyOf(inherited).forEach(this::updateHolders);
+      List.copyOf(inherited).forEach(this::updateAcknowledgements);
     }
   }
 
-  private void updateHolders(Write write) {
+  private void updateAcknowledgements(Write write) {
     boolean held = isHeld(write.last());
-    write.heldBy(holders, held);
+    write.setAckMask(priorEpochAckMask, held);
     if (held) {
       onCompleted(write, Waiter.Outcome.CONFIRMED);
     }

@@ -169,7 +169,7 @@ public final class Leader {
   }
 
   /** Puts or deletes keys. The waiter gets the outcome, possibly before this method returns. */
-  public void put(WriteRequest request, long nowNanos) {
+  public void propose(WriteRequest request, long nowNanos) {
     if (!isServing()) {
       request.waiter().refused(new Refusal(Refusal.Kind.NOT_LEADING, servingState().describe()));
       return;
@@ -248,7 +248,7 @@ public final class Leader {
       leaveJointConfig();
       writes.startServing(claim.leadership().epoch());
     }
-    writes.setInheritedHolders(followers.ackMaskOf(settings.startVersion()));
+    writes.setPriorEpochAckMask(followers.ackMaskOf(settings.startVersion()));
   }
 
   /**
@@ -315,7 +315,7 @@ public final class Leader {
   /** Stops leading. Waiting writes complete with an unknown outcome, and later ones are refused. */
   public void stop() {
     stopped = true;
-    writes.store().serve(0);
+    writes.store().setLeaderEpoch(0);
     writes.abandon();
   }
 

@@ -24,7 +24,7 @@ final class Mutations {
     Receipt receipt =
         idempotency == null
             ? null
-            : new Receipt(idempotency.id(), idempotency.payload(), changes.size(), timeMillis);
+            : new Receipt(idempotency.id(), idempotency.fingerprint(), changes.size(), timeMillis);
     if (last == 0) {
       return List.of(
           of(changes.get(0), epoch, firstVersion, request.writeQuorum(), 0, receipt, timeMillis));

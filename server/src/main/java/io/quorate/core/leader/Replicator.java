@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  *     |  failure, other process or |   |  fell behind by a window,     |
  *     +----- other leadership -----+   +---- or off the backlog -------+
  * </pre>
+ *
+ * A streaming follower returns to PROBING for the same reasons as one that is catching up.
  */
 final class Replicator {
 
@@ -88,7 +90,7 @@ final class Replicator {
   private Heartbeat heartbeat(@Nullable ProcessIdentity process) {
     return claim.hasEpoch()
         ? leaderHeartbeat(process == null ? ProcessIdentity.NONE : process)
-        : Heartbeat.preVote(settings.minWriteQuorum(), settings.leaseNanos());
+        : Heartbeat.probe(settings.minWriteQuorum(), settings.leaseNanos());
   }
 
   private Heartbeat leaderHeartbeat(ProcessIdentity process) {
@@ -174,7 +176,7 @@ final class Replicator {
       }
       case WRONG_PROCESS,
           UNEXPECTED_CHUNK,
-          LEASED,
+          BLOCKED_BY_LEASE,
           MIN_WRITE_QUORUM_MISMATCH,
           LEASE_MISMATCH,
           STALE_MEMBERSHIP ->

@@ -132,7 +132,7 @@ public final class Write {
    * @param followers bit f is set if follower f has the write now
    * @param hadQuorum whether the write reached its quorum at some time
    */
-  void heldBy(long followers, boolean hadQuorum) {
+  void setAckMask(long followers, boolean hadQuorum) {
     acknowledgedBy = followers;
     onceAcknowledged = hadQuorum ? writeQuorum : 0;
   }

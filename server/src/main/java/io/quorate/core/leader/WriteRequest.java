@@ -27,9 +27,9 @@ public record WriteRequest(
    * Identifies a request that its client may retry.
    *
    * @param id the idempotency key, the same for every retry
-   * @param payload a digest of the request's content
+   * @param fingerprint a digest of the request's content
    */
-  public record Idempotency(String id, Receipt.Payload payload) {}
+  public record Idempotency(String id, Receipt.Fingerprint fingerprint) {}
 
   /** A put, or a delete where the value is null, of one key. */
   public WriteRequest(

@@ -96,7 +96,7 @@ public final class RoleManager {
         state.storeMembership(configured);
       }
       schedule.resume(isVoter(), nowNanos);
-    } else if (configured != null && stored != null && isAutomatic()) {
+    } else if (configured != null && stored != null && isAutomaticFailover()) {
       state.storeMembership(
           stored.withSettingsOf(configured)); // they apply if this node is elected
     }
@@ -105,7 +105,7 @@ public final class RoleManager {
   public void tick(long nowNanos) {
     Membership moved = schedule.dueAddressChange(nowNanos);
     if (role instanceof LeaderRole leading) {
-      if (isAutomatic() && isDiskStalled(leading.leader(), nowNanos)) {
+      if (isAutomaticFailover() && isDiskStalled(leading.leader(), nowNanos)) {
         stepDown(nowNanos);
       } else {
         leading.leader().tick(nowNanos);
@@ -143,7 +143,7 @@ public final class RoleManager {
 
   /** Whether no leader has made contact in time, and this node may run without an operator. */
   private boolean electionTimedOut(long nowNanos) {
-    return isAutomatic()
+    return isAutomaticFailover()
         && electionTimer.hasExpired(nowNanos)
         && isVoter()
         && state.isIntact()
@@ -225,7 +225,7 @@ public final class RoleManager {
   public void stepDown(long nowNanos) {
     if (role instanceof LeaderRole leading) {
       electionTimer.reset(nowNanos);
-      schedule.onSteppedDown(isAutomatic(), nowNanos);
+      schedule.onSteppedDown(isAutomaticFailover(), nowNanos);
       outbox.close();
       // The transition comes before the store stops serving confirmed values, so that a reader on
       // another thread notices in time that it no longer reads a leader's store.
@@ -260,7 +260,7 @@ public final class RoleManager {
     }
     stepDown(nowNanos);
     promotion.begin(deadlineNanos, callback);
-    startElection(Cause.PROMOTION, force, nowNanos);
+    startElection(Cause.PROMOTION_OR_TRANSFER, force, nowNanos);
   }
 
   private @Nullable String promotionRejection(boolean force) {
@@ -269,7 +269,7 @@ public final class RoleManager {
         && !(force && leading.leader().hasFollowerOutsideEpoch())) {
       return "this node leads already";
     }
-    if (promotion.isPending() || isElectionFor(Cause.PROMOTION)) {
+    if (promotion.isPending() || isElectionFor(Cause.PROMOTION_OR_TRANSFER)) {
       return "a promotion of this node is under way";
     }
     Membership members = state.membership();
@@ -303,7 +303,7 @@ public final class RoleManager {
    */
   public void onTimeoutNow(long nowNanos) {
     if (!promotion.isPending() && !role.isCandidate()) {
-      startElection(Cause.PROMOTION, false, nowNanos);
+      startElection(Cause.PROMOTION_OR_TRANSFER, false, nowNanos);
     }
   }
 
@@ -323,7 +323,7 @@ public final class RoleManager {
     schedule.onFollowing();
     if (role instanceof CandidateRole candidate) {
       Election election = candidate.election();
-      if (election.cause() != Cause.PROMOTION
+      if (election.cause() != Cause.PROMOTION_OR_TRANSFER
           || election.isSupersededBy(leadership)
           || isRemoved()
           || election.hasStaleMembership()) {
@@ -337,7 +337,7 @@ public final class RoleManager {
   /** A candidate that has this node's vote has made contact, and gets time to win. */
   public void onCandidate(long nowNanos) {
     electionTimer.reset(nowNanos);
-    leaderLost = isAutomatic();
+    leaderLost = isAutomaticFailover();
     if (role instanceof CandidateRole candidate
         && candidate.election().cause() == Cause.TIMEOUT
         && candidate.election().isPreVote()) {
@@ -370,7 +370,7 @@ public final class RoleManager {
   }
 
   /** Whether the nodes elect a new leader without an operator. */
-  public boolean isAutomatic() {
+  public boolean isAutomaticFailover() {
     return settings.durable() && settings.automatic().getAsBoolean();
   }
 
@@ -396,14 +396,14 @@ public final class RoleManager {
   public boolean assertsLeadership(long nowNanos) {
     return role instanceof LeaderRole leading
         && leading.leader().hasEpoch()
-        && (!isAutomatic()
+        && (!isAutomaticFailover()
             || leading.leader().readableUntilNanos() > nowNanos
             || nowNanos - leading.sinceNanos() < Lease.withMargin(settings.leaseNanos()));
   }
 
   /** Whether the nodes are going to elect a leader. */
   public boolean expectsLeader() {
-    return !stopped && isAutomatic() && state.membership() != null && !isRemoved();
+    return !stopped && isAutomaticFailover() && state.membership() != null && !isRemoved();
   }
 
   boolean hasLostLeader() {
@@ -439,7 +439,7 @@ public final class RoleManager {
    */
   public boolean wantsToLead() {
     return role.isLeader()
-        || (role.isCandidate() && !isElectionFor(Cause.PROMOTION))
+        || (role.isCandidate() && !isElectionFor(Cause.PROMOTION_OR_TRANSFER))
         || schedule.ledLast();
   }
 

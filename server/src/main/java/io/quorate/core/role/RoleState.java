@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  *   +-------------------------- 6 ----------------+
  *
  *  1  the election timer expires, the node led last, an operator promotes it, the leader
- *     transfers its leadership to it, or the members have new addresses
- *  2  the election is lost, or a leader makes contact
+ *     transfers its leadership to it, or the membership or its addresses change
+ *  2  the election is lost, or a leader makes contact (which does not end a promotion)
  *  3  a promotion or new addresses restart the election
  *  4  the election is won
  *  5  at start-up, on the configured leader of nodes without disks
- *  6  the leader learns of a later epoch (as when it votes in a switchover), its disk stalls, it is
- *     promoted anew, or it begins a membership change
+ *  6  the leader learns of a later epoch (as when it votes in a switchover), its disk stalls under
+ *     automatic failover, it is promoted anew, or it begins a membership change
  * </pre>
  *
  * A membership change ends the leader's epoch: the leader steps down and at once runs for the next

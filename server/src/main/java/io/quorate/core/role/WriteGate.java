@@ -32,7 +32,7 @@ public final class WriteGate {
     this.held = new HeldWrites(limits);
   }
 
-  public void put(WriteRequest request, long nowNanos) {
+  public void propose(WriteRequest request, long nowNanos) {
     release(nowNanos);
     if (releasing || mustWait(request.writeQuorum(), nowNanos)) {
       held.hold(request);
@@ -45,7 +45,7 @@ public final class WriteGate {
   private void dispatch(WriteRequest request, long nowNanos) {
     LeaderAddress address = leaderAddress();
     if (roles.current() instanceof LeaderRole leading) {
-      leading.leader().put(request, nowNanos);
+      leading.leader().propose(request, nowNanos);
     } else if (address != null) {
       request.waiter().refused(Refusal.moved(address.clientUrl()));
     } else {

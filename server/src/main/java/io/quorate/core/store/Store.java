@@ -138,7 +138,7 @@ public final class Store {
   }
 
   /** Marks the entries of earlier epochs as confirmed; 0 when this node stops leading. */
-  public void serve(long leadingEpoch) {
+  public void setLeaderEpoch(long leadingEpoch) {
     servingEpoch = leadingEpoch;
   }
 

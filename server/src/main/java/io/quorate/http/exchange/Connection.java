@@ -16,7 +16,7 @@ public interface Connection {
 
   EventLoop loop();
 
-  Traffic traffic();
+  ConnectionActivity traffic();
 
   Caller caller();
 }

@@ -261,7 +261,7 @@ public final class Exchange {
   }
 
   /** Returns the connection's activity record. */
-  public Traffic traffic() {
+  public ConnectionActivity traffic() {
     return connection.traffic();
   }
 

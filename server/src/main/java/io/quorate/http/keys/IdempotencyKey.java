@@ -51,10 +51,10 @@ final class IdempotencyKey {
 
   /** Returns the key with the digest of these changes, or null if there is no key. */
   static WriteRequest.@Nullable Idempotency withDigest(Optional<String> id, List<Change> changes) {
-    return id.isEmpty() ? null : new WriteRequest.Idempotency(id.get(), payload(changes));
+    return id.isEmpty() ? null : new WriteRequest.Idempotency(id.get(), fingerprint(changes));
   }
 
-  private static Receipt.Payload payload(List<Change> changes) {
+  private static Receipt.Fingerprint fingerprint(List<Change> changes) {
     MessageDigest digest = sha256();
     for (Change change : changes) {
       add(digest, change.key().bytes());
@@ -65,7 +65,7 @@ final class IdempotencyKey {
       add(digest, text(change.condition()).getBytes(StandardCharsets.UTF_8));
     }
     ByteBuffer bytes = ByteBuffer.wrap(digest.digest());
-    return new Receipt.Payload(bytes.getLong(), bytes.getLong());
+    return new Receipt.Fingerprint(bytes.getLong(), bytes.getLong());
   }
 
   private static void add(MessageDigest digest, byte[] bytes) {

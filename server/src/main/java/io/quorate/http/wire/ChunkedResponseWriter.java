@@ -2,7 +2,7 @@ package io.quorate.http.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
-import io.quorate.http.exchange.Traffic;
+import io.quorate.http.exchange.ConnectionActivity;
 import io.quorate.replication.api.BodyParts;
 import io.quorate.replication.api.StreamAbortedException;
 import java.util.concurrent.CompletionException;
@@ -25,7 +25,7 @@ final class ChunkedResponseWriter {
   private final ChannelHandlerContext ctx;
   private final BodyParts parts;
   private final ResponseWriter writer;
-  private final Traffic traffic;
+  private final ConnectionActivity traffic;
 
   /** Whether a part has been requested and has not arrived. */
   private boolean awaitingPart;
@@ -34,7 +34,10 @@ final class ChunkedResponseWriter {
   private boolean ended;
 
   ChunkedResponseWriter(
-      ChannelHandlerContext ctx, BodyParts parts, ResponseWriter writer, Traffic traffic) {
+      ChannelHandlerContext ctx,
+      BodyParts parts,
+      ResponseWriter writer,
+      ConnectionActivity traffic) {
     this.ctx = ctx;
     this.parts = parts;
     this.writer = writer;

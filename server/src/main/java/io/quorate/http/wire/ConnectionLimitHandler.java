@@ -32,7 +32,7 @@ public final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
   /** How long to wait for the first request; 0 to respond immediately. */
   private final long waitNanos;
 
-  private final Framing framing;
+  private final ResponseHeadEncoder framing;
   private final HttpCounts counts;
 
   /**
@@ -40,7 +40,7 @@ public final class ConnectionLimitHandler extends ChannelInboundHandlerAdapter {
    *     respond immediately
    */
   public ConnectionLimitHandler(
-      int maxConnections, long waitNanos, Framing framing, HttpCounts counts) {
+      int maxConnections, long waitNanos, ResponseHeadEncoder framing, HttpCounts counts) {
     this.framing = framing;
     this.maxConnections = maxConnections;
     this.waitNanos = waitNanos;

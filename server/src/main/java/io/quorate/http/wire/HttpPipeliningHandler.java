@@ -12,13 +12,13 @@ import io.quorate.http.access.AccessControl;
 import io.quorate.http.access.AuditLog;
 import io.quorate.http.exchange.Caller;
 import io.quorate.http.exchange.Connection;
+import io.quorate.http.exchange.ConnectionActivity;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.FastPathRequest;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
-import io.quorate.http.exchange.Traffic;
 import io.quorate.http.request.RequestDecoder;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class HttpPipeliningHandler extends ChannelDuplexHandler implements Connection {
 
   private final RequestDecoder decoder;
-  private final Traffic traffic;
+  private final ConnectionActivity traffic;
   private final Caller caller;
   private final AccessControl guard;
   private final NodeLoad nodeLoad;
@@ -67,11 +67,11 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
 
   public HttpPipeliningHandler(
       RequestDecoder decoder,
-      Traffic traffic,
+      ConnectionActivity traffic,
       Caller caller,
       AccessControl guard,
       NodeLoad nodeLoad,
-      Framing framing,
+      ResponseHeadEncoder framing,
       HttpOptions options,
       HttpCounts counts) {
     this.decoder = decoder;
@@ -237,7 +237,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   }
 
   @Override
-  public Traffic traffic() {
+  public ConnectionActivity traffic() {
     return traffic;
   }
 

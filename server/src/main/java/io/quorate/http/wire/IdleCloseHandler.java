@@ -2,7 +2,7 @@ package io.quorate.http.wire;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.quorate.http.exchange.Traffic;
+import io.quorate.http.exchange.ConnectionActivity;
 import io.quorate.http.request.InvalidRequestException;
 import io.quorate.http.request.RequestDecoder;
 
@@ -24,20 +24,23 @@ public final class IdleCloseHandler extends ChannelInboundHandlerAdapter {
 
   private final RequestDecoder decoder;
   private final HttpPipeliningHandler pipelining;
-  private final Traffic traffic;
+  private final ConnectionActivity traffic;
   private final RepeatedCheck checks;
 
   /** Checks in a row that found the connection idle. */
   private int idleChecks;
 
-  /** What {@link Traffic#parts} was at the last check. */
+  /** What {@link ConnectionActivity#parts} was at the last check. */
   private long partsSeen;
 
   /**
    * @param idleNanos how long a connection may idle
    */
   public IdleCloseHandler(
-      RequestDecoder decoder, HttpPipeliningHandler pipelining, Traffic traffic, long idleNanos) {
+      RequestDecoder decoder,
+      HttpPipeliningHandler pipelining,
+      ConnectionActivity traffic,
+      long idleNanos) {
     this.decoder = decoder;
     this.pipelining = pipelining;
     this.traffic = traffic;

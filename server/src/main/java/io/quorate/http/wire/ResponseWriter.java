@@ -6,9 +6,9 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.WriteBufferWaterMark;
+import io.quorate.http.exchange.ConnectionActivity;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Response;
-import io.quorate.http.exchange.Traffic;
 import io.quorate.http.text.AsciiBuilder;
 import io.quorate.replication.api.BodyParts;
 import java.nio.charset.StandardCharsets;
@@ -51,8 +51,8 @@ final class ResponseWriter {
 
   private boolean flushDue;
 
-  private final Framing framing;
-  private final Traffic traffic;
+  private final ResponseHeadEncoder framing;
+  private final ConnectionActivity traffic;
   private final ConnectionLoad load;
   private final Runnable onStreamEnd;
 
@@ -77,7 +77,11 @@ final class ResponseWriter {
   /**
    * @param onStreamEnd run when the last part of a response is written but not yet flushed
    */
-  ResponseWriter(Framing framing, Traffic traffic, ConnectionLoad load, Runnable onStreamEnd) {
+  ResponseWriter(
+      ResponseHeadEncoder framing,
+      ConnectionActivity traffic,
+      ConnectionLoad load,
+      Runnable onStreamEnd) {
     this.framing = framing;
     this.traffic = traffic;
     this.load = load;
@@ -96,7 +100,8 @@ final class ResponseWriter {
 
   /** Writes 100 Continue. */
   void writeContinue(ChannelHandlerContext ctx) {
-    bufferFor(ctx, Framing.CONTINUE.length()).writeBytes(Framing.CONTINUE.array());
+    bufferFor(ctx, ResponseHeadEncoder.CONTINUE.length())
+        .writeBytes(ResponseHeadEncoder.CONTINUE.array());
   }
 
   /** Whether a response is still streaming, so that no other may be added. */
@@ -199,10 +204,10 @@ final class ResponseWriter {
     String size = Integer.toHexString(part.readableBytes());
     ByteBuf buffer = bufferFor(ctx, size.length() + 2);
     buffer.writeCharSequence(size, StandardCharsets.US_ASCII);
-    buffer.writeBytes(Framing.LINE_END.array());
+    buffer.writeBytes(ResponseHeadEncoder.LINE_END.array());
     writeCoalesced(ctx);
     write(ctx, part);
-    bufferFor(ctx, 2).writeBytes(Framing.LINE_END.array());
+    bufferFor(ctx, 2).writeBytes(ResponseHeadEncoder.LINE_END.array());
   }
 
   /** Ends a streamed body. */
@@ -210,7 +215,8 @@ final class ResponseWriter {
     flushDue = true;
     switch (delimiter) {
       case LAST_CHUNK ->
-          bufferFor(ctx, Framing.LAST_CHUNK.length()).writeBytes(Framing.LAST_CHUNK.array());
+          bufferFor(ctx, ResponseHeadEncoder.LAST_CHUNK.length())
+              .writeBytes(ResponseHeadEncoder.LAST_CHUNK.array());
       case LENGTH, STREAMED_LENGTH, CLOSE -> {}
     }
     stream = null;

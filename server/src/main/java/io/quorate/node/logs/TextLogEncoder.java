@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Writes log events as lines of text, followed by any stack trace:
  *
  * <pre>
- *  2026-01-31T12:00:00.000+01:00 INFO  LeaderNode leading with epoch 1
+ *  2026-01-31T12:00:00.000+01:00 INFO  LeaderFacade leading with epoch 1
  * </pre>
  */
 final class TextLogEncoder extends EncoderBase<ILoggingEvent> {

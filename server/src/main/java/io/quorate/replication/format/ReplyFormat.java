@@ -162,7 +162,7 @@ public final class ReplyFormat {
       case WRONG_PROCESS -> 1;
       case OTHER_LEADERSHIP -> 2;
       case UNEXPECTED_CHUNK -> 3;
-      case LEASED -> 4;
+      case BLOCKED_BY_LEASE -> 4;
       case MIN_WRITE_QUORUM_MISMATCH -> 5;
       case LEASE_MISMATCH -> 7;
       case FULL -> 6;
@@ -176,7 +176,7 @@ public final class ReplyFormat {
       case 1 -> Reply.Verdict.WRONG_PROCESS;
       case 2 -> Reply.Verdict.OTHER_LEADERSHIP;
       case 3 -> Reply.Verdict.UNEXPECTED_CHUNK;
-      case 4 -> Reply.Verdict.LEASED;
+      case 4 -> Reply.Verdict.BLOCKED_BY_LEASE;
       case 5 -> Reply.Verdict.MIN_WRITE_QUORUM_MISMATCH;
       case 7 -> Reply.Verdict.LEASE_MISMATCH;
       case 6 -> Reply.Verdict.FULL;

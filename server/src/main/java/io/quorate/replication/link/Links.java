@@ -215,7 +215,7 @@ public final class Links implements Outbox {
    * @param preVote the pre-vote heartbeat to send
    */
   public CompletionStage<Optional<String>> probeJoiningNode(
-      HttpUrl joiningUrl, Heartbeat preVote, long deadlineNanos) {
+      HttpUrl joiningUrl, Heartbeat heartbeat, long deadlineNanos) {
     HttpUrl url = withRequiredTls(joiningUrl);
     LinkPool pool =
         new LinkPool(
@@ -229,7 +229,7 @@ public final class Links implements Outbox {
     // Use this node's own index as the receiver's: release b189245 rejects a heartbeat without
     // one, and no node keeps the leader info of a pre-vote.
     LeaderInfo own = leaderInfo(members().urls().get(members().self()));
-    HeartbeatMessage probe = new HeartbeatMessage(preVote, own, 0);
+    HeartbeatMessage probe = new HeartbeatMessage(heartbeat, own, 0);
     return new JoinProbe(
             loop,
             pool,

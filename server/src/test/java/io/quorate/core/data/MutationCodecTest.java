@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class MutationCodecTest {
 
   private static final Receipt RECEIPT =
-      new Receipt("a-key", new Receipt.Payload(-3, Long.MAX_VALUE), 1000, 1_800_000_000_123L);
+      new Receipt("a-key", new Receipt.Fingerprint(-3, Long.MAX_VALUE), 1000, 1_800_000_000_123L);
   private static final List<Attributes> ALL =
       List.of(
           Attributes.NONE,
@@ -50,7 +50,7 @@ final class MutationCodecTest {
   @Test
   void longestAttributesFitTheStatedOverhead() {
     String longest = "x".repeat(Receipt.MAX_ID_LENGTH);
-    Receipt receipt = new Receipt(longest, RECEIPT.payload(), 1, 1);
+    Receipt receipt = new Receipt(longest, RECEIPT.fingerprint(), 1, 1);
     Mutation largest = with(new Attributes(1, 1, false, 0, receipt, false));
     assertThat(MutationCodec.sizeBytes(largest)).isEqualTo(MutationCodec.MAX_OVERHEAD_BYTES + 1);
     ByteBuffer bytes = ByteBuffer.allocate(MutationCodec.sizeBytes(largest));

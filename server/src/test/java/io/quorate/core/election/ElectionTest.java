@@ -43,7 +43,7 @@ final class ElectionTest {
 
   /** A candidate among three nodes, which needs two votes. */
   private Election election(boolean force) {
-    return election(ElectionSettings.Cause.PROMOTION, force);
+    return election(ElectionSettings.Cause.PROMOTION_OR_TRANSFER, force);
   }
 
   private Election election(ElectionSettings.Cause cause, boolean force) {

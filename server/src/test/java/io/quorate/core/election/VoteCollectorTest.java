@@ -40,7 +40,7 @@ final class VoteCollectorTest {
   private final VoteCollector collector =
       new VoteCollector(
           new ElectionSettings(
-              ElectionSettings.Cause.PROMOTION,
+              ElectionSettings.Cause.PROMOTION_OR_TRANSFER,
               false,
               Leadership.NONE,
               22,

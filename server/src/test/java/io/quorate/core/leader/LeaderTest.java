@@ -47,7 +47,7 @@ final class LeaderTest {
           .receipts(9, RECEIPT_MILLIS)
           .heartbeatNanos(MILLI, MILLI)
           .make();
-  private static final Receipt.Payload PAYLOAD = new Receipt.Payload(1, 2);
+  private static final Receipt.Fingerprint PAYLOAD = new Receipt.Fingerprint(1, 2);
 
   private final NodeState state = new NodeState(1 << 20);
   private final Map<Integer, Long> heartbeats = new HashMap<>();
@@ -153,7 +153,7 @@ final class LeaderTest {
 
   private RecordingWaiter retry(Leader leader, String id, long timeoutMillis) {
     RecordingWaiter waiter = new RecordingWaiter();
-    leader.put(
+    leader.propose(
         new WriteRequest(
             List.of(new Change(Key.of(id), new byte[1], Condition.NONE, 0)),
             new WriteRequest.Idempotency(id, PAYLOAD),
@@ -166,7 +166,7 @@ final class LeaderTest {
 
   private RecordingWaiter put(Leader leader, String key, int valueBytes) {
     RecordingWaiter waiter = new RecordingWaiter();
-    leader.put(
+    leader.propose(
         new WriteRequest(
             Key.of(key), new byte[valueBytes], Condition.NONE, 1, nowNanos + MILLI, waiter),
         nowNanos);

@@ -79,7 +79,7 @@ final class ClientRequest implements Waiter {
       return idempotency == null && receipt == null && matches(mutations);
     }
     return receipt.id().equals(idempotency.id())
-        && receipt.payload().equals(idempotency.payload())
+        && receipt.fingerprint().equals(idempotency.fingerprint())
         && matches(mutations);
   }
 
@@ -134,7 +134,9 @@ final class ClientRequest implements Waiter {
   @Override
   public String toString() {
     String idempotencyKey =
-        idempotency == null ? "" : " id=" + idempotency.id() + "/" + idempotency.payload().high();
+        idempotency == null
+            ? ""
+            : " id=" + idempotency.id() + "/" + idempotency.fingerprint().high();
     return changes.stream()
             .map(change -> (change.value() == null ? "-" : "+") + change.key())
             .toList()

@@ -89,7 +89,7 @@ final class Clients {
     List<Change> changes = drawChanges(node, key);
     WriteRequest.@Nullable Idempotency idempotency =
         random.nextInt(6) == 0
-            ? new WriteRequest.Idempotency("r" + requests, new Receipt.Payload(requests, 0))
+            ? new WriteRequest.Idempotency("r" + requests, new Receipt.Fingerprint(requests, 0))
             : null;
     ClientRequest request =
         new ClientRequest(world, node, changes, idempotency, drawQuorum(), drawDeadline(node));
@@ -107,7 +107,7 @@ final class Clients {
     node.pendingRequests.add(request);
     outstanding.add(request);
     boolean leads = node.node().role().isLeader();
-    node.node().put(request.toWriteRequest(), node.nowNanos());
+    node.node().propose(request.toWriteRequest(), node.nowNanos());
     world.oracle.observeAppended(node);
     if (leads && request.idempotency == null && node.pendingRequests.contains(request)) {
       boolean unconditional =
@@ -149,7 +149,8 @@ final class Clients {
             same ? first.changes : drawChanges(node, random.nextInt(world.plan.keys())),
             same
                 ? idempotency
-                : new WriteRequest.Idempotency(idempotency.id(), new Receipt.Payload(requests, 0)),
+                : new WriteRequest.Idempotency(
+                    idempotency.id(), new Receipt.Fingerprint(requests, 0)),
             first.required,
             drawDeadline(node)));
   }

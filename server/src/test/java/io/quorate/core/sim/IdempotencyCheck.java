@@ -55,7 +55,7 @@ final class IdempotencyCheck {
     if (!of(receipt.id()).isEmpty()) {
       world.events.record(SimEvent.RETRY_APPLIED_AGAIN);
     }
-    if (!ledger.isNow(receipt.appendedMillis()) || receipt.writes() != last.batch.size()) {
+    if (!ledger.isNow(receipt.appendedMillis()) || receipt.mutationCount() != last.batch.size()) {
       throw new InvariantViolation(
           Invariant.IDEMPOTENCY, last + " at " + ledger.millis() + ": " + receipt);
     }
@@ -75,7 +75,8 @@ final class IdempotencyCheck {
     WriteRequest.Idempotency idempotency = request.idempotency;
     for (Appended appended : idempotency == null ? List.<Appended>of() : of(idempotency.id())) {
       if (appended.last().revision.equals(revision)) {
-        if (idempotency == null || !appended.receipt().payload().equals(idempotency.payload())) {
+        if (idempotency == null
+            || !appended.receipt().fingerprint().equals(idempotency.fingerprint())) {
           throw new InvariantViolation(
               Invariant.IDEMPOTENCY,
               request + " got the result of another payload: " + appended.last());
@@ -132,7 +133,7 @@ final class IdempotencyCheck {
     Ledger ledger = oracle.ledgerOf(request.node);
     boolean others = false;
     for (Appended appended : of(idempotency.id())) {
-      boolean same = appended.receipt().payload().equals(idempotency.payload());
+      boolean same = appended.receipt().fingerprint().equals(idempotency.fingerprint());
       others |= !same;
       if (same
           && appended.last().ledger == ledger

@@ -159,7 +159,7 @@ final class NodeMonitor {
    */
   void checkVoteReply(Leadership candidate, Reply reply) {
     if (reply.verdict() != Reply.Verdict.ACCEPTED) {
-      if (reply.verdict() == Reply.Verdict.LEASED) {
+      if (reply.verdict() == Reply.Verdict.BLOCKED_BY_LEASE) {
         world.events.record(SimEvent.VOTE_BLOCKED_BY_LEASE);
       }
       return;

@@ -181,8 +181,8 @@ final class WriteMutants {
             "the payload of a retry is not compared",
             Invariant.IDEMPOTENCY,
             "AppendedWrites.java",
-            "if (!receipt.payload().equals(idempotency.payload())) {",
-            "if (receipt.payload() == null) {"),
+            "if (!receipt.fingerprint().equals(idempotency.fingerprint())) {",
+            "if (receipt.fingerprint() == null) {"),
         Mutant.of(
             "receipts are forgotten too early by followers",
             Invariant.IDEMPOTENCY,

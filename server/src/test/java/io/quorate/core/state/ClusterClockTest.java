@@ -95,7 +95,7 @@ final class ClusterClockTest {
 
   private static void putWithTimeToLive(Node node) {
     List<Change> changes = List.of(new Change(KEY, new byte[1], Condition.NONE, TTL_MILLIS));
-    node.put(new WriteRequest(changes, null, 0, MILLI, Waiter.NONE), 0);
+    node.propose(new WriteRequest(changes, null, 0, MILLI, Waiter.NONE), 0);
   }
 
   @ParameterizedTest

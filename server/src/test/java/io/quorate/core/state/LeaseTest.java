@@ -55,7 +55,7 @@ final class LeaseTest {
   @Test
   void followerDoesNotVoteBeforeItsLeaseExpires() {
     assertThat(requestVote(SECOND, Leadership.NONE, EXPIRY_NANOS - 1))
-        .isEqualTo(Reply.Verdict.LEASED);
+        .isEqualTo(Reply.Verdict.BLOCKED_BY_LEASE);
     assertThat(requestVote(SECOND, Leadership.NONE, EXPIRY_NANOS))
         .isEqualTo(Reply.Verdict.ACCEPTED);
   }
@@ -75,14 +75,14 @@ final class LeaseTest {
   void leaseOverriddenByForceStillBlocksOtherCandidates() {
     assertThat(requestVote(follower, SECOND, Leadership.NONE, true, 1))
         .isEqualTo(Reply.Verdict.ACCEPTED);
-    assertThat(requestVote(THIRD, Leadership.NONE, 2)).isEqualTo(Reply.Verdict.LEASED);
+    assertThat(requestVote(THIRD, Leadership.NONE, 2)).isEqualTo(Reply.Verdict.BLOCKED_BY_LEASE);
   }
 
   @Test
   void restartedFollowerHonoursALeaseItMayHaveGiven() {
     Follower restarted = started(state);
     assertThat(requestVote(restarted, SECOND, Leadership.NONE, false, EXPIRY_NANOS - 1))
-        .isEqualTo(Reply.Verdict.LEASED);
+        .isEqualTo(Reply.Verdict.BLOCKED_BY_LEASE);
     assertThat(requestVote(restarted, SECOND, Leadership.NONE, false, EXPIRY_NANOS))
         .isEqualTo(Reply.Verdict.ACCEPTED);
   }

@@ -140,7 +140,7 @@ final class ReceiptsTest {
   }
 
   private static Mutation appended(String id, long epoch, long version, long appendedMillis) {
-    Receipt receipt = new Receipt(id, new Receipt.Payload(1, 2), 1, appendedMillis);
+    Receipt receipt = new Receipt(id, new Receipt.Fingerprint(1, 2), 1, appendedMillis);
     Attributes attributes = new Attributes(1, 0, false, 0, receipt, false);
     return new Mutation(Key.of("k"), new byte[] {1}, epoch, version, attributes);
   }

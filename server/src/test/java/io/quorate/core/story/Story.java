@@ -180,7 +180,7 @@ final class Story {
       switch (name) {
         case "w" -> required = Integer.parseInt(value);
         case "ttl" -> ttlMillis = Long.parseLong(value);
-        case "id" -> once = new WriteRequest.Idempotency(value, new Receipt.Payload(0, 0));
+        case "id" -> once = new WriteRequest.Idempotency(value, new Receipt.Fingerprint(0, 0));
         default -> {
           byte[] bytes = equals < 0 ? null : value.getBytes(StandardCharsets.UTF_8);
           changes.add(new Change(Key.of(name), bytes, Condition.NONE, ttlMillis));

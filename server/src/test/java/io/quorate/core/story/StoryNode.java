@@ -135,7 +135,7 @@ final class StoryNode implements Waiter {
   }
 
   void put(WriteRequest request) {
-    run(() -> node().put(request, story.nowNanos()));
+    run(() -> node().propose(request, story.nowNanos()));
   }
 
   @Override

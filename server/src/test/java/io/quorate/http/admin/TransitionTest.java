@@ -147,7 +147,7 @@ final class TransitionTest {
     ReceivedResponse refused = toLeader.call("GET", "/v1/kv/k");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
-    assertThat(refused.text()).contains("the lease is over");
+    assertThat(refused.text()).contains("the lease has expired");
     assertThat(toLeader.call("GET", "/v1/kv/none").status()).isEqualTo(503);
     assertThat(toLeader.call("GET", "/v1/kv/k?consistency=local").text()).isEqualTo("v");
     leader.leaseExpired = false;

@@ -164,7 +164,7 @@ final class KeyListTest {
     ReceivedResponse refused = wire.call("GET", "/v1/kv");
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
-    assertThat(refused.text()).contains("the lease is over");
+    assertThat(refused.text()).contains("the lease has expired");
     assertThat(page(wire, "consistency=local").keys).containsExactly("k");
   }
 

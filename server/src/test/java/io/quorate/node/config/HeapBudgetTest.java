@@ -30,7 +30,7 @@ final class HeapBudgetTest {
     assertThat(usual.warning(LARGEST, limits(MIB))).isEmpty();
     assertThat(small.valueBytes(LARGEST)).isEqualTo(64 * MIB / 10);
     assertThat(small.warning(LARGEST, limits(MIB)).orElse(""))
-        .contains("MAX_VALUE_BYTES is 16777216", "values of 6710886");
+        .contains("MAX_VALUE_BYTES is 16777216", "values to 6710886");
     assertThat(new HeapBudget(4L * MIB).valueBytes(MIB))
         .as("the default always fits")
         .isEqualTo(MIB);

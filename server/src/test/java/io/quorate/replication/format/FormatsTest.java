@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FormatsTest {
 
   private static final SentReply REPLY =
-      ReplyFormatTest.reply(Reply.Verdict.LEASED, false, true, ReplyFormatTest.ACKNOWLEDGED);
+      ReplyFormatTest.reply(
+          Reply.Verdict.BLOCKED_BY_LEASE, false, true, ReplyFormatTest.ACKNOWLEDGED);
   private static final Consumer<ByteBuf> UNKNOWN_FIELD =
       out -> Fields.write(out, 255, value -> value.writeLong(7));
 

@@ -55,7 +55,7 @@ public class ReplicationFormatTest {
               3,
               44,
               new Attributes(
-                  2, 0, false, 0, new Receipt("id", new Receipt.Payload(5, 6), 2, 77), false)));
+                  2, 0, false, 0, new Receipt("id", new Receipt.Fingerprint(5, 6), 2, 77), false)));
   public static final HeartbeatMessage HEARTBEAT =
       new HeartbeatMessage(
           new Heartbeat(

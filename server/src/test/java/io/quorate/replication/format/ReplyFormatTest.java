@@ -104,7 +104,7 @@ final class ReplyFormatTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"6, OTHER_LEADERSHIP", "7, OTHER_LEADERSHIP", "8, OTHER_MEMBERS"})
+  @CsvSource({"6, OTHER_LEADERSHIP", "7, OTHER_LEADERSHIP", "8, STALE_MEMBERSHIP"})
   void earlierFormatGetsAVerdictThatItSupports(int format, Reply.Verdict understood) {
     ByteBuf body = Unpooled.buffer();
     ReplyFormat.write(
@@ -146,12 +146,14 @@ final class ReplyFormatTest {
   @Test
   void replyOfWrongLengthIsRefused() {
     AlteredBodies.expectCutsRefused(
-        written(reply(Reply.Verdict.LEASED, false, true, ACKNOWLEDGED)), ReplyFormatTest::read);
+        written(reply(Reply.Verdict.BLOCKED_BY_LEASE, false, true, ACKNOWLEDGED)),
+        ReplyFormatTest::read);
   }
 
   @Test
   void alteredBytesNeverBreakTheReader() {
     AlteredBodies.expectReadOrRefused(
-        written(reply(Reply.Verdict.LEASED, false, true, ACKNOWLEDGED)), ReplyFormatTest::read);
+        written(reply(Reply.Verdict.BLOCKED_BY_LEASE, false, true, ACKNOWLEDGED)),
+        ReplyFormatTest::read);
   }
 }

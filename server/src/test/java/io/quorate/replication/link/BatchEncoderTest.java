@@ -39,7 +39,7 @@ final class BatchEncoderTest {
   BatchEncoderTest() {
     for (int i = 0; i < WRITES; i++) {
       byte[] value = i % 7 == 0 ? null : new byte[i % 50];
-      leader.put(
+      leader.propose(
           new WriteRequest(
               Key.of("k" + i), value, Condition.NONE, 0, Long.MAX_VALUE, new RecordingWaiter()),
           0);

@@ -19,7 +19,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /** Encodes response heads (RFC 9112) according to the request and the connection state. */
-public final class Framing {
+public final class ResponseHeadEncoder {
 
   private static final AsciiString VERSION = AsciiString.cached("HTTP/1.1 ");
   static final AsciiString LINE_END = AsciiString.cached("\r\n");
@@ -65,7 +65,7 @@ public final class Framing {
 
   private final AllowedOrigins origins;
 
-  public Framing(HttpOptions options) {
+  public ResponseHeadEncoder(HttpOptions options) {
     AsciiString always = NO_STORE.concat(options.origins().commonHeaders());
     this.keepAliveSuffix =
         always.concat(keepAlive(options.timeouts().idleNanos())).concat(LINE_END);

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * The role that is published to the HTTP layer while this node is the leader. Passes writes to the
  * core's loop.
  */
-final class LeaderNode implements LeaderReplica, PublishedRole {
+final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   private final NodeDriver driver;
   private final EventLoop loop;
@@ -65,7 +65,7 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
    *
    * @param leader the core's leader while this object is published
    */
-  LeaderNode(NodeDriver driver, Leader leader, Settings settings) {
+  LeaderFacade(NodeDriver driver, Leader leader, Settings settings) {
     this.driver = driver;
     this.loop = driver.loop();
     this.leader = leader;
@@ -155,11 +155,11 @@ final class LeaderNode implements LeaderReplica, PublishedRole {
 
   private void put(WriteRequest request, long nowNanos) {
     if (!samples.shouldSample(nowNanos)) {
-      driver.core().put(request, nowNanos);
+      driver.core().propose(request, nowNanos);
       return;
     }
     long before = leader.lastVersion();
-    driver.core().put(request, nowNanos);
+    driver.core().propose(request, nowNanos);
     long version = leader.lastVersion();
     if (version > before) {
       samples.onAppended(

@@ -1,7 +1,7 @@
 package io.quorate.http.exchange;
 
 /** The activity of one connection, for idle detection. Owned by its event loop. */
-public final class Traffic {
+public final class ConnectionActivity {
 
   private long parts;
   private boolean usedByLeader;

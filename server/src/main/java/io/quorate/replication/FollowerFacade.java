@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The role that is published to the HTTP layer while this node is not the leader. */
-final class FollowerNode implements FollowerReplica, PublishedRole {
+final class FollowerFacade implements FollowerReplica, PublishedRole {
 
   private final NodeDriver driver;
   private final boolean reconfiguring;
@@ -27,13 +27,13 @@ final class FollowerNode implements FollowerReplica, PublishedRole {
   /** Why no leader is known; null when one is. */
   private volatile @Nullable String noLeaderReason = "no leader has made contact";
 
-  FollowerNode(NodeDriver driver) {
+  FollowerFacade(NodeDriver driver) {
     this.driver = driver;
     this.reconfiguring = driver.core().view().reconfiguring();
   }
 
   /** Updates the fields that other threads read. Runs on the loop. */
-void refresh() {
+  void refresh() {
     Node core = driver.core();
     caughtUp = core.isCaughtUp();
     removed = core.view().removed();
