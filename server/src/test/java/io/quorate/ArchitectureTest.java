@@ -74,6 +74,7 @@ final class ArchitectureTest {
               "io.quorate.core.election",
               "io.quorate.core.follower",
               "io.quorate.core.leader",
+              "io.quorate.core.feed",
               "io.quorate.core.state",
               "io.quorate.core.store",
               "io.quorate.core.identity",

@@ -1,14 +1,14 @@
 package io.quorate.core;
 
 import io.quorate.core.data.Revision;
+import io.quorate.core.feed.Feed;
+import io.quorate.core.feed.VersionWaitOutcome;
+import io.quorate.core.feed.VersionWaits;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
-import io.quorate.core.state.Feed;
 import io.quorate.core.state.NodeState;
-import io.quorate.core.state.VersionWaitOutcome;
-import io.quorate.core.state.VersionWaits;
 import java.util.function.Consumer;
 
 /**

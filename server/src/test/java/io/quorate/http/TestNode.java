@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
-import io.quorate.core.state.VersionWaitOutcome;
+import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.core.store.FaultInjector;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.EventTexts;

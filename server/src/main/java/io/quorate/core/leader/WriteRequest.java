@@ -43,7 +43,7 @@ public record WriteRequest(
   }
 
   /** Bytes of the keys and the values. */
-  long sizeBytes() {
+  public long sizeBytes() {
     long bytes = 0;
     for (Change change : changes) {
       bytes += change.sizeBytes();

@@ -5,6 +5,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Outbox;
 import io.quorate.core.election.Election;
 import io.quorate.core.election.ElectionSettings;
+import io.quorate.core.feed.VersionWaits;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.state.ClusterClock;
@@ -12,7 +13,6 @@ import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
 import io.quorate.core.state.RequestNumbers;
-import io.quorate.core.state.VersionWaits;
 
 /** Creates a node's leader or election, and opens the links for it. */
 public final class RoleFactory {

@@ -3,7 +3,6 @@ package io.quorate.core.role;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.LeaderAddress;
-import io.quorate.core.leader.HeldWrites;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.LeaderLimits;

@@ -246,13 +246,13 @@ public final class Backlog {
   }
 
   /** The key of this version's mutation; null where {@link #get} returns null. */
-  @Nullable Key key(long version) {
+  public @Nullable Key key(long version) {
     Chunk owner = contains(version) ? chunks[slot(version)] : null;
     return owner == null ? null : MutationCodec.readKey(owner.bytes, offsets[slot(version)]);
   }
 
   /** Whether there is a mutation of this version whose key has this prefix. */
-  boolean keyStartsWith(long version, Key prefix) {
+  public boolean keyStartsWith(long version, Key prefix) {
     Chunk owner = contains(version) ? chunks[slot(version)] : null;
     return owner != null
         && MutationCodec.keyStartsWith(owner.bytes, offsets[slot(version)], prefix.bytes());

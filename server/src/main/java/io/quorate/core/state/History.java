@@ -46,7 +46,7 @@ public final class History {
   /** How often the history was restarted. */
   private long restarts;
 
-  History(long limitBytes) {
+  public History(long limitBytes) {
     this.limitBytes = limitBytes;
     this.backlog = new Backlog(limitBytes, 0);
   }
@@ -55,7 +55,7 @@ public final class History {
     return backlog;
   }
 
-  long limitBytes() {
+  public long limitBytes() {
     return limitBytes;
   }
 
@@ -67,12 +67,12 @@ public final class History {
     return backlog.sizeBytes() + aheadBytes;
   }
 
-  long restarts() {
+  public long restarts() {
     return restarts;
   }
 
   /** Adds the next write, which the leader appended or a snapshot of every write contained. */
-  void append(Mutation mutation, int required) {
+  public void append(Mutation mutation, int required) {
     if (mutation.version() <= backlog.last()) {
       return;
     }
@@ -184,7 +184,7 @@ public final class History {
   }
 
   /** Drops everything through this version, and continues after it. */
-  void restart(long epoch, long version) {
+  public void restart(long epoch, long version) {
     restarts++;
     backlog.restart(version);
     spans.clear();
@@ -205,12 +205,12 @@ public final class History {
   }
 
   /** The revision after which every write is retained. */
-  Revision beginning() {
+  public Revision beginning() {
     return revisionAt(backlog.first() - 1);
   }
 
   /** The revision that the write with this version has, or would have. */
-  Revision revisionAt(long version) {
+  public Revision revisionAt(long version) {
     int span = spans.size() - 1;
     while (span > 0 && spans.get(span).base() >= version) {
       span--;
@@ -222,7 +222,7 @@ public final class History {
    * The version just before the first write newer than this revision; beyond all versions if the
    * revision's epoch is later than any here.
    */
-  long positionOf(Revision after) {
+  public long positionOf(Revision after) {
     for (int i = 0; i < spans.size(); i++) {
       Span span = spans.get(i);
       if (span.epoch() > after.epoch()) {

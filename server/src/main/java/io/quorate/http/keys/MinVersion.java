@@ -2,7 +2,7 @@ package io.quorate.http.keys;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.data.Revision;
-import io.quorate.core.state.VersionWaitOutcome;
+import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;

@@ -2,7 +2,7 @@ package io.quorate.replication.api;
 
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
-import io.quorate.core.state.Feed;
+import io.quorate.core.feed.Feed;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.core.sim.InvariantViolation.Invariant;
-import io.quorate.core.state.VersionWaitOutcome;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.quorate.core.state;
+package io.quorate.core.feed;
 
 /** The outcome of waiting for a version. */
 public enum VersionWaitOutcome {

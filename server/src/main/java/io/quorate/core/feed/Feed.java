@@ -1,8 +1,10 @@
-package io.quorate.core.state;
+package io.quorate.core.feed;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
+import io.quorate.core.state.Backlog;
+import io.quorate.core.state.History;
 import io.quorate.core.store.Store;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +40,7 @@ public final class Feed {
 
   private Revision publishedRevision;
 
-  /** The value of {@link History#restarts} for which {@link #published} is valid. */
+  /** The value of {@code History#restarts} for which {@link #published} is valid. */
   private long restarts;
 
   /**

@@ -1,10 +1,11 @@
-package io.quorate.core.state;
+package io.quorate.core.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Writes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
+import io.quorate.core.state.History;
 import io.quorate.core.store.Store;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,8 @@
-package io.quorate.core.state;
+package io.quorate.core.feed;
 
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
+import io.quorate.core.state.Deadlines;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;

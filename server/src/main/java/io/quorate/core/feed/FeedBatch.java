@@ -1,4 +1,4 @@
-package io.quorate.core.state;
+package io.quorate.core.feed;
 
 import io.quorate.core.data.Revision;
 import java.util.List;

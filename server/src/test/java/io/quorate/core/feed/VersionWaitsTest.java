@@ -1,4 +1,4 @@
-package io.quorate.core.state;
+package io.quorate.core.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,13 @@
-package io.quorate.core.leader;
+package io.quorate.core.role;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
+import io.quorate.core.leader.Condition;
+import io.quorate.core.leader.Waiter;
+import io.quorate.core.leader.Write;
+import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.TestLimits;
 import java.util.ArrayList;
 import java.util.List;

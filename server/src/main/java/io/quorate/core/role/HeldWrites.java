@@ -1,6 +1,7 @@
-package io.quorate.core.leader;
+package io.quorate.core.role;
 
 import io.quorate.core.data.Refusal;
+import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.LeaderLimits;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.core.feed;
+
+import org.jspecify.annotations.NullMarked;
