@@ -213,7 +213,7 @@ public final class Node {
     }
   }
 
-  /** Handles the transfer target's reply to its invitation. */
+  /** Handles the reply of the transfer target to TimeoutNow. */
   public void onTimeoutNowReply(Reply reply, long nowNanos) {
     switchover.onTimeoutNowReply(reply);
     advance(nowNanos);

@@ -70,7 +70,7 @@ final class StartOnAFullDiskTest {
     }
 
     assertThat(node.servingState().isServing()).isTrue();
-    assertThat(Cores.leaderOrNull(node).leadership()).isEqualTo(new Leadership(2, 22));
+    assertThat(Cores.leaderOf(node).leadership()).isEqualTo(new Leadership(2, 22));
   }
 
   @Test

@@ -187,7 +187,7 @@ public final class Followers {
   }
 
   ServingState awaitingMembership() {
-    return new ServingState.AwaitingMembership((int) membershipHolders(), membershipQuorum);
+    return new ServingState.AwaitingMembership(membershipHolders(), membershipQuorum);
   }
 
   /** Views of the voters and the learner. */

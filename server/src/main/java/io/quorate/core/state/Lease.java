@@ -42,7 +42,7 @@ public final class Lease {
     untilNanos = nowNanos;
   }
 
-  /** Whether the lease has expired, or its holder is {@code released} and so has given it up. */
+  /** Whether the lease has expired, or its holder is {@code resigned} and so has given it up. */
   public boolean isOver(Leadership resigned, long nowNanos) {
     return leftNanos(nowNanos) == 0
         || (!resigned.equals(Leadership.NONE) && resigned.equals(holder));

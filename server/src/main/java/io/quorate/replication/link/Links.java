@@ -212,7 +212,7 @@ public final class Links implements Outbox {
    * Polls a joining node. Completes empty once the node has responded, or with the reason why it
    * cannot join, at the latest at the deadline.
    *
-   * @param preVote the pre-vote heartbeat to send
+   * @param heartbeat the pre-vote heartbeat to send
    */
   public CompletionStage<Optional<String>> probeJoiningNode(
       HttpUrl joiningUrl, Heartbeat heartbeat, long deadlineNanos) {
