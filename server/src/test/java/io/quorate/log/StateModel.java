@@ -68,7 +68,7 @@ public final class StateModel implements Replay {
     votedFor = head.votedFor();
     lastVersion = head.lastVersion();
     tombstoneFloor = head.tombstoneFloor();
-    complete = head.complete();
+    complete = head.intact();
     membership = head.membership();
     for (long version = 1; version <= head.appliedVersion(); version++) {
       applied.add(version);

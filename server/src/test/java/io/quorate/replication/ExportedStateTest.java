@@ -56,7 +56,7 @@ final class ExportedStateTest {
       assertThat(state.epochState().leadership().epoch()).isEqualTo(1);
       assertThat(state.lastVersion()).isEqualTo(20);
       assertThat(state.appliedVersion()).isEqualTo(20);
-      assertThat(state.complete()).isTrue();
+      assertThat(state.intact()).isTrue();
       assertThat(read.entries()).extracting(Mutation::version).hasSize(20).doesNotHaveDuplicates();
     }
   }

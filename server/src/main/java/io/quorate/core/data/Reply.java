@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param votedFor the node's latest vote: it refuses every lower epoch
  * @param appliedVersion all versions through this one are applied
  * @param lastVersion the newest version seen; 0 if the node is empty
- * @param complete whether the node still has everything that it ever acknowledged
+ * @param intact whether the node still has everything that it ever acknowledged
  * @param leading whether the node is a leader
  * @param candidate whether the node is a candidate
  * @param removed whether the node was removed from its cluster; set only in pre-vote replies
@@ -28,7 +28,7 @@ public record Reply(
     Leadership votedFor,
     long appliedVersion,
     long lastVersion,
-    boolean complete,
+    boolean intact,
     boolean leading,
     boolean candidate,
     boolean removed,
@@ -104,7 +104,7 @@ public record Reply(
       Leadership vote,
       long appliedVersion,
       long lastVersion,
-      boolean complete,
+      boolean intact,
       boolean leading,
       long leaseLeftNanos,
       Install install,
@@ -116,7 +116,7 @@ public record Reply(
         vote,
         appliedVersion,
         lastVersion,
-        complete,
+        intact,
         leading,
         false,
         false,
@@ -155,7 +155,7 @@ public record Reply(
         votedFor,
         appliedVersion,
         lastVersion,
-        complete,
+        intact,
         isLeader,
         isCandidate,
         isRemoved,
@@ -183,7 +183,7 @@ public record Reply(
     if (verdict == Verdict.MIN_WRITE_QUORUM_MISMATCH || verdict == Verdict.LEASE_MISMATCH) {
       return false;
     }
-    return complete && !isUninitialised();
+    return intact && !isUninitialised();
   }
 
   /** Describes the node's data, worded to follow its name. */

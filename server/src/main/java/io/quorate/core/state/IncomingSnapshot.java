@@ -40,7 +40,7 @@ public final class IncomingSnapshot {
     var arriving = new SnapshotInstall(head, state.store(), entering, prior);
     setInstall(arriving);
     if (arriving.isInPlace()) {
-      state.setComplete(false);
+      state.setIntact(false);
     }
     containsEveryWrite = head.everyWrite() && head.since() == state.applied().through();
     state.disk().installStarted(head);
@@ -54,7 +54,7 @@ public final class IncomingSnapshot {
     SnapshotInstall abandoned = install;
     if (abandoned != null && abandoned.replacesAll() && abandoned.priorState().empty()) {
       state.clear();
-      state.setComplete(abandoned.priorState().complete());
+      state.setIntact(abandoned.priorState().intact());
     }
     state.history().truncateAfter(state.applied().through());
     setInstall(null);
@@ -106,7 +106,7 @@ public final class IncomingSnapshot {
     SnapshotInstall arriving = arriving();
     arriving.switchToInPlace();
     setInstall(arriving);
-    state.setComplete(false);
+    state.setIntact(false);
     arriving.putStaged(state.store());
     state.advanceLastVersion(arriving.newestReceived());
     state.disk().switchedToInPlace();
@@ -157,7 +157,7 @@ public final class IncomingSnapshot {
         new EpochState(
             sent.leadership(), sent.startVersion(), own, sent.unclean(), sent.ancestors()),
         head.version());
-    state.setComplete(fromLeader || arriving.wasComplete());
+    state.setIntact(fromLeader || arriving.wasComplete());
     updateHistory(arriving, entering, fromLeader);
     receivedThrough = Math.max(entering ? 0 : receivedThrough, arriving.newestReceived());
     state.advanceLastVersion(arriving.newestReceived());
@@ -195,7 +195,7 @@ public final class IncomingSnapshot {
     if (current != null
         && current.head().leadership().equals(state.epochState().leadership())
         && current.isObsolete(state.applied().through())) {
-      state.setComplete(true);
+      state.setIntact(true);
       setInstall(null);
     }
   }

@@ -58,7 +58,7 @@ public final class NodeState {
    * Whether the node still has everything that it ever acknowledged. False during an in-place
    * snapshot install.
    */
-  private boolean complete = true;
+  private boolean intact = true;
 
   private @Nullable Membership membership;
 
@@ -114,7 +114,7 @@ public final class NodeState {
       history.markGap(lastVersion);
     }
     tombstoneFloor = head.tombstoneFloor();
-    complete = head.complete();
+    intact = head.intact();
     membership = head.membership();
   }
 
@@ -127,7 +127,7 @@ public final class NodeState {
         applied.through(),
         applied.above(),
         tombstoneFloor,
-        complete,
+        intact,
         membership);
   }
 
@@ -224,7 +224,7 @@ public final class NodeState {
   public void voteFor(Leadership leadership) {
     if (!leadership.equals(votedFor)) {
       incoming.abandon();
-      if (!complete) {
+      if (!intact) {
         leaveEpoch();
       }
     }
@@ -253,7 +253,7 @@ public final class NodeState {
       history.restart(entered.leadership().epoch(), entered.startVersion());
     }
     enterAt(entered, entered.startVersion());
-    complete = true;
+    intact = true;
     history.advance(entered.leadership().epoch(), applied.through());
     disk.entered(entered);
   }
@@ -288,8 +288,8 @@ public final class NodeState {
     lastVersion = 0;
   }
 
-  void setComplete(boolean isComplete) {
-    complete = isComplete;
+  void setIntact(boolean isComplete) {
+    intact = isComplete;
   }
 
   /**
@@ -320,7 +320,7 @@ public final class NodeState {
    * During replay, removes all collectable tombstones, provided that writes are applied in order.
    */
   void dropTombstones() {
-    if (complete && !incoming.isInProgress()) {
+    if (intact && !incoming.isInProgress()) {
       store.tombstoneList().sort();
       if (collectThrough(applied.through(), Integer.MAX_VALUE)) {
         tombstoneFloor = Math.max(tombstoneFloor, applied.through());
@@ -354,7 +354,7 @@ public final class NodeState {
    */
   public long commonVersion(Reply other, boolean merged) {
     long through = other.appliedVersion();
-    if (!other.complete() || other.isUninitialised() || tombstoneFloor > through) {
+    if (!other.intact() || other.isUninitialised() || tombstoneFloor > through) {
       return 0;
     }
     if (other.leadership().equals(epochState.leadership())) {
@@ -443,7 +443,7 @@ public final class NodeState {
 
   /** Whether this node still has everything that it ever acknowledged. */
   public boolean isIntact() {
-    return complete;
+    return intact;
   }
 
   public @Nullable Membership membership() {

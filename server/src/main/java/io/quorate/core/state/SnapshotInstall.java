@@ -29,11 +29,11 @@ public final class SnapshotInstall {
   /**
    * The node's state when the snapshot began.
    *
-   * @param complete whether the node had everything that it ever acknowledged
+   * @param intact whether the node had everything that it ever acknowledged
    * @param uninitialised whether the node had never entered an epoch
    * @param empty whether the node held nothing
    */
-  record PriorState(boolean complete, boolean uninitialised, boolean empty) {}
+  record PriorState(boolean intact, boolean uninitialised, boolean empty) {}
 
   private final SnapshotHead head;
   private final boolean entering;
@@ -73,7 +73,7 @@ public final class SnapshotInstall {
     this.head = head;
     this.entering = entering;
     this.priorState = priorState;
-    this.inPlace = head.isFull() && (entering || !priorState.complete() || priorState.empty());
+    this.inPlace = head.isFull() && (entering || !priorState.intact() || priorState.empty());
     if (head.isFull()) {
       for (var held : store.entries()) {
         if (covers(held.getValue())) {
@@ -109,7 +109,7 @@ public final class SnapshotInstall {
    * began.
    */
   boolean wasComplete() {
-    return priorState.complete() && !priorState.uninitialised();
+    return priorState.intact() && !priorState.uninitialised();
   }
 
   long newestReceived() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param appliedVersion all versions through this one are applied
  * @param appliedAbove further applied versions
  * @param tombstoneFloor tombstones at or below this version are gone
- * @param complete false if an in-place snapshot install did not finish
+ * @param intact false if an in-place snapshot install did not finish
  * @param membership null if no leader has sent one
  */
 public record StateHead(
@@ -25,7 +25,7 @@ public record StateHead(
     long appliedVersion,
     VersionRanges appliedAbove,
     long tombstoneFloor,
-    boolean complete,
+    boolean intact,
     @Nullable Membership membership) {
 
   /** The head of a backup, which belongs to no cluster and has never led. */
@@ -38,13 +38,6 @@ public record StateHead(
             epochState.unclean(),
             epochState.ancestors());
     return new StateHead(
-        notOwn,
-        votedFor,
-        lastVersion,
-        appliedVersion,
-        appliedAbove,
-        tombstoneFloor,
-        complete,
-        null);
+        notOwn, votedFor, lastVersion, appliedVersion, appliedAbove, tombstoneFloor, intact, null);
   }
 }

@@ -121,7 +121,7 @@ public final class RecordCodec {
     write(out, head.votedFor());
     out.i64(head.lastVersion()).i64(head.appliedVersion());
     write(out, head.appliedAbove());
-    out.i64(head.tombstoneFloor()).flag(head.complete());
+    out.i64(head.tombstoneFloor()).flag(head.intact());
     Membership membership = head.membership();
     out.flag(membership != null);
     if (membership != null) {
@@ -136,7 +136,7 @@ public final class RecordCodec {
     long appliedVersion = in.getLong();
     VersionRanges appliedAbove = ranges(in);
     long tombstoneFloor = in.getLong();
-    boolean complete = flag(in);
+    boolean intact = flag(in);
     @Nullable Membership membership = flag(in) ? membership(in) : null;
     return new StateHead(
         epochState,
@@ -145,7 +145,7 @@ public final class RecordCodec {
         appliedVersion,
         appliedAbove,
         tombstoneFloor,
-        complete,
+        intact,
         membership);
   }
 

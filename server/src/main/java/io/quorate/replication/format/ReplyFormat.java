@@ -69,7 +69,7 @@ public final class ReplyFormat {
     Bytes.writeLeadership(out, reply.votedFor());
     out.writeLong(reply.appliedVersion()).writeLong(reply.lastVersion());
     out.writeByte(
-        (reply.complete() ? 1 : 0)
+        (reply.intact() ? 1 : 0)
             | (reply.leading() ? 2 : 0)
             | (reply.candidate() ? 4 : 0)
             | (reply.removed() ? 8 : 0));

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** One connection to a follower: one request at a time. Owned by the leader's loop. */
 final class LinkConnectionHandler extends ChannelInboundHandlerAdapter {
 
-  /** A request and its outcome: {@link #current} or {@link #failed}, once. */
+  /** A request and its outcome: {@link #onResponse} or {@link #failed}, once. */
   interface Exchange {
 
     /** How long to wait for the response. */

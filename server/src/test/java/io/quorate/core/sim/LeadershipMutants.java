@@ -89,19 +89,19 @@ final class LeadershipMutants {
             "the vote of a node that lost its data counts",
             Invariant.ELECTION_QUORUM,
             "Reply.java",
-            "return complete && !isUninitialised();",
-            "return complete;"),
+            "return intact && !isUninitialised();",
+            "return intact;"),
         Mutant.of(
             "the vote of a node with a partial snapshot counts",
             Invariant.ELECTION_QUORUM,
             "Reply.java",
-            "return complete && !isUninitialised();",
+            "return intact && !isUninitialised();",
             "return !isUninitialised();"),
         Mutant.of(
             "a node with a partial snapshot reports a complete state",
             Invariant.BATCH_ATOMICITY,
             "IncomingSnapshot.java",
-            "    if (arriving.isInPlace()) {\n      state.setComplete(false);\n    }\n",
+            "if (arriving.isInPlace()) { state.setIntact(false); }",
             ""),
         Mutant.of(
             "a partial snapshot of another attempt is resumed",

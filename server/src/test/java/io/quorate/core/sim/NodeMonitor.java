@@ -89,7 +89,7 @@ final class NodeMonitor {
         || !durable.votedFor().equals(found.votedFor())
         || durable.appliedVersion() != found.appliedVersion()
         || !durable.appliedAbove().equals(found.appliedAbove())
-        || durable.complete() != found.complete()) {
+        || durable.intact() != found.intact()) {
       throw new InvariantViolation(
           Invariant.RECOVERY, this + " recovered " + found + " of " + durable);
     }

@@ -124,7 +124,7 @@ final class WriteMutants {
             "a snapshot too large to stage leaves the state marked complete",
             Invariant.BATCH_ATOMICITY,
             "IncomingSnapshot.java",
-            "    state.setComplete(false);\n    arriving.putStaged(state.store());",
+            "state.setIntact(false); arriving.putStaged(state.store());",
             "    arriving.putStaged(state.store());"),
         Mutant.of(
             "the receipt of a skipped mutation is not kept",
