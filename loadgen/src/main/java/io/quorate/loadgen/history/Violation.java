@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A promise that a history breaks.
  *
- * @param the anomaly that was observed
+ * @param what the anomaly that was observed
  * @param operations that together demonstrate the anomaly
  */
 public record Violation(Promise promise, String what, List<Operation> operations) {

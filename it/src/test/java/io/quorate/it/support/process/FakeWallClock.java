@@ -31,6 +31,8 @@ public final class FakeWallClock {
   }
 
   /**
+   * Builds the library that shifts the wall clock of a process.
+   *
    * @param directory where the library is built
    */
   public static FakeWallClock create(Path directory) {

@@ -53,6 +53,8 @@ public final class FaultWorkload implements AutoCloseable {
   }
 
   /**
+   * Starts the workload.
+   *
    * @param quorums that stay reachable during the fault
    */
   public static FaultWorkload start(Cluster cluster, Integer... quorums) {

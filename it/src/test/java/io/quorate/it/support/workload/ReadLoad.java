@@ -57,6 +57,8 @@ public final class ReadLoad implements AutoCloseable {
   }
 
   /**
+   * Starts to read from all nodes of the cluster.
+   *
    * @param shape whose keys are read
    */
   public static ReadLoad start(Cluster cluster, WriteLoad.Shape shape, History history) {

@@ -33,6 +33,8 @@ public final class RecordingWriter {
   }
 
   /**
+   * Puts a value, and records the operation.
+   *
    * @param value one that was never put to this key before
    */
   public WriteResult put(String key, String value, String query) {
