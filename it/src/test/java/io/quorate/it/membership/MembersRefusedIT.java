@@ -82,7 +82,7 @@ final class MembersRefusedIT {
     assertThat(late.status()).as("%s", late).isEqualTo(503);
     assertThat(late.json().path("outcome").asText()).isEqualTo("unknown");
     assertThat(late.detail()).contains(learner.url(), "has not caught up yet");
-    assertThat(leader.client().switchover(learner.url(), "").detail()).contains("still learns");
+    assertThat(leader.client().switchover(learner.url(), "").detail()).contains("still a learner");
     learner.kill();
     assertThat(members(leader)).contains("learner " + learner.url()).hasSize(3);
     assertThat(leader.client().put("key", "without it", "w=all").status()).isEqualTo(200);
