@@ -35,6 +35,8 @@
     <!-- Most tests end before the optimizing compiler would pay off. Long simulations turn it back on. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <test.jvm>-Xmx1g -ea -XX:+UseSerialGC ${test.jit} --add-opens=java.base/java.lang=ALL-UNNAMED</test.jvm>
+    <!-- Unit tests with this tag are left to the ci and soak tiers. -->
+    <test.excludedTags>slow</test.excludedTags>
     <foreign.machine>-Duser.timezone=Asia/Kathmandu -Dfile.encoding=ISO-8859-1</foreign.machine>
   </properties>
 
@@ -277,6 +279,7 @@
             <argLine>${test.jvm}</argLine>
             <!-- One more than two cores, because many tests wait for sockets and timers. -->
             <forkCount>3</forkCount>
+            <excludedGroups>${test.excludedTags}</excludedGroups>
           </configuration>
         </plugin>
         <plugin>
@@ -461,6 +464,9 @@
         unusual time zone and character set, with Turkish letter case and Arabic digits.
       -->
       <id>ci</id>
+      <properties>
+        <test.excludedTags/>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -478,6 +484,7 @@
                     <exclude>**/*SimulationTest.java</exclude>
                     <exclude>**/RareMutantsTest.java</exclude>
                   </excludes>
+                  <excludedGroups>slow</excludedGroups>
                   <reportsDirectory>${project.build.directory}/surefire-reports-locale</reportsDirectory>
                 </configuration>
               </execution>
@@ -512,6 +519,7 @@
       <!-- Runs for hours: every test and mutant, with more seeds and rounds. Values set with -D take precedence. -->
       <id>soak</id>
       <properties>
+        <test.excludedTags/>
         <test.jit>-XX:TieredStopAtLevel=4</test.jit>
       </properties>
       <build>

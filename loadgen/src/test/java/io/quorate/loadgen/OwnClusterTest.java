@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ final class OwnClusterTest {
     "--min-delay-ms, 3, 3.0, 3.0",
     "--min-delay-ms, 0.3, 0.3, 1.0",
   })
+  @Tag("slow")
   void singleDelayFlagAdjustsTheOtherBoundWhenNeeded(
       String flag, String given, String min, String max) throws IOException {
     int status =
@@ -81,6 +83,7 @@ final class OwnClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void sweepEndsAndKeepsItsResultsWhenANodeDies() throws IOException {
     CompletableFuture<Integer> sweep =
         CompletableFuture.supplyAsync(

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,6 +97,7 @@ final class SweepCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void baselineSetsTheDelayToZeroAndBackInEachRound() throws IOException {
     assertThat(sweep("--writes", "5", NO_WARMUP, "--rounds", "2", "--baseline")).isZero();
     assertThat(leader.patches).containsExactly(NONE, OWN, NONE, OWN, NONE, OWN, NONE, OWN);
@@ -167,6 +169,7 @@ final class SweepCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void sweepReportsAMissedRateButStillSucceeds() throws IOException {
     leader.writeStatus =
         number -> {
@@ -194,6 +197,7 @@ final class SweepCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void compareExitsWithStatus3OnlyOnARegressionBeyondTheFactor() {
     assertThat(sweep("--writes=2000", NO_WARMUP, "--quorums=1", "--connections=2")).isZero();
     String results = directory.resolve("out/sweep.json").toString();

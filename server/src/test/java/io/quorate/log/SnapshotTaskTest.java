@@ -11,6 +11,7 @@ import io.quorate.log.storage.MemoryStorage;
 import io.quorate.log.storage.Storage;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class SnapshotTaskTest {
@@ -148,6 +149,7 @@ final class SnapshotTaskTest {
   }
 
   @Test
+  @Tag("slow")
   void snapshotWritesManyEntriesInBoundedChunks() throws Exception {
     LogProcess process = start();
     List<Mutation> entries =

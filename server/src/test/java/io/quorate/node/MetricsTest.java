@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -239,6 +240,7 @@ final class MetricsTest {
         "text/html",
         "none"
       })
+  @Tag("slow")
   void requestForAnotherFormatGetsText(String accept) throws Exception {
     HttpResponse<String> text = cluster.get(cluster.leader(), "/metrics", "Accept", accept);
     assertThat(text.statusCode()).isEqualTo(200);

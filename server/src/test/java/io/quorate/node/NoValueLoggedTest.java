@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -62,6 +63,7 @@ final class NoValueLoggedTest {
   }
 
   @Test
+  @Tag("slow")
   void valuesNeverAppearInTheLog(@TempDir Path disks) throws Exception {
     try (SmallCluster cluster = new SmallCluster(disks)) {
       String leader = cluster.leader();

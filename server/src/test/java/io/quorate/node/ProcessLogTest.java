@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ final class ProcessLogTest {
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
   @Test
+  @Tag("slow")
   void jsonLogNamesTheNodeAndItsEpochOnceItLeads(@TempDir Path directory) throws Exception {
     Path err = directory.resolve("err");
     Process node =

@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,7 @@ final class ClosedLoopClientTest {
   }
 
   @Test
+  @Tag("slow")
   void bareReplicationConfirmsWrites() throws Exception {
     try (TestBench bench = new TestBench(directory);
         BareReplicas bare = BareReplicas.start(bench.bench(), 2)) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -175,6 +176,7 @@ class ComparisonTest {
   }
 
   @Test
+  @Tag("slow")
   void chartsShowBothSweepsTogether() throws Exception {
     Sweep slower = Sweeps.slower(Sweeps.complete(), 3, 1.5);
     List<String> names = Comparison.of(Sweeps.complete(), slower).write(directory);

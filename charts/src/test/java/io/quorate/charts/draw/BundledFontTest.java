@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -20,6 +21,7 @@ class BundledFontTest {
   @TempDir Path directory;
 
   @Test
+  @Tag("slow")
   void chartLooksTheSameWithoutSystemFonts() throws Exception {
     Path drawn = directory.resolve("without-fonts.svg");
     Child child = drawWithoutFonts(List.of(drawn.toString()));
@@ -31,6 +33,7 @@ class BundledFontTest {
   }
 
   @Test
+  @Tag("slow")
   void logicalFontsUseTheBundledFontWithoutSystemFonts() throws Exception {
     Child child = drawWithoutFonts(List.of(directory.resolve("any.svg").toString()));
     assertThat(child.output())
@@ -40,6 +43,7 @@ class BundledFontTest {
   }
 
   @Test
+  @Tag("slow")
   void drawingLeavesNoTemporaryFilesBehind() throws Exception {
     Child child = drawWithoutFonts(List.of(directory.resolve("any.svg").toString()));
     assertThat(child.status()).as(child.output()).isZero();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ class PredictionTest {
   }
 
   @Test
+  @Tag("slow")
   void predictionAgreesWithMonteCarlo() {
     long seed = System.nanoTime();
     System.out.println("PredictionTest seed " + seed);

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PicturesTest {
@@ -169,6 +170,7 @@ class PicturesTest {
   }
 
   @Test
+  @Tag("slow")
   void pngIsTwiceTheSizeOfTheSvgAndNotBlank() throws Exception {
     for (Picture picture : Pictures.of(Sweeps.complete())) {
       BufferedImage image = ImageIO.read(new ByteArrayInputStream(picture.png()));

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ class ReportTest {
   @TempDir Path directory;
 
   @Test
+  @Tag("slow")
   void reportContainsResultsSummaryPageAndEachChartAsSvgAndPng() throws Exception {
     Path out = directory.resolve("new").resolve("out");
     Report.write(Sweeps.complete(), out);

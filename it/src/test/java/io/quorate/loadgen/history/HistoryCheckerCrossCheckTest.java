@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the history checker with OpenSearch's, which tries all orders, on small histories. */
@@ -24,6 +25,7 @@ final class HistoryCheckerCrossCheckTest {
   private int skipped;
 
   @Test
+  @Tag("slow")
   void checkersAgreeOnSoundAndDamagedHistories() {
     System.out.println("seed of the histories: " + seed + " (-Dquorate.seed)");
     for (int number = 0; number < HISTORIES; number++) {

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class BacklogTest {
@@ -91,6 +92,7 @@ final class BacklogTest {
   }
 
   @Test
+  @Tag("slow")
   void reusedChunksExposeNoStaleData() {
     for (long seed = 1; seed <= 20; seed++) {
       SplittableRandom random = new SplittableRandom(seed);

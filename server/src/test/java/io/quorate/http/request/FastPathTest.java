@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -145,6 +146,7 @@ final class FastPathTest {
   }
 
   @Test
+  @Tag("slow")
   void everyRequestLineGetsTheSameResponseWhereverItIsSplit() {
     for (String line : LINES) {
       String body = line.startsWith("P") ? "Content-Length: 3\r\n\r\nv\u00ff\n" : "\r\n";

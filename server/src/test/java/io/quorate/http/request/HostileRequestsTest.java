@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -63,6 +64,7 @@ final class HostileRequestsTest {
 
   @ParameterizedTest
   @MethodSource("io.quorate.http.request.HostileBytes#afterThePath")
+  @Tag("slow")
   void bothRolesRefuseAHostileRequestWhereverItIsSplit(String hostile) {
     for (Node node : Node.values()) {
       assertRefused(node, node.line + hostile);

@@ -28,6 +28,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Truncated files, and files with flipped bits. */
@@ -111,6 +112,7 @@ final class DamageTest {
   }
 
   @Test
+  @Tag("slow")
   void logWithAnyFlippedBitRecoversAPrefixOrIsRefused() throws Exception {
     MemoryStorage intact = written();
     byte[] bytes = intact.bytes(SEGMENT);
