@@ -12,6 +12,7 @@ import io.quorate.bench.rows.DelayRows;
 import io.quorate.bench.rows.DelayedPutRow;
 import io.quorate.bench.rows.EtcdRows;
 import io.quorate.bench.rows.Experiment;
+import io.quorate.bench.rows.FailoverRatioRows;
 import io.quorate.bench.rows.FailoverRows;
 import io.quorate.bench.rows.FreshRows;
 import io.quorate.bench.rows.FsyncRows;
@@ -63,6 +64,7 @@ public final class Table {
         new HeapRow(),
         new LeaseRow(),
         new FailoverRows(),
+        new FailoverRatioRows(),
         new FsyncRows(),
         new EtcdRows(),
         new PostgresRow(),

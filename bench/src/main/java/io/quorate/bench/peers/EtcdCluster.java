@@ -143,12 +143,18 @@ public final class EtcdCluster implements KillableCluster {
     return members.stream().allMatch(this::isHealthy);
   }
 
+  /** A member runs below a guard process, which cannot pass on SIGKILL or SIGSTOP. */
+  @Override
+  public List<ProcessHandle> processes(int server) {
+    return ProcessHandle.of(servers.get(server).pid()).stream()
+        .flatMap(ProcessHandle::descendants)
+        .toList();
+  }
+
   @Override
   public void kill(int server) {
-    NodeProcess killed = servers.get(server);
-    ProcessHandle.of(killed.pid())
-        .ifPresent(guard -> guard.descendants().forEach(ProcessHandle::destroyForcibly));
-    killed.close();
+    processes(server).forEach(ProcessHandle::destroyForcibly);
+    servers.get(server).close();
   }
 
   @Override

@@ -7,26 +7,34 @@ import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Response;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Clients that write continuously. Each stays with a server that accepts its writes, and moves to
  * the next when a write fails.
+ *
+ * <p>After a freeze these clients all wait for their response timeouts in step, and would notice a
+ * new leader only at a multiple of the timeout. So {@link #confirmedAfter} also probes: it sends
+ * single writes at a fixed rate to each server in turn, without waiting for earlier responses.
  */
 public final class FailoverClients implements AutoCloseable {
   private static final int CLIENTS = 16;
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(500);
-  private static final Duration POLL = Duration.ofMillis(2);
+
+  /** Keeps rejected clients from taking the CPU time that an election needs. */
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
+
+  /** With {@link #RESPONSE_TIMEOUT}, limits the probes in flight to about 120. */
+  private static final Duration PROBE_INTERVAL = Duration.ofMillis(5);
+
   private static final Duration CONFIRMED_TIMEOUT = Duration.ofSeconds(60);
 
   private final Bench bench;
   private final KillableCluster servers;
 
-  /** When the latest confirmed write was sent, and when it was confirmed. */
-  private final AtomicLong sentNanos = new AtomicLong(System.nanoTime());
+  /** What the latest call of {@link #confirmedAfter} waits for. */
+  private volatile FirstConfirmation awaited = new FirstConfirmation(System.nanoTime());
 
-  private final AtomicLong confirmedNanos = new AtomicLong(System.nanoTime());
   private volatile boolean stopped;
 
   private FailoverClients(Bench bench, KillableCluster servers) {
@@ -53,41 +61,61 @@ public final class FailoverClients implements AutoCloseable {
       connection.close();
       return;
     }
-    CompletableFuture<Response> pending = connection.submit(servers.put(client));
-    pending.thenAcceptAsync(
-        response -> {
-          if (response.status() == Response.OK) {
-            recordConfirmation(response);
-            write(client, server, connection);
-          } else {
-            connection.close();
-            write(client, server + 1, connection(server + 1));
-          }
-        },
-        bench.client().loop());
+    connection
+        .submit(servers.put(client))
+        .thenAcceptAsync(
+            response -> {
+              awaited.offer(response);
+              if (response.status() == Response.OK) {
+                write(client, server, connection);
+              } else {
+                connection.close();
+                retry(client, server + 1);
+              }
+            },
+            bench.client().loop());
   }
 
-  private void recordConfirmation(Response response) {
-    if (response.sentNanos() - sentNanos.get() > 0) {
-      sentNanos.set(response.sentNanos());
-      confirmedNanos.set(response.arrivedNanos());
-    }
+  private void retry(int client, int server) {
+    bench
+        .client()
+        .loop()
+        .schedule(
+            () -> write(client, server, connection(server)),
+            RETRY_PAUSE.toMillis(),
+            TimeUnit.MILLISECONDS);
+  }
+
+  /** Sends one write on a connection of its own, to a key that no client uses. */
+  private void probe(int server) {
+    HttpConnection connection = connection(server);
+    connection
+        .submit(servers.put(CLIENTS))
+        .thenAcceptAsync(
+            response -> {
+              awaited.offer(response);
+              connection.close();
+            },
+            bench.client().loop());
   }
 
   /**
-   * Waits until a write sent after {@code nanos} is confirmed, and returns the time of
-   * confirmation.
+   * Waits for the first confirmation of a write sent after {@code nanos}, and returns the time of
+   * its arrival. Confirmations that arrived before this call do not count.
    */
   public long confirmedAfter(long nanos) throws CommandException {
+    FirstConfirmation first = new FirstConfirmation(nanos);
+    awaited = first;
     long deadlineNanos = System.nanoTime() + CONFIRMED_TIMEOUT.toNanos();
-    while (sentNanos.get() - nanos <= 0) {
+    for (int server = 0; first.arrivedNanos().isEmpty(); server++) {
       if (System.nanoTime() > deadlineNanos) {
         throw CommandException.failed(
             "no write was confirmed for " + CONFIRMED_TIMEOUT.toSeconds() + " s");
       }
-      bench.pause(POLL);
+      probe(server);
+      bench.pause(PROBE_INTERVAL);
     }
-    return confirmedNanos.get();
+    return first.arrivedNanos().orElseThrow();
   }
 
   @Override

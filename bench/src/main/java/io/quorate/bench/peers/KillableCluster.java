@@ -5,7 +5,7 @@ import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Request;
 import java.util.List;
 
-/** A cluster of which any server can be killed. */
+/** A cluster of which any server can be killed or frozen. */
 public interface KillableCluster extends AutoCloseable {
 
   /** The URLs of all servers, including stopped ones. */
@@ -20,7 +20,10 @@ public interface KillableCluster extends AutoCloseable {
   /** Whether all servers run and have caught up. */
   boolean isFullyRecovered() throws CommandException;
 
-  /** Kills a server with SIGKILL, as the OOM killer would. */
+  /** The processes that a signal for this server must reach. */
+  List<ProcessHandle> processes(int server);
+
+  /** Kills a server with SIGKILL unless it has already exited, and waits for the exit. */
   void kill(int server) throws CommandException;
 
   /** Restarts a server with its data, without waiting. */

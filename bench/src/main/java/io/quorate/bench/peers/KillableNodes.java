@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A leader and its followers with disks, which elect another leader by themselves. */
+/**
+ * A leader and its followers with disks and the default quorums, which elect another leader by
+ * themselves.
+ */
 public final class KillableNodes implements KillableCluster {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
   private static final byte[] VALUE = "x".repeat(64).getBytes(StandardCharsets.US_ASCII);
@@ -50,7 +53,6 @@ public final class KillableNodes implements KillableCluster {
       for (int at = 0; at <= followers; at++) {
         Map<String, String> all = new HashMap<>(variables);
         all.put("ROLE", at == 0 ? "leader" : "follower");
-        all.put("WRITE_QUORUM", "1");
         if (at == 0) {
           all.put("FOLLOWER_URLS", urls);
         }
@@ -70,13 +72,10 @@ public final class KillableNodes implements KillableCluster {
     return nodes.stream().map(RestartableNode::url).toList();
   }
 
-  /**
-   * The short timeout makes a follower without a leader fail fast, so that the client can try
-   * another node.
-   */
+  /** Names no {@code w}: a small one would lower the automatic minimum write quorum. */
   @Override
   public Request put(int key) {
-    String head = "PUT /v1/kv/key-" + key + "?w=1&timeout=250ms HTTP/1.1\r\ncontent-length: 64\r\n";
+    String head = "PUT /v1/kv/key-" + key + " HTTP/1.1\r\ncontent-length: 64\r\n";
     return new Request(head, VALUE);
   }
 
@@ -95,15 +94,28 @@ public final class KillableNodes implements KillableCluster {
   public boolean isFullyRecovered() {
     int leader = leader();
     JsonValue status = leader < 0 ? null : status(leader);
-    List<JsonValue> followers = status == null ? null : status.getObjects("followers");
+    return status != null && showsFullRecovery(status, nodes.size());
+  }
+
+  /** Whether a leader's status says that all followers stream and that any minority may fail. */
+  static boolean showsFullRecovery(JsonValue status, int nodeCount) {
+    List<JsonValue> followers = status.getObjects("followers");
+    Long tolerated = status.getLong("failures_tolerated");
     return followers != null
-        && followers.stream().allMatch(each -> "streaming".equals(each.getString("state")));
+        && followers.stream().allMatch(each -> "streaming".equals(each.getString("state")))
+        && tolerated != null
+        && tolerated == (nodeCount - 1) / 2;
   }
 
   private @Nullable JsonValue status(int at) {
     Response response =
         bench.client().execute(nodes.get(at).url(), Request.get("/v1/status"), RESPONSE_TIMEOUT);
     return response.status() == Response.OK ? JsonValue.parseObject(response.body()) : null;
+  }
+
+  @Override
+  public List<ProcessHandle> processes(int server) {
+    return nodes.get(server).process().stream().toList();
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A node that can be killed and restarted at the same port with the same data. */
@@ -79,7 +80,7 @@ public final class RestartableNode implements AutoCloseable {
     if (killed == null) {
       throw new IllegalStateException(name + " is not running");
     }
-    ProcessHandle.of(killed.pid()).ifPresent(ProcessHandle::destroyForcibly);
+    process().ifPresent(ProcessHandle::destroyForcibly);
     long deadlineNanos = System.nanoTime() + EXIT_TIMEOUT.toNanos();
     while (killed.exitMessage() == null) {
       if (System.nanoTime() > deadlineNanos) {
@@ -88,6 +89,11 @@ public final class RestartableNode implements AutoCloseable {
       bench.pause(POLL);
     }
     close();
+  }
+
+  /** The node's process; empty unless the node is running. */
+  Optional<ProcessHandle> process() {
+    return running == null ? Optional.empty() : ProcessHandle.of(running.pid());
   }
 
   /** A one-line description of an unexpected exit; null if there was none. */

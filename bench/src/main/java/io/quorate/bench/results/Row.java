@@ -59,6 +59,14 @@ public enum Row {
   FAILOVER("time without confirmed writes after `kill -9` of the leader", "s", atMost(3, 2.5)),
   FAILOVER_SHORT_LEASE("the same with `LEASE_MS=400`", "s", atMost(1, 0.7)),
   FAILOVER_ETCD("the same of etcd, five members", "s", null, ETCD),
+  FAILOVER_THREE("failover / etcd, three nodes, the leader is killed", "", atMost(0.7, 0.5), ETCD),
+  FAILOVER_FIVE(
+      "failover / etcd, five nodes, the leader and a follower are killed",
+      "",
+      atMost(0.7, 0.5),
+      ETCD),
+  FAILOVER_FROZEN(
+      "failover / etcd, three nodes, the leader freezes (SIGSTOP)", "", atMost(1.1, 0.9), ETCD),
   COLD_START("cold start to ready, one node alone", "s", atMost(1.5, 0.5)),
   PUT_FSYNC("PUT `w=3`, `FSYNC=always` / `never`, 256 connections", "", atLeast(0.4, 0.5), WRK),
   PUT_INTERVAL("PUT `w=3`, `FSYNC=always` / `interval:50ms`, 256 connections", "", null, WRK),

@@ -1,18 +1,16 @@
 package io.quorate.bench.rows;
 
 import io.quorate.bench.peers.EtcdCluster;
-import io.quorate.bench.peers.FailoverClients;
+import io.quorate.bench.peers.Fault;
 import io.quorate.bench.peers.KillableCluster;
 import io.quorate.bench.peers.KillableNodes;
 import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
-import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.loadgen.client.CommandException;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -22,9 +20,6 @@ public final class FailoverRows implements Experiment {
   private static final int ETCD_MEMBERS = 5;
 
   private static final int KILLS = 30;
-
-  private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
-  private static final Duration POLL = Duration.ofMillis(20);
 
   @Override
   public Set<Row> rows() {
@@ -58,22 +53,12 @@ public final class FailoverRows implements Experiment {
 
   private static Result measureKills(Row row, Bench bench, KillableCluster servers)
       throws CommandException {
-    Series seconds = new Series();
-    awaitRecovery(bench, servers);
-    try (FailoverClients clients = FailoverClients.start(bench, servers)) {
-      clients.confirmedAfter(System.nanoTime());
-      for (int kill = 1; kill <= KILLS; kill++) {
-        bench.printProgress(row.id() + ", kill " + kill + " of " + KILLS);
-        int leader = servers.leader();
-        long killedNanos = System.nanoTime();
-        servers.kill(leader);
-        long goneNanos = System.nanoTime(); // until then, the leader may still confirm a write
-        seconds.add((clients.confirmedAfter(goneNanos) - killedNanos) / 1e9);
-        servers.restart(leader);
-        awaitRecovery(bench, servers);
-      }
+    FailoverTrials trials = new FailoverTrials(bench, servers, Fault.KILL_LEADER);
+    for (int kill = 1; kill <= KILLS; kill++) {
+      bench.printProgress(row.id() + ", kill " + kill + " of " + KILLS);
+      trials.run(kill);
     }
-    Samples samples = seconds.samples();
+    Samples samples = trials.seconds().samples();
     String measured =
         String.format(
             Locale.ROOT,
@@ -81,16 +66,5 @@ public final class FailoverRows implements Experiment {
             KILLS,
             samples.max() / samples.median());
     return Result.measured(row, samples, measured);
-  }
-
-  private static void awaitRecovery(Bench bench, KillableCluster servers) throws CommandException {
-    long deadlineNanos = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
-    while (servers.leader() < 0 || !servers.isFullyRecovered()) {
-      if (System.nanoTime() > deadlineNanos) {
-        throw CommandException.failed(
-            "after " + RECOVERY_TIMEOUT.toSeconds() + " s, not all servers are back with a leader");
-      }
-      bench.pause(POLL);
-    }
   }
 }

@@ -1,0 +1,103 @@
+package io.quorate.bench.rows;
+
+import io.quorate.bench.peers.FailoverClients;
+import io.quorate.bench.peers.Fault;
+import io.quorate.bench.peers.KillableCluster;
+import io.quorate.bench.results.Series;
+import io.quorate.bench.tools.Bench;
+import io.quorate.loadgen.client.CommandException;
+import java.time.Duration;
+import java.util.List;
+
+/** Repeats a fault on one cluster, which has clients only during a trial. */
+final class FailoverTrials {
+  private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration POLL = Duration.ofMillis(20);
+  private static final Duration MIN_LOAD = Duration.ofSeconds(1);
+
+  /**
+   * A restarted node does not vote for 2.1 s, since its earlier process may have given a lease.
+   * Counted from the recovery, so that the time a JVM takes to start does not shorten the wait.
+   */
+  private static final Duration MIN_UPTIME = Duration.ofMillis(2_500);
+
+  /** Multiples of the golden ratio spread evenly over a second and over any heartbeat interval. */
+  private static final double PHASE_STEP = (Math.sqrt(5) - 1) / 2;
+
+  private final Bench bench;
+  private final KillableCluster servers;
+  private final Fault fault;
+  private final Series seconds = new Series();
+
+  /** When all servers were first seen running after the latest start or restart. */
+  private long recoveredNanos;
+
+  /** Waits until the cluster is ready for the first trial. */
+  FailoverTrials(Bench bench, KillableCluster servers, Fault fault) throws CommandException {
+    this.bench = bench;
+    this.servers = servers;
+    this.fault = fault;
+    awaitRecovery();
+    recoveredNanos = System.nanoTime();
+  }
+
+  /** The time from each fault to the next confirmed write. */
+  Series seconds() {
+    return seconds;
+  }
+
+  /** Injects the fault under load, restarts its victims, and waits for the cluster to recover. */
+  void run(int round) throws CommandException {
+    List<Integer> victims;
+    try (FailoverClients clients = FailoverClients.start(bench, servers)) {
+      clients.confirmedAfter(System.nanoTime());
+      bench.pause(loadBeforeFault(round, Duration.ofNanos(System.nanoTime() - recoveredNanos)));
+      victims = fault.victims(awaitRecovery(), servers.urls().size(), round);
+      seconds.add(secondsWithoutWrites(clients, victims));
+    }
+    for (int victim : victims) {
+      servers.restart(victim);
+    }
+    awaitRecovery();
+    recoveredNanos = System.nanoTime();
+  }
+
+  /** How long the clients write before the fault, if the cluster recovered {@code uptime} ago. */
+  static Duration loadBeforeFault(int round, Duration uptime) {
+    long nanos = Math.max(MIN_LOAD.toNanos(), MIN_UPTIME.minus(uptime).toNanos());
+    return Duration.ofNanos(nanos + Math.round(((round * PHASE_STEP) % 1) * 1e9));
+  }
+
+  /** The victims have exited afterwards, even after a failure: a frozen process ignores SIGTERM. */
+  private double secondsWithoutWrites(FailoverClients clients, List<Integer> victims)
+      throws CommandException {
+    List<ProcessHandle> processes =
+        victims.stream().flatMap(victim -> servers.processes(victim).stream()).toList();
+    try {
+      long faultNanos = System.nanoTime();
+      fault.inject(bench, processes);
+      long signalledNanos = System.nanoTime(); // until then, the leader may still confirm a write
+      return (clients.confirmedAfter(signalledNanos) - faultNanos) / 1e9;
+    } finally {
+      for (int victim : victims) {
+        servers.kill(victim);
+      }
+    }
+  }
+
+  /** Waits until all servers have caught up, and returns the leader. */
+  private int awaitRecovery() throws CommandException {
+    long deadlineNanos = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
+    while (true) {
+      int leader = servers.isFullyRecovered() ? servers.leader() : -1;
+      if (leader >= 0) {
+        return leader;
+      }
+      if (System.nanoTime() > deadlineNanos) {
+        throw CommandException.failed(
+            "after " + RECOVERY_TIMEOUT.toSeconds() + " s, the cluster has not fully recovered");
+      }
+      bench.pause(POLL);
+    }
+  }
+}
