@@ -74,10 +74,12 @@ final class ArchitectureTest {
               "io.quorate.core.election",
               "io.quorate.core.follower",
               "io.quorate.core.leader",
+              "io.quorate.core.view",
               "io.quorate.core.feed",
               "io.quorate.core.state",
               "io.quorate.core.store",
               "io.quorate.core.identity",
+              "io.quorate.core.message",
               "io.quorate.core.data"),
           List.of(
               "io.quorate.replication",

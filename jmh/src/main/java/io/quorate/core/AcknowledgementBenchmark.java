@@ -2,13 +2,13 @@ package io.quorate.core;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
-import io.quorate.core.data.Reply;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.Write;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.message.Reply;
 import io.quorate.jmh.Expect;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,15 +2,15 @@ package io.quorate.replication;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.quorate.core.data.Append;
-import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Reply;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.message.Append;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Reply;
 import io.quorate.replication.format.Bytes;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.LeaderInfo;

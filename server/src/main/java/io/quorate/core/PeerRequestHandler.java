@@ -1,18 +1,18 @@
 package io.quorate.core;
 
-import io.quorate.core.data.Append;
-import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.Pull;
-import io.quorate.core.data.Reply;
-import io.quorate.core.data.SnapshotChunk;
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.follower.PullServer;
 import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.Switchover;
+import io.quorate.core.message.Append;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Pull;
+import io.quorate.core.message.Reply;
+import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteRequest;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;

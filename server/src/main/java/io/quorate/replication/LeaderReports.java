@@ -2,10 +2,10 @@ package io.quorate.replication;
 
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.leader.FollowerView;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.LeaderStatus;
-import io.quorate.core.leader.WriteView;
+import io.quorate.core.view.FollowerView;
+import io.quorate.core.view.LeaderStatus;
+import io.quorate.core.view.WriteView;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Identity;
 import io.quorate.replication.api.LeaderReplica.Members;

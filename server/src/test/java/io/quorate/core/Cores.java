@@ -1,15 +1,15 @@
 package io.quorate.core;
 
-import io.quorate.core.data.Append;
-import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.Outbox;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Reply;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.message.Append;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Outbox;
+import io.quorate.core.message.Reply;
+import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.role.RoleState;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;

@@ -2,16 +2,16 @@ package io.quorate.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.data.Append;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Reply;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.follower.Follower;
+import io.quorate.core.message.Append;
+import io.quorate.core.message.Reply;
+import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;
 import java.util.ArrayList;

@@ -2,21 +2,21 @@ package io.quorate.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.data.Append;
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.EpochState;
-import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Outbox;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
-import io.quorate.core.data.Reply;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.message.Append;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Outbox;
+import io.quorate.core.message.Reply;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Replay;

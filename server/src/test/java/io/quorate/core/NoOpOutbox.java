@@ -1,13 +1,13 @@
 package io.quorate.core;
 
-import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Outbox;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Pull;
-import io.quorate.core.data.SnapshotChunk;
-import io.quorate.core.data.VoteRequest;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Outbox;
+import io.quorate.core.message.Pull;
+import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteRequest;
 import java.util.List;
 
 /** An outbox that discards every message. */

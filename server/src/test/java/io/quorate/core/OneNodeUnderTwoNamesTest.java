@@ -2,20 +2,20 @@ package io.quorate.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Condition;
-import io.quorate.core.leader.FollowerView;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.Write;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.message.Heartbeat;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.TestLimits;
+import io.quorate.core.view.FollowerView;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

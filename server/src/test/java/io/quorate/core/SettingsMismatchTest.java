@@ -2,12 +2,12 @@ package io.quorate.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Reply;
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.follower.LeaderAddress;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Reply;
+import io.quorate.core.message.VoteRequest;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;

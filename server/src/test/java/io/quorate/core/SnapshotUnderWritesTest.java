@@ -2,21 +2,21 @@ package io.quorate.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.core.data.Append;
-import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Condition;
-import io.quorate.core.leader.FollowerState;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.message.Append;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.TestLimits;
+import io.quorate.core.view.FollowerState;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,15 +2,15 @@ package io.quorate.http;
 
 import io.quorate.core.Cores;
 import io.quorate.core.Node;
-import io.quorate.core.data.Append;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.message.Append;
+import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.Measures;

@@ -9,8 +9,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
-import io.quorate.core.data.Reply;
-import io.quorate.core.data.VoteRequest;
+import io.quorate.core.message.Reply;
+import io.quorate.core.message.VoteRequest;
 import io.quorate.core.store.Entry;
 import io.quorate.replication.api.Convergence;
 import io.quorate.replication.api.FollowerReplica;

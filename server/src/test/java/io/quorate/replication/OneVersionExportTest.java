@@ -9,14 +9,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.core.Node;
-import io.quorate.core.data.Append;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Reply;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.message.Append;
+import io.quorate.core.message.Reply;
+import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.StateHead;
 import io.quorate.replication.api.Settings;
 import io.quorate.replication.api.SnapshotStream;

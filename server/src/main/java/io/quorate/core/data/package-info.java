@@ -1,4 +1,4 @@
-/** Values and messages, and the core's ports to the network and the disk. */
+/** Values, and the core's port to the disk. */
 @NullMarked
 package io.quorate.core.data;
 

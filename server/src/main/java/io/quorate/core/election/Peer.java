@@ -1,7 +1,7 @@
 package io.quorate.core.election;
 
 import io.quorate.core.data.Leadership;
-import io.quorate.core.data.Reply;
+import io.quorate.core.message.Reply;
 import io.quorate.core.state.RequestNumbers;
 import org.jspecify.annotations.Nullable;
 

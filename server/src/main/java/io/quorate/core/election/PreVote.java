@@ -1,9 +1,9 @@
 package io.quorate.core.election;
 
-import io.quorate.core.data.Heartbeat;
-import io.quorate.core.data.Outbox;
-import io.quorate.core.data.Reply;
 import io.quorate.core.follower.Follower;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Outbox;
+import io.quorate.core.message.Reply;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.Tally;

@@ -2,13 +2,13 @@ package io.quorate.core.election;
 
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
-import io.quorate.core.data.Outbox;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Pull;
-import io.quorate.core.data.Reply;
 import io.quorate.core.data.Revision;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.follower.Follower;
+import io.quorate.core.message.Outbox;
+import io.quorate.core.message.Pull;
+import io.quorate.core.message.Reply;
+import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.NodeState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.quorate.core.election;
 
 import io.quorate.core.data.Leadership;
-import io.quorate.core.data.Outbox;
-import io.quorate.core.data.Reply;
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.follower.Follower;
+import io.quorate.core.message.Outbox;
+import io.quorate.core.message.Reply;
+import io.quorate.core.message.VoteRequest;
 import io.quorate.core.state.PersistenceWaits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,17 +1,17 @@
 package io.quorate.core.follower;
 
-import io.quorate.core.data.Append;
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.EpochState;
-import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Reply;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.VersionRanges;
-import io.quorate.core.data.VoteRequest;
+import io.quorate.core.message.Append;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Reply;
+import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteRequest;
 import io.quorate.core.state.Lease;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.SnapshotInstall;

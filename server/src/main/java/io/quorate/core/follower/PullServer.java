@@ -2,9 +2,9 @@ package io.quorate.core.follower;
 
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Pull;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.message.Pull;
+import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.SnapshotReader;
 import org.jspecify.annotations.Nullable;

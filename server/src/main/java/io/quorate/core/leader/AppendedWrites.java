@@ -10,6 +10,7 @@ import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
+import io.quorate.core.view.WriteView;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,16 +1,17 @@
 package io.quorate.core.leader;
 
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Outbox;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Reply;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.VersionSet;
+import io.quorate.core.message.Outbox;
+import io.quorate.core.message.Reply;
 import io.quorate.core.state.Backlog;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.SnapshotReader;
+import io.quorate.core.view.FollowerState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

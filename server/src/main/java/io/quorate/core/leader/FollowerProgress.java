@@ -2,10 +2,11 @@ package io.quorate.core.leader;
 
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Reply;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionSet;
+import io.quorate.core.message.Reply;
 import io.quorate.core.state.SnapshotReader;
+import io.quorate.core.view.FollowerState;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

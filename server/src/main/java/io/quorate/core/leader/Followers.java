@@ -6,6 +6,8 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.state.ElectionQuorum;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.state.SnapshotReader;
+import io.quorate.core.view.FollowerState;
+import io.quorate.core.view.FollowerView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,17 +1,18 @@
 package io.quorate.core.leader;
 
-import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
-import io.quorate.core.data.Outbox;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Reply;
 import io.quorate.core.data.Revision;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Outbox;
+import io.quorate.core.message.Reply;
+import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.Lease;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.SnapshotReader;
+import io.quorate.core.view.FollowerState;
 import org.jspecify.annotations.Nullable;
 
 /**

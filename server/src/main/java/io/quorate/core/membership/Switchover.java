@@ -2,11 +2,11 @@ package io.quorate.core.membership;
 
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.Outbox;
-import io.quorate.core.data.Reply;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.leader.Followers;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.message.Outbox;
+import io.quorate.core.message.Reply;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.role.TransitionSlot;

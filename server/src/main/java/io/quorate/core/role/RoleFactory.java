@@ -2,12 +2,12 @@ package io.quorate.core.role;
 
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.Outbox;
 import io.quorate.core.election.Election;
 import io.quorate.core.election.ElectionSettings;
 import io.quorate.core.feed.VersionWaits;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.message.Outbox;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;

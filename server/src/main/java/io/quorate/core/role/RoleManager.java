@@ -2,12 +2,12 @@ package io.quorate.core.role;
 
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.Outbox;
 import io.quorate.core.election.Election;
 import io.quorate.core.election.ElectionSchedule;
 import io.quorate.core.election.ElectionSettings.Cause;
 import io.quorate.core.election.ElectionTimer;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.message.Outbox;
 import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.role.RoleState.FollowerRole;
 import io.quorate.core.role.RoleState.LeaderRole;

@@ -1,9 +1,9 @@
 package io.quorate.core.role;
 
-import io.quorate.core.data.Reply;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.election.Election;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.message.Reply;
+import io.quorate.core.message.SnapshotChunk;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package io.quorate.core.state;
 
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.SnapshotChunk;
+import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.store.Store;
 import java.util.List;
 

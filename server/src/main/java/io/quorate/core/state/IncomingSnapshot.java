@@ -2,8 +2,8 @@ package io.quorate.core.state;
 
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
+import io.quorate.core.message.SnapshotChunk;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the snapshots that other nodes send to this one, one at a time. */

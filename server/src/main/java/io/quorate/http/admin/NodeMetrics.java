@@ -2,7 +2,7 @@ package io.quorate.http.admin;
 
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
-import io.quorate.core.leader.LeaderLoad;
+import io.quorate.core.view.LeaderLoad;
 import io.quorate.http.admin.MetricFamilies.Sample;
 import io.quorate.http.admin.MetricFamilies.Timed;
 import io.quorate.log.LogCounts;

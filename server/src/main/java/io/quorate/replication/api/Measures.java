@@ -1,6 +1,6 @@
 package io.quorate.replication.api;
 
-import io.quorate.core.leader.LeaderLoad;
+import io.quorate.core.view.LeaderLoad;
 import io.quorate.log.LogCounts;
 import io.quorate.metrics.DurationCounts;
 import java.util.List;

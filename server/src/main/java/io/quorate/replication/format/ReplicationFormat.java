@@ -5,17 +5,17 @@ import static io.quorate.replication.format.Bytes.checkEnd;
 import static io.quorate.replication.format.Bytes.need;
 
 import io.netty.buffer.ByteBuf;
-import io.quorate.core.data.Append;
 import io.quorate.core.data.EpochState;
-import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Pull;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.SnapshotHead;
-import io.quorate.core.data.VoteRequest;
+import io.quorate.core.message.Append;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Pull;
+import io.quorate.core.message.SnapshotChunk;
+import io.quorate.core.message.VoteRequest;
 import java.util.ArrayList;
 import java.util.List;
 

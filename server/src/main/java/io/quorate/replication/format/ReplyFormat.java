@@ -7,8 +7,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Reply;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.message.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Reply;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.message.Reply;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.WriteView;
 import io.quorate.core.sim.InvariantViolation.Invariant;
+import io.quorate.core.view.WriteView;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.data.Append;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.message.Append;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.quorate.core.sim;
 
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.Reply;
+import io.quorate.core.message.Reply;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import java.util.Collection;

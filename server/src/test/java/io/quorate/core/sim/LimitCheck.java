@@ -2,10 +2,10 @@ package io.quorate.core.sim;
 
 import io.quorate.core.Cores;
 import io.quorate.core.data.Revision;
-import io.quorate.core.leader.FollowerView;
 import io.quorate.core.leader.Leader;
-import io.quorate.core.leader.WriteView;
 import io.quorate.core.sim.InvariantViolation.Invariant;
+import io.quorate.core.view.FollowerView;
+import io.quorate.core.view.WriteView;
 import java.util.List;
 
 /** Checks that a leader keeps its limits. */

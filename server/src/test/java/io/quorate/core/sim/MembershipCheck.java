@@ -3,7 +3,7 @@ package io.quorate.core.sim;
 import io.quorate.core.Node;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.VoteRequest;
+import io.quorate.core.message.VoteRequest;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import java.util.Collection;
 import java.util.HashMap;

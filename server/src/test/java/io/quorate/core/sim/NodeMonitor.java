@@ -1,12 +1,12 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.data.Append;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Reply;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.message.Append;
+import io.quorate.core.message.Reply;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.StateHead;

@@ -3,12 +3,12 @@ package io.quorate.core.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.EpochState;
-import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
-import io.quorate.core.data.Reply;
-import io.quorate.core.data.VoteRequest;
 import io.quorate.core.follower.Follower;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Reply;
+import io.quorate.core.message.VoteRequest;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

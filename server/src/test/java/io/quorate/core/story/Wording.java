@@ -1,14 +1,14 @@
 package io.quorate.core.story;
 
-import io.quorate.core.data.Heartbeat;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Reply;
 import io.quorate.core.data.Revision;
-import io.quorate.core.data.SnapshotChunk;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.Reply;
+import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
 import java.nio.charset.StandardCharsets;

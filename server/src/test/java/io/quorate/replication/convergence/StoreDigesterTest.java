@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Cores;
 import io.quorate.core.Node;
-import io.quorate.core.data.Append;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.message.Append;
 import io.quorate.core.store.FaultInjector;
 import io.quorate.core.store.Store;
 import java.util.ArrayList;

@@ -1,4 +1,7 @@
-package io.quorate.core.data;
+package io.quorate.core.message;
+
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.ProcessIdentity;
 
 /**
  * Announces the leader and its progress, and requests the follower's identity and progress. Without

@@ -1,4 +1,7 @@
-package io.quorate.core.data;
+package io.quorate.core.message;
+
+import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Leadership;
 
 /**
  * A candidate's request for a vote. As with a prepare in Paxos, the voter promises to refuse every

@@ -1,4 +1,4 @@
-package io.quorate.core.leader;
+package io.quorate.core.view;
 
 /** The state of replication to one follower. */
 public enum FollowerState {

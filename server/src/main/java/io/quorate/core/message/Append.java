@@ -1,5 +1,8 @@
-package io.quorate.core.data;
+package io.quorate.core.message;
 
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Mutation;
+import io.quorate.core.data.ProcessIdentity;
 import java.util.List;
 
 /**

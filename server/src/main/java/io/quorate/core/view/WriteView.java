@@ -1,4 +1,4 @@
-package io.quorate.core.leader;
+package io.quorate.core.view;
 
 import io.quorate.core.data.Mutation;
 

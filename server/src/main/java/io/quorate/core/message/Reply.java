@@ -1,5 +1,10 @@
-package io.quorate.core.data;
+package io.quorate.core.message;
 
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.Membership;
+import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.Revision;
+import io.quorate.core.data.VersionRanges;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,4 +1,4 @@
-package io.quorate.core.leader;
+package io.quorate.core.view;
 
 /**
  * An immutable view of a leader's load.

@@ -1,4 +1,7 @@
-package io.quorate.core.data;
+package io.quorate.core.message;
+
+import io.quorate.core.data.Leadership;
+import io.quorate.core.data.ProcessIdentity;
 
 /**
  * A candidate's request for a chunk of a voter's state, sent once the candidate has its votes.
