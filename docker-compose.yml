@@ -125,7 +125,7 @@ services:
       PORT: 8080
       ADVERTISE_URL: "http://127.0.0.1:${QUORATE_PORTS:-808}0"
       FOLLOWER_URLS: "http://follower-1:8081,http://follower-2:8082,http://follower-3:8083,http://follower-4:8084,http://follower-5:8085"
-      WRITE_QUORUM: "${WRITE_QUORUM:-3}"
+      WRITE_QUORUM: "${WRITE_QUORUM:-}" # empty: 3 in a new cluster, else the stored quorum
       MIN_DELAY_MS: "${MIN_DELAY_MS:-0.1}"
       MAX_DELAY_MS: "${MAX_DELAY_MS:-1.0}"
       FOLLOWER_WRITES: "${FOLLOWER_WRITES:-forward}" # so that port 8080 accepts all requests, whichever node leads

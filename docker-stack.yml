@@ -21,8 +21,6 @@ services:
       # The initial members. An existing cluster uses its stored membership, so leave this unchanged.
       CLUSTER_URLS: "${CLUSTER_URLS:?set it to the URLs of the first three machines, such as http://a:8080,http://b:8080,http://c:8080}"
       SPARE_FOR: http://quorate:8080
-      # The leader and one follower are two of three nodes. The default would need both followers.
-      WRITE_QUORUM: 1
       # Any node accepts any request, so one address is enough.
       FOLLOWER_WRITES: forward
       DATA_DIR: /var/lib/quorate

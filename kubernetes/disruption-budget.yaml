@@ -4,8 +4,8 @@ metadata:
   name: quorate
   labels: {app.kubernetes.io/name: quorate}
 spec:
-  # How many nodes may be missing follows from MIN_WRITE_QUORUM: with 1 it is one node of any cluster of three or more,
-  # with 2 it is two of five or more. docs/operations.md has the table. WRITE_QUORUM followers must be left, too.
+  # One node of three may be missing, and two of five. Raise this only if failures_tolerated in the leader's status
+  # stays that high: writes with a small w reduce it. See docs/operations.md.
   maxUnavailable: 1
   selector:
     matchLabels: {app.kubernetes.io/name: quorate}

@@ -51,10 +51,6 @@ spec:
             # The initial members. An existing cluster uses its stored membership, so leave this unchanged.
             - name: CLUSTER_URLS
               value: http://quorate-0.quorate-nodes:8080,http://quorate-1.quorate-nodes:8080,http://quorate-2.quorate-nodes:8080
-            # Never change it. With 2 or more, more nodes of a larger cluster may be missing: see disruption-budget.yaml.
-            - {name: MIN_WRITE_QUORUM, value: "1"}
-            # The leader and one follower are two of three nodes. The default would need both followers.
-            - {name: WRITE_QUORUM, value: "1"}
             # Any node accepts any request, so one service is enough.
             - {name: FOLLOWER_WRITES, value: forward}
             - {name: DATA_DIR, value: /var/lib/quorate}

@@ -61,7 +61,7 @@ final class ClusterCommand implements Callable<Integer> {
       paramLabel = "W",
       description =
           "followers that must confirm a write without w: a number, majority or all"
-              + " (default majority)")
+              + " (default: majority, or with --data-dir half of the nodes)")
   private @Nullable String writeQuorum;
 
   @Option(
