@@ -30,6 +30,30 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, follower: c}
             exp_annotations: {summary: "c is 1m 40s behind its leader"}
+  - name: no failure tolerated by three nodes (a), two nodes (b) and nodes in memory (c); one by three nodes (d)
+    interval: 5s
+    input_series:
+      - {series: 'quorate_failures_tolerated{instance="a"}', values: "0x100"}
+      - {series: 'quorate_log_bytes{instance="a"}', values: "1000x100"}
+      - {series: 'quorate_follower_connected{instance="a", follower="f1"}', values: "1x100"}
+      - {series: 'quorate_follower_connected{instance="a", follower="f2"}', values: "0x100"}
+      - {series: 'quorate_failures_tolerated{instance="b"}', values: "0x100"}
+      - {series: 'quorate_log_bytes{instance="b"}', values: "1000x100"}
+      - {series: 'quorate_follower_connected{instance="b", follower="f1"}', values: "1x100"}
+      - {series: 'quorate_failures_tolerated{instance="c"}', values: "0x100"}
+      - {series: 'quorate_follower_connected{instance="c", follower="f1"}', values: "1x100"}
+      - {series: 'quorate_follower_connected{instance="c", follower="f2"}', values: "1x100"}
+      - {series: 'quorate_failures_tolerated{instance="d"}', values: "1x100"}
+      - {series: 'quorate_log_bytes{instance="d"}', values: "1000x100"}
+      - {series: 'quorate_follower_connected{instance="d", follower="f1"}', values: "1x100"}
+      - {series: 'quorate_follower_connected{instance="d", follower="f2"}', values: "1x100"}
+    alert_rule_test:
+      - {eval_time: 120s, alertname: NoFailureTolerated, exp_alerts: []}
+      - eval_time: 400s
+        alertname: NoFailureTolerated
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations: {summary: "one more failure can stop writes; /v1/status of a says why"}
   - name: refused writes, and client errors
     interval: 5s
     input_series:

@@ -32,6 +32,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.follower }} is excluded from write quorums; the leader's /v1/status says why"
+      - alert: NoFailureTolerated
+        expr: quorate_failures_tolerated == 0 and on(instance) quorate_log_bytes and on(instance) count by (instance) (quorate_follower_connected) >= 2
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "one more failure can stop writes; /v1/status of {{ $labels.instance }} says why"
       - alert: FollowerLags
         expr: quorate_follower_lag_seconds > 10 and on(instance) quorate_serving == 1
         for: 1m

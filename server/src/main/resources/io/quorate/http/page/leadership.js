@@ -3,14 +3,23 @@
 import { request } from './api.js';
 import { element } from './dom.js';
 
+/** How many nodes may fail, and why. Empty if the leader is of a release that does not report it. */
+function toleranceOf({ failures_tolerated: failures, failures_tolerated_reason: reason }) {
+  if (failures === undefined) return '';
+  const nodes = failures === 0 ? 'No more nodes' : failures === 1 ? 'One more node' : `${failures} more nodes`;
+  return `${nodes} may fail: ${reason}.`;
+}
+
 export class Leadership {
   constructor(container) {
     this.container = container;
+    this.tolerance = element('p', { class: 'note' });
     this.text = element('p', { class: 'note' });
     this.list = element('ul', {});
     this.feedback = element('p', { class: 'feedback', role: 'status' });
     this.more = element('div', { class: 'row' });
     container.append(
+      this.tolerance,
       this.text,
       this.list,
       element('div', { class: 'row' }, element('button', { type: 'button', onclick: () => this.compare() }, 'Do all replicas agree?')),
@@ -26,13 +35,14 @@ export class Leadership {
 
   show({ status }) {
     const ids = (status.followers ?? []).map(follower => follower.id);
-    const spare = status.spare_nodes;
     const explanation =
       status.failover === 'automatic'
-        ? spare > 0
-          ? `A switchover loses no writes; new writes pause briefly. If ${status.id} fails, the others elect a new leader. ${spare === 1 ? 'One node' : `${spare} nodes`} can fail and a leader can still be elected.`
+        ? status.spare_nodes > 0
+          ? `A switchover loses no writes; new writes pause briefly. If ${status.id} fails, the others elect a new leader.`
           : 'If one more node fails, too few remain to elect a leader.'
         : `If ${status.id} fails, an operator must promote another node.`;
+    const tolerance = toleranceOf(status);
+    if (this.tolerance.textContent !== tolerance) this.tolerance.textContent = tolerance;
     if (this.leaderless) this.more.replaceChildren();
     this.leaderless = false;
     if (this.text.textContent !== explanation) this.text.textContent = explanation;
@@ -46,6 +56,7 @@ export class Leadership {
     this.leaderless = true;
     if (this.shown === null) return;
     this.shown = null;
+    this.tolerance.textContent = '';
     this.text.textContent = 'There is no leader, so writes are unavailable. If the nodes do not elect one, promote a node. This is safe: the promotion is refused if too few nodes respond.';
     this.list.replaceChildren(element('li', {}, element('span', {}, 'This node'), element('button', { type: 'button', onclick: () => this.promote(false) }, 'Promote')));
   }
