@@ -202,6 +202,10 @@ final class OpenApiIT {
                 .with("MAX_STORE_BYTES", "65536")
                 .with("MAX_PENDING_BYTES", "8192"));
     NodeHandle leader = cluster.leader();
+    // Without disks, the minimum write quorum cannot change.
+    byte[] patch = "{\"min_write_quorum\":\"auto\"}".getBytes(StandardCharsets.US_ASCII);
+    Map<String, String> json = Map.of("Content-Type", "application/json");
+    expect(described, DescribedExchange.send(leader, "PATCH", "/v1/config", json, patch), 409);
     String soon = "?w=1&timeout=50ms";
     expect(described, leader, "PUT", KEY + soon, NOTHING, 504);
     expect(described, leader, "GET", "/v1/writes/1.1", NOTHING, 200);
