@@ -4,6 +4,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.quorate.access.Credentials;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
@@ -40,7 +41,18 @@ public final class LoopbackFollower {
             channel.eventLoop(),
             NioSocketChannel.class,
             new NodeSettings(
-                process, null, 0, false, () -> false, 1, 0, 0, limits, now -> 0, () -> 1),
+                process,
+                null,
+                0,
+                false,
+                () -> false,
+                1,
+                0,
+                0,
+                AvailabilitySettings.FIXED,
+                limits,
+                now -> 0,
+                () -> 1),
             Credentials.UNSECURED,
             Failover.configured(false),
             new NodeState(1 << 20),

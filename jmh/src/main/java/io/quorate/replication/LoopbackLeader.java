@@ -4,13 +4,17 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.LeaderFixture;
+import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.membership.QuorumChange;
+import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.ServingState;
+import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.Convergence;
 import io.quorate.replication.api.HttpUrl;
@@ -226,7 +230,32 @@ public final class LoopbackLeader implements LeaderReplica {
   }
 
   @Override
-  public int minWriteQuorum() {
+  public CompletionStage<Boolean> awaitLease(long deadlineNanos) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public boolean hasExpired(Entry entry) {
+    return false;
+  }
+
+  @Override
+  public CompletionStage<?> deleteIfExpired(Key key, long deadlineNanos) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public boolean hasAutomaticQuorum() {
+    return false;
+  }
+
+  @Override
+  public CompletionStage<TransitionOutcome> changeQuorums(QuorumChange change, long timeoutNanos) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public int fixedMinimum() {
     return 1;
   }
 

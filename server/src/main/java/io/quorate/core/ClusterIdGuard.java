@@ -81,7 +81,7 @@ public final class ClusterIdGuard {
     boolean unchallenged =
         roles.current() instanceof LeaderRole leading
             && leading.isServing()
-            && leading.leader().readableUntilNanos() > nowNanos;
+            && leading.leader().hasQuorumContact(nowNanos);
     return new ClusterHeader(requestIdentity(), enteredEpoch(), unchallenged, to);
   }
 
@@ -240,8 +240,8 @@ public final class ClusterIdGuard {
   }
 
   /**
-   * Runs after each step. A serving leader makes its proposal binding once a minimum write quorum
-   * has stored it. Followers that run release b189245 or c5182e6 replicate, but store no identity.
+   * Runs after each step. A serving leader makes its proposal binding once enough followers have
+   * stored it. Followers that run release b189245 or c5182e6 replicate, but store no identity.
    */
   void advance() {
     if (stored.get().isBinding()
@@ -256,9 +256,14 @@ public final class ClusterIdGuard {
     if (own.proposedEpoch() != leadership.epoch()) {
       stored.propose(
           leadership.epoch(), leadership.id()); // storing the proposal failed at the election
-    } else if (!settings.durable()
-        || holders >= Math.min(settings.minWriteQuorum(), serving.followers().size())) {
+    } else if (!settings.durable() || holders >= bindingQuorum(serving)) {
       stored.set(own.bound());
     }
+  }
+
+  /** Enough followers that every later election includes one of them or this node. */
+  private int bindingQuorum(Leader serving) {
+    int minimum = Math.min(settings.minWriteQuorum(), serving.followers().size());
+    return state.policy().isSet() ? serving.minimum().commitQuorum() : minimum;
   }
 }

@@ -1,10 +1,12 @@
 package io.quorate.core;
 
+import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
 import io.quorate.core.election.ElectionSettings;
+import io.quorate.core.election.JoinRules;
 import io.quorate.core.feed.Feed;
 import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.core.feed.VersionWaits;
@@ -15,6 +17,8 @@ import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.MembershipChangeRequest;
 import io.quorate.core.membership.MembershipRules;
+import io.quorate.core.membership.QuorumChange;
+import io.quorate.core.membership.QuorumChanger;
 import io.quorate.core.membership.Switchover;
 import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.message.Append;
@@ -29,6 +33,7 @@ import io.quorate.core.role.RoleFactory;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState;
 import io.quorate.core.role.RoleState.CandidateRole;
+import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.role.TransitionSlot;
 import io.quorate.core.role.WriteGate;
 import io.quorate.core.state.ClusterClock;
@@ -37,6 +42,7 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
+import io.quorate.core.view.QuorumStatus;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +67,7 @@ public final class Node {
   private final WriteGate gate;
   private final Switchover switchover;
   private final MembershipChange change;
+  private final QuorumChanger quorums;
   private final PeerRequestHandler peerRequests;
   private final CommitNotifier notifier;
   private final ClusterIdGuard guard;
@@ -96,6 +103,7 @@ public final class Node {
     this.switchover = new Switchover(roles, state, slot, outbox, settings.limits());
     MembershipRules rules = new MembershipRules(settings.durable(), settings.minWriteQuorum());
     this.change = new MembershipChange(state, roles, slot, switchover, rules, settings.limits());
+    this.quorums = new QuorumChanger(roles, state, settings.durable());
     PullServer pulls = new PullServer(state, settings.process(), settings.limits().chunkBytes());
     this.peerRequests =
         new PeerRequestHandler(state, follower, roles, switchover, change, persistence, pulls);
@@ -139,6 +147,7 @@ public final class Node {
     roles.advance(nowNanos);
     guard.advance();
     change.advance(nowNanos);
+    quorums.advance(nowNanos);
     gate.release(nowNanos);
     notifier.notifyWaiters();
   }
@@ -196,8 +205,52 @@ public final class Node {
       long deadlineNanos,
       Consumer<TransitionOutcome> callback,
       long nowNanos) {
+    if (quorums.isInProgress()) {
+      callback.accept(
+          TransitionOutcome.refused("a change of the minimum write quorum is under way"));
+      return;
+    }
     change.begin(request, deadlineNanos, callback, nowNanos);
     advance(nowNanos);
+  }
+
+  /**
+   * Changes the quorum policy at an operator's request.
+   *
+   * @param callback called once, with the outcome
+   */
+  public void changeQuorums(
+      QuorumChange request,
+      long deadlineNanos,
+      Consumer<TransitionOutcome> callback,
+      long nowNanos) {
+    quorums.begin(request, change.isInProgress(), deadlineNanos, callback, nowNanos);
+    advance(nowNanos);
+  }
+
+  /**
+   * Why the node that sent this reply to a pre-vote request cannot join, worded to follow its name;
+   * null if it can.
+   */
+  public @Nullable String joinRejection(Reply reply) {
+    boolean isMember =
+        reply.process().sharesDataWith(settings.process())
+            || (roles.current() instanceof LeaderRole leading
+                && leading.leader().followers().includesDataOf(reply.process()));
+    return JoinRules.rejection(reply, state, isMember);
+  }
+
+  /** On a leader, deletes this key's value ahead of the others if it has expired. */
+  public void deleteIfExpired(Key key, long nowNanos) {
+    gate.deleteIfExpired(key, nowNanos);
+    advance(nowNanos);
+  }
+
+  /** A connection on which this leadership sent heartbeats has closed. */
+  public void onDisconnected(Leadership leadership) {
+    if (follower.follows(leadership)) {
+      roles.onLeaderDisconnected();
+    }
   }
 
   /** Why this membership change would be refused now; null if it would be accepted. */
@@ -349,6 +402,7 @@ public final class Node {
     switchover.stop();
     change.stop();
     roles.stop();
+    quorums.advance(Long.MAX_VALUE);
     gate.expire(Long.MAX_VALUE);
     notifier.expire(Long.MAX_VALUE);
   }
@@ -381,8 +435,21 @@ public final class Node {
                 && candidate.election().canServeReads()));
   }
 
-  public int minWriteQuorum() {
-    return settings.minWriteQuorum();
+  public QuorumStatus quorums() {
+    return QuorumStatus.of(state.policy(), settings.minWriteQuorum());
+  }
+
+  /** As {@link ClusterClock#originNanos}. */
+  public long clockOriginNanos() {
+    return clock.originNanos();
+  }
+
+  /**
+   * Whether this node has had no working leader for several timeouts, so that it may be missing
+   * confirmed writes.
+   */
+  public boolean isCutOff(long nowNanos) {
+    return roles.isCutOff(nowNanos);
   }
 
   /** Checks the messages of other nodes before they are passed to this one. */
@@ -398,7 +465,7 @@ public final class Node {
     return settings.process();
   }
 
-  /** Whether this node follows a leader that has made contact within the last lease. */
+  /** Whether this node follows a leader that has made contact within the election timeout. */
   public boolean hasLiveLeader(long nowNanos) {
     return gate.leaderAddress() != null && !roles.isLeaderSilent(nowNanos);
   }

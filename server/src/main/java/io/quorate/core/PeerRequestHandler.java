@@ -2,6 +2,7 @@ package io.quorate.core;
 
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.follower.PullServer;
@@ -65,7 +66,7 @@ final class PeerRequestHandler {
       roles.stepDown(nowNanos);
     }
     if (isPreVote) {
-      Reply progress = withRole(follower.onHeartbeat(heartbeat, nowNanos), nowNanos);
+      Reply progress = preVoteReply(heartbeat, nowNanos);
       Reply reply =
           withNewerMembers(roles.isRemoved() ? progress.asRemoved() : progress, address, members);
       persistence.afterPersisted(() -> respond.accept(reply));
@@ -76,17 +77,46 @@ final class PeerRequestHandler {
       persistence.afterPersisted(() -> respond.accept(reply));
       return;
     }
+    if (members != null && follower.accepts(heartbeat)) {
+      // Before the epoch is entered: after a crash, data without a membership would look like a
+      // restored backup.
+      state.storeMembership(withoutStalePolicy(members, heartbeat.leadership()));
+    }
     Reply reply = withCandidacy(follower.onHeartbeat(heartbeat, nowNanos));
     if (reply.votedFor().equals(heartbeat.leadership())) {
       follower.setLeaderAddress(address);
-      if (members != null) {
-        state.storeMembership(members);
-      }
-      roles.onFollowing(heartbeat.leadership(), nowNanos);
+
+      roles.onFollowing(heartbeat, nowNanos);
       switchover.onFollowing(heartbeat.leadership(), address, nowNanos);
       change.onFollowing(nowNanos);
     }
-    persistence.afterPersisted(() -> respond.accept(reply));
+    Reply withPolicy = reply.with(state.policy());
+    persistence.afterPersisted(() -> respond.accept(withPolicy));
+  }
+
+  /**
+   * A late heartbeat must not take back a policy that this node has acknowledged to the same
+   * leader.
+   */
+  private Membership withoutStalePolicy(Membership sent, Leadership sender) {
+    QuorumPolicy own = state.policy();
+    return own.epoch() == sender.epoch() && own.isNewerThan(sent.policy()) ? sent.with(own) : sent;
+  }
+
+  /**
+   * A follower supports no pre-vote before its own election timeout. A leader is named to a
+   * candidate that wants to take over even if too few followers respond to it, because its vote
+   * voids the leases that it still renews.
+   */
+  private Reply preVoteReply(Heartbeat request, long nowNanos) {
+    Reply reply =
+        follower
+            .onHeartbeat(request, nowNanos)
+            .with(state.policy())
+            .boundFor(roles.leaderLeftNanos(nowNanos));
+    return request.health().shortOfQuorum() && roles.current().isLeader()
+        ? reply.asLeader()
+        : withRole(reply, nowNanos);
   }
 
   /** Adds this node's membership to a pre-vote reply if the candidate's is out of date. */
@@ -118,6 +148,9 @@ final class PeerRequestHandler {
         roles.current().isLeader()
             ? reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos)
             : follower.onAppend(append, nowNanos);
+    if (reply.verdict() == Reply.Verdict.ACCEPTED) {
+      roles.onAppend(nowNanos);
+    }
     persistence.afterPersisted(() -> respond.accept(reply));
   }
 
@@ -140,7 +173,7 @@ final class PeerRequestHandler {
       return;
     }
     boolean newer = request.proposed().epoch() > state.votedFor().epoch();
-    Reply reply = follower.onVoteRequest(request, nowNanos);
+    Reply reply = follower.onVoteRequest(request, nowNanos).with(state.policy());
     if (newer && reply.verdict() == Reply.Verdict.ACCEPTED) {
       roles.stepDown(nowNanos);
     }

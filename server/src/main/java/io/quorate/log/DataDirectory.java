@@ -1,5 +1,6 @@
 package io.quorate.log;
 
+import io.quorate.core.data.Membership;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.log.legacy.LocalizedNames;
 import io.quorate.log.legacy.LogMerger;
@@ -35,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * That is format 3. Format 4 is used if the cluster time, by which values expire, differs from the
  * machine's wall clock: it adds that offset, ms i64, before the checksum. Format 5 has the same
  * fields and is used after the first membership change, when the log defines the voters. Releases
- * without membership changes refuse to open it.
+ * without membership changes refuse to open it. Format 6 does the same once the log has a quorum
+ * policy.
  */
 public final class DataDirectory implements AutoCloseable {
 
@@ -45,6 +47,7 @@ public final class DataDirectory implements AutoCloseable {
   private static final int FORMAT = 3;
   private static final int FORMAT_WITH_TIME = 4;
   private static final int FORMAT_WITH_MEMBERSHIP = 5;
+  private static final int FORMAT_WITH_POLICY = 6;
   private static final int FORMAT_OFFSET = 8;
   private static final int FORMAT_END = 12;
   private static final int CLOCK_AHEAD_OFFSET = 32;
@@ -92,8 +95,8 @@ public final class DataDirectory implements AutoCloseable {
         throw new RefusedException(
             String.format(
                 Locale.ROOT,
-                "%s was created with MIN_WRITE_QUORUM=%d, not %d; the value is fixed for the life of"
-                    + " a cluster, so start with the original one",
+                "%s was created with MIN_WRITE_QUORUM=%d, not %d; start with the original value, and"
+                    + " change min_write_quorum with PATCH /v1/config",
                 storage.name(),
                 found.minWriteQuorum(),
                 minWriteQuorum));
@@ -114,7 +117,7 @@ public final class DataDirectory implements AutoCloseable {
     return identity.incarnation();
   }
 
-  /** {@code MIN_WRITE_QUORUM} of the cluster. */
+  /** The {@code MIN_WRITE_QUORUM} with which the cluster was created. */
   public int minWriteQuorum() {
     return identity.minWriteQuorum();
   }
@@ -129,18 +132,33 @@ public final class DataDirectory implements AutoCloseable {
    * #close}. Any thread.
    */
   public synchronized void storeLease(long leaseNanos) throws IOException {
-    updateIdentity(leaseNanos, identity.clockOffsetMillis(), identity.reconfigured());
+    updateIdentity(leaseNanos, identity.clockOffsetMillis(), identity.logFormat());
+  }
+
+  /** The oldest format that can hold this membership; 0 if every format can. */
+  static int formatFor(Membership membership) {
+    if (membership.policy().isSet()) {
+      return FORMAT_WITH_POLICY;
+    }
+    return membership.config().epoch() > 0 ? FORMAT_WITH_MEMBERSHIP : 0;
   }
 
   /**
-   * Records that the membership has changed, so that releases without membership changes refuse the
+   * Raises the format to at least this one, so that releases that would misread the log refuse the
    * directory. Has no effect after {@link #close}. Any thread.
    */
-  synchronized void markReconfigured() throws IOException {
-    updateIdentity(identity.leaseNanos(), identity.clockOffsetMillis(), true);
+  void requireFormat(int format) throws IOException {
+    if (format > identity.logFormat()) {
+      synchronized (this) {
+        updateIdentity(
+            identity.leaseNanos(),
+            identity.clockOffsetMillis(),
+            Math.max(format, identity.logFormat()));
+      }
+    }
   }
 
-  private void updateIdentity(long leaseNanos, long clockOffsetMillis, boolean reconfigured)
+  private void updateIdentity(long leaseNanos, long clockOffsetMillis, int logFormat)
       throws IOException {
     DirectoryIdentity updated =
         new DirectoryIdentity(
@@ -148,7 +166,7 @@ public final class DataDirectory implements AutoCloseable {
             identity.minWriteQuorum(),
             leaseNanos,
             clockOffsetMillis,
-            reconfigured);
+            logFormat);
     if (!closed && !updated.equals(identity)) {
       writeIdentity(storage, updated);
       identity = updated;
@@ -172,7 +190,7 @@ public final class DataDirectory implements AutoCloseable {
   public synchronized void storeClock(ClockRecord clock, long clockOffsetMillis)
       throws IOException {
     if (!closed) {
-      updateIdentity(identity.leaseNanos(), clockOffsetMillis, identity.reconfigured());
+      updateIdentity(identity.leaseNanos(), clockOffsetMillis, identity.logFormat());
       clock.write(storage);
     }
   }
@@ -240,7 +258,7 @@ public final class DataDirectory implements AutoCloseable {
     bytes.flip();
     boolean hasMagic = bytes.remaining() >= FORMAT_END && bytes.getLong(0) == MAGIC;
     int format = hasMagic ? bytes.getInt(FORMAT_OFFSET) : FORMAT;
-    if (format < FORMAT || format > FORMAT_WITH_MEMBERSHIP) {
+    if (format < FORMAT || format > FORMAT_WITH_POLICY) {
       throw new RefusedException(
           String.format(
               Locale.ROOT,
@@ -248,8 +266,8 @@ public final class DataDirectory implements AutoCloseable {
               storage.name(),
               format,
               FORMAT,
-              FORMAT_WITH_MEMBERSHIP,
-              format > FORMAT_WITH_MEMBERSHIP
+              FORMAT_WITH_POLICY,
+              format > FORMAT_WITH_POLICY
                   ? ": a newer release wrote it; open it with that release or a later one"
                   : ""));
     }
@@ -265,19 +283,16 @@ public final class DataDirectory implements AutoCloseable {
         bytes.getInt(20),
         bytes.getLong(24),
         clockOffsetMillis,
-        format == FORMAT_WITH_MEMBERSHIP);
+        format >= FORMAT_WITH_MEMBERSHIP ? format : 0);
   }
 
   /** Writes the identity file, which makes the directory a data directory. */
   static void writeIdentity(Storage storage, DirectoryIdentity identity) throws IOException {
-    boolean hasClockOffset = identity.clockOffsetMillis() != 0 || identity.reconfigured();
+    boolean hasClockOffset = identity.clockOffsetMillis() != 0 || identity.logFormat() > 0;
     ByteBuffer bytes = ByteBuffer.allocate(MAX_IDENTITY_BYTES);
     bytes
         .putLong(MAGIC)
-        .putInt(
-            identity.reconfigured()
-                ? FORMAT_WITH_MEMBERSHIP
-                : hasClockOffset ? FORMAT_WITH_TIME : FORMAT);
+        .putInt(Math.max(identity.logFormat(), hasClockOffset ? FORMAT_WITH_TIME : FORMAT));
     bytes
         .putLong(identity.incarnation())
         .putInt(identity.minWriteQuorum())

@@ -65,8 +65,11 @@ public final class Log implements Disk {
   private final GroupCommit commit;
   private final SnapshotScheduler plan;
 
-  /** Whether the log has a membership change that the directory's format does not yet reflect. */
-  private volatile boolean needsFormatUpgrade;
+  /**
+   * The directory format that the appended records need. Only increases. Written by the appending
+   * thread.
+   */
+  private volatile int requiredFormat;
 
   /** Creates a log without reading or writing anything. Call {@link #replay} next. */
   public Log(
@@ -124,10 +127,7 @@ public final class Log implements Disk {
    */
   private boolean upgradeFormat() {
     try {
-      if (needsFormatUpgrade) {
-        directory.markReconfigured();
-        needsFormatUpgrade = false;
-      }
+      directory.requireFormat(requiredFormat);
       return true;
     } catch (NoSpaceException full) {
       return false;
@@ -288,8 +288,10 @@ public final class Log implements Disk {
 
   @Override
   public void membership(Membership membership) {
-    if (membership.config().epoch() > 0) {
-      needsFormatUpgrade = true;
+    int format = DataDirectory.formatFor(membership);
+    if (format > 0) {
+      int before = requiredFormat;
+      requiredFormat = Math.max(before, format);
       commit.requireFsync(queue.position());
     }
     queue.append(records -> records.membership(membership));

@@ -41,6 +41,7 @@ final class CoreSettings {
         config.minWriteQuorum(),
         leaseNanos,
         Math.max(leaseNanos, earlierLeaseNanos),
+        config.availability(),
         config.limits(),
         wall,
         random::nextLong);

@@ -219,6 +219,7 @@ final class NodeRuntime {
     if (config.role() == Role.LEADER && disk != null && !ignoresList) {
       new SettingsPusher(
               config.settings(),
+              !config.availability().automaticDefault(),
               config.followerUrls().size(),
               addresses.forNodes(),
               failover,

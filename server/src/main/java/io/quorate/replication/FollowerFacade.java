@@ -135,7 +135,7 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
         null,
         null,
         driver.persistence().status(),
-        driver.electionStatus(null, null, null));
+        driver.electionStatus(null, null, null, null));
   }
 
   @Override

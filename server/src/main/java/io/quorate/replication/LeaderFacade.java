@@ -1,12 +1,16 @@
 package io.quorate.replication;
 
 import io.netty.channel.EventLoop;
+import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
+import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.ServingState;
+import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.Background;
 import io.quorate.replication.api.Convergence;
@@ -28,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * core's loop.
  */
 final class LeaderFacade implements LeaderReplica, PublishedRole {
+
+  /** How long a read waits for the delete of an expired value. */
+  private static final long MAX_EXPIRY_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final NodeDriver driver;
   private final EventLoop loop;
@@ -46,6 +54,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   private final LeaderReports reports;
   private final MembershipRequests membershipRequests;
+  private final ConfirmedReads reads;
   private final WriteSamples samples;
   private final Background comparisons = new Background("convergence");
 
@@ -57,8 +66,8 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   private volatile ServingState servingState = ServingState.Basic.STARTING;
 
-  /** Until when confirmed reads may be served; {@link Long#MAX_VALUE} when they need no lease. */
-  private volatile long readableUntilNanos = Long.MIN_VALUE;
+  private volatile int fixedMinimum;
+  private volatile boolean automaticQuorum;
 
   /**
    * Represents one leadership.
@@ -74,6 +83,8 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     this.followerIds = links.stream().map(FollowerLink::nodeId).toList();
     this.reports = new LeaderReports(driver, leader, links);
     this.membershipRequests = new MembershipRequests(driver, leader, reports);
+    this.reads = new ConfirmedReads(loop, System::nanoTime, leader.settings().leaseNanos());
+    this.fixedMinimum = leader.minimum().fixed();
     this.samples = new WriteSamples(leader, links.size());
     for (int follower = 0; follower < links.size(); follower++) {
       int index = follower;
@@ -111,14 +122,21 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
    */
   void stopServing(ServingState last) {
     servingState = last;
-    readableUntilNanos = Long.MIN_VALUE;
+    reads.setLease(Long.MIN_VALUE);
   }
 
   /** Updates the fields that other threads read. Runs on the loop. */
   void refresh(long nowNanos) {
-    servingState = leader.servingState();
+    if (settings.writeQuorum() != leader.minimum().defaultQuorum()) {
+      settings = settings.withWriteQuorum(leader.minimum().defaultQuorum());
+      driver.links().change(settings);
+    }
+    fixedMinimum = leader.minimum().fixed();
+    automaticQuorum = driver.core().state().policy().automaticDefault();
     connected = leader.followers().connected(nowNanos);
-    readableUntilNanos = leader.readableUntilNanos();
+    reads.setClock(driver.core().clockOriginNanos());
+    reads.setLease(leader.readableUntilNanos());
+    servingState = leader.servingState();
   }
 
   /** Call this on the loop, every few to tens of milliseconds. */
@@ -188,8 +206,34 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   }
 
   @Override
-  public int minWriteQuorum() {
-    return driver.minWriteQuorum();
+  public int fixedMinimum() {
+    return fixedMinimum;
+  }
+
+  @Override
+  public boolean hasAutomaticQuorum() {
+    return automaticQuorum;
+  }
+
+  @Override
+  public CompletionStage<TransitionOutcome> changeQuorums(QuorumChange change, long timeoutNanos) {
+    CompletableFuture<TransitionOutcome> result = new CompletableFuture<>();
+    loop.execute(
+        () -> {
+          long now = System.nanoTime();
+          driver
+              .core()
+              .changeQuorums(
+                  change,
+                  now + timeoutNanos,
+                  outcome -> {
+                    driver.refreshRole();
+                    result.complete(outcome);
+                  },
+                  now);
+          driver.refreshRole();
+        });
+    return result;
   }
 
   @Override
@@ -205,13 +249,36 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   @Override
   public ServingState confirmedReadState() {
     ServingState state = servingState;
-    if (!state.isServing()) {
-      return state;
-    }
-    long until = readableUntilNanos;
-    boolean leaseHeld =
-        until == Long.MAX_VALUE || (until != Long.MIN_VALUE && System.nanoTime() - until < 0);
-    return leaseHeld ? state : ServingState.Basic.LEASE_EXPIRED;
+    return !state.isServing() || reads.holdsLease() ? state : ServingState.Basic.LEASE_EXPIRED;
+  }
+
+  @Override
+  public CompletionStage<Boolean> awaitLease(long deadlineNanos) {
+    return reads.awaitLease(deadlineNanos);
+  }
+
+  @Override
+  public boolean hasExpired(Entry entry) {
+    return reads.hasExpired(entry);
+  }
+
+  @Override
+  public CompletionStage<?> deleteIfExpired(Key key, long deadlineNanos) {
+    CompletableFuture<VersionWaitOutcome> confirmed = new CompletableFuture<>();
+    loop.execute(
+        () -> {
+          long now = System.nanoTime();
+          driver.core().deleteIfExpired(key, now);
+          Entry newest = store().newest(key);
+          driver
+              .core()
+              .awaitVersion(
+                  newest == null ? Revision.NONE : newest.revision(),
+                  now + Math.min(deadlineNanos - now, MAX_EXPIRY_WAIT_NANOS),
+                  confirmed::complete,
+                  now);
+        });
+    return confirmed;
   }
 
   /** The node is ready only when it serves and could confirm a write with the default quorum. */

@@ -76,7 +76,8 @@ final class LeaderReports {
         driver.electionStatus(
             leaseLeftNanos(nowNanos),
             leader.servingState().isServing(),
-            Math.max(0, leader.followers().failuresTolerated(nowNanos))));
+            Math.max(0, leader.followers().failuresTolerated(nowNanos)),
+            leader.faultTolerance(nowNanos)));
   }
 
   /** Null when confirmed reads need no lease. */

@@ -13,6 +13,7 @@ import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
+import io.quorate.core.view.FaultTolerance;
 import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.Fatal;
 import io.quorate.replication.api.HttpUrl;
@@ -178,7 +179,7 @@ public final class NodeDriver {
     try {
       long now = System.nanoTime();
       core.tick(now);
-      links.expire(now);
+      links.tick(now);
       persistence.tick(core.state());
       watches.tick(now);
       if (core.state().isUninitialised()) {
@@ -305,26 +306,26 @@ public final class NodeDriver {
   }
 
   NodeStatus.ElectionStatus electionStatus(
-      @Nullable Long leaseLeftNanos, @Nullable Boolean serving, @Nullable Integer spareNodes) {
+      @Nullable Long leaseLeftNanos,
+      @Nullable Boolean serving,
+      @Nullable Integer spareNodes,
+      @Nullable FaultTolerance tolerance) {
     NodeState state = core.state();
     return new NodeStatus.ElectionStatus(
         state.epochState().unclean(),
         state.votedFor().epoch(),
-        nodeSettings.minWriteQuorum(),
+        core.quorums(),
         nodeSettings.leaseNanos(),
         leaseLeftNanos,
         serving,
         failover.isAutomatic(),
         spareNodes,
+        tolerance,
         clusterId());
   }
 
   <T> CompletionStage<T> onLoop(Supplier<T> read) {
     return CompletableFuture.supplyAsync(read, loop);
-  }
-
-  int minWriteQuorum() {
-    return nodeSettings.minWriteQuorum();
   }
 
   /**

@@ -98,6 +98,12 @@ final class PeerRequestDispatcher {
       }
       Responder responder =
           new Responder(responseFormat(formats, body), ReplicationFormat.isElectionRequest(path));
+      if (responder.sendsTime
+          && responder.format < Formats.FIRST_WITH_POLICY
+          && core.state().policy().isSet()) {
+        return misdirected(
+            "has a quorum policy that earlier releases would ignore: upgrade all nodes", now);
+      }
       switch (path) {
         case ReplicationFormat.HEARTBEAT -> {
           HeartbeatMessage message = ReplicationFormat.readHeartbeat(body);
@@ -105,6 +111,7 @@ final class PeerRequestDispatcher {
           if (wrongList != null) {
             return misdirected(wrongList, now);
           }
+          responder.onDisconnect = onDisconnect(message.heartbeat().leadership());
           heartbeat(message, sender, responder, now);
         }
         case ReplicationFormat.APPEND ->
@@ -201,6 +208,18 @@ final class PeerRequestDispatcher {
     }
   }
 
+  /** Reports to the core that a leader's connection has closed; null for a candidate's. */
+  private @Nullable Runnable onDisconnect(Leadership leadership) {
+    if (leadership.equals(Leadership.NONE)) {
+      return null;
+    }
+    return () -> {
+      if (!loop.isShuttingDown()) {
+        loop.execute(() -> core.onDisconnected(leadership));
+      }
+    };
+  }
+
   private void recordLeader(LeaderInfo leaderInfo) {
     failover.adoptFromLeader(leaderInfo.automaticFailover());
     LeaderInfo before = leader;
@@ -225,6 +244,7 @@ final class PeerRequestDispatcher {
     private final CompletableFuture<ReplicationResponse> response = new CompletableFuture<>();
     private final int format;
     private final boolean sendsTime;
+    private @Nullable Runnable onDisconnect;
 
     Responder(int format, boolean sendsTime) {
       this.format = format;
@@ -242,7 +262,7 @@ final class PeerRequestDispatcher {
       int status = reply.verdict() == Reply.Verdict.ACCEPTED ? 200 : 409;
       response.complete(
           new ReplicationResponse(
-              status, body, sendsTime ? core.guard().responseHeader().text() : null));
+              status, body, sendsTime ? core.guard().responseHeader().text() : null, onDisconnect));
     }
 
     void pulled(@Nullable SnapshotChunk chunk) {

@@ -2,16 +2,19 @@ package io.quorate.replication;
 
 import io.quorate.core.Node;
 import io.quorate.core.data.EpochState;
-import io.quorate.core.data.Membership;
 import io.quorate.core.role.RoleState;
-import io.quorate.core.state.ElectionQuorum;
 import io.quorate.core.state.ServingState;
+import io.quorate.core.view.FaultTolerance;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs that the node leads, or why it does not serve although it is leader or candidate. */
+/**
+ * Logs that the node leads and how many nodes may fail, or why it does not serve although it is
+ * leader or candidate.
+ */
 final class RoleLog {
 
   private static final Logger LOG = LoggerFactory.getLogger(RoleLog.class);
@@ -26,26 +29,37 @@ final class RoleLog {
 
   private String loggedClusterId = "";
 
+  /** The latest fault tolerance; null unless the node serves. */
+  private @Nullable FaultTolerance tolerance;
+
+  private long toleranceSinceNanos;
+  private @Nullable FaultTolerance loggedTolerance;
+
   /** When a reason for not serving was last logged. */
   private long loggedNanos = System.nanoTime() - WARNING_INTERVAL_NANOS;
 
-  /** Describes how many node failures an election tolerates, and how to tolerate more. */
-  private static String faultTolerance(Node core) {
-    Membership members = core.state().membership();
-    int nodes = members == null ? 1 : members.config().size();
-    int minWriteQuorum = core.minWriteQuorum();
-    int tolerated = nodes - ElectionQuorum.needed(nodes - 1, minWriteQuorum);
-    boolean canTolerateMore = tolerated < nodes - ElectionQuorum.needed(nodes - 1, nodes);
-    return tolerated
-        + " of "
-        + nodes
-        + " nodes may be lost before none can be "
-        + (core.view().automaticFailover() ? "elected" : "promoted")
-        + (canTolerateMore
-            ? "; a higher MIN_WRITE_QUORUM than "
-                + minWriteQuorum
-                + " tolerates more failures, but rejects writes with a lower quorum"
-            : "");
+  /**
+   * Logs how many nodes may fail, once a change has lasted for a second. Followers connect one by
+   * one.
+   */
+  private void logTolerance(Node core, long nowNanos) {
+    FaultTolerance current =
+        core.role() instanceof RoleState.LeaderRole leading && leading.isServing()
+            ? leading.leader().faultTolerance(nowNanos)
+            : null;
+    if (!Objects.equals(current, tolerance)) {
+      tolerance = current;
+      toleranceSinceNanos = nowNanos;
+    } else if (current != null
+        && !current.equals(loggedTolerance)
+        && nowNanos - toleranceSinceNanos >= WARNING_INTERVAL_NANOS) {
+      loggedTolerance = current;
+      LOG.info(
+          "{} more {} may fail: {}",
+          current.failures(),
+          current.failures() == 1 ? "node" : "nodes",
+          current.reason());
+    }
   }
 
   /**
@@ -64,7 +78,11 @@ final class RoleLog {
               ? "this node was removed from its cluster: it serves nothing, and may be stopped"
               : "this node is in a cluster again");
     }
-    boolean follower = core.role() instanceof RoleState.FollowerRole;
+    logTolerance(core, nowNanos);
+    boolean follower =
+        core.role() instanceof RoleState.FollowerRole
+            || (core.role() instanceof RoleState.CandidateRole candidate
+                && candidate.election().isProbingTakeover());
     ServingState state = follower ? ServingState.Basic.FOLLOWER : core.servingState();
     if (state.equals(last)) {
       return;
@@ -72,10 +90,9 @@ final class RoleLog {
     if (state.isServing()) {
       EpochState epochState = core.state().epochState();
       LOG.info(
-          "leading with epoch {} from version {} on; {}{}",
+          "leading with epoch {} from version {} on{}",
           epochState.leadership().epoch(),
           epochState.startVersion(),
-          faultTolerance(core),
           epochState.unclean() ? "; confirmed writes may have been lost before it" : "");
     } else if (!follower) {
       if (nowNanos - loggedNanos < WARNING_INTERVAL_NANOS) {

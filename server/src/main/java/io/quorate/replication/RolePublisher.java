@@ -71,7 +71,7 @@ final class RolePublisher {
   }
 
   private void publishLeader(Leader leader) {
-    Settings settings = storedSettings();
+    Settings settings = storedSettings(leader);
     if (predecessor != null) {
       settings =
           predecessor.settingsForNextEpoch(
@@ -90,18 +90,15 @@ final class RolePublisher {
     subscriber.accept(role);
   }
 
-  /**
-   * After nodes were removed, a majority of the followers may be below the minimum write quorum.
-   */
-  private Settings storedSettings() {
+  private Settings storedSettings(Leader leader) {
     Membership members = core.state().membership();
-    if (members == null) {
-      return new Settings(0, 0, 0, driver.writeTimeoutNanos());
-    }
-    int quorum =
-        members.writeQuorum() == 0 ? 0 : Math.max(members.writeQuorum(), core.minWriteQuorum());
-    return new Settings(
-        quorum, members.minDelayNanos(), members.maxDelayNanos(), driver.writeTimeoutNanos());
+    return members == null
+        ? new Settings(0, 0, 0, driver.writeTimeoutNanos())
+        : new Settings(
+            leader.minimum().defaultQuorum(),
+            members.minDelayNanos(),
+            members.maxDelayNanos(),
+            driver.writeTimeoutNanos());
   }
 
   /**

@@ -40,6 +40,7 @@ final class Watch implements WatchStream {
   private final EventTexts texts;
   private final Key prefix;
   private final long heartbeatNanos;
+  private final long openedNanos = System.nanoTime();
 
   /** Every matching event through this one was sent. */
   private Revision after;
@@ -286,6 +287,10 @@ final class Watch implements WatchStream {
     if (reader != null) {
       reader.completeExceptionally(cause);
     }
+  }
+
+  long ageNanos(long nowNanos) {
+    return nowNanos - openedNanos;
   }
 
   /**

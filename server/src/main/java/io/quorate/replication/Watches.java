@@ -29,6 +29,11 @@ final class Watches {
 
   private static final String REMOVED = "this node was removed from its cluster";
 
+  /** A watch on a node without a leader still gets this long to read what the node has. */
+  private static final long MIN_AGE_TO_CUT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private static final String NO_LEADER = "this node has lost contact with a working leader";
+
   private final EventLoop loop;
   private final Node core;
   private final Set<Watch> open = new LinkedHashSet<>();
@@ -153,6 +158,12 @@ final class Watches {
     if (!now.equals(lastFeedEnd) || core.state().lastVersion() <= now.version()) {
       lastFeedEnd = now;
       heldSinceNanos = nowNanos;
+    }
+    if (!open.isEmpty() && core.isCutOff(nowNanos)) {
+      open.stream()
+          .filter(watch -> watch.ageNanos(nowNanos) > MIN_AGE_TO_CUT_NANOS)
+          .toList()
+          .forEach(watch -> watch.end(NO_LEADER));
     }
     if (!open.isEmpty()) {
       String held = nowNanos - heldSinceNanos < HELD_BACK_NOTICE_NANOS ? null : heldBack();

@@ -10,6 +10,7 @@ import io.quorate.core.data.VersionRanges;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.message.Reply;
+import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.TestLimits;
@@ -34,6 +35,7 @@ final class ClusterIdGuardTest {
             1,
             1_000,
             1_000,
+            AvailabilitySettings.FIXED,
             new TestLimits().make(),
             Cores.WALL,
             () -> 99);

@@ -6,6 +6,7 @@ import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
@@ -41,6 +42,7 @@ final class ConfiguredSettingsTest {
             1,
             0,
             0,
+            AvailabilitySettings.FIXED,
             LIMITS,
             Cores.WALL,
             () -> 22);

@@ -11,6 +11,7 @@ import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.role.RoleState;
+import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
@@ -113,6 +114,7 @@ public final class Cores {
         MIN_WRITE_QUORUM,
         0,
         0,
+        AvailabilitySettings.FIXED,
         limits,
         WALL,
         () -> LEADERSHIP_ID);

@@ -8,6 +8,7 @@ import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.VoteRequest;
+import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
@@ -38,6 +39,7 @@ final class SettingsMismatchTest {
               MIN_WRITE_QUORUM,
               LEASE_NANOS,
               LEASE_NANOS,
+              AvailabilitySettings.FIXED,
               LIMITS,
               Cores.WALL,
               () -> 99),

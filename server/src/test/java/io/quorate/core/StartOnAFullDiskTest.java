@@ -12,6 +12,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Reply;
+import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
@@ -44,7 +45,18 @@ final class StartOnAFullDiskTest {
     state.attach(disk);
     NodeSettings settings =
         new NodeSettings(
-            PROCESS, members, 0, true, () -> false, 1, 0, 0, LIMITS, Cores.WALL, () -> 22);
+            PROCESS,
+            members,
+            0,
+            true,
+            () -> false,
+            1,
+            0,
+            0,
+            AvailabilitySettings.FIXED,
+            LIMITS,
+            Cores.WALL,
+            () -> 22);
     Node node = new Node(settings, state, heartbeats, () -> {}, 0);
     node.start(0);
     return node;

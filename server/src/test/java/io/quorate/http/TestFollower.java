@@ -7,11 +7,13 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.store.Store;
+import io.quorate.core.view.QuorumStatus;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.NodeServices;
@@ -109,7 +111,16 @@ public final class TestFollower implements FollowerReplica {
             null,
             NodeStatus.Durability.NONE,
             new NodeStatus.ElectionStatus(
-                false, 3, 1, 2_000_000_000L, null, null, false, null, null)));
+                false,
+                3,
+                QuorumStatus.of(QuorumPolicy.NONE, 1),
+                2_000_000_000L,
+                null,
+                null,
+                false,
+                null,
+                null,
+                null)));
   }
 
   @Override

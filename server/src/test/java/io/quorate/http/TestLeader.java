@@ -3,19 +3,26 @@ package io.quorate.http;
 import io.quorate.core.Cores;
 import io.quorate.core.NoOpOutbox;
 import io.quorate.core.Node;
+import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.membership.QuorumChange;
+import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.state.TestLimits;
+import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
+import io.quorate.core.view.FaultTolerance;
+import io.quorate.core.view.QuorumStatus;
 import io.quorate.core.view.WriteView;
 import io.quorate.http.text.QuorumRange;
 import io.quorate.metrics.Durations;
@@ -33,12 +40,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +100,20 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   /** Runs at the start of {@link #servingState}. */
   public Runnable beforeServingStateIsRead = () -> {};
 
+  /** What {@link #awaitLease} does before it reports whether the lease holds. */
+  public Runnable whileAwaitingLease = () -> {};
+
+  /** The time by which {@link #hasExpired} judges. */
+  public long clusterMillis;
+
   public int minWriteQuorum = 1;
+  public boolean automaticQuorum;
+
+  /** The recorded calls of {@link #changeQuorums}, and its stubbed result. */
+  public final List<QuorumChange> quorumChanges = new ArrayList<>();
+
+  public TransitionOutcome quorumOutcome =
+      new TransitionOutcome(TransitionOutcome.Kind.DONE, "", 1, 0);
 
   public final TestNode node =
       new TestNode(this::store) {
@@ -400,14 +422,51 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   }
 
   @Override
-  public int minWriteQuorum() {
+  public CompletionStage<Boolean> awaitLease(long deadlineNanos) {
+    whileAwaitingLease.run();
+    return CompletableFuture.completedStage(!leaseExpired);
+  }
+
+  @Override
+  public boolean hasExpired(Entry entry) {
+    return entry.expiresAtMillis() != 0 && entry.expiresAtMillis() <= clusterMillis;
+  }
+
+  @Override
+  public synchronized CompletionStage<?> deleteIfExpired(Key key, long deadlineNanos) {
+    core.deleteIfExpired(key, TimeUnit.MILLISECONDS.toNanos(clusterMillis));
+    run();
+    return CompletableFuture.completedStage(key);
+  }
+
+  @Override
+  public int fixedMinimum() {
     return minWriteQuorum;
+  }
+
+  @Override
+  public boolean hasAutomaticQuorum() {
+    return automaticQuorum;
+  }
+
+  @Override
+  public CompletionStage<TransitionOutcome> changeQuorums(
+      QuorumChange requested, long timeoutNanos) {
+    quorumChanges.add(requested);
+    if (quorumOutcome.kind() == TransitionOutcome.Kind.DONE) {
+      minWriteQuorum = Objects.requireNonNullElse(requested.minimum(), minWriteQuorum);
+      automaticQuorum = Objects.requireNonNullElse(requested.automaticDefault(), automaticQuorum);
+    }
+    return CompletableFuture.completedStage(quorumOutcome);
   }
 
   @Override
   public long defaultTimeoutNanos() {
     return settings.writeTimeoutNanos();
   }
+
+  private static final QuorumStatus QUORUMS =
+      new QuorumStatus(2, QuorumPolicy.Mode.AUTOMATIC, true);
 
   static final NodeStatus STATUS =
       new NodeStatus(
@@ -452,7 +511,16 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
                   false)),
           new NodeStatus.Durability(true, "always", "nothing that was acknowledged", 77, 8),
           new NodeStatus.ElectionStatus(
-              true, 3, 2, 2_000_000_000L, 1_500_000L, true, true, 1, "00000000000000c1"));
+              true,
+              3,
+              QUORUMS,
+              2_000_000_000L,
+              1_500_000L,
+              true,
+              true,
+              1,
+              new FaultTolerance(6, 5, 3, QUORUMS),
+              "00000000000000c1"));
 
   /** Node ids to revisions, null where a node has none. */
   public static Map<String, @Nullable String> versions(String leader, @Nullable String follower) {

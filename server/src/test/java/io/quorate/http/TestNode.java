@@ -94,7 +94,7 @@ public class TestNode implements NodeServices {
     body.release();
     return CompletableFuture.completedFuture(
         new ReplicationResponse(
-            replicationStatus, Unpooled.copiedBuffer(echo, StandardCharsets.UTF_8), cluster));
+            replicationStatus, Unpooled.copiedBuffer(echo, StandardCharsets.UTF_8), cluster, null));
   }
 
   @Override

@@ -8,6 +8,8 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
+import io.quorate.core.data.QuorumPolicy;
+import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Store;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.snapshot.Snapshots;
@@ -156,15 +158,32 @@ final class RealFilesTest {
     Files.write(identity, earlier);
     assertThatThrownBy(() -> DataDirectory.open(temporary, 1, 6))
         .isInstanceOf(RefusedException.class)
-        .hasMessage(temporary + " has format 1, and this program reads 3 to 5");
-    earlier[11] = 6;
+        .hasMessage(temporary + " has format 1, and this program reads 3 to 6");
+    earlier[11] = 7;
     Files.write(identity, earlier);
     assertThatThrownBy(() -> DataDirectory.open(temporary, 1, 6))
         .isInstanceOf(RefusedException.class)
         .hasMessage(
             temporary
-                + " has format 6, and this program reads 3 to 5: a newer release wrote it; open it with that"
+                + " has format 7, and this program reads 3 to 6: a newer release wrote it; open it with that"
                 + " release or a later one");
+  }
+
+  @Test
+  void quorumPolicyIsRecoveredAndKeepsEarlierReleasesOut() throws Exception {
+    Membership members =
+        new Membership(List.of("http://a", "http://b", "http://c"), 0, 1, 0, 0)
+            .with(new QuorumPolicy(3, 4, 2, QuorumPolicy.Mode.LOWERED, true));
+    Log log = open(temporary, new StateModel());
+    log.membership(members);
+    log.close();
+
+    NodeState state = new NodeState(1 << 20);
+    Log again = new Log(DataDirectory.open(temporary, 1, 77), SETTINGS, System::nanoTime, listener);
+    again.replay(state.replay());
+    again.close();
+    assertThat(state.membership()).isEqualTo(members);
+    assertThat(formatOf(temporary)).isEqualTo(6);
   }
 
   private static int formatOf(Path directory) throws IOException {

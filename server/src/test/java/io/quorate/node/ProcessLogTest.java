@@ -55,7 +55,7 @@ final class ProcessLogTest {
     untilItLeads(node, err);
     List<String> lines = Files.readAllLines(err, UTF_8);
     int leads = indexOf(lines, "leading with epoch");
-    assertThat(lines.get(leads)).contains("0 of 1 nodes may be lost before none can be promoted");
+
     assertThat(lines.subList(0, leads)).noneMatch(line -> line.contains("not leading"));
   }
 

@@ -201,9 +201,7 @@ final class LeadershipChangeTest {
   void readsAreRefusedBeforeAVoteIsSent() {
     LeaderReplica old = first.leader();
     NodeDriver driver = first.driver();
-    VoteRequest request =
-        new VoteRequest(
-            new Leadership(100, 7), Leadership.NONE, true, driver.minWriteQuorum(), 0, 0);
+    VoteRequest request = new VoteRequest(new Leadership(100, 7), Leadership.NONE, true, 1, 0, 0);
     CompletableFuture<Boolean> refusedInTime = new CompletableFuture<>();
     Consumer<Reply> onReply =
         reply ->

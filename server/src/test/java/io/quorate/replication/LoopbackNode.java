@@ -21,6 +21,7 @@ import io.quorate.access.Credentials;
 import io.quorate.core.Cores;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
@@ -166,6 +167,7 @@ final class LoopbackNode {
                 1,
                 0,
                 0,
+                AvailabilitySettings.FIXED,
                 LIMITS,
                 Cores.WALL,
                 random::nextLong),

@@ -71,7 +71,7 @@ final class OtherReleasesTest {
         "/",
         exchange -> {
           exchange.sendResponseHeaders(Formats.UNSUPPORTED_STATUS, 3);
-          exchange.getResponseBody().write(new byte[] {0, 9, 10});
+          exchange.getResponseBody().write(new byte[] {0, 10, 11});
           exchange.close();
         });
     later.start();
@@ -83,7 +83,7 @@ final class OtherReleasesTest {
               () ->
                   assertThat(problem(leader))
                       .isEqualTo(
-                          "supports peer message formats 9-10, and this node 6-8: only"
+                          "supports peer message formats 10-11, and this node 6-9: only"
                               + " neighbouring releases replicate with each other"));
     } finally {
       later.stop(0);
@@ -93,21 +93,21 @@ final class OtherReleasesTest {
   @Test
   void nodeRespondsToALaterFormatWithItsSupportedFormats() {
     LoopbackNode follower = node("f").follow();
-    ByteBuf heartbeat = Unpooled.wrappedBuffer(new byte[] {9, 1, 2, 3});
+    ByteBuf heartbeat = Unpooled.wrappedBuffer(new byte[] {10, 1, 2, 3});
     ReplicationResponse response =
         join(
             follower
                 .published()
                 .node()
-                .onReplication(ReplicationFormat.HEARTBEAT, "9-10", null, heartbeat));
+                .onReplication(ReplicationFormat.HEARTBEAT, "10-11", null, heartbeat));
     assertThat(response.status()).isEqualTo(Formats.UNSUPPORTED_STATUS);
-    assertThat(ByteBufUtil.hexDump(response.body())).isEqualTo("000608");
+    assertThat(ByteBufUtil.hexDump(response.body())).isEqualTo("000609");
     await()
         .untilAsserted(
             () ->
                 assertThat(follower.published().notReadyReason())
                     .hasValueSatisfying(
-                        reason -> assertThat(reason).contains("formats 9-10", "6-8")));
+                        reason -> assertThat(reason).contains("formats 10-11", "6-9")));
   }
 
   @Test

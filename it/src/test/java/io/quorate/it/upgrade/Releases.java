@@ -32,15 +32,20 @@ final class Releases {
     }
   }
 
+  /** Three nodes. Their backlog is small, so that an empty node needs a snapshot. */
+  static final ClusterPlan PLAN =
+      ClusterPlan.withDisks(2)
+          .withElections()
+          .everywhere("WRITE_TIMEOUT_MS", "5000")
+          .everywhere("BACKLOG_BYTES", "65536");
+
   private Releases() {}
 
-  /** Starts three nodes. Their backlog is small, so that an empty node needs a snapshot. */
   static Cluster start(Nodes nodes, Release leader, Release followers) {
-    ClusterPlan plan =
-        ClusterPlan.withDisks(2)
-            .withElections()
-            .everywhere("WRITE_TIMEOUT_MS", "5000")
-            .everywhere("BACKLOG_BYTES", "65536");
+    return start(nodes, leader, followers, PLAN);
+  }
+
+  static Cluster start(Nodes nodes, Release leader, Release followers, ClusterPlan plan) {
     List<NodeHandle> followerNodes = new ArrayList<>();
     for (int number = 1; number <= plan.followers(); number++) {
       ProcessNode node = node(nodes, "follower-" + number, followers, plan.variablesOfFollower());

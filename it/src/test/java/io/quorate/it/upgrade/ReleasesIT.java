@@ -50,7 +50,10 @@ final class ReleasesIT {
       load.awaitConfirmed(200);
       assertThat(current.leader().client().status().path("followers"))
           .extracting(follower -> follower.path("replication_format").asInt())
-          .containsExactly(8, 8);
+          .containsExactly(9, 9);
+      JsonNode quorums = current.leader().client().status();
+      assertThat(quorums.path("write_quorum").asInt()).isEqualTo(1);
+      assertThat(quorums.path("min_write_quorum_mode").asText()).isEqualTo("fixed");
       assertThat(current.nodes())
           .allSatisfy(
               node ->
@@ -73,10 +76,33 @@ final class ReleasesIT {
     HistoryAssertions.assertConsistent(current, history);
   }
 
+  /** The earlier release's default is a majority of the followers, which is both of them. */
+  @Test
+  void upgradedClusterKeepsItsQuorumsUntilAnOperatorMakesThemAutomatic() {
+    Cluster cluster =
+        Releases.start(
+            nodes, Release.C5182E6, Release.C5182E6, Releases.PLAN.with("WRITE_QUORUM", ""));
+    String automatic = "{\"write_quorum\":\"auto\",\"min_write_quorum\":\"auto\"}";
+    Releases.change(cluster, cluster.follower(1), Release.THIS);
+    Cluster mixed = Leadership.promote(cluster, cluster.follower(1));
+    mixed.awaitStreaming();
+    NodeClient leader = mixed.leader().client();
+    assertThat(leader.patchConfig(automatic).detail()).contains("is of an earlier release");
+
+    mixed.followers().forEach(follower -> Releases.change(mixed, follower, Release.THIS));
+    assertThat(leader.status().path("write_quorum").asInt()).isEqualTo(2);
+    assertThat(leader.patchConfig(automatic).json().path("write_quorum").asInt()).isEqualTo(1);
+    mixed.leader().kill();
+    assertThat(mixed.awaitLeader().leader().client().put("key", "value", "").status())
+        .isEqualTo(200);
+  }
+
   /** The nodes persist their failover mode, which release b189245 does not know. */
   @Test
-  void clusterCreatedByThisReleaseCanBeDowngradedToB189245() {
-    Cluster cluster = Releases.start(nodes, Release.THIS, Release.THIS);
+  void clusterCreatedWithFixedQuorumsCanBeDowngradedToB189245() {
+    Cluster cluster =
+        Releases.start(
+            nodes, Release.THIS, Release.THIS, Releases.PLAN.everywhere("MIN_WRITE_QUORUM", "1"));
     assertThat(Leadership.status(cluster.leader()).path("failover").asText())
         .isEqualTo("automatic");
     assertThat(cluster.leader().client().put("key", "value", "w=2").status()).isEqualTo(200);

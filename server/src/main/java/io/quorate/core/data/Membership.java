@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param minDelayNanos lower bound of the injected delay
  * @param maxDelayNanos upper bound of the injected delay
  * @param config the voters and the learner
+ * @param policy the minimum write quorum, and whether the quorums follow the number of nodes
  */
 public record Membership(
     List<String> urls,
@@ -24,7 +25,8 @@ public record Membership(
     int writeQuorum,
     long minDelayNanos,
     long maxDelayNanos,
-    JointConfig config) {
+    JointConfig config,
+    QuorumPolicy policy) {
 
   public Membership {
     urls = List.copyOf(urls);
@@ -33,20 +35,28 @@ public record Membership(
   /** A cluster's initial membership. */
   public Membership(
       List<String> urls, int self, int writeQuorum, long minDelayNanos, long maxDelayNanos) {
-    this(urls, self, writeQuorum, minDelayNanos, maxDelayNanos, JointConfig.initial(urls.size()));
+    this(
+        urls,
+        self,
+        writeQuorum,
+        minDelayNanos,
+        maxDelayNanos,
+        JointConfig.initial(urls.size()),
+        QuorumPolicy.NONE);
   }
 
   /**
    * A copy with the other's settings. A write quorum that is a majority of the followers there
-   * becomes a majority here.
+   * becomes a majority here. The quorum is no longer automatic.
    */
   public Membership withSettingsOf(Membership other) {
     return with(
-        isMajority(other.writeQuorum, other.config.size() - 1)
-            ? majority(config.size() - 1)
-            : other.writeQuorum,
-        other.minDelayNanos,
-        other.maxDelayNanos);
+            isMajority(other.writeQuorum, other.config.size() - 1)
+                ? majority(config.size() - 1)
+                : other.writeQuorum,
+            other.minDelayNanos,
+            other.maxDelayNanos)
+        .with(policy.withAutomaticDefault(false));
   }
 
   /** A copy with other settings. The quorum is capped at the number of followers. */
@@ -57,12 +67,22 @@ public record Membership(
         Math.min(newQuorum, config.size() - 1),
         newMinDelayNanos,
         newMaxDelayNanos,
-        config);
+        config,
+        policy);
   }
 
   /** A copy with another configuration. */
   public Membership with(JointConfig newConfig) {
-    return new Membership(urls, self, writeQuorum, minDelayNanos, maxDelayNanos, newConfig);
+    return new Membership(urls, self, writeQuorum, minDelayNanos, maxDelayNanos, newConfig, policy);
+  }
+
+  /** A copy with another policy, and with the default write quorum that follows from it. */
+  public Membership with(QuorumPolicy newPolicy) {
+    int quorum =
+        newPolicy.automaticDefault()
+            ? Math.min(newPolicy.defaultQuorum(config.size()), config.size() - 1)
+            : writeQuorum;
+    return new Membership(urls, self, quorum, minDelayNanos, maxDelayNanos, config, newPolicy);
   }
 
   /** The URLs of the other nodes, in the order of their links and follower indexes. */
@@ -168,7 +188,7 @@ public record Membership(
   /** The membership to send to this node. A removed node gets one in which it has no index. */
   public Membership seenBy(int node) {
     int seen = node == NO_NODE || config.isRemoved(node) ? NO_NODE : node;
-    return new Membership(urls, seen, writeQuorum, minDelayNanos, maxDelayNanos, config);
+    return new Membership(urls, seen, writeQuorum, minDelayNanos, maxDelayNanos, config, policy);
   }
 
   /** A copy that is confirmed by the leadership of this epoch. */
@@ -194,7 +214,8 @@ public record Membership(
         writeQuorum,
         minDelayNanos,
         maxDelayNanos,
-        config.reordered(order));
+        config.reordered(order),
+        policy);
   }
 
   /**
@@ -217,7 +238,8 @@ public record Membership(
             old.outgoing(),
             all.size() - 1,
             current.urls.indexOf(leaving));
-    return new Membership(all, current.self, writeQuorum, minDelayNanos, maxDelayNanos, next);
+    return new Membership(
+        all, current.self, writeQuorum, minDelayNanos, maxDelayNanos, next, policy);
   }
 
   /**
@@ -237,9 +259,9 @@ public record Membership(
   }
 
   /**
-   * A joint configuration with these incoming voters and the leaving node last. A write quorum that
-   * is a majority of the followers remains a majority. Any other is kept, but capped at the number
-   * of followers.
+   * A joint configuration with these incoming voters and the leaving node last. An automatic write
+   * quorum follows the number of nodes, and one that is a majority of the followers remains a
+   * majority. Any other is kept, but capped at the number of followers.
    */
   private Membership withVoters(long incoming, int leaving) {
     int followers = Long.bitCount(incoming) - 1;
@@ -251,7 +273,8 @@ public record Membership(
         new JointConfig(config.epoch(), incoming, config.incoming(), NO_NODE, NO_NODE);
     IntStream others =
         IntStream.range(0, urls.size()).filter(node -> node != leaving && !next.isRemoved(node));
-    return new Membership(urls, self, quorum, minDelayNanos, maxDelayNanos, next)
+    return new Membership(urls, self, quorum, minDelayNanos, maxDelayNanos, next, policy)
+        .with(policy)
         .reordered(leaving == NO_NODE ? others : IntStream.concat(others, IntStream.of(leaving)));
   }
 

@@ -3,6 +3,7 @@ package io.quorate.core.election;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.LeaderSettings;
 import io.quorate.core.message.Outbox;
@@ -67,6 +68,10 @@ public final class Election {
   private boolean newCluster;
   private boolean withoutQuorum;
   private Tally votes;
+
+  /** The newest quorum policy among the voters, under which their votes were enough. */
+  private QuorumPolicy policy = QuorumPolicy.NONE;
+
   private @Nullable VoteCollector voteCollector;
   private @Nullable StatePull statePull;
   private String reason;
@@ -90,8 +95,7 @@ public final class Election {
     this.stageSinceNanos = nowNanos;
     this.progressNanos = nowNanos;
     this.members = members;
-    this.electorate =
-        new Electorate(state, localVoter.process(), members, settings.maxMissingVoters(), numbers);
+    this.electorate = new Electorate(state, localVoter.process(), members, settings, numbers);
     this.preVote = new PreVote(settings, electorate, state, localVoter, limits, outbox, nowNanos);
     this.votes = preVote.votes();
     this.reason = preVote.reason();
@@ -103,6 +107,13 @@ public final class Election {
 
   public boolean isPreVote() {
     return stage == Stage.PRE_VOTE;
+  }
+
+  /**
+   * Whether this node only checks whether it could take over from a leader that it still follows.
+   */
+  public boolean isProbingTakeover() {
+    return isPreVote() && cause() == ElectionSettings.Cause.TAKEOVER;
   }
 
   public ElectionSettings.Cause cause() {
@@ -246,9 +257,10 @@ public final class Election {
     boolean expected = from.acceptReply(number);
     // A non-voter may belong to another cluster, so its membership is ignored.
     Membership theirs = electorate.isVoter(from) ? reply.members() : null;
+    electorate.recordPolicy(from, reply);
     boolean isNewer = theirs != null && theirs.config().epoch() > electorate.membersEpoch();
     if (expected && stage == Stage.PRE_VOTE && theirs != null && isNewer) {
-      state.storeMembership(theirs);
+      state.storeMembership(theirs.with(electorate.policy()));
       lose("the membership has changed");
     } else if (expected && stage == Stage.PRE_VOTE) {
       preVote.onReply(from, reply, nowNanos);
@@ -341,6 +353,7 @@ public final class Election {
     boolean enough = newCluster ? collector.allVoted(nowNanos) : votes.isEnough();
     if (enough ? (collector.allReachableVoted(nowNanos) || waited) : (settings.force() && waited)) {
       withoutQuorum = !enough;
+      policy = electorate.policy();
       statePull = new StatePull(state, localVoter, leadership, voters, outbox);
       enter(Stage.PULLING, nowNanos);
       advancePull(nowNanos);
@@ -357,20 +370,39 @@ public final class Election {
       reason = pull.reason();
       return;
     }
+    Membership led = nextMembership().with(nextPolicy());
     state.clusterIdentity().propose(leadership.epoch(), leadership.id());
     state.enterEpoch(
         new EpochState(leadership, startVersion(pull), true, isUnclean(), pull.ancestors()));
-    if (settings.cause() == ElectionSettings.Cause.ADDRESS_CHANGE) {
-      state.storeMembership(members);
-    }
+    state.storeMembership(led);
+    enter(Stage.PERSISTING, nowNanos);
+    persistence.afterPersisted(() -> stage = stage == Stage.PERSISTING ? Stage.WON : stage);
+  }
+
+  private Membership nextMembership() {
     if (settings.cause() == ElectionSettings.Cause.MEMBERSHIP_CHANGE
         || electorate.membersEpoch() > 0) {
       // A forced election settles the change, because the outgoing voters may be gone for good.
-      state.storeMembership(
-          (withoutQuorum ? members.leaveJoint() : members).atEpoch(leadership.epoch()));
+      return (withoutQuorum ? members.leaveJoint() : members).atEpoch(leadership.epoch());
     }
-    enter(Stage.PERSISTING, nowNanos);
-    persistence.afterPersisted(() -> stage = stage == Stage.PERSISTING ? Stage.WON : stage);
+    Membership stored = state.membership();
+    return stored == null || settings.cause() == ElectionSettings.Cause.ADDRESS_CHANGE
+        ? members
+        : stored;
+  }
+
+  /** The newest policy among the voters, issued again in the new epoch. */
+  private QuorumPolicy nextPolicy() {
+
+    if (!policy.isSet()) {
+      boolean isNew = newCluster || state.clusterIdentity().get().isFreshlyRestored();
+      return isNew && electorate.supportsPolicy()
+          ? settings.firstPolicy(leadership.epoch())
+          : policy;
+    }
+    // After a forced election, too few followers may be left for an automatic minimum.
+    boolean starved = withoutQuorum && policy.mode() != QuorumPolicy.Mode.FIXED;
+    return policy.next(leadership.epoch(), starved ? 1 : policy.minimum(), policy.mode());
   }
 
   /** Only a cluster's first leadership begins at 0, and only its followers may enter it empty. */
@@ -429,6 +461,8 @@ public final class Election {
         state.epochState().unclean(),
         settings.minWriteQuorum(),
         settings.leaseNanos(),
+        settings.availability(),
+        withoutQuorum,
         newCluster
             ? electorate.votedIncarnations()
             : pull == null ? Set.of() : pull.mergedIncarnations());

@@ -91,10 +91,7 @@ public final class ElectionSchedule {
       nextAddressChangeNanos = nowNanos + ADDRESS_CHANGE_PAUSE_TIMEOUTS * limits.linkTimeoutNanos();
     }
     ledLast = (cause == Cause.LED_LAST || ledLast) && !election.isReplaced();
-    long pauseNanos =
-        cause == Cause.TIMEOUT || cause == Cause.MEMBERSHIP_CHANGE
-            ? limits.heartbeatNanos()
-            : limits.linkTimeoutNanos();
+    long pauseNanos = cause.isUrgent() ? limits.heartbeatNanos() : limits.linkTimeoutNanos();
     // Jitter keeps two candidates from splitting the vote again (Raft, section 5.2).
     long jitterNanos = cause == Cause.LED_LAST ? election.jitter(pauseNanos) : 0;
     notBeforeNanos = Math.max(notBeforeNanos, nowNanos + pauseNanos + jitterNanos);

@@ -1,6 +1,8 @@
 package io.quorate.core.election;
 
 import io.quorate.core.data.Leadership;
+import io.quorate.core.data.QuorumPolicy;
+import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 
 /**
@@ -12,7 +14,7 @@ import io.quorate.core.state.LeaderLimits;
  *     Leadership#NONE}
  * @param leadershipId random
  * @param durable whether the nodes have disks; without them, confirmed writes may always be lost
- * @param minWriteQuorum the cluster's minimum write quorum
+ * @param minWriteQuorum the minimum write quorum with which the cluster was created
  * @param leaseNanos how long a vote stays valid after it was requested. A node that loses its data
  *     after voting is admitted to an older epoch only after that time
  */
@@ -23,7 +25,8 @@ public record ElectionSettings(
     long leadershipId,
     boolean durable,
     int minWriteQuorum,
-    long leaseNanos) {
+    long leaseNanos,
+    AvailabilitySettings availability) {
 
   /** Why a node starts an election. */
   public enum Cause {
@@ -36,15 +39,42 @@ public record ElectionSettings(
     /** The election timeout elapsed. The node retries, but yields to a node that leads now. */
     TIMEOUT,
     /**
+     * The leader reaches too few followers to serve. The node runs only if it reaches enough, the
+     * leader included.
+     */
+    TAKEOVER,
+    /**
      * The configured addresses differ from the stored ones. Every node must vote from its new
      * address with its data intact, which proves that the nodes moved and were not replaced.
      */
-    ADDRESS_CHANGE
+    ADDRESS_CHANGE;
+
+    /**
+     * Whether clients are waiting, so that the node does not wait long for slow peers or before a
+     * retry.
+     */
+    boolean isUrgent() {
+      return isSuspicion() || this == MEMBERSHIP_CHANGE;
+    }
+
+    /** Whether the node suspects its leader, as other followers may at the same time. */
+    public boolean isSuspicion() {
+      return this == TIMEOUT || this == TAKEOVER;
+    }
   }
 
   /** At most this many voters may be missing: every confirmed write is on more nodes. */
-  int maxMissingVoters() {
-    return cause == Cause.ADDRESS_CHANGE ? 0 : minWriteQuorum;
+  int maxMissingVoters(QuorumPolicy policy) {
+    return cause == Cause.ADDRESS_CHANGE ? 0 : policy.minimumOr(minWriteQuorum);
+  }
+
+  /** The first policy of a new cluster; none if both quorums are configured. */
+  QuorumPolicy firstPolicy(long epoch) {
+    QuorumPolicy.Mode mode =
+        availability.automaticMinimum() ? QuorumPolicy.Mode.AUTOMATIC : QuorumPolicy.Mode.FIXED;
+    return durable && (availability.automaticMinimum() || availability.automaticDefault())
+        ? new QuorumPolicy(epoch, 1, minWriteQuorum, mode, availability.automaticDefault())
+        : QuorumPolicy.NONE;
   }
 
   /** Whether the node retries this election without an operator. */
@@ -54,7 +84,8 @@ public record ElectionSettings(
 
   /** Whether the candidate has waited long enough for peers that do not respond. */
   boolean hasWaited(long sinceNanos, LeaderLimits limits, long nowNanos) {
-    boolean urgent = cause == Cause.TIMEOUT || cause == Cause.MEMBERSHIP_CHANGE;
-    return nowNanos - sinceNanos >= (urgent ? limits.heartbeatNanos() : limits.linkTimeoutNanos());
+
+    return nowNanos - sinceNanos
+        >= (cause.isUrgent() ? limits.heartbeatNanos() : limits.linkTimeoutNanos());
   }
 }

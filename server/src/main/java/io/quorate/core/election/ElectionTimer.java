@@ -4,35 +4,78 @@ import io.quorate.core.state.Lease;
 
 /**
  * The election timeout: measures how long neither a leader nor a candidate has contacted this node.
+ * The timeout is two of the leases that the leader requests, and at most the cluster's full lease.
  * Owned by {@code RoleManager}.
  */
 public final class ElectionTimer {
-
   /** After all nodes have restarted, the last leader may be the slowest to start. */
   private static final int LEASES_AT_START = 5;
 
-  private final long timeoutNanos;
-  private long lastContactNanos;
+  private static final int LEASES_PER_TIMEOUT = 2;
+
+  private final long maxTimeoutNanos;
+  private long deadlineNanos;
 
   /**
-   * @param leaseNanos the minimum timeout, since a leader may rely on this node's lease until then
+   * The timeout that the leader's latest heartbeat set; 0 unless this node is waiting for the next
+   * one.
+   */
+  private long timeoutNanos;
+
+  private long heartbeatNanos;
+  private long leaseEndNanos;
+
+  /**
+   * @param leaseNanos the cluster's full lease
    */
   public ElectionTimer(long leaseNanos) {
-    this.timeoutNanos = Lease.withMargin(leaseNanos);
+    this.maxTimeoutNanos = Lease.withMargin(leaseNanos);
   }
 
   /** Starts the timer with the longer timeout that applies after startup. */
   public void start(long nowNanos) {
-    lastContactNanos = nowNanos + (LEASES_AT_START - 1) * timeoutNanos;
+    deadlineNanos = nowNanos + LEASES_AT_START * maxTimeoutNanos;
   }
 
-  /** A leader or a candidate has made contact. */
+  /** This node no longer waits for its leader's heartbeats, and gives a candidate time to win. */
   public void reset(long nowNanos) {
-    lastContactNanos = nowNanos;
+    timeoutNanos = 0;
+    deadlineNanos = nowNanos + maxTimeoutNanos;
+  }
+
+  /** The leader has made contact, and has requested this lease. */
+  public void onHeartbeat(long leaseNanos, long nowNanos) {
+    timeoutNanos = Math.min(LEASES_PER_TIMEOUT * leaseNanos, maxTimeoutNanos);
+    heartbeatNanos = nowNanos;
+    leaseEndNanos = nowNanos + Lease.withMargin(leaseNanos);
+    deadlineNanos = nowNanos + timeoutNanos;
+  }
+
+  /** The next heartbeat is late, but not because the leader has failed. */
+  public void postpone(long nowNanos) {
+    if (timeoutNanos > 0 && !hasExpired(nowNanos)) {
+      deadlineNanos = Math.min(nowNanos + timeoutNanos, heartbeatNanos + maxTimeoutNanos);
+    }
+  }
+
+  /**
+   * The leader's connection has closed. The leader may still be alive and rely on its lease, so
+   * that is not cut short.
+   */
+  public void onDisconnected() {
+    if (timeoutNanos > 0) {
+      timeoutNanos = 0;
+      deadlineNanos = Math.min(deadlineNanos, leaseEndNanos);
+    }
+  }
+
+  /** How much longer this node waits for its leader's next heartbeat; 0 if it waits for none. */
+  public long leaderLeftNanos(long nowNanos) {
+    return timeoutNanos == 0 ? 0 : Math.max(0, deadlineNanos - nowNanos);
   }
 
   /** Whether the leader is presumed to have failed. */
   public boolean hasExpired(long nowNanos) {
-    return nowNanos - lastContactNanos > timeoutNanos;
+    return nowNanos > deadlineNanos;
   }
 }

@@ -4,6 +4,7 @@ import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.ElectionQuorum;
@@ -25,8 +26,11 @@ final class Electorate {
   private final NodeState state;
   private final ProcessIdentity process;
   private final Membership members;
-  private final int maxMissingVoters;
+  private final ElectionSettings settings;
   private final List<Peer> peers = new ArrayList<>();
+
+  /** The newest quorum policy that a voter has reported. */
+  private QuorumPolicy reportedPolicy = QuorumPolicy.NONE;
 
   /**
    * @param state this node's state
@@ -37,12 +41,12 @@ final class Electorate {
       NodeState state,
       ProcessIdentity process,
       Membership members,
-      int maxMissingVoters,
+      ElectionSettings settings,
       RequestNumbers numbers) {
     this.state = state;
     this.process = process;
     this.members = members;
-    this.maxMissingVoters = maxMissingVoters;
+    this.settings = settings;
     for (String url : members.others()) {
       peers.add(new Peer(peers.size(), Membership.name(url), numbers));
     }
@@ -94,7 +98,42 @@ final class Electorate {
     for (Peer peer : others) {
       nodes += JointConfig.contains(voters, members.nodeOf(peer.index)) ? 1 : 0;
     }
-    return new Tally(nodes, ElectionQuorum.needed(Long.bitCount(voters) - 1, maxMissingVoters));
+    return new Tally(
+        nodes,
+        ElectionQuorum.needed(Long.bitCount(voters) - 1, settings.maxMissingVoters(policy())));
+  }
+
+  /** The newest quorum policy of this node and the voters that have responded. */
+  QuorumPolicy policy() {
+    return state.policy().orNewer(reportedPolicy);
+  }
+
+  /**
+   * Records the policy in a reply. A non-voter may belong to another cluster, so its policy is
+   * ignored.
+   */
+  void recordPolicy(Peer from, Reply reply) {
+    QuorumPolicy theirs = reply.policy();
+    if (theirs != null && isVoter(from)) {
+      reportedPolicy = reportedPolicy.orNewer(theirs);
+    }
+  }
+
+  /** Whether there are other nodes, and none has replied with a release that has no policies. */
+  boolean supportsPolicy() {
+    return !isAlone()
+        && peers.stream()
+            .allMatch(peer -> peer.voteReply == null || peer.voteReply.policy() != null);
+  }
+
+  /**
+   * Whether the leader responds, and enough nodes that this one could serve writes with the default
+   * quorum.
+   */
+  boolean canTakeOver() {
+    int needed = Math.max(members.writeQuorum(), policy().minimumOr(settings.minWriteQuorum()));
+    return leader() != null
+        && eligiblePeers(peer -> peer.preVoteReply, reply -> true).size() >= needed;
   }
 
   /** Whether the peer is an incoming or an outgoing voter. */

@@ -2,6 +2,7 @@ package io.quorate.core.election;
 
 import io.quorate.core.follower.Follower;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.LeaderLimits;
@@ -35,6 +36,12 @@ final class PreVote {
   private final LeaderLimits limits;
   private final Outbox outbox;
   private final long sinceNanos;
+
+  /**
+   * Since when a quorum is free to vote; {@link Long#MAX_VALUE} while none is. Turns count from
+   * here, as on every candidate.
+   */
+  private long winnableSinceNanos = Long.MAX_VALUE;
 
   private Tally votes;
   private String reason = "starting the pre-vote";
@@ -74,13 +81,19 @@ final class PreVote {
         outbox.heartbeat(
             peer.index,
             peer.requestNumber,
-            Heartbeat.probe(settings.minWriteQuorum(), settings.leaseNanos()));
+            Heartbeat.probe(settings.minWriteQuorum(), settings.leaseNanos())
+                .with(new LeaderHealth(0, false, isTakeover())));
       }
     }
   }
 
+  private boolean isTakeover() {
+    return settings.cause() == ElectionSettings.Cause.TAKEOVER;
+  }
+
   void onReply(Peer from, Reply reply, long nowNanos) {
     from.preVoteReply = reply;
+
     from.roundTripNanos = nowNanos - from.sentNanos;
     from.retryWhenLeaseEnds(reply, nowNanos);
   }
@@ -88,7 +101,7 @@ final class PreVote {
   Verdict decide(long nowNanos) {
     Peer successor =
         switch (settings.cause()) {
-          case PROMOTION_OR_TRANSFER -> null;
+          case PROMOTION_OR_TRANSFER, TAKEOVER -> null;
           case LED_LAST, MEMBERSHIP_CHANGE -> electorate.successor();
           case TIMEOUT, ADDRESS_CHANGE -> electorate.leader();
         };
@@ -106,13 +119,16 @@ final class PreVote {
     }
     Tally reachable = electorate.reachable();
     reason = electorate.describeShortfall(reachable, "can reach", peer -> peer.preVoteReply);
+    boolean enough = reachable.isEnough() && (!isTakeover() || electorate.canTakeOver());
+    Tally free = electorate.freeToVote(settings.resigned(), localVoter.leaseLeftNanos(nowNanos));
+    boolean winnable = enough && free.isEnough();
+    winnableSinceNanos = winnable ? Math.min(winnableSinceNanos, nowNanos) : Long.MAX_VALUE;
     boolean waited = settings.hasWaited(sinceNanos, limits, nowNanos);
-    if ((!electorate.allRespondedOrFailed() && !waited) || !isOwnTurn(nowNanos)) {
+    if (!electorate.allRespondedOrFailed() && !waited && !mayIgnoreSilentPeers(nowNanos)) {
       return Verdict.PENDING;
     }
     boolean waitIsOver = electorate.allResponded() || waited;
-    boolean enough = reachable.isEnough();
-    Tally free = electorate.freeToVote(settings.resigned(), localVoter.leaseLeftNanos(nowNanos));
+
     if (awaitsLearner(nowNanos)) {
       return Verdict.PENDING;
     }
@@ -121,10 +137,8 @@ final class PreVote {
       reason = rejection;
       return Verdict.LOST;
     }
-    if (electorate.isNewCluster()
-        || (enough && free.isEnough())
-        || (settings.force() && waitIsOver)) {
-      return Verdict.WON;
+    if (electorate.isNewCluster() || winnable || (settings.force() && waitIsOver)) {
+      return isOwnTurn(nowNanos) ? Verdict.WON : Verdict.PENDING;
     }
     if (enough) {
       // Voting for itself would depose the current leader, so wait until a quorum is free to vote.
@@ -140,6 +154,22 @@ final class PreVote {
     }
     votes = reachable;
     return Verdict.LOST;
+  }
+
+  /**
+   * After an election timeout, the old leader is expected to stay silent, and gets only a quarter
+   * of a turn to respond.
+   */
+  private boolean mayIgnoreSilentPeers(long nowNanos) {
+    return settings.cause() == ElectionSettings.Cause.TIMEOUT
+        && nowNanos - sinceNanos >= turnNanos() / 4;
+  }
+
+  /** The time that one candidate gets to win. */
+  private long turnNanos() {
+    return Math.min(
+        limits.linkTimeoutNanos(),
+        Math.max(limits.heartbeatNanos(), ROUND_TRIPS_TO_WIN * electorate.maxRoundTripNanos()));
   }
 
   /** Whether the new learner may still respond. It gets as much time as any slow peer. */
@@ -159,36 +189,25 @@ final class PreVote {
       return null;
     }
     Reply reply = learner.preVoteReply;
-    if (reply == null) {
-      return learner.name + " " + learner.describeSilence();
-    } else if (reply.verdict() != Reply.Verdict.ACCEPTED) {
-      return learner.name + " " + Peer.describeRefusal(reply);
-    } else if (electorate.isVoterProcess(reply.process())) {
-      return learner.name + " is in this cluster already, under another name";
-    } else if (reply.leading()) {
-      return learner.name + " is the leader of another cluster";
-    }
-    // A removed node's data is expendable, and may be older than any remembered ancestor.
-    return reply.isUninitialised() || reply.removed() || state.descendsFrom(reply.leadership())
-        ? null
-        : learner.name + " holds data of another cluster: empty its DATA_DIR first";
+    String rejection =
+        reply == null
+            ? learner.describeSilence()
+            : JoinRules.rejection(reply, state, electorate.isVoterProcess(reply.process()));
+    return rejection == null ? null : learner.name + " " + rejection;
   }
 
   /**
-   * Staggers candidates after an election timeout. More up-to-date nodes go first, each with time
+   * Staggers candidates that suspect their leader. More up-to-date nodes go first, each with time
    * to win before the next one starts. Jitter separates nodes that reach different peers and so
    * compute the same rank.
    */
   private boolean isOwnTurn(long nowNanos) {
-    if (settings.cause() != ElectionSettings.Cause.TIMEOUT) {
+    if (!settings.cause().isSuspicion()) {
       return true;
     }
-    long turnNanos =
-        Math.min(
-            limits.linkTimeoutNanos(),
-            Math.max(limits.heartbeatNanos(), ROUND_TRIPS_TO_WIN * electorate.maxRoundTripNanos()));
-    long jitterNanos = Math.floorMod(settings.leadershipId(), turnNanos / 2 + 1);
-    return nowNanos - sinceNanos >= electorate.peersAhead() * turnNanos + jitterNanos;
+    long turnNanos = turnNanos();
+    long jitterNanos = Math.floorMod(settings.leadershipId(), turnNanos / 4 + 1);
+    return nowNanos - winnableSinceNanos >= electorate.peersAhead() * turnNanos + jitterNanos;
   }
 
   private String describeLeases() {

@@ -125,6 +125,7 @@ final class VoteCollector {
   /** Handles the reply to a vote request. */
   void onReply(Peer from, Reply reply, long nowNanos) {
     from.voteReply = reply;
+    electorate.recordPolicy(from, reply);
     from.voteRequestedNanos = from.sentNanos;
     from.retryWhenLeaseEnds(reply, nowNanos);
     if (reply.verdict() == Reply.Verdict.ACCEPTED) {

@@ -56,9 +56,9 @@ public final class Follower {
   private boolean caughtUp;
 
   /**
-   * @param minWriteQuorum the minimum write quorum, the same on all nodes
-   * @param leaseNanos the duration of the lease that each reply gives the leader, the same on all
-   *     nodes
+   * @param minWriteQuorum the minimum write quorum with which the cluster was created, the same on
+   *     all nodes
+   * @param leaseNanos the longest lease that a reply gives the leader, the same on all nodes
    * @param priorLeaseNanos how long a lease that an earlier process gave may still run
    * @param startNanos when this process began
    */
@@ -83,10 +83,11 @@ public final class Follower {
     if (heartbeat.leadership().equals(Leadership.NONE)) {
       return reply(Reply.Verdict.ACCEPTED, nowNanos);
     }
-    if (!follow(heartbeat)) {
+    if (!accepts(heartbeat)) {
       return reply(Reply.Verdict.OTHER_LEADERSHIP, nowNanos);
     }
-    lease.renew(heartbeat.leadership(), leaseNanos, nowNanos);
+    follow(heartbeat);
+    lease.renew(heartbeat.leadership(), heartbeat.requestedLeaseNanos(), nowNanos);
     if (hasEnteredEpoch()) {
       state.store().receipts().forgetThrough(heartbeat.receiptFloor());
     }
@@ -105,22 +106,26 @@ public final class Follower {
   }
 
   /**
-   * Follows a newer leadership if it was elected or this node is empty, so that data of another
-   * leadership is never merged or wiped silently. If this node voted for another candidate in the
-   * same epoch, that candidate has lost, because a majority elected this leader.
+   * Whether this node follows the heartbeat's sender. It follows a newer leadership if that was
+   * elected or this node is empty, so that data of another leadership is never merged or wiped
+   * silently. If this node voted for another candidate in the same epoch, that candidate has lost,
+   * because a majority elected this leader.
    */
-  private boolean follow(Heartbeat heartbeat) {
+  public boolean accepts(Heartbeat heartbeat) {
+    long epoch = heartbeat.leadership().epoch();
+    boolean newer = epoch > state.votedFor().epoch();
+    boolean won =
+        epoch == state.votedFor().epoch()
+            && heartbeat.elected()
+            && epoch > state.epochState().leadership().epoch();
+    return heartbeat.leadership().equals(state.votedFor())
+        || (newer && (heartbeat.elected() || state.isEmpty()))
+        || won;
+  }
+
+  private void follow(Heartbeat heartbeat) {
     Leadership leadership = heartbeat.leadership();
     if (!leadership.equals(state.votedFor())) {
-      long epoch = leadership.epoch();
-      boolean newer = epoch > state.votedFor().epoch();
-      boolean won =
-          epoch == state.votedFor().epoch()
-              && heartbeat.elected()
-              && epoch > state.epochState().leadership().epoch();
-      if (!(newer && (heartbeat.elected() || state.isEmpty())) && !won) {
-        return false;
-      }
       state.voteFor(leadership);
     }
     if (entersAtOnce(heartbeat)) {
@@ -134,7 +139,6 @@ public final class Follower {
     if (caughtUpVersion == UNKNOWN && heartbeat.process().equals(process)) {
       caughtUpVersion = heartbeat.lastVersion();
     }
-    return true;
   }
 
   /**

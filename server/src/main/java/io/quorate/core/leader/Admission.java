@@ -15,19 +15,19 @@ final class Admission {
 
   private final Disk disk;
   private final LeaderLimits limits;
-  private final int minWriteQuorum;
+  private final MinimumQuorum minimum;
   private final AppendedWrites writes;
   private final Followers followers;
 
   Admission(
       Disk disk,
       LeaderLimits limits,
-      int minWriteQuorum,
+      MinimumQuorum minimum,
       AppendedWrites writes,
       Followers followers) {
     this.disk = disk;
     this.limits = limits;
-    this.minWriteQuorum = minWriteQuorum;
+    this.minimum = minimum;
     this.writes = writes;
     this.followers = followers;
   }
@@ -62,10 +62,21 @@ final class Admission {
               + followers.size()
               + " followers");
     }
-    if (required > 0 && required < minWriteQuorum) {
+    if (required > 0 && required < minimum.fixed()) {
       return new Refusal(
           Refusal.Kind.IMPOSSIBLE_QUORUM,
-          "w=" + required + " was requested, but the minimum write quorum is " + minWriteQuorum);
+          "w=" + required + " was requested, but the minimum write quorum is " + minimum.fixed());
+    }
+    if (required > 0 && required < minimum.enforced()) {
+      return new Refusal(
+          Refusal.Kind.TOO_FEW_CONNECTED,
+          "w="
+              + required
+              + " was requested, but the minimum write quorum is "
+              + minimum.enforced()
+              + ", and lowering it takes "
+              + minimum.commitQuorum()
+              + " followers");
     }
     int connected = followers.connected(nowNanos);
     if (connected < required) {
@@ -134,11 +145,11 @@ final class Admission {
           Refusal.Kind.TOO_MANY_WAITING,
           "unconfirmed writes take " + pending.sizeBytes() + " bytes of " + limits.pendingBytes());
     }
-    if (pending.overdue() >= limits.overdueWrites() && required > followers.streaming()) {
+    int overdue = pending.overdue() + writes.underReplicated();
+    if (overdue >= limits.overdueWrites() && required > followers.streaming()) {
       return new Refusal(
           Refusal.Kind.TOO_MANY_WAITING,
-          pending.overdue()
-              + " writes are past their deadline and unconfirmed, which is the limit");
+          overdue + " writes are past their deadline and unconfirmed, which is the limit");
     }
     return null;
   }

@@ -29,6 +29,7 @@ final class AppendedWrites {
   private final Backlog backlog;
 
   private final PendingWrites pending = new PendingWrites();
+  private final UnderReplicatedWrites underReplicated = new UnderReplicatedWrites();
   private final UnmetConditions unmet;
   private final DuplicateRequests duplicates = new DuplicateRequests();
   private Consumer<Mutation> confirmListener = mutation -> {};
@@ -42,6 +43,9 @@ final class AppendedWrites {
   private final ArrayDeque<Write> unpersisted = new ArrayDeque<>();
 
   private long persistedPosition;
+
+  /** How many pending writes delete an expired value. */
+  private int pendingExpiries;
 
   /** All versions that this leader assigns are above this one. */
   private final long startVersion;
@@ -115,7 +119,7 @@ final class AppendedWrites {
       return false;
     }
     boolean inherited = original.epoch() != epoch();
-    Write write = inherited ? null : pending.get(original.version());
+    Write write = inherited ? null : withoutQuorum(original.version());
     if (!receipt.fingerprint().equals(idempotency.fingerprint())) {
       request.waiter().refused(Refusal.payloadMismatch(idempotency.id(), original.revision()));
       return true;
@@ -137,6 +141,12 @@ final class AppendedWrites {
           original, followers.ackMaskOf(original.version()), request);
     }
     return true;
+  }
+
+  /** The write that contains this version, if it has not reached its quorum. */
+  private @Nullable Write withoutQuorum(long version) {
+    Write write = pending.covering(version);
+    return write != null ? write : underReplicated.covering(version);
   }
 
   /** Records which followers hold all inherited writes: bit f is set for follower f. */
@@ -162,6 +172,7 @@ final class AppendedWrites {
     var attributes = new Attributes(required, 0, true, 0, null, false);
     Mutation delete = new Mutation(key, null, epoch(), backlog.last() + 1, attributes);
     Write write = new Write(List.of(delete), required, deadlineNanos, Waiter.NONE);
+    pendingExpiries++;
     append(write);
     return write;
   }
@@ -197,22 +208,57 @@ final class AppendedWrites {
     }
   }
 
+  boolean isPersisted(long position) {
+    return position <= persistedPosition;
+  }
+
   private void confirm(Write write) {
+    makeVisible(write);
+    complete(write);
+  }
+
+  /** Shows the write to confirmed reads, conditions and watches. */
+  private void makeVisible(Write write) {
     pending.remove(write);
+    pendingExpiries -= write.isExpiry() ? 1 : 0;
     List<Mutation> mutations = write.mutations();
     if (mutations.size() == 1) {
       store.confirm(mutations.get(0));
     } else {
       store.confirmBatch(mutations);
     }
+    for (Mutation mutation : mutations) {
+      unmet.onConfirmed(mutation);
+      confirmListener.accept(mutation);
+    }
+  }
+
+  /** Reports that the write has reached its quorum. */
+  private void complete(Write write) {
     if (write.writeQuorum() > 0) {
       completions.count(write.writeQuorum(), write.decidingFollower());
     }
     write.confirm();
     duplicates.onCompleted(write, Waiter.Outcome.CONFIRMED);
-    for (Mutation mutation : mutations) {
-      unmet.onConfirmed(mutation);
-      confirmListener.accept(mutation);
+  }
+
+  /**
+   * Makes the timed-out writes visible that cannot reach their quorum now, and that every later
+   * leader would inherit.
+   *
+   * @param streaming how many voters are streaming
+   * @param minimum the minimum write quorum
+   */
+  void releaseStuck(int streaming, int minimum) {
+    if (pending.overdue() == 0 || pending.largestQuorum() <= streaming) {
+      return;
+    }
+    for (Write write : pending.between(0, Long.MAX_VALUE)) {
+      boolean stuck = write.isOverdue() && write.writeQuorum() > streaming;
+      if (stuck && write.acknowledgements() >= minimum && write.isPersisted(persistedPosition)) {
+        makeVisible(write);
+        underReplicated.add(write);
+      }
     }
   }
 
@@ -237,7 +283,7 @@ final class AppendedWrites {
 
   /** Counts a voter's acknowledgement, and confirms the write if that completes its quorum. */
   private void acknowledge(int follower, Write write) {
-    if ((voterMask >> follower & 1) != 0) {
+    if (isVoter(follower)) {
       write.acknowledge(follower);
       confirmWhenReady(write);
     }
@@ -248,6 +294,8 @@ final class AppendedWrites {
     Write write = pending.get(version);
     if (write != null) {
       acknowledge(follower, write);
+    } else {
+      acknowledgeUnderReplicated(follower, version - 1, version);
     }
   }
 
@@ -256,6 +304,24 @@ final class AppendedWrites {
     for (Write write : pending.between(after, through)) {
       acknowledge(follower, write);
     }
+    acknowledgeUnderReplicated(follower, after, through);
+  }
+
+  private void acknowledgeUnderReplicated(int follower, long after, long through) {
+    if (underReplicated.size() == 0 || !isVoter(follower)) {
+      return;
+    }
+    for (Write write : underReplicated.between(after, through)) {
+      write.acknowledge(follower);
+      if (write.hasQuorum()) {
+        underReplicated.remove(write);
+        complete(write);
+      }
+    }
+  }
+
+  private boolean isVoter(int follower) {
+    return (voterMask >> follower & 1) != 0;
   }
 
   /** Withdraws a follower's acknowledgements of pending writes, because its process has changed. */
@@ -263,6 +329,7 @@ final class AppendedWrites {
     for (Write write : pending.between(0, Long.MAX_VALUE)) {
       write.withdraw(follower);
     }
+    underReplicated.between(0, Long.MAX_VALUE).forEach(write -> write.withdraw(follower));
   }
 
   NodeState state() {
@@ -280,6 +347,18 @@ final class AppendedWrites {
   /** How many requests are still waiting within their deadline. */
   int waiting() {
     return pending.waiting() + unmet.size() + duplicates.size();
+  }
+
+  int underReplicated() {
+    return underReplicated.size();
+  }
+
+  int pendingExpiries() {
+    return pendingExpiries;
+  }
+
+  boolean isServing() {
+    return serving;
   }
 
   PendingWrites pending() {
@@ -344,6 +423,9 @@ final class AppendedWrites {
       return new WriteView(write.from(version).get(0), write.writeQuorum(), false);
     }
     Mutation mutation = backlog.get(version);
-    return mutation == null ? null : new WriteView(mutation, backlog.required(version), true);
+    return mutation == null
+        ? null
+        : new WriteView(
+            mutation, backlog.required(version), underReplicated.covering(version) == null);
   }
 }

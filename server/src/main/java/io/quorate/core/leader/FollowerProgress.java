@@ -2,6 +2,7 @@ package io.quorate.core.leader;
 
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionSet;
 import io.quorate.core.message.Reply;
@@ -36,6 +37,17 @@ public final class FollowerProgress {
    * with an older one.
    */
   boolean storedMembership;
+
+  /**
+   * The newest policy that the follower has stored while it followed this leader with intact data.
+   */
+  QuorumPolicy storedPolicy = QuorumPolicy.NONE;
+
+  /**
+   * Whether the follower's latest reply to a heartbeat came from a release that has quorum
+   * policies.
+   */
+  boolean supportsPolicy;
 
   /** Whether the follower is being removed. It then gets only heartbeats, which notify it. */
   boolean leaving;
@@ -84,10 +96,19 @@ public final class FollowerProgress {
   long heartbeatSentNanos;
 
   /**
-   * The start of the follower's lease: the send time of the latest heartbeat to which it replied
-   * with its data intact. Null before the first.
+   * The send time of the latest heartbeat to which the follower replied with its data intact. Null
+   * before the first.
    */
   @Nullable Long leaseFromNanos;
+
+  /** The lease that the latest heartbeat requested. */
+  long requestedLeaseNanos;
+
+  /** When the follower's lease expires; {@link Long#MIN_VALUE} if it has given none. */
+  long leaseUntilNanos = Long.MIN_VALUE;
+
+  /** The longest recent round trip of a heartbeat. Decays with each reply. */
+  long roundTripNanos;
 
   long nextHeartbeatNanos;
 
@@ -148,6 +169,8 @@ public final class FollowerProgress {
     if (process == null || process.incarnation() != newProcess.incarnation()) {
       interrupted = null;
       leaseFromNanos = null;
+      leaseUntilNanos = Long.MIN_VALUE;
+      storedPolicy = QuorumPolicy.NONE;
       storedMembership = false;
     }
     process = newProcess;

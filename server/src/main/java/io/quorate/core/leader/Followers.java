@@ -3,14 +3,17 @@ package io.quorate.core.leader;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.state.ElectionQuorum;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.state.SnapshotReader;
 import io.quorate.core.view.FollowerState;
 import io.quorate.core.view.FollowerView;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The progress of all of a leader's followers, and the quorum queries over it. */
@@ -29,6 +32,8 @@ public final class Followers {
 
   private final AppendedWrites writes;
   private final long linkTimeoutNanos;
+
+  /** The minimum write quorum unless the cluster has a policy. */
   private final int minWriteQuorum;
 
   Followers(
@@ -120,11 +125,7 @@ public final class Followers {
 
   /** How many voters have entered the leader's epoch. */
   int entered() {
-    int entered = 0;
-    for (FollowerProgress follower : voters) {
-      entered += follower.entered ? 1 : 0;
-    }
-    return entered;
+    return count(follower -> follower.entered);
   }
 
   /** Whether no candidate with an older membership can win an election. */
@@ -140,39 +141,85 @@ public final class Followers {
   }
 
   /**
-   * The latest time such that at least {@code count} voters have replied to a heartbeat sent then
-   * or later; null if fewer have replied at all.
+   * Until when at least {@code count} voters have given a lease: {@link Long#MIN_VALUE} if fewer
+   * have given one, and {@link Long#MAX_VALUE} if the count is 0.
    */
-  @Nullable Long leaseStartNanos(int count) {
-    List<Long> sent = new ArrayList<>();
+  long leaseUntilNanos(int count) {
+    if (count == 0) {
+      return Long.MAX_VALUE;
+    }
+    long[] ends = new long[voters.size()];
+    Arrays.setAll(ends, voter -> voters.get(voter).leaseUntilNanos);
+    Arrays.sort(ends);
+    return ends[ends.length - count];
+  }
+
+  /** How many voters have stored this policy or a newer one. */
+  int storing(QuorumPolicy policy) {
+    return count(follower -> !policy.isNewerThan(follower.storedPolicy));
+  }
+
+  /** How many voters have entered the epoch and acknowledged all versions through this one. */
+  int holding(long version) {
+    return count(follower -> follower.entered && follower.acknowledged.through() >= version);
+  }
+
+  /** How many voters have sent any reply within this time. */
+  int responding(long nowNanos, long withinNanos) {
+    return count(follower -> follower.contacted && !follower.isSilent(nowNanos, withinNanos));
+  }
+
+  private int count(Predicate<FollowerProgress> condition) {
+    int count = 0;
     for (FollowerProgress follower : voters) {
-      if (follower.leaseFromNanos != null) {
-        sent.add(follower.leaseFromNanos);
+      count += condition.test(follower) ? 1 : 0;
+    }
+    return count;
+  }
+
+  /** The name of a follower that is not known to support quorum policies; null if all are. */
+  public @Nullable String withoutPolicySupport() {
+    return all.stream()
+        .filter(follower -> !follower.leaving && !follower.supportsPolicy)
+        .map(follower -> follower.name)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Makes the next heartbeat to each connected follower due at once. */
+  public void requestHeartbeats(long nowNanos) {
+    for (FollowerProgress follower : all) {
+      if (follower.state != FollowerState.PROBING) {
+        follower.nextHeartbeatNanos = nowNanos;
       }
     }
-    sent.sort(Comparator.reverseOrder());
-    return sent.size() < count ? null : sent.get(count - 1);
+  }
+
+  /**
+   * Whether the follower has replied, with its data intact, to a heartbeat sent at this time or
+   * later.
+   */
+  public boolean hasRespondedSince(int follower, long sinceNanos) {
+    Long sentNanos = get(follower).leaseFromNanos;
+    return sentNanos != null && sentNanos >= sinceNanos;
+  }
+
+  /** Whether a follower has this process's data directory. */
+  public boolean includesDataOf(ProcessIdentity process) {
+    return all.stream().anyMatch(follower -> !follower.leaving && follower.sharesDataWith(process));
   }
 
   /**
    * How many voters other than {@code except} have replied to a heartbeat sent at this time or
    * later.
    */
-  int respondedSince(long sinceNanos, FollowerProgress except) {
-    int responded = 0;
-    for (FollowerProgress follower : voters) {
-      Long sentNanos = follower.leaseFromNanos;
-      responded += follower != except && sentNanos != null && sentNanos >= sinceNanos ? 1 : 0;
-    }
-    return responded;
+  int respondedSince(long sinceNanos, @Nullable FollowerProgress except) {
+    return count(follower -> follower != except && hasRespondedSince(follower.index, sinceNanos));
   }
 
-  int streaming() {
-    int streaming = 0;
-    for (FollowerProgress follower : voters) {
-      streaming += follower.state == FollowerState.STREAMING ? 1 : 0;
-    }
-    return streaming;
+  /** How many voters get each write as soon as it is appended. */
+  public int streaming() {
+    return count(follower -> follower.state == FollowerState.STREAMING);
   }
 
   public int connected(long nowNanos) {
@@ -274,6 +321,12 @@ public final class Followers {
         available += follower.entered && isConnected(follower, nowNanos) ? 1 : 0;
       }
     }
-    return available - ElectionQuorum.needed(voterCount, minWriteQuorum);
+    return available
+        - ElectionQuorum.needed(voterCount, writes.state().policy().minimumOr(minWriteQuorum));
+  }
+
+  /** How many voters are connected and have entered the epoch. */
+  int available(long nowNanos) {
+    return count(follower -> follower.entered && isConnected(follower, nowNanos));
   }
 }

@@ -19,10 +19,11 @@ import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.ServingState;
-import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
+import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.LeaderLoad;
 import io.quorate.core.view.LeaderStatus;
+import io.quorate.core.view.QuorumStatus;
 import io.quorate.core.view.WriteView;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,9 +42,6 @@ public final class Leader {
   /** The maximum number of followers. */
   public static final int MAX_FOLLOWERS = 63;
 
-  /** The maximum number of expired values that one call examines. */
-  private static final int MAX_EXPIRIES_PER_CALL = 1_000;
-
   private final LeaderSettings settings;
   private final LeaderLimits limits;
   private final ClusterClock clock;
@@ -52,10 +50,12 @@ public final class Leader {
   private final Retention retention;
   private final LeadershipClaim claim;
   private final Followers followers;
+  private final MinimumQuorum minimum;
+  private final QuorumContact contact;
+  private final Expirer expirer;
   private final Replicator replicator;
   private final Admission admission;
   private boolean stopped;
-  private boolean serving;
 
   /**
    * A leader without disks. It starts empty, and must poll its followers before it claims an epoch.
@@ -144,10 +144,14 @@ public final class Leader {
             writes,
             limits.linkTimeoutNanos(),
             settings.minWriteQuorum());
+    this.minimum = new MinimumQuorum(writes, followers, settings, nowNanos);
+    this.contact = new QuorumContact(settings, limits, writes, followers, minimum, nowNanos);
     this.replicator =
-        new Replicator(claim, settings, writes, retention, followers, outbox, limits, numbers);
-    this.admission =
-        new Admission(state.disk(), limits, settings.minWriteQuorum(), writes, followers);
+        new Replicator(
+            claim, settings, writes, retention, followers, contact, outbox, limits, numbers);
+    this.admission = new Admission(state.disk(), limits, minimum, writes, followers);
+    this.expirer =
+        new Expirer(writes, followers, minimum, admission, clock, limits, this::replicate);
   }
 
   private static List<FollowerProgress> progress(Membership members, LeaderLimits limits) {
@@ -181,6 +185,9 @@ public final class Leader {
       return;
     }
     Refusal refusal = admission.refusal(request, nowNanos);
+    if (refusal == null) {
+      refusal = expirer.deleteBeforeConditions(request, nowNanos);
+    }
     if (refusal != null) {
       request.waiter().refused(refusal);
     } else if (writes.checkConditions(request)) {
@@ -194,29 +201,22 @@ public final class Leader {
   }
 
   /**
-   * Deletes as many expired values as the limits allow, and leaves the rest for later calls. Each
-   * delete needs the quorum of the value's own write, or all followers if there are fewer. Call it
-   * every few milliseconds to tens of milliseconds while writes are accepted.
+   * Deletes as many expired values as the limits allow, and leaves the rest for later calls. Call
+   * it every few milliseconds to tens of milliseconds while writes are accepted.
    */
   public void deleteExpired(long nowNanos) {
-    if (!isServing()) {
-      return;
-    }
-    for (Key expired :
-        state.store().expiries().due(clock.millis(nowNanos), MAX_EXPIRIES_PER_CALL)) {
-      int required = expiryQuorum(expired);
-      if (admission.refusal(required, nowNanos) == null) {
-        replicate(writes.appendExpiry(expired, required, nowNanos + limits.linkTimeoutNanos()));
-      }
+    if (isServing()) {
+      expirer.deleteDue(nowNanos);
     }
   }
 
-  private int expiryQuorum(Key expired) {
-    int required =
-        state.store().newest(expired) instanceof Entry.Expiring expiring ? expiring.required() : 0;
-    return required == 0
-        ? 0
-        : Math.min(Math.max(required, settings.minWriteQuorum()), followers.size());
+  /**
+   * Deletes this key's value ahead of the others, if it has expired and the limits allow a write.
+   */
+  public void deleteIfExpired(Key key, long nowNanos) {
+    if (isServing()) {
+      expirer.deleteIfExpired(key, nowNanos);
+    }
   }
 
   /**
@@ -231,6 +231,7 @@ public final class Leader {
     retention.forgetReceipts(clock.millis(nowNanos));
     advance(nowNanos);
     replicator.tick(nowNanos);
+    writes.releaseStuck(followers.streaming(), minimum.enforced());
     retention.collectTombstones(followers.minAcknowledged(), followers::isNeededBySnapshot);
   }
 
@@ -243,15 +244,20 @@ public final class Leader {
       state.enterEpoch(new EpochState(claim.leadership(), 0, true, false, List.of()));
       replicator.heartbeatAll(nowNanos);
     }
-    if (!serving
+    minimum.advance(nowNanos);
+    if (!writes.isServing()
         && claim.hasEpoch()
-        && followers.entered() >= settings.servingQuorum(followers.size())
-        && followers.isMembershipCommitted()) {
-      serving = true;
+        && followers.entered() >= servingQuorum()
+        && followers.isMembershipCommitted()
+        && minimum.allowsServing()) {
       leaveJointConfig();
       writes.startServing(claim.leadership().epoch());
     }
     writes.setPriorEpochAckMask(followers.ackMaskOf(settings.startVersion()));
+  }
+
+  private int servingQuorum() {
+    return settings.servingQuorum(followers.size(), minimum.enforced());
   }
 
   /**
@@ -291,12 +297,15 @@ public final class Leader {
    * is needed.
    */
   public long readableUntilNanos() {
-    int needed = settings.leaseQuorum(followers.size());
-    if (needed == 0) {
-      return Long.MAX_VALUE;
-    }
-    Long sentNanos = followers.leaseStartNanos(needed);
-    return sentNanos == null ? Long.MIN_VALUE : sentNanos + settings.leaseNanos();
+    return contact.readableUntilNanos();
+  }
+
+  /**
+   * Whether enough followers to block an election have responded within the full lease duration.
+   * The read lease may be shorter, and have expired.
+   */
+  public boolean hasQuorumContact(long nowNanos) {
+    return contact.hasQuorumContact(nowNanos);
   }
 
   /** Handles the reply to an append. */
@@ -370,7 +379,7 @@ public final class Leader {
 
   /** Whether this leader accepts reads and writes. */
   public boolean isServing() {
-    return serving && !stopped;
+    return writes.isServing() && !stopped;
   }
 
   public ServingState servingState() {
@@ -380,13 +389,28 @@ public final class Leader {
     if (!claim.hasEpoch()) {
       return claim.servingState();
     }
-    if (serving) {
+    if (writes.isServing()) {
       return ServingState.Basic.SERVING;
     }
-    int needed = settings.servingQuorum(followers.size());
-    return followers.entered() >= needed
-        ? followers.awaitingMembership()
-        : new ServingState.AwaitingEpoch(claim.leadership().epoch(), followers.entered(), needed);
+    if (followers.entered() < servingQuorum()) {
+      return new ServingState.AwaitingEpoch(
+          claim.leadership().epoch(), followers.entered(), servingQuorum());
+    }
+    return followers.isMembershipCommitted()
+        ? minimum.awaitingPolicy()
+        : followers.awaitingMembership();
+  }
+
+  public MinimumQuorum minimum() {
+    return minimum;
+  }
+
+  public FaultTolerance faultTolerance(long nowNanos) {
+    return new FaultTolerance(
+        followers.size() + 1,
+        followers.available(nowNanos) + 1,
+        minimum.defaultQuorum(),
+        QuorumStatus.of(state.policy(), settings.minWriteQuorum()));
   }
 
   /** What this leader knows about its followers. */

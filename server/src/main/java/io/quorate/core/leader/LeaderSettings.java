@@ -3,6 +3,7 @@ package io.quorate.core.leader;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.ElectionQuorum;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param startVersion the version at which the leadership began
  * @param elected whether the leader won an election, rather than finding its followers empty
  * @param unclean whether confirmed writes of earlier epochs may have been lost
- * @param minWriteQuorum the minimum write quorum; 0 without followers
- * @param leaseNanos how long a reply to a heartbeat allows confirmed reads; 0 if they need no lease
+ * @param minWriteQuorum the minimum write quorum with which the cluster was created
+ * @param leaseNanos the longest time that a reply to a heartbeat allows confirmed reads; 0 if they
+ *     need no lease
+ * @param forced whether the election lacked a quorum
  * @param merged the incarnations whose data, if they had any, is fully contained in the leader's
  *     initial state
  */
@@ -26,11 +29,14 @@ public record LeaderSettings(
     boolean unclean,
     int minWriteQuorum,
     long leaseNanos,
+    AvailabilitySettings availability,
+    boolean forced,
     Set<Long> merged) {
 
   /** For a leader that begins empty, with empty followers. */
   static LeaderSettings inMemory(ProcessIdentity process, int minWriteQuorum) {
-    return new LeaderSettings(process, 0, false, false, minWriteQuorum, 0, Set.of());
+    return new LeaderSettings(
+        process, 0, false, false, minWriteQuorum, 0, AvailabilitySettings.FIXED, false, Set.of());
   }
 
   boolean containsDataOf(ProcessIdentity process) {
@@ -38,8 +44,8 @@ public record LeaderSettings(
   }
 
   /** How many followers must have entered the epoch before the leader serves. */
-  int servingQuorum(int followers) {
-    return elected ? Math.min(minWriteQuorum, followers) : 0;
+  int servingQuorum(int followers, int minimum) {
+    return elected ? Math.min(minimum, followers) : 0;
   }
 
   /**
@@ -52,15 +58,12 @@ public record LeaderSettings(
     }
     long outgoing = members.config().outgoing();
     boolean isLeaderNew = !JointConfig.contains(outgoing, members.self());
-    return ElectionQuorum.blocking(Long.bitCount(outgoing) - 1, minWriteQuorum)
-        + (isLeaderNew ? 1 : 0);
-  }
-
-  /**
-   * How many followers' leases it takes to block every election. The leader itself does not vote
-   * while it leads.
-   */
-  int leaseQuorum(int followers) {
-    return leaseNanos == 0 ? 0 : ElectionQuorum.blocking(followers, minWriteQuorum);
+    int followers = Long.bitCount(outgoing) - 1;
+    // A node that missed the change may know a policy with a higher minimum.
+    int blocking =
+        members.policy().isSet()
+            ? ElectionQuorum.blockingAnyMajority(followers)
+            : ElectionQuorum.blocking(followers, minWriteQuorum);
+    return blocking + (isLeaderNew ? 1 : 0);
   }
 }

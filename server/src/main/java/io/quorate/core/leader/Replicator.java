@@ -2,9 +2,11 @@ package io.quorate.core.leader;
 
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
@@ -30,11 +32,14 @@ import org.jspecify.annotations.Nullable;
  * A streaming follower returns to PROBING for the same reasons as one that is catching up.
  */
 final class Replicator {
+  /** With each reply, a follower's longest recent round trip shrinks by one part in this many. */
+  private static final int ROUND_TRIP_DECAY = 4;
 
   private final LeadershipClaim claim;
   private final AppendedWrites writes;
   private final Retention retention;
   private final Followers followers;
+  private final QuorumContact contact;
   private final CatchUp catchUp;
   private final Outbox outbox;
   private final LeaderLimits limits;
@@ -48,6 +53,7 @@ final class Replicator {
       AppendedWrites writes,
       Retention retention,
       Followers followers,
+      QuorumContact contact,
       Outbox outbox,
       LeaderLimits limits,
       RequestNumbers numbers) {
@@ -56,6 +62,7 @@ final class Replicator {
     this.writes = writes;
     this.retention = retention;
     this.followers = followers;
+    this.contact = contact;
     this.catchUp = new CatchUp(claim, writes, retention, outbox, limits, numbers);
     this.outbox = outbox;
     this.limits = limits;
@@ -83,18 +90,22 @@ final class Replicator {
         follower.heartbeatNumber = numbers.next();
         follower.heartbeatSentNanos = nowNanos;
         follower.nextHeartbeatNanos = nowNanos + limits.heartbeatNanos();
-        outbox.heartbeat(follower.index, follower.heartbeatNumber, heartbeat(follower.process));
+        Heartbeat heartbeat = heartbeat(follower, nowNanos);
+        follower.requestedLeaseNanos = heartbeat.requestedLeaseNanos();
+        outbox.heartbeat(follower.index, follower.heartbeatNumber, heartbeat);
       }
     }
   }
 
-  private Heartbeat heartbeat(@Nullable ProcessIdentity process) {
+  private Heartbeat heartbeat(FollowerProgress follower, long nowNanos) {
+    ProcessIdentity process = follower.process;
     return claim.hasEpoch()
-        ? leaderHeartbeat(process == null ? ProcessIdentity.NONE : process)
+        ? leaderHeartbeat(
+            process == null ? ProcessIdentity.NONE : process, contact.health(follower, nowNanos))
         : Heartbeat.probe(settings.minWriteQuorum(), settings.leaseNanos());
   }
 
-  private Heartbeat leaderHeartbeat(ProcessIdentity process) {
+  private Heartbeat leaderHeartbeat(ProcessIdentity process, LeaderHealth health) {
     return new Heartbeat(
         claim.leadership(),
         process,
@@ -106,7 +117,8 @@ final class Replicator {
         retention.tombstoneFloor(),
         retention.receiptFloor(),
         settings.minWriteQuorum(),
-        settings.leaseNanos());
+        settings.leaseNanos(),
+        health);
   }
 
   /**
@@ -138,6 +150,11 @@ final class Replicator {
     }
     follower.recordContact(nowNanos);
     follower.problem = null;
+    follower.supportsPolicy = reply.policy() != null;
+    follower.roundTripNanos =
+        Math.max(
+            nowNanos - follower.heartbeatSentNanos,
+            follower.roundTripNanos - follower.roundTripNanos / ROUND_TRIP_DECAY);
     String mismatch = describeMismatch(reply.verdict());
     if (mismatch != null) {
       backOff(follower, nowNanos);
@@ -172,6 +189,7 @@ final class Replicator {
       }
       case FULL -> {
         recordLease(follower, reply);
+        recordPolicy(follower, reply);
         backOff(follower, nowNanos);
         follower.problem = Reply.NO_CAPACITY;
       }
@@ -226,6 +244,7 @@ final class Replicator {
   private void onAccepted(FollowerProgress follower, Reply reply) {
     follower.retryNanos = limits.heartbeatNanos();
     recordLease(follower, reply);
+    recordPolicy(follower, reply);
     follower.storedMembership |=
         reply.hasIntactData() && reply.votedFor().equals(claim.leadership());
     if (follower.leaving) {
@@ -253,10 +272,20 @@ final class Replicator {
     catchUp.pump(follower);
   }
 
+  private void recordPolicy(FollowerProgress follower, Reply reply) {
+    QuorumPolicy stored = reply.policy();
+    if (stored != null && reply.hasIntactData() && stored.epoch() == claim.leadership().epoch()) {
+      follower.storedPolicy = stored;
+    }
+  }
+
   /** With its reply, the follower has promised not to vote for another node during the lease. */
   private static void recordLease(FollowerProgress follower, Reply reply) {
     if (reply.hasIntactData()) {
       follower.leaseFromNanos = follower.heartbeatSentNanos;
+      follower.leaseUntilNanos =
+          Math.max(
+              follower.leaseUntilNanos, follower.heartbeatSentNanos + follower.requestedLeaseNanos);
     }
   }
 
@@ -270,9 +299,7 @@ final class Replicator {
     return !settings.elected()
         || settings.unclean()
         || settings.containsDataOf(process)
-        || (followers.isMembershipCommitted()
-            && followers.respondedSince(sinceNanos, follower)
-                >= settings.leaseQuorum(followers.size()));
+        || (followers.isMembershipCommitted() && contact.wasUnchallengedAt(sinceNanos, follower));
   }
 
   /** Records a follower's vote in a later epoch, which means that this leader must step down. */

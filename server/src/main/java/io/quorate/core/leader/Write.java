@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Write {
 
-  private final List<Mutation> mutations;
+  private List<Mutation> mutations;
 
   /** Version of the last mutation. */
   private final long version;
@@ -83,6 +83,25 @@ public final class Write {
   List<Mutation> from(long version) {
     int before = (int) (version - firstVersion());
     return before == 0 ? mutations : mutations.subList(before, mutations.size());
+  }
+
+  /** Frees the values of a write that is no longer pending. */
+  void dropValues() {
+    mutations =
+        mutations.stream()
+            .map(
+                mutation ->
+                    new Mutation(
+                        mutation.key(),
+                        null,
+                        mutation.epoch(),
+                        mutation.version(),
+                        mutation.attributes()))
+            .toList();
+  }
+
+  boolean isExpiry() {
+    return last().attributes().expiry();
   }
 
   int sizeBytes() {

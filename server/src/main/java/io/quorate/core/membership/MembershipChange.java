@@ -19,16 +19,19 @@ import org.jspecify.annotations.Nullable;
  * has caught up (Ongaro's dissertation, section 4.2.1). Owned by {@code Node}.
  *
  * <pre>
- *  IDLE --- a request, or the learner has caught up ---> DRAINING --- no write waits ---> ELECTING
- *   ^                                                      |                                 |
- *   +---- draining timed out: retry later -----------------+                                 |
- *   +---- this node leads again, with the new or the old members; or another node leads -----+
+ * IDLE -- a request, or the --&gt; CHECKING -- enough voters --&gt; DRAINING -- no write --&gt; ELECTING
+ *  ^      learner caught up        |        have responded       |         waits          |
+ *  +---- too few responded --------+                             |                        |
+ *  +---- draining timed out: retry later ------------------------+                        |
+ *  +---- this node leads again, with the new or the old members; or another node leads ---+
  * </pre>
  */
 public final class MembershipChange {
 
   private enum Stage {
     IDLE,
+    /** Heartbeats show whether this node would be re-elected. Writes continue. */
+    CHECKING,
     /** New writes are held until the pending ones have completed. */
     DRAINING,
     /** The next epoch is being elected, and writes are still held. */
@@ -56,8 +59,8 @@ public final class MembershipChange {
   /** The operator's pending request; null if there is none. */
   private @Nullable PendingRequest pending;
 
-  /** Since when writes are held. */
-  private long pausedSinceNanos;
+  /** Since when the voters are checked or, after that, writes are held. */
+  private long sinceNanos;
 
   /** How long writes have been held in total for the pending request. */
   private long pausedNanos;
@@ -80,9 +83,12 @@ public final class MembershipChange {
     this.limits = limits;
   }
 
-  /** Whether writes are held for the next epoch. */
-  private boolean isInProgress() {
-    return stage != Stage.IDLE;
+  /** Whether a request or a step is unfinished. */
+  public boolean isInProgress() {
+    Membership members = state.membership();
+    return stage != Stage.IDLE
+        || pending != null
+        || (members != null && members.config().isChanging());
   }
 
   /** Why the request would be refused now; null if it would be accepted. */
@@ -96,7 +102,7 @@ public final class MembershipChange {
     if (slot.isOccupied()) {
       return slot.rejection();
     }
-    return pending != null
+    return pending != null || stage != Stage.IDLE
         ? MembershipRules.UNDER_WAY
         : rules.rejection(request, members, leading.leader(), nowNanos);
   }
@@ -118,25 +124,61 @@ public final class MembershipChange {
   }
 
   private void beginStep(Step next, long nowNanos) {
-    stage = Stage.DRAINING;
+    stage = Stage.CHECKING;
     step = next;
-    pausedSinceNanos = nowNanos;
-    slot.occupy(Transition.MEMBERSHIP_CHANGE);
-    advance(nowNanos);
+    sinceNanos = nowNanos;
+    if (roles.current() instanceof LeaderRole leading) {
+      leading.leader().followers().requestHeartbeats(nowNanos);
+    }
+  }
+
+  /**
+   * Holds writes once the voters have shown that this node can win, so that it never gives up its
+   * epoch in vain.
+   */
+  private void checkVoters(Step next, long nowNanos) {
+    Membership members = state.membership();
+    if (!(roles.current() instanceof LeaderRole leading)
+        || !leading.isServing()
+        || members == null) {
+      endStep(nowNanos);
+      complete(TransitionOutcome.unknown("this node no longer leads"));
+      return;
+    }
+    String shortfall =
+        slot.isOccupied()
+            ? slot.rejection()
+            : rules.checkResponses(
+                members, next.members(), leading.leader().followers(), sinceNanos);
+    if (shortfall == null) {
+      stage = Stage.DRAINING;
+      sinceNanos = nowNanos;
+      slot.occupy(Transition.MEMBERSHIP_CHANGE);
+    } else if (nowNanos - sinceNanos > limits.linkTimeoutNanos()) {
+      endStep(nowNanos);
+      if (next.mustCatchUp() == JointConfig.NO_NODE) {
+        complete(TransitionOutcome.refused(shortfall));
+      }
+    }
   }
 
   private void endStep(long nowNanos) {
+    if (stage != Stage.CHECKING) {
+      pausedNanos += nowNanos - sinceNanos;
+      slot.release(Transition.MEMBERSHIP_CHANGE);
+    }
     stage = Stage.IDLE;
     step = null;
-    pausedNanos += nowNanos - pausedSinceNanos;
     notBeforeNanos = nowNanos + limits.linkTimeoutNanos();
-    slot.release(Transition.MEMBERSHIP_CHANGE);
   }
 
   /** Advances the state machine. Runs after each step of the node. */
   public void advance(long nowNanos) {
+    if (step != null && stage == Stage.CHECKING) {
+      checkVoters(step, nowNanos);
+    }
     Step current = step;
-    if (current == null) {
+    if (current == null || stage == Stage.CHECKING) {
       return;
     }
     boolean serving = roles.current().isServing();
@@ -181,11 +223,12 @@ public final class MembershipChange {
   /** Runs the timers. Call it every few milliseconds to tens of milliseconds. */
   public void tick(long nowNanos) {
     advance(nowNanos);
-    if (stage == Stage.DRAINING && nowNanos - pausedSinceNanos > limits.linkTimeoutNanos()) {
+    if (stage == Stage.DRAINING && nowNanos - sinceNanos > limits.linkTimeoutNanos()) {
       endStep(nowNanos);
     }
     Membership members = state.membership();
-    if (!slot.isOccupied()
+    if (stage == Stage.IDLE
+        && !slot.isOccupied()
         && roles.current() instanceof LeaderRole leading
         && leading.isServing()
         && members != null
@@ -247,7 +290,7 @@ public final class MembershipChange {
 
   /** This node follows another leader, which continues any unfinished change. */
   public void onFollowing(long nowNanos) {
-    if (isInProgress()) {
+    if (stage != Stage.IDLE) {
       endStep(nowNanos);
     }
     complete(TransitionOutcome.unknown("another node leads now"));

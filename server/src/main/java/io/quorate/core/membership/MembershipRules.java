@@ -2,14 +2,16 @@ package io.quorate.core.membership;
 
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
+import io.quorate.core.leader.Followers;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.state.ElectionQuorum;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which membership changes are allowed.
  *
  * @param durable whether the nodes have disks
- * @param minWriteQuorum the minimum write quorum
+ * @param minWriteQuorum the minimum write quorum unless the cluster has a policy
  */
 public record MembershipRules(boolean durable, int minWriteQuorum) {
 
@@ -56,17 +58,48 @@ public record MembershipRules(boolean durable, int minWriteQuorum) {
   private @Nullable String checkRemoval(
       Membership members, int leaving, Leader leader, long nowNanos) {
     int followers = members.config().size() - 2;
-    if (followers < minWriteQuorum) {
+    int minimum = members.policy().minimumOr(minWriteQuorum);
+    if (followers < minimum) {
       return followers
           + (followers == 1 ? " follower" : " followers")
-          + " would be left, and MIN_WRITE_QUORUM is "
-          + minWriteQuorum;
+          + " would be left, and the minimum write quorum is "
+          + minimum;
     }
     // The joint configuration needs an election quorum of both the old and the new voters.
     return checkElectionQuorum(
         Math.min(
             leader.followers().failuresTolerated(nowNanos),
             leader.followers().failuresTolerated(nowNanos, members.followerOf(leaving))));
+  }
+
+  /**
+   * Why this leader might lose the election for these members; null if enough of their incoming and
+   * outgoing voters have replied to a heartbeat sent at this time or later.
+   */
+  @Nullable String checkResponses(
+      Membership current, Membership next, Followers followers, long sinceNanos) {
+    int spare = Integer.MAX_VALUE;
+    for (long voters : new long[] {next.config().incoming(), next.config().outgoing()}) {
+      int responded = 0;
+      for (int node = 0; node < next.urls().size(); node++) {
+        int known =
+            JointConfig.contains(voters, node)
+                ? current.urls().indexOf(next.urls().get(node))
+                : JointConfig.NO_NODE;
+        boolean responds =
+            known != JointConfig.NO_NODE
+                && (known == current.self()
+                    || followers.hasRespondedSince(current.followerOf(known), sinceNanos));
+        responded += responds ? 1 : 0;
+      }
+      spare =
+          Math.min(
+              spare,
+              responded
+                  - ElectionQuorum.needed(
+                      Long.bitCount(voters) - 1, current.policy().minimumOr(minWriteQuorum)));
+    }
+    return checkElectionQuorum(spare);
   }
 
   private static @Nullable String checkElectionQuorum(int spare) {

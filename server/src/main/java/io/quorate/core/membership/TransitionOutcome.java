@@ -1,7 +1,7 @@
 package io.quorate.core.membership;
 
 /**
- * The outcome of a switchover or a membership change.
+ * The outcome of a switchover, a membership change or a quorum change.
  *
  * @param reason why the transition is not done; empty if it is
  * @param epoch the epoch that the transition began; 0 if it is not done
@@ -11,7 +11,7 @@ public record TransitionOutcome(Kind kind, String reason, long epoch, long pause
 
   /** The possible outcomes. */
   public enum Kind {
-    /** The target leads, or the membership is as requested. */
+    /** The target leads, or the membership or quorum is as requested. */
     DONE,
     /** Nothing has changed, or another node was elected. */
     REFUSED,
@@ -23,7 +23,7 @@ public record TransitionOutcome(Kind kind, String reason, long epoch, long pause
     return new TransitionOutcome(Kind.DONE, "", epoch, pausedNanos);
   }
 
-  static TransitionOutcome refused(String reason) {
+  public static TransitionOutcome refused(String reason) {
     return new TransitionOutcome(Kind.REFUSED, reason, 0, 0);
   }
 

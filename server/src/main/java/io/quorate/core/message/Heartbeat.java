@@ -18,8 +18,9 @@ import io.quorate.core.data.ProcessIdentity;
  * @param confirmedVersion all versions through this one are confirmed
  * @param tombstoneFloor tombstones at or below this version may be removed
  * @param receiptFloor receipts at or below this version have expired
- * @param minWriteQuorum the cluster's minimum write quorum; 0 if there is none
- * @param leaseNanos how long after its reply the receiver votes for no other node; 0 without disks
+ * @param minWriteQuorum the minimum write quorum with which the cluster was created
+ * @param leaseNanos the cluster's full lease; 0 without disks
+ * @param health the leader's contact with its followers, and the lease that it requests
  */
 public record Heartbeat(
     Leadership leadership,
@@ -32,7 +33,56 @@ public record Heartbeat(
     long tombstoneFloor,
     long receiptFloor,
     int minWriteQuorum,
-    long leaseNanos) {
+    long leaseNanos,
+    LeaderHealth health) {
+  /** A heartbeat that reports nothing about the leader's health. */
+  public Heartbeat(
+      Leadership leadership,
+      ProcessIdentity process,
+      long startVersion,
+      boolean elected,
+      boolean unclean,
+      long lastVersion,
+      long confirmedVersion,
+      long tombstoneFloor,
+      long receiptFloor,
+      int minWriteQuorum,
+      long leaseNanos) {
+    this(
+        leadership,
+        process,
+        startVersion,
+        elected,
+        unclean,
+        lastVersion,
+        confirmedVersion,
+        tombstoneFloor,
+        receiptFloor,
+        minWriteQuorum,
+        leaseNanos,
+        LeaderHealth.UNREPORTED);
+  }
+
+  public Heartbeat with(LeaderHealth reported) {
+    return new Heartbeat(
+        leadership,
+        process,
+        startVersion,
+        elected,
+        unclean,
+        lastVersion,
+        confirmedVersion,
+        tombstoneFloor,
+        receiptFloor,
+        minWriteQuorum,
+        leaseNanos,
+        reported);
+  }
+
+  /** How long after its reply the receiver votes for no other node. */
+  public long requestedLeaseNanos() {
+    return health.leaseNanos() > 0 ? Math.min(health.leaseNanos(), leaseNanos) : leaseNanos;
+  }
 
   /**
    * Requests the state of the receiver and changes nothing there: a pre-vote, or a first contact.

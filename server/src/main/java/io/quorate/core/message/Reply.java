@@ -3,6 +3,7 @@ package io.quorate.core.message;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param acknowledged the versions of an append that the node applied, or skipped because it has
  *     something newer
  * @param members the node's membership, if the requester's is out of date; else null
+ * @param policy the node's quorum policy, in the reply to a heartbeat or a vote request; null in
+ *     other replies, and if the node's release has no policies
  */
 public record Reply(
     Verdict verdict,
@@ -40,7 +43,8 @@ public record Reply(
     long leaseLeftNanos,
     Install install,
     VersionRanges acknowledged,
-    @Nullable Membership members) {
+    @Nullable Membership members,
+    @Nullable QuorumPolicy policy) {
 
   /** Describes a node that replied {@link Verdict#FULL}, worded to follow its name. */
   public static final String NO_CAPACITY = "has a full disk or store";
@@ -128,6 +132,7 @@ public record Reply(
         leaseLeftNanos,
         install,
         acknowledged,
+        null,
         null);
   }
 
@@ -151,8 +156,28 @@ public record Reply(
     return with(leading, candidate, removed, newer);
   }
 
+  /** A copy that includes the node's quorum policy. */
+  public Reply with(QuorumPolicy stored) {
+    return with(leading, candidate, removed, leaseLeftNanos, members, stored);
+  }
+
+  /** A copy in which the node is not free to vote for at least this long. */
+  public Reply boundFor(long nanos) {
+    return with(leading, candidate, removed, Math.max(leaseLeftNanos, nanos), members, policy);
+  }
+
   private Reply with(
       boolean isLeader, boolean isCandidate, boolean isRemoved, @Nullable Membership newer) {
+    return with(isLeader, isCandidate, isRemoved, leaseLeftNanos, newer, policy);
+  }
+
+  private Reply with(
+      boolean isLeader,
+      boolean isCandidate,
+      boolean isRemoved,
+      long boundNanos,
+      @Nullable Membership newer,
+      @Nullable QuorumPolicy stored) {
     return new Reply(
         verdict,
         process,
@@ -164,10 +189,11 @@ public record Reply(
         isLeader,
         isCandidate,
         isRemoved,
-        leaseLeftNanos,
+        boundNanos,
         install,
         acknowledged,
-        newer);
+        newer,
+        stored);
   }
 
   /** Whether the node holds nothing. */

@@ -7,6 +7,7 @@ import io.quorate.core.election.ElectionSchedule;
 import io.quorate.core.election.ElectionSettings.Cause;
 import io.quorate.core.election.ElectionTimer;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.role.RoleState.FollowerRole;
@@ -32,6 +33,7 @@ public final class RoleManager {
   private final Outbox outbox;
   private final Runnable listener;
   private final ElectionTimer electionTimer;
+  private final LeaderMonitor monitor;
   private final ElectionSchedule schedule;
   private final Promotion promotion = new Promotion();
 
@@ -66,6 +68,7 @@ public final class RoleManager {
     this.outbox = outbox;
     this.listener = listener;
     this.electionTimer = new ElectionTimer(settings.leaseNanos());
+    this.monitor = new LeaderMonitor(settings);
     this.schedule = new ElectionSchedule(settings.limits());
   }
 
@@ -83,10 +86,13 @@ public final class RoleManager {
 
   /** Chooses the first role. The stored role takes precedence over the configured one. */
   public void start(long nowNanos) {
-    StartupMembership members = StartupMembership.of(settings.configured(), state);
+    StartupMembership members =
+        StartupMembership.of(
+            settings.configured(), settings.availability().automaticDefault(), state);
     Membership configured = members.configured();
     Membership stored = members.stored();
     electionTimer.start(nowNanos);
+    monitor.reset(nowNanos);
     schedule.start(members.readdressed(), nowNanos);
     boolean ledLast = stored != null ? state.epochState().ledBySelf() : configured != null;
     if (configured != null && !settings.durable()) {
@@ -97,14 +103,20 @@ public final class RoleManager {
       }
       schedule.resume(isVoter(), nowNanos);
     } else if (configured != null && stored != null && isAutomaticFailover()) {
-      state.storeMembership(
-          stored.withSettingsOf(configured)); // they apply if this node is elected
+      state.storeMembership(stored); // they apply if this node is elected
     }
   }
 
   public void tick(long nowNanos) {
+    if (persistence.isWaiting()) {
+      electionTimer.postpone(
+          nowNanos); // the leader sends no heartbeat before this node has replied to the last
+    }
     Membership moved = schedule.dueAddressChange(nowNanos);
     if (role instanceof LeaderRole leading) {
+      if (leading.isServing() && leading.leader().hasQuorumContact(nowNanos)) {
+        monitor.reset(nowNanos);
+      }
       if (isAutomaticFailover() && isDiskStalled(leading.leader(), nowNanos)) {
         stepDown(nowNanos);
       } else {
@@ -138,16 +150,18 @@ public final class RoleManager {
       // A node that is being removed may miss the heartbeat that completes its removal, and later
       // leaders do not contact it. The responses to a pre-vote have the current membership.
       startElection(Cause.TIMEOUT, false, members.withoutRemoved(), nowNanos);
+    } else if (mayRunUnattended() && monitor.tryTakeover(nowNanos)) {
+      startElection(Cause.TAKEOVER, false, nowNanos);
     }
   }
 
-  /** Whether no leader has made contact in time, and this node may run without an operator. */
   private boolean electionTimedOut(long nowNanos) {
-    return isAutomaticFailover()
-        && electionTimer.hasExpired(nowNanos)
-        && isVoter()
-        && state.isIntact()
-        && !state.isUninitialised();
+    return electionTimer.hasExpired(nowNanos) && mayRunUnattended();
+  }
+
+  /** Whether this node may start an election without an operator. */
+  private boolean mayRunUnattended() {
+    return isAutomaticFailover() && isVoter() && state.isIntact() && !state.isUninitialised();
   }
 
   /**
@@ -203,6 +217,8 @@ public final class RoleManager {
 
   private void becomeLeader(Election election, long nowNanos) {
     schedule.onWon();
+    electionTimer.reset(nowNanos);
+    monitor.forgetReport();
     Leader leader = factory.leader(election, nowNanos);
     transitionTo(new LeaderRole(leader, nowNanos));
     leader.tick(nowNanos);
@@ -302,7 +318,7 @@ public final class RoleManager {
    * section 3.10).
    */
   public void onTimeoutNow(long nowNanos) {
-    if (!promotion.isPending() && !role.isCandidate()) {
+    if (!promotion.isPending() && (!role.isCandidate() || isProbingTakeover())) {
       startElection(Cause.PROMOTION_OR_TRANSFER, false, nowNanos);
     }
   }
@@ -316,14 +332,19 @@ public final class RoleManager {
     }
   }
 
-  /** This node has accepted a heartbeat of this leadership. */
-  public void onFollowing(Leadership leadership, long nowNanos) {
-    electionTimer.reset(nowNanos);
+  /** This node has accepted a leader's heartbeat. */
+  public void onFollowing(Heartbeat heartbeat, long nowNanos) {
+    Leadership leadership = heartbeat.leadership();
+    electionTimer.onHeartbeat(heartbeat.requestedLeaseNanos(), nowNanos);
+    monitor.onHeartbeat(heartbeat.health(), nowNanos);
     leaderLost = false;
     schedule.onFollowing();
     if (role instanceof CandidateRole candidate) {
       Election election = candidate.election();
-      if (election.cause() != Cause.PROMOTION_OR_TRANSFER
+      boolean replacesLeader =
+          election.cause() == Cause.PROMOTION_OR_TRANSFER
+              || (election.cause() == Cause.TAKEOVER && heartbeat.health().shortOfQuorum());
+      if (!replacesLeader
           || election.isSupersededBy(leadership)
           || isRemoved()
           || election.hasStaleMembership()) {
@@ -334,12 +355,38 @@ public final class RoleManager {
     }
   }
 
+  /** This node has accepted an append, so its leader is alive. */
+  public void onAppend(long nowNanos) {
+    electionTimer.postpone(nowNanos);
+  }
+
+  /** The connection on which this node's leader sent heartbeats has closed. */
+  public void onLeaderDisconnected() {
+    electionTimer.onDisconnected();
+  }
+
+  /** How much longer this node waits for its leader before it supports a pre-vote. */
+  public long leaderLeftNanos(long nowNanos) {
+    return electionTimer.leaderLeftNanos(nowNanos);
+  }
+
+  /** Whether this node has had no working leader for several timeouts. */
+  public boolean isCutOff(long nowNanos) {
+    return monitor.isStale(nowNanos);
+  }
+
+  /** Whether this node follows a leader, and only checks whether it could take over. */
+  public boolean isProbingTakeover() {
+    return role instanceof CandidateRole candidate && candidate.election().isProbingTakeover();
+  }
+
   /** A candidate that has this node's vote has made contact, and gets time to win. */
   public void onCandidate(long nowNanos) {
     electionTimer.reset(nowNanos);
+    monitor.forgetReport();
     leaderLost = isAutomaticFailover();
     if (role instanceof CandidateRole candidate
-        && candidate.election().cause() == Cause.TIMEOUT
+        && candidate.election().cause().isSuspicion()
         && candidate.election().isPreVote()) {
       candidate.election().abort("another node is a candidate");
     }
@@ -397,7 +444,7 @@ public final class RoleManager {
     return role instanceof LeaderRole leading
         && leading.leader().hasEpoch()
         && (!isAutomaticFailover()
-            || leading.leader().readableUntilNanos() > nowNanos
+            || leading.leader().hasQuorumContact(nowNanos)
             || nowNanos - leading.sinceNanos() < Lease.withMargin(settings.leaseNanos()));
   }
 
@@ -439,7 +486,9 @@ public final class RoleManager {
    */
   public boolean wantsToLead() {
     return role.isLeader()
-        || (role.isCandidate() && !isElectionFor(Cause.PROMOTION_OR_TRANSFER))
+        || (role.isCandidate()
+            && !isElectionFor(Cause.PROMOTION_OR_TRANSFER)
+            && !isProbingTakeover())
         || schedule.ledLast();
   }
 

@@ -1,5 +1,6 @@
 package io.quorate.core.role;
 
+import io.quorate.core.data.Key;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.LeaderAddress;
@@ -11,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes a client's write to this node's leader role, or redirects it to the leader that this node
- * follows. During a change of leadership the write is held here, and no later write with the same
- * quorum overtakes it. Owned by {@code Node}.
+ * follows. During a change of leadership, or while the minimum write quorum is lowered for it, the
+ * write is held here, and no later write with the same quorum overtakes it. Owned by {@code Node}.
  */
 public final class WriteGate {
 
@@ -56,7 +57,20 @@ public final class WriteGate {
   }
 
   private boolean mustWait(int writeQuorum, long nowNanos) {
-    return slot.isOccupied() || roles.isTakingOver(writeQuorum, nowNanos) || awaitsElection();
+    return slot.isOccupied()
+        || roles.isTakingOver(writeQuorum, nowNanos)
+        || awaitsElection()
+        || awaitsLowerMinimum(writeQuorum, nowNanos);
+  }
+
+  /**
+   * Lowers an automatic minimum if this quorum needs that, and returns whether the write must wait
+   * for it.
+   */
+  private boolean awaitsLowerMinimum(int writeQuorum, long nowNanos) {
+    return roles.current() instanceof LeaderRole leading
+        && leading.isServing()
+        && leading.leader().minimum().lowerFor(writeQuorum, nowNanos);
   }
 
   /** Whether this node does not lead, knows of no leader, and the nodes are electing one. */
@@ -96,13 +110,29 @@ public final class WriteGate {
     }
   }
 
+  /** Deletes this key's value if it has expired, unless the leadership is being handed over. */
+  public void deleteIfExpired(Key key, long nowNanos) {
+    if (roles.current() instanceof LeaderRole leading && !slot.isOccupied()) {
+      leading.leader().deleteIfExpired(key, nowNanos);
+    }
+  }
+
   /** Refuses held writes whose deadline has passed. */
   public void expire(long nowNanos) {
     if (!held.isEmpty()) {
-      ServingState serving = roles.servingState();
-      held.expire(
-          nowNanos,
-          serving.isServing() ? "the leadership is being handed over" : serving.describe());
+      held.expire(nowNanos, describeWait());
     }
+  }
+
+  private String describeWait() {
+    ServingState serving = roles.servingState();
+    if (!serving.isServing()) {
+      return serving.describe();
+    }
+    return !slot.isOccupied()
+            && roles.current() instanceof LeaderRole leading
+            && !leading.leader().minimum().isSettled()
+        ? "the minimum write quorum is being lowered"
+        : "the leadership is being handed over";
   }
 }

@@ -126,4 +126,12 @@ public final class ClusterClock {
   public boolean isCertain() {
     return certain;
   }
+
+  /**
+   * When the cluster time was 0, on the monotonic clock. Other threads compute the time from this
+   * value.
+   */
+  public long originNanos() {
+    return anchorNanos - anchorMillis * NANOS_PER_MILLI;
+  }
 }

@@ -24,4 +24,12 @@ public final class ElectionQuorum {
   public static int blocking(int followers, int minWriteQuorum) {
     return followers + 1 - needed(followers, minWriteQuorum);
   }
+
+  /**
+   * How many followers, together with the leader, intersect every majority, and so every election
+   * quorum whatever the minimum write quorum is.
+   */
+  public static int blockingAnyMajority(int followers) {
+    return followers / 2;
+  }
 }

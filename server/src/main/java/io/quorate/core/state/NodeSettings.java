@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param startQuorum without disks: how many followers must have responded before the node leads
  * @param durable whether the nodes have disks
  * @param automatic whether automatic failover is currently enabled; applies only with disks
- * @param minWriteQuorum the minimum write quorum
- * @param leaseNanos how long a reply to a heartbeat allows confirmed reads, the same on all nodes;
- *     0 without disks
+ * @param minWriteQuorum the minimum write quorum with which the cluster was created, the same on
+ *     all nodes. A {@code QuorumPolicy} overrides it
+ * @param leaseNanos the longest time that a reply to a heartbeat allows confirmed reads, the same
+ *     on all nodes; 0 without disks
  * @param priorLeaseNanos how long a lease that an earlier process of this node gave may still run;
  *     at least {@code leaseNanos}
  * @param wall the machine's wall clock
@@ -31,6 +32,7 @@ public record NodeSettings(
     int minWriteQuorum,
     long leaseNanos,
     long priorLeaseNanos,
+    AvailabilitySettings availability,
     LeaderLimits limits,
     WallClock wall,
     LongSupplier ids) {}

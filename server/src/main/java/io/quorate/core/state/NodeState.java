@@ -5,6 +5,7 @@ import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.VersionRanges;
@@ -457,5 +458,10 @@ public final class NodeState {
 
   public boolean isEmpty() {
     return lastVersion == 0;
+  }
+
+  /** The newest quorum policy that this node has stored. */
+  public QuorumPolicy policy() {
+    return membership == null ? QuorumPolicy.NONE : membership.policy();
   }
 }

@@ -57,6 +57,11 @@ public final class PersistenceWaits {
     return nowNanos - lastProgressNanos > timeoutNanos;
   }
 
+  /** Whether any action is waiting. */
+  public boolean isWaiting() {
+    return !oldestFirst.isEmpty();
+  }
+
   public long persisted() {
     return persisted;
   }

@@ -20,7 +20,7 @@ public sealed interface ServingState {
     REMOVED("this node was removed from its cluster"),
     /** The node leads, but may not serve confirmed reads. */
     LEASE_EXPIRED(
-        "the lease has expired, because too few followers responded within LEASE_MS: another node may lead by now");
+        "the lease has expired, because too few followers responded in time: another node may lead by now");
 
     private final String text;
 
@@ -87,6 +87,17 @@ public sealed interface ServingState {
           + " of the "
           + needed
           + " nodes needed to serve have stored the membership change";
+    }
+  }
+
+  /** A new leader waits until enough followers have stored its minimum write quorum. */
+  record AwaitingPolicy(int stored, int needed) implements ServingState {
+    @Override
+    public String describe() {
+      return stored
+          + " of the "
+          + needed
+          + " followers needed to serve have stored the minimum write quorum";
     }
   }
 }

@@ -1,20 +1,27 @@
 package io.quorate.http.admin;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.core.leader.MinimumQuorum;
+import io.quorate.core.membership.QuorumChange;
+import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
-import io.quorate.http.text.QuorumRange;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Settings;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Reads and updates the settings of a running leader. */
 public final class ConfigActions {
+
+  /** How long a change of the minimum write quorum may take to settle. */
+  private static final long QUORUM_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final LeaderReplica leader;
 
@@ -23,40 +30,78 @@ public final class ConfigActions {
   }
 
   public void get(Exchange exchange) {
-    exchange.respond(toResponse(leader.settings(), leader.followerIds()));
+    exchange.respond(toResponse(leader.settings()));
   }
 
   public void change(Exchange exchange) {
-    change(exchange, exchange.body());
+    byte[] patch = exchange.body();
+    ValidationErrors errors = new ValidationErrors();
+    QuorumChange quorums = SettingsPatch.apply(patch, leader.settings(), leader, errors).quorums();
+    if (errors.any() || quorums.equals(QuorumChange.NONE)) {
+      changeSettings(exchange, patch, Problem.Outcome.NOT_APPLIED);
+    } else {
+      AsyncResponse.then(
+          exchange,
+          leader.changeQuorums(quorums, QUORUM_TIMEOUT_NANOS),
+          outcome -> onQuorumsChanged(exchange, patch, outcome));
+    }
   }
 
-  private void change(Exchange exchange, byte[] patch) {
+  private void onQuorumsChanged(Exchange exchange, byte[] patch, TransitionOutcome outcome) {
+    switch (outcome.kind()) {
+      case DONE -> changeSettings(exchange, patch, Problem.Outcome.UNKNOWN);
+      case REFUSED -> exchange.refuse(Problem.of(HttpResponseStatus.CONFLICT, outcome.reason()));
+      case UNKNOWN ->
+          exchange.respond(
+              Problem.unavailable(outcome.reason()).outcome(Problem.Outcome.UNKNOWN).toResponse());
+    }
+  }
+
+  /**
+   * @param ifDeposed the outcome to report if this node no longer leads
+   */
+  private void changeSettings(Exchange exchange, byte[] patch, Problem.Outcome ifDeposed) {
     Settings before = leader.settings();
-    QuorumRange range = new QuorumRange(leader.followers(), leader.minWriteQuorum());
     ValidationErrors errors = new ValidationErrors();
-    Settings settings = SettingsPatch.apply(patch, before, range, leader.followerIds(), errors);
+    Settings settings = SettingsPatch.apply(patch, before, leader, errors).settings();
     if (errors.any()) {
       exchange.refuse(errors);
     } else {
       AsyncResponse.then(
           exchange,
           leader.change(before, settings),
-          change -> onChangeResult(exchange, patch, change, settings));
+          change -> onChangeResult(exchange, patch, change, settings, ifDeposed));
     }
   }
 
   private void onChangeResult(
-      Exchange exchange, byte[] patch, LeaderReplica.Change change, Settings settings) {
+      Exchange exchange,
+      byte[] patch,
+      LeaderReplica.Change change,
+      Settings settings,
+      Problem.Outcome ifDeposed) {
     switch (change) {
-      case APPLIED -> exchange.respond(toResponse(settings, leader.followerIds()));
+      case APPLIED -> exchange.respond(toResponse(settings));
       // A concurrent patch won, so apply this one again on top of it.
-      case CONFLICT -> change(exchange, patch);
-      case NOT_LEADING -> exchange.refuse(Problem.unavailable("this node no longer leads"));
+      case CONFLICT -> changeSettings(exchange, patch, ifDeposed);
+      case NOT_LEADING ->
+          exchange.respond(
+              Problem.unavailable("this node no longer leads").outcome(ifDeposed).toResponse());
     }
   }
 
-  private static Response toResponse(Settings settings, List<String> followerIds) {
-    return Response.json(JsonText.object(json -> write(json, settings, followerIds)));
+  private Response toResponse(Settings settings) {
+    int minimum = leader.fixedMinimum();
+    return Response.json(
+        JsonText.object(
+            json -> {
+              write(json, settings, leader.followerIds());
+              if (minimum == MinimumQuorum.AUTOMATIC) {
+                json.writeStringField("min_write_quorum", "auto");
+              } else {
+                json.writeNumberField("min_write_quorum", minimum);
+              }
+            }));
   }
 
   /** Writes the settings in the format that a patch accepts. */

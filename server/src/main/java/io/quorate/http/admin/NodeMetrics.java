@@ -2,6 +2,7 @@ package io.quorate.http.admin;
 
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.LeaderLoad;
 import io.quorate.http.admin.MetricFamilies.Sample;
 import io.quorate.http.admin.MetricFamilies.Timed;
@@ -13,6 +14,7 @@ import io.quorate.replication.api.NodeStatus.QuorumCompletions;
 import io.quorate.replication.api.Role;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
@@ -68,6 +70,21 @@ final class NodeMetrics {
     families.gauge(
         "quorate_uptime_seconds", "Time since this node started.", status.uptimeMillis() / 1e3);
     families.gauge("quorate_watchers", "Open watches on this node.", status.watchers());
+    families.gauge(
+        "quorate_min_write_quorum",
+        "Minimum write quorum; the mode says who chose it.",
+        List.of(
+            Sample.of(
+                state.quorums().minimum(),
+                "mode",
+                state.quorums().mode().name().toLowerCase(Locale.ROOT))));
+    FaultTolerance tolerance = state.tolerance();
+    if (tolerance != null) {
+      families.gauge(
+          "quorate_failures_tolerated",
+          "How many more nodes may fail before writes with the default quorum stop.",
+          tolerance.failures());
+    }
     Long leaseLeft = state.leaseLeftNanos();
     if (leaseLeft != null) {
       families.gauge(

@@ -46,6 +46,10 @@ public final class ReplicationAction implements Action {
    * paths.
    */
   private static Response toResponse(Exchange exchange, String path, ReplicationResponse reply) {
+    Runnable onDisconnect = reply.onDisconnect();
+    if (onDisconnect != null) {
+      exchange.traffic().whenClosed(onDisconnect);
+    }
     HttpResponseStatus status = HttpResponseStatus.valueOf(reply.status());
     if (status.equals(HttpResponseStatus.NOT_FOUND)) {
       reply.body().release();

@@ -3,11 +3,15 @@ package io.quorate.http.admin;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import io.quorate.core.data.Membership;
+import io.quorate.core.leader.MinimumQuorum;
+import io.quorate.core.membership.QuorumChange;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.QuorumRange;
 import io.quorate.http.text.ValidationErrors;
+import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Settings;
 import java.io.CharConversionException;
 import java.io.IOException;
@@ -15,13 +19,15 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses a settings patch: a JSON object with any of {@code write_quorum}, {@code min_delay_ms},
- * {@code max_delay_ms}, {@code write_timeout_ms} and {@code followers}, which maps follower ids to
- * delay overrides. The entire patch is rejected if any field is invalid, unknown or duplicated.
+ * Parses a settings patch: a JSON object with any of {@code write_quorum}, {@code
+ * min_write_quorum}, {@code min_delay_ms}, {@code max_delay_ms}, {@code write_timeout_ms} and
+ * {@code followers}, which maps follower ids to delay overrides. The entire patch is rejected if
+ * any field is invalid, unknown or duplicated.
  */
 final class SettingsPatch {
 
@@ -29,10 +35,25 @@ final class SettingsPatch {
   private static final int MAX_DELAY_MILLIS = 60_000;
   private static final int MAX_TIMEOUT_MILLIS = 3_600_000;
 
-  private final QuorumRange range;
+  private static final String AUTO = "auto";
+
+  /**
+   * A valid patch.
+   *
+   * @param quorums to apply first, because a fixed minimum limits the default quorum
+   */
+  record Parsed(Settings settings, QuorumChange quorums) {}
+
+  private final int followers;
   private final List<String> followerIds;
   private final ValidationErrors errors;
   private int writeQuorum;
+
+  /** The patch's write quorum as it was sent; null if it has none, or makes it automatic. */
+  private @Nullable String sentQuorum;
+
+  private @Nullable Boolean automaticQuorum;
+  private @Nullable Integer minimum;
   private long minDelayNanos;
   private long maxDelayNanos;
   private long writeTimeoutNanos;
@@ -42,8 +63,8 @@ final class SettingsPatch {
   private final Map<Integer, Settings.@Nullable Delay> patched = new HashMap<>();
 
   private SettingsPatch(
-      Settings current, QuorumRange range, List<String> followerIds, ValidationErrors errors) {
-    this.range = range;
+      Settings current, int followers, List<String> followerIds, ValidationErrors errors) {
+    this.followers = followers;
     this.followerIds = followerIds;
     this.ownDelays = new HashMap<>(current.delayOverrides());
     this.errors = errors;
@@ -53,18 +74,11 @@ final class SettingsPatch {
     this.writeTimeoutNanos = current.writeTimeoutNanos();
   }
 
-  /**
-   * Returns the settings with the patch applied.
-   *
-   * @param followerIds in configuration order
-   */
-  static Settings apply(
-      byte[] patch,
-      Settings current,
-      QuorumRange range,
-      List<String> followerIds,
-      ValidationErrors errors) {
-    SettingsPatch settings = new SettingsPatch(current, range, followerIds, errors);
+  /** Parses the patch, and applies it to the leader's {@code current} settings. */
+  static Parsed apply(
+      byte[] patch, Settings current, LeaderReplica leader, ValidationErrors errors) {
+    SettingsPatch settings =
+        new SettingsPatch(current, leader.followers(), leader.followerIds(), errors);
     try (JsonParser parser = JsonText.FACTORY.createParser(patch)) {
       settings.read(parser);
     } catch (JsonProcessingException malformed) {
@@ -74,14 +88,41 @@ final class SettingsPatch {
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
+    settings.checkQuorums(leader);
     settings.checkOrder("", settings.minDelayNanos, settings.maxDelayNanos);
     settings.patched.forEach(settings::delayOverride);
-    return new Settings(
-        settings.writeQuorum,
-        settings.minDelayNanos,
-        settings.maxDelayNanos,
-        settings.writeTimeoutNanos,
-        settings.ownDelays);
+    Boolean automatic =
+        Objects.equals(settings.automaticQuorum, leader.hasAutomaticQuorum())
+            ? null
+            : settings.automaticQuorum;
+    return new Parsed(
+        new Settings(
+            settings.writeQuorum,
+            settings.minDelayNanos,
+            settings.maxDelayNanos,
+            settings.writeTimeoutNanos,
+            settings.ownDelays),
+        new QuorumChange(settings.minimum, automatic));
+  }
+
+  /** Checks the default quorum against the minimum, both as they would be after the patch. */
+  private void checkQuorums(LeaderReplica leader) {
+    QuorumRange range =
+        QuorumRange.of(followers, minimum == null ? leader.fixedMinimum() : minimum);
+    boolean automatic = automaticQuorum == null ? leader.hasAutomaticQuorum() : automaticQuorum;
+    if (errors.any() || automatic || range.contains(writeQuorum)) {
+      return;
+    }
+    if (sentQuorum != null) {
+      invalid("write_quorum", sentQuorum, range.describe() + ", \"majority\", \"all\" or \"auto\"");
+    } else if (minimum != null) {
+      errors.badRequest(
+          "min_write_quorum="
+              + minimum
+              + " is above write_quorum="
+              + writeQuorum
+              + "; raise both in one request");
+    }
   }
 
   private void delayOverride(int follower, Settings.@Nullable Delay delay) {
@@ -118,7 +159,8 @@ final class SettingsPatch {
 
   private void readField(JsonParser parser, String name, JsonToken token) throws IOException {
     switch (name) {
-      case "write_quorum" -> writeQuorum = quorum(parser, token);
+      case "write_quorum" -> readQuorum(parser, token);
+      case "min_write_quorum" -> minimum = minimum(parser, token);
       case "min_delay_ms" -> {
         minDelayNanos = delayNanos(parser, name, token);
         ownDelays.clear();
@@ -132,8 +174,8 @@ final class SettingsPatch {
       default ->
           errors.badRequest(
               PercentEncoding.excerpt(name)
-                  + " is not a setting; the settings are write_quorum, min_delay_ms, max_delay_ms,"
-                  + " write_timeout_ms and followers");
+                  + " is not a setting; the settings are write_quorum, min_write_quorum, min_delay_ms,"
+                  + " max_delay_ms, write_timeout_ms and followers");
     }
   }
 
@@ -190,18 +232,39 @@ final class SettingsPatch {
     return new Settings.Delay(minNanos, maxNanos);
   }
 
-  private int quorum(JsonParser parser, JsonToken token) throws IOException {
+  private void readQuorum(JsonParser parser, JsonToken token) throws IOException {
     String text = parser.getText();
-    long number = token == JsonToken.VALUE_NUMBER_INT ? Parameters.number(text) : -1;
-    if (token == JsonToken.VALUE_STRING && text.equals("majority")) {
-      number = range.majority();
-    } else if (token == JsonToken.VALUE_STRING && text.equals("all")) {
-      number = range.followers();
+    String name = token == JsonToken.VALUE_STRING ? text : "";
+    automaticQuorum = name.equals(AUTO);
+    if (!name.equals(AUTO)) {
+      sentQuorum = text;
+      writeQuorum =
+          switch (name) {
+            case "majority" -> Membership.majority(followers);
+            case "all" -> followers;
+            default -> count(text, token);
+          };
     }
-    if (!range.contains(number)) {
-      invalid(parser, "write_quorum", range.describe() + ", \"majority\" or \"all\"");
+    parser.skipChildren();
+  }
+
+  private int minimum(JsonParser parser, JsonToken token) throws IOException {
+    if (token == JsonToken.VALUE_STRING && parser.getText().equals(AUTO)) {
+      return MinimumQuorum.AUTOMATIC;
     }
-    return (int) number;
+    int number = count(parser.getText(), token);
+    int max = Math.max(1, followers);
+    if (number < 1 || number > max) {
+      invalid(parser, "min_write_quorum", "1 to " + max + " or \"auto\"");
+    }
+    return number;
+  }
+
+  /** A number of followers; -1 for any other token. */
+  private static int count(String text, JsonToken token) {
+    return token == JsonToken.VALUE_NUMBER_INT
+        ? (int) Math.min(Parameters.number(text), Integer.MAX_VALUE)
+        : -1;
   }
 
   private long timeoutNanos(JsonParser parser, String name, JsonToken token) throws IOException {
@@ -221,13 +284,11 @@ final class SettingsPatch {
   }
 
   private void invalid(JsonParser parser, String name, String expected) throws IOException {
+    invalid(name, parser.getText(), expected);
+  }
+
+  private void invalid(String name, String value, String expected) {
     errors.badRequest(
-        name
-            + "="
-            + PercentEncoding.excerpt(parser.getText())
-            + ": "
-            + name
-            + " takes "
-            + expected);
+        name + "=" + PercentEncoding.excerpt(value) + ": " + name + " takes " + expected);
   }
 }

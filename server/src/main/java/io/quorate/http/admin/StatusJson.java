@@ -2,6 +2,7 @@ package io.quorate.http.admin;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.access.Credentials;
+import io.quorate.core.view.FaultTolerance;
 import io.quorate.http.text.JsonText;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.NodeStatus.DelayError;
@@ -95,7 +96,11 @@ public final class StatusJson {
     json.writeStringField("cluster_id", state.clusterId());
     json.writeBooleanField("unclean", state.unclean());
     json.writeNumberField("granted_epoch", state.votedEpoch());
-    json.writeNumberField("min_write_quorum", state.minWriteQuorum());
+    json.writeNumberField("min_write_quorum", state.quorums().minimum());
+    json.writeStringField(
+        "min_write_quorum_mode", state.quorums().mode().name().toLowerCase(Locale.ROOT));
+    json.writeStringField(
+        "write_quorum_mode", state.quorums().automaticDefault() ? "automatic" : "fixed");
     JsonText.millis(json, "lease_ms", state.leaseNanos());
     if (state.leaseLeftNanos() != null) {
       JsonText.millis(json, "lease_left_ms", state.leaseLeftNanos());
@@ -106,6 +111,11 @@ public final class StatusJson {
     json.writeStringField("failover", state.automaticFailover() ? "automatic" : "manual");
     if (state.spareNodes() != null) {
       json.writeNumberField("spare_nodes", state.spareNodes());
+    }
+    FaultTolerance tolerance = state.tolerance();
+    if (tolerance != null) {
+      json.writeNumberField("failures_tolerated", tolerance.failures());
+      json.writeStringField("failures_tolerated_reason", tolerance.reason());
     }
   }
 

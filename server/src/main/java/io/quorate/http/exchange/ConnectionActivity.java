@@ -1,10 +1,18 @@
 package io.quorate.http.exchange;
 
-/** The activity of one connection, for idle detection. Owned by its event loop. */
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The activity of one connection, for idle detection and to detect a leader's failure. Owned by its
+ * event loop.
+ */
 public final class ConnectionActivity {
 
   private long parts;
   private boolean usedByLeader;
+
+  /** Any thread may write. */
+  private volatile @Nullable Runnable closeListener;
 
   /** Counts a request head, or a body part that was received or is about to be sent. */
   public void countPart() {
@@ -22,5 +30,18 @@ public final class ConnectionActivity {
 
   public boolean isUsedByLeader() {
     return usedByLeader;
+  }
+
+  /** Sets what runs when the connection closes. Any thread may call. */
+  public void whenClosed(Runnable listener) {
+    closeListener = listener;
+  }
+
+  /** The connection has closed. */
+  public void onClosed() {
+    Runnable listener = closeListener;
+    if (listener != null) {
+      listener.run();
+    }
   }
 }

@@ -40,6 +40,12 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
 
   private static final long MAX_BACKOFF_MILLIS = 200;
 
+  /**
+   * How often to wait for a leader's peer URL before the client is redirected. The first heartbeat
+   * may lack that URL, and release b189245 may never send it.
+   */
+  private static final int MAX_WAITS_FOR_URL = 8;
+
   /** Interval between checks for a new leader. */
   private static final long POLL_MILLIS = 250;
 
@@ -61,6 +67,7 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
   /** Identifies the current attempt. Results of earlier attempts are ignored. */
   private int attempt;
 
+  private int waitsForUrl;
   private long backoffMillis = INITIAL_BACKOFF_MILLIS;
 
   /** The URL of the last attempt. */
@@ -109,7 +116,10 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
     Optional<LeaderAddress> found = search.found();
     if (found.isPresent()) {
       String url = found.get().peerUrl();
-      if (url == null && mayBeApplied) {
+      if (url == null && waitsForUrl < MAX_WAITS_FOR_URL) {
+        waitsForUrl++;
+        retryLater("has not sent its URL yet");
+      } else if (url == null && mayBeApplied) {
         giveUp("has been replaced");
       } else if (url == null) {
         finish();

@@ -18,7 +18,6 @@ import io.netty.util.concurrent.FutureListener;
 import io.quorate.access.Credentials;
 import io.quorate.access.TlsFailure;
 import io.quorate.replication.api.HttpUrl;
-import io.quorate.replication.link.NameResolver;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -69,7 +68,7 @@ public final class LeaderConnections {
       Class<? extends Channel> channelType, Credentials credentials, long timeoutNanos) {
     this.channelType = channelType;
     this.credentials = credentials;
-    this.resolver = new PlatformResolverGroup(new NameResolver(timeoutNanos));
+    this.resolver = new PlatformResolverGroup(timeoutNanos);
     this.timeoutNanos = timeoutNanos;
   }
 

@@ -13,10 +13,10 @@ import java.util.List;
 /** Adapts the non-blocking {@link NameResolver} of the replication links for Netty bootstraps. */
 final class PlatformResolverGroup extends AddressResolverGroup<InetSocketAddress> {
 
-  private final NameResolver resolver;
+  private final long timeoutNanos;
 
-  PlatformResolverGroup(NameResolver resolver) {
-    this.resolver = resolver;
+  PlatformResolverGroup(long timeoutNanos) {
+    this.timeoutNanos = timeoutNanos;
   }
 
   @Override
@@ -24,8 +24,8 @@ final class PlatformResolverGroup extends AddressResolverGroup<InetSocketAddress
     return new InetNameResolver(executor) {
       @Override
       protected void doResolve(String host, Promise<InetAddress> promise) {
-        resolver
-            .resolve(host)
+        NameResolver.PLATFORM
+            .resolve(host, timeoutNanos)
             .whenComplete(
                 (address, failure) -> {
                   if (failure == null) {

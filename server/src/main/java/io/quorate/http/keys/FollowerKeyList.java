@@ -28,7 +28,7 @@ public final class FollowerKeyList implements Action {
     } else if (read.consistency() == Consistency.CONFIRMED) {
       toLeader.handle(exchange);
     } else {
-      KeyListResponse.read(exchange, follower, read, this::toResponse);
+      KeyListResponse.read(exchange, follower, read, page -> exchange.respond(toResponse(page)));
     }
   }
 

@@ -33,7 +33,8 @@ public final class FollowerRead implements Action {
     } else if (read.consistency() == Consistency.CONFIRMED) {
       toLeader.handle(exchange);
     } else {
-      MinVersion.respondWhenReached(exchange, follower, read, () -> read(exchange, read));
+      MinVersion.whenReached(
+          exchange, follower, read, () -> exchange.respond(read(exchange, read)));
     }
   }
 

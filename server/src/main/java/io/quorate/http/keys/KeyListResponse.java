@@ -8,7 +8,7 @@ import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.replication.api.Replica;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Consumer;
 
 /** A page of keys as JSON. */
 final class KeyListResponse {
@@ -16,19 +16,16 @@ final class KeyListResponse {
   private KeyListResponse() {}
 
   /**
-   * Reads the page and responds with it, mapped by {@code toResponse}. If concurrent writes defeat
-   * the optimistic read, the page is read on the event loop that owns the store.
+   * Reads the page and passes it to {@code respond}. If concurrent writes defeat the optimistic
+   * read, the page is read on the event loop that owns the store.
    */
   static void read(
-      Exchange exchange,
-      Replica replica,
-      KeyListRequest request,
-      Function<KeyPage, Response> toResponse) {
+      Exchange exchange, Replica replica, KeyListRequest request, Consumer<KeyPage> respond) {
     KeyPage page = request.tryConsistentPage(replica.store());
     if (page != null) {
-      exchange.respond(toResponse.apply(page));
+      respond.accept(page);
     } else {
-      AsyncResponse.respond(
+      AsyncResponse.then(
           exchange,
           replica
               .node()
@@ -37,7 +34,9 @@ final class KeyListResponse {
                       store.isPartial()
                           ? Optional.<KeyPage>empty()
                           : Optional.of(request.page(store))),
-          result -> result.map(toResponse).orElseGet(() -> FollowerRead.notCaughtUp(replica)));
+          result ->
+              result.ifPresentOrElse(
+                  respond, () -> exchange.respond(FollowerRead.notCaughtUp(replica))));
     }
   }
 

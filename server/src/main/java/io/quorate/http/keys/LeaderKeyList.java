@@ -4,7 +4,6 @@ import io.quorate.core.state.ServingState;
 import io.quorate.core.store.KeyPage;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
@@ -34,16 +33,24 @@ public final class LeaderKeyList implements Action {
   }
 
   private void read(Exchange exchange, KeyListRequest read) {
-    KeyListResponse.read(exchange, leader, read, page -> toResponse(read, page));
+    KeyListResponse.read(exchange, leader, read, page -> respond(exchange, read, page));
   }
 
-  private Response toResponse(KeyListRequest read, KeyPage page) {
+  private void respond(Exchange exchange, KeyListRequest read, KeyPage page) {
     // Checked after the page is read, as in LeaderRead: what holds now also held when each of the
     // keys was read.
-    ServingState serving =
-        read.consistency() == Consistency.LOCAL
-            ? leader.servingState()
-            : leader.confirmedReadState();
-    return serving.isServing() ? KeyListResponse.of(page) : LeaderRead.refused(serving);
+    boolean local = read.consistency() == Consistency.LOCAL;
+    ServingState serving = local ? leader.servingState() : leader.confirmedReadState();
+    if (serving.isServing()) {
+      exchange.respond(KeyListResponse.of(local ? page : withoutExpired(page)));
+    } else {
+      LeaderRead.refuseOrRepeat(exchange, leader, serving, () -> read(exchange, read));
+    }
+  }
+
+  private KeyPage withoutExpired(KeyPage page) {
+    return new KeyPage(
+        page.items().stream().filter(item -> !leader.hasExpired(item.entry())).toList(),
+        page.next());
   }
 }

@@ -14,6 +14,7 @@ import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** GET and HEAD of a key on the leader, read without leaving the connection's event loop. */
 public final class LeaderRead implements Action {
@@ -39,15 +40,12 @@ public final class LeaderRead implements Action {
   }
 
   private void read(Exchange exchange, ReadRequest read) {
-    MinVersion.respondWhenReached(exchange, leader, read, () -> readAndCheck(exchange, read));
+    MinVersion.whenReached(exchange, leader, read, () -> readAndCheck(exchange, read, false));
   }
 
   /** Defers a read until a leader is serving, during an election or just after this node won it. */
   static void whenServing(Exchange exchange, LeaderReplica leader, Runnable reading) {
-    long timeoutNanos =
-        Parameters.timeoutNanos(
-            exchange.query(), leader.defaultTimeoutNanos(), new ValidationErrors());
-    exchange.markWaitStart(System.nanoTime());
+    long timeoutNanos = deadlineNanos(exchange, leader) - System.nanoTime();
     AsyncResponse.then(
         exchange,
         leader
@@ -58,7 +56,43 @@ public final class LeaderRead implements Action {
         found -> reading.run());
   }
 
-  private Response readAndCheck(Exchange exchange, ReadRequest read) {
+  /** When a read that has to wait gives up. Its timeout begins with its first wait. */
+  private static long deadlineNanos(Exchange exchange, LeaderReplica leader) {
+    long startNanos = exchange.startNanos(System.nanoTime());
+    exchange.markWaitStart(startNanos);
+    return startNanos
+        + Parameters.timeoutNanos(
+            exchange.query(), leader.defaultTimeoutNanos(), new ValidationErrors());
+  }
+
+  /**
+   * Refuses a read that this serving state does not allow, or repeats it if an expired lease is
+   * renewed in time.
+   */
+  static void refuseOrRepeat(
+      Exchange exchange, LeaderReplica leader, ServingState serving, Runnable reading) {
+    if (serving != ServingState.Basic.LEASE_EXPIRED) {
+      exchange.respond(refused(serving));
+      return;
+    }
+    AsyncResponse.then(
+        exchange,
+        leader
+            .awaitLease(deadlineNanos(exchange, leader))
+            .thenApplyAsync(Function.identity(), exchange.loop()),
+        renewed -> {
+          if (renewed) {
+            reading.run();
+          } else {
+            exchange.respond(refused(serving));
+          }
+        });
+  }
+
+  /**
+   * @param afterExpiry whether this read has already waited for the delete of an expired value
+   */
+  private void readAndCheck(Exchange exchange, ReadRequest read, boolean afterExpiry) {
     Key key = read.key();
     boolean local = read.consistency() == Consistency.LOCAL;
     Entry entry = local ? leader.store().newest(key) : leader.store().confirmed(key);
@@ -67,13 +101,24 @@ public final class LeaderRead implements Action {
     // linearizable. In the other order, the lease could expire after the check, and another leader
     // confirm a write before the value is read.
     ServingState serving = local ? leader.servingState() : leader.confirmedReadState();
-    return serving.isServing()
-        ? KeyResponses.of(exchange, read, entry, leader.store())
-        : refused(serving);
+    if (!serving.isServing()) {
+      refuseOrRepeat(exchange, leader, serving, () -> readAndCheck(exchange, read, afterExpiry));
+    } else if (local || entry == null || !leader.hasExpired(entry)) {
+      exchange.respond(KeyResponses.of(exchange, read, entry, leader.store()));
+    } else if (afterExpiry) {
+      exchange.respond(KeyResponses.of(exchange, read, null, leader.store()));
+    } else {
+      // Once the delete is confirmed, no later leader shows the value again, even if its clock is
+      // slightly behind.
+      AsyncResponse.then(
+          exchange,
+          leader.deleteIfExpired(key, deadlineNanos(exchange, leader)),
+          done -> exchange.loop().execute(() -> readAndCheck(exchange, read, true)));
+    }
   }
 
   /** Returns the 503 for a read that this serving state does not allow. */
-  static Response refused(ServingState serving) {
+  private static Response refused(ServingState serving) {
     return Problem.unavailable(serving.describe())
         .countedAs(
             serving == ServingState.Basic.LEASE_EXPIRED

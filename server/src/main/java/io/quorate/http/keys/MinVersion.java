@@ -7,21 +7,20 @@ import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
-import io.quorate.http.exchange.Response;
 import io.quorate.replication.api.Replica;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /** Delays a read until this node has reached its {@code min_version}. */
 final class MinVersion {
 
   private MinVersion() {}
 
-  /** Responds once this node has reached {@code min_version}, or immediately if none is given. */
-  static void respondWhenReached(
-      Exchange exchange, Replica replica, ReadRequest read, Supplier<Response> reading) {
+  /**
+   * Runs the read once this node has reached {@code min_version}, or immediately if none is given.
+   */
+  static void whenReached(Exchange exchange, Replica replica, ReadRequest read, Runnable reading) {
     if (read.minVersion().isEmpty()) {
-      exchange.respond(reading.get());
+      reading.run();
       return;
     }
     Revision revision = read.minVersion().get();
@@ -30,13 +29,16 @@ final class MinVersion {
     CompletableFuture<VersionWaitOutcome> awaited =
         replica.node().awaitVersion(revision, remainingNanos);
     exchange.whenDropped(() -> awaited.cancel(false));
-    AsyncResponse.respond(
+    AsyncResponse.then(
         exchange,
         awaited,
-        reached ->
-            reached == VersionWaitOutcome.REACHED
-                ? reading.get()
-                : missing(reached, revision).toResponse());
+        reached -> {
+          if (reached == VersionWaitOutcome.REACHED) {
+            reading.run();
+          } else {
+            exchange.respond(missing(reached, revision).toResponse());
+          }
+        });
   }
 
   private static Problem missing(VersionWaitOutcome reached, Revision revision) {

@@ -35,7 +35,7 @@ record WriteOptions(
   static WriteOptions of(Exchange exchange, LeaderReplica leader, ValidationErrors errors) {
     Settings settings = leader.settings();
     Query query = exchange.query();
-    QuorumRange range = new QuorumRange(leader.followers(), leader.minWriteQuorum());
+    QuorumRange range = QuorumRange.of(leader.followers(), leader.fixedMinimum());
     Optional<String> key = IdempotencyKey.of(exchange, errors);
     ValidationErrors quorumErrors = key.isPresent() ? new ValidationErrors() : errors;
     int required = Parameters.quorum(query, range, settings.writeQuorum(), quorumErrors);

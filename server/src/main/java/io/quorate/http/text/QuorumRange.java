@@ -9,6 +9,11 @@ import io.quorate.core.data.Membership;
  */
 public record QuorumRange(int followers, int minQuorum) {
 
+  /** The range under a fixed minimum, or under an automatic one, which is given as 0. */
+  public static QuorumRange of(int followers, int fixedMinimum) {
+    return new QuorumRange(followers, Math.max(1, fixedMinimum));
+  }
+
   /** {@code majority} of the followers; 0 if there are none. */
   public int majority() {
     return Membership.majority(followers);

@@ -56,6 +56,7 @@ public final class IdleCloseHandler extends ChannelInboundHandlerAdapter {
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
     checks.stop();
+    traffic.onClosed();
     ctx.fireChannelInactive();
   }
 

@@ -5,6 +5,7 @@ import io.quorate.core.data.EpochState.Ancestor;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.state.StateHead;
@@ -22,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  *  epoch state leadership | base i64 | own flag | unclean flag | ancestors i32 | ancestor ...
  *  ancestor    leadership | through i64
  *  membership  self i32 | write quorum i32 | min delay i64 | max delay i64 |
- *              urls i32 | url ... | config, only after a membership change
+ *              urls i32 | url ... | config, only after a membership change or with a policy | policy, if there is one
  *  config      epoch i64 | incoming i64 | outgoing i64 | learner i32 | replaced i32
+ * policy       epoch i64 | sequence i64 | minimum i32 | mode i32 | automatic default flag
  *  url         bytes i32 | UTF-8
  *  snapshot    leadership | attempt i64 | version i64 | since i64 | tombstone floor i64 |
  *  head        epoch state
@@ -79,9 +81,17 @@ public final class RecordCodec {
       out.i32(text.length).array(text);
     }
     JointConfig config = membership.config();
-    if (config.epoch() > 0) {
+    QuorumPolicy policy = membership.policy();
+    if (config.epoch() > 0 || policy.isSet()) {
       out.i64(config.epoch()).i64(config.incoming()).i64(config.outgoing());
       out.i32(config.learner()).i32(config.replaced());
+    }
+    if (policy.isSet()) {
+      out.i64(policy.epoch())
+          .i64(policy.sequence())
+          .i32(policy.minimum())
+          .i32(policy.mode().ordinal())
+          .flag(policy.automaticDefault());
     }
   }
 
@@ -99,10 +109,18 @@ public final class RecordCodec {
       urls.add(new String(text, StandardCharsets.UTF_8));
     }
     Membership initial = new Membership(urls, self, writeQuorum, minDelayNanos, maxDelayNanos);
-    return in.hasRemaining()
-        ? initial.with(
-            new JointConfig(in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.getInt()))
-        : initial;
+    if (!in.hasRemaining()) {
+      return initial;
+    }
+    Membership configured =
+        initial.with(
+            new JointConfig(in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.getInt()));
+    return in.hasRemaining() ? configured.with(policy(in)) : configured;
+  }
+
+  private static QuorumPolicy policy(ByteBuffer in) {
+    return new QuorumPolicy(
+        in.getLong(), in.getLong(), in.getInt(), QuorumPolicy.Mode.values()[in.getInt()], flag(in));
   }
 
   static void write(GrowableBuffer out, SnapshotHead head) {

@@ -4,21 +4,18 @@ package io.quorate.log.storage;
  * The content of a data directory's {@code identity} file. {@code DataDirectory} has the format.
  *
  * @param incarnation a random ID, chosen when the directory was created
- * @param minWriteQuorum the cluster's {@code MIN_WRITE_QUORUM}, which never changes
+ * @param minWriteQuorum the {@code MIN_WRITE_QUORUM} with which the cluster was created
  * @param leaseNanos how long a leader may rely on a response from the node's latest process; 0
  *     before the first
  * @param clockOffsetMillis how far the cluster time is ahead of the machine's wall clock
- * @param reconfigured whether the cluster's membership has ever changed
+ * @param logFormat the oldest directory format that has everything in the log; 0 if every format
+ *     does
  */
 public record DirectoryIdentity(
-    long incarnation,
-    int minWriteQuorum,
-    long leaseNanos,
-    long clockOffsetMillis,
-    boolean reconfigured) {
+    long incarnation, int minWriteQuorum, long leaseNanos, long clockOffsetMillis, int logFormat) {
 
   /** For a directory that no process has used yet. */
   public DirectoryIdentity(long incarnation, int floor) {
-    this(incarnation, floor, 0, 0, false);
+    this(incarnation, floor, 0, 0, 0);
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.node.config;
 import io.quorate.access.Credentials;
 import io.quorate.core.data.Membership;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.log.LogSettings;
@@ -30,7 +31,8 @@ import java.util.concurrent.TimeUnit;
  * @param transfersLeadershipOnStop whether this node transfers leadership before it stops
  * @param settings for a leader of {@code followerUrls}; a promoted follower takes over those of the
  *     previous leader
- * @param leaseNanos how long a follower's response lets its leader serve confirmed reads
+ * @param leaseNanos the longest time that a follower's response lets its leader serve confirmed
+ *     reads
  * @param automaticFailover whether the nodes elect a new leader automatically; empty: the cluster's
  *     setting
  * @param forwardsToLeader whether a follower forwards requests to the leader; otherwise, it
@@ -54,6 +56,7 @@ public record NodeConfig(
     Settings settings,
     LeaderLimits limits,
     long leaseNanos,
+    AvailabilitySettings availability,
     Optional<Boolean> automaticFailover,
     boolean forwardsToLeader,
     Optional<Path> dataDirectory,
@@ -68,6 +71,7 @@ public record NodeConfig(
 
   private static final String MAJORITY = "majority";
   private static final String ALL = "all";
+  private static final String AUTO = "auto";
   private static final BigDecimal MAX_DELAY_MILLIS = BigDecimal.valueOf(60_000);
   private static final int MAX_AUTO_EVENT_LOOPS = 8;
   private static final int WINDOW_VERSIONS = 16_384;
@@ -88,6 +92,13 @@ public record NodeConfig(
   private static final long MAX_HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private static final long MAX_RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private static final long SHORT_LEASE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /** A longer LEASE_MS is never shortened, because its operator expects long pauses. */
+  private static final long MAX_SHORTENED_LEASE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private static final long RAISE_MINIMUM_AFTER_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   /** Reads and checks all variables, even LOG_FORMAT, which the logging has already read itself. */
   public static NodeConfig read(Environment environment) throws InvalidVariableException {
@@ -117,6 +128,7 @@ public record NodeConfig(
         settings(environment, role, followerUrls.size()),
         limits(environment, followerUrls.size()),
         leaseNanos(environment),
+        availability(environment),
         automaticFailover(environment),
         forwardsToLeader(environment),
         environment.path(Variable.DATA_DIR),
@@ -238,12 +250,19 @@ public record NodeConfig(
   /** A follower does not know how many followers there are, and accepts any number. */
   private static int writeQuorum(Environment environment, Role role, int followers)
       throws InvalidVariableException {
-    String text = environment.text(Variable.WRITE_QUORUM);
+    String text =
+        isAuto(environment, Variable.WRITE_QUORUM)
+            ? MAJORITY
+            : environment.text(Variable.WRITE_QUORUM);
     int max = role == Role.LEADER ? followers : Leader.MAX_FOLLOWERS;
     boolean named = text.equals(MAJORITY) || text.equals(ALL);
     int quorum =
         named ? quorum(text, followers) : (int) environment.number(Variable.WRITE_QUORUM, 0, max);
-    if (quorum > 0 && quorum < minWriteQuorum(environment, role, followers)) {
+    int minimum = minWriteQuorum(environment, role, followers);
+    if (quorum > 0 && quorum < minimum) {
+      if (isAuto(environment, Variable.WRITE_QUORUM)) {
+        return minimum;
+      }
       throw new InvalidVariableException(Variable.WRITE_QUORUM, text);
     }
     return quorum;
@@ -261,7 +280,37 @@ public record NodeConfig(
   private static int minWriteQuorum(Environment environment, Role role, int followers)
       throws InvalidVariableException {
     int max = role == Role.LEADER ? Math.max(1, followers) : Leader.MAX_FOLLOWERS;
-    return (int) environment.number(Variable.MIN_WRITE_QUORUM, 1, max);
+    return isAuto(environment, Variable.MIN_WRITE_QUORUM)
+        ? 1
+        : (int) environment.number(Variable.MIN_WRITE_QUORUM, 1, max);
+  }
+
+  private static boolean isAuto(Environment environment, Variable variable) {
+    return environment.text(variable).equalsIgnoreCase(AUTO);
+  }
+
+  private static AvailabilitySettings availability(Environment environment)
+      throws InvalidVariableException {
+    long leaseNanos = leaseNanos(environment);
+    return new AvailabilitySettings(
+        isAuto(environment, Variable.MIN_WRITE_QUORUM),
+        isAuto(environment, Variable.WRITE_QUORUM),
+        RAISE_MINIMUM_AFTER_NANOS,
+        leaseNanos > MAX_SHORTENED_LEASE_NANOS
+            ? leaseNanos
+            : Math.min(leaseNanos, SHORT_LEASE_NANOS));
+  }
+
+  /** With disks, a heartbeat also renews the short lease when half of it is left. */
+  private static long heartbeatNanos(Environment environment, long linkTimeoutNanos)
+      throws InvalidVariableException {
+    long nanos =
+        Math.min(
+            Math.min(linkTimeoutNanos, leaseNanos(environment)) / HEARTBEATS_PER_TIMEOUT,
+            MAX_HEARTBEAT_NANOS);
+    return environment.get(Variable.DATA_DIR).isEmpty()
+        ? nanos
+        : Math.min(nanos, availability(environment).shortLeaseNanos() / 2);
   }
 
   private static long leaseNanos(Environment environment) throws InvalidVariableException {
@@ -317,9 +366,7 @@ public record NodeConfig(
         (int) environment.number(Variable.MAX_IDEMPOTENCY_KEYS, 0, 1 << 24),
         environment.number(Variable.IDEMPOTENCY_MS, 1, MAX_IDEMPOTENCY_MILLIS),
         linkTimeout,
-        Math.min(
-            Math.min(linkTimeout, leaseNanos(environment)) / HEARTBEATS_PER_TIMEOUT,
-            MAX_HEARTBEAT_NANOS),
+        heartbeatNanos(environment, linkTimeout),
         Math.min(linkTimeout, MAX_RETRY_NANOS));
   }
 }

@@ -37,14 +37,15 @@ public enum Variable {
       "up to 64 different http or https URLs without a path, comma-separated; only with DATA_DIR",
       "nodes of a cluster in which this node replaces a failed member"),
   WRITE_QUORUM(
-      "majority",
-      "0, MIN_WRITE_QUORUM to the number of followers, majority or all",
-      "followers that must acknowledge a write that does not specify w"),
+      "auto",
+      "auto, 0, MIN_WRITE_QUORUM to the number of followers, majority or all",
+      "followers that must acknowledge a write that does not specify w; auto is half of the nodes"
+          + " in a new cluster with DATA_DIR, the stored value in an existing one, and majority in memory"),
   MIN_WRITE_QUORUM(
-      "1",
-      "1 to the number of followers, at most 63",
-      "lowest w above 0 that a write may request; must be the same on all nodes and never change,"
-          + " because it determines how many nodes may be missing in a promotion"),
+      "auto",
+      "auto, or 1 to the number of followers, at most 63",
+      "lowest w above 0 that a write may request in a new cluster; must be the same on all nodes and"
+          + " at every start; auto accepts every w, and with DATA_DIR lets any minority of the nodes fail"),
   MIN_DELAY_MS(
       "0", "milliseconds from 0 to MAX_DELAY_MS", "lower bound of the delay injected on each link"),
   MAX_DELAY_MS(
@@ -62,8 +63,8 @@ public enum Variable {
   LEASE_MS(
       "LINK_TIMEOUT_MS",
       "50 to 600000",
-      "how long a follower's reply entitles the leader to serve confirmed reads; must be the same"
-          + " on all nodes: they refuse a node with a different value"),
+      "longest time that a follower's reply entitles the leader to serve confirmed reads; must be"
+          + " the same on all nodes: they refuse a node with a different value"),
   FAILOVER(
       "automatic in a cluster made with DATA_DIR by this release or a later one, otherwise manual",
       "automatic, only with DATA_DIR, or manual",

@@ -47,11 +47,13 @@ public final class SettingsPusher {
   private final EventLoop loop;
 
   /**
+   * @param withQuorum whether a write quorum is configured; if not, the cluster keeps its own
    * @param followers the configured number of followers; a majority of those is sent as "majority"
    * @param ownUrl where other nodes reach this one
    */
   public SettingsPusher(
       Settings settings,
+      boolean withQuorum,
       int followers,
       String ownUrl,
       Failover failover,
@@ -62,9 +64,9 @@ public final class SettingsPusher {
         new String(
             JsonText.object(
                 json -> {
-                  if (Membership.isMajority(settings.writeQuorum(), followers)) {
+                  if (withQuorum && Membership.isMajority(settings.writeQuorum(), followers)) {
                     json.writeStringField("write_quorum", "majority");
-                  } else {
+                  } else if (withQuorum) {
                     json.writeNumberField("write_quorum", settings.writeQuorum());
                   }
                   JsonText.millis(json, "min_delay_ms", settings.minDelayNanos());

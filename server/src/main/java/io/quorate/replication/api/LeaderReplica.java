@@ -1,8 +1,12 @@
 package io.quorate.replication.api;
 
+import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.membership.QuorumChange;
+import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.state.ServingState;
+import io.quorate.core.store.Entry;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -68,8 +72,35 @@ public interface LeaderReplica extends Replica {
    */
   ServingState confirmedReadState();
 
-  /** The lowest {@code w} above 0 that is accepted. */
-  int minWriteQuorum();
+  /**
+   * Waits briefly for the renewal of an expired lease.
+   *
+   * @return false if the lease was not renewed by the deadline, which is a {@link System#nanoTime}
+   */
+  CompletionStage<Boolean> awaitLease(long deadlineNanos);
+
+  /**
+   * Whether the entry's value has expired by the cluster time, although it may not be deleted yet.
+   */
+  boolean hasExpired(Entry entry);
+
+  /**
+   * Deletes the key's value if it has expired, and waits briefly until the key's newest write is
+   * confirmed.
+   */
+  CompletionStage<?> deleteIfExpired(Key key, long deadlineNanos);
+
+  /**
+   * The minimum write quorum that an operator chose, or {@code MinimumQuorum.AUTOMATIC}, which
+   * accepts every {@code w}.
+   */
+  int fixedMinimum();
+
+  /** Whether the default write quorum follows the number of nodes. */
+  boolean hasAutomaticQuorum();
+
+  /** Changes the quorum policy, and completes once the change is settled or has failed. */
+  CompletionStage<TransitionOutcome> changeQuorums(QuorumChange change, long timeoutNanos);
 
   /**
    * Puts or deletes. The leader's loop calls the waiter. The deadline is a {@link System#nanoTime}.

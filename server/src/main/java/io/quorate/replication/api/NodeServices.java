@@ -100,11 +100,13 @@ public interface NodeServices {
    * @param status HTTP status
    * @param body in the format of {@link ReplicationFormat}; empty if the status is sufficient
    * @param cluster value of the {@link #CLUSTER} header; null for none
+   * @param onDisconnect to run when the request's connection closes, instead of any earlier one;
+   *     null for none
    */
-  record ReplicationResponse(int status, ByteBuf body, @Nullable String cluster) {
-
+  record ReplicationResponse(
+      int status, ByteBuf body, @Nullable String cluster, @Nullable Runnable onDisconnect) {
     public ReplicationResponse(int status, ByteBuf body) {
-      this(status, body, null);
+      this(status, body, null, null);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.quorate.replication.api;
 
+import io.quorate.core.view.FaultTolerance;
+import io.quorate.core.view.QuorumStatus;
 import io.quorate.replication.format.Formats;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -74,24 +76,27 @@ public record NodeStatus(
    * @param unclean whether the epoch, or one that it builds on, began with a forced promotion, so
    *     that confirmed writes may have been lost
    * @param votedEpoch newest epoch that the node voted for or entered; the node rejects older ones
-   * @param minWriteQuorum lowest {@code w} above 0 that is accepted
-   * @param leaseNanos how long a follower's reply lets its leader serve confirmed reads
+   * @param quorums the minimum write quorum, and which quorums are automatic
+   * @param leaseNanos the longest time that a follower's reply lets its leader serve confirmed
+   *     reads
    * @param leaseLeftNanos how much longer the leader may serve them; null on a follower
    * @param serving whether the leader accepts writes; null on a follower
    * @param automaticFailover whether the nodes elect a new leader by themselves
    * @param spareNodes how many nodes can be lost before no leader can be elected any more; null on
    *     a follower
+   * @param tolerance how many nodes can be lost before writes stop; null on a follower
    * @param clusterId null until the nodes have agreed on one
    */
   public record ElectionStatus(
       boolean unclean,
       long votedEpoch,
-      int minWriteQuorum,
+      QuorumStatus quorums,
       long leaseNanos,
       @Nullable Long leaseLeftNanos,
       @Nullable Boolean serving,
       boolean automaticFailover,
       @Nullable Integer spareNodes,
+      @Nullable FaultTolerance tolerance,
       @Nullable String clusterId) {}
 
   /** The pending write that holds the confirmed version back. */

@@ -30,6 +30,10 @@ public record Settings(
     this(writeQuorum, minDelayNanos, maxDelayNanos, writeTimeoutNanos, Map.of());
   }
 
+  public Settings withWriteQuorum(int quorum) {
+    return new Settings(quorum, minDelayNanos, maxDelayNanos, writeTimeoutNanos, delayOverrides);
+  }
+
   /** The bounds of the delay that is injected for a follower. */
   public Delay delayOf(int follower) {
     return delayOverrides.getOrDefault(follower, new Delay(minDelayNanos, maxDelayNanos));

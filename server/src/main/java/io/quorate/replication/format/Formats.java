@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * that both support, and agree on it without an extra message:
  *
  * <pre>
- *  sender    lists its formats in a header of every request but an append:  quorate-formats: 6-8
+ *  sender    lists its formats in a header of every request but an append:  quorate-formats: 6-9
  *  receiver  replies in the newest format that both support; to an append, in the append's
  *  sender    starts with its oldest format, and continues in the format of the reply
  * </pre>
@@ -30,10 +30,16 @@ import java.util.regex.Pattern;
 public record Formats(int oldest, int newest) {
 
   /** The formats that this release supports. */
-  public static final Formats SUPPORTED = new Formats(6, 8);
+  public static final Formats SUPPORTED = new Formats(6, 9);
 
   /** The first format that includes the voter configuration, which membership changes require. */
   public static final int FIRST_WITH_MEMBERSHIP_CHANGES = 8;
+
+  /**
+   * The first format that includes the quorum policy. A node that ignored one could elect a leader
+   * with too few votes.
+   */
+  public static final int FIRST_WITH_POLICY = 9;
 
   /** The HTTP header of a request that lists the sender's formats. */
   public static final String HEADER = "quorate-formats";

@@ -6,6 +6,7 @@ import static io.quorate.replication.format.Bytes.need;
 import io.netty.buffer.ByteBuf;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.QuorumPolicy;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,6 +18,7 @@ import java.util.List;
  *  members  i32 write quorum | i64 min delay ns | i64 max delay ns
  *           | u16 index of the receiver | u16 count | text node url ... | config
  *  config   i64 epoch | i64 incoming | i64 outgoing | u8 learner | u8 replaced
+ * policy  i64 epoch | i64 sequence | u8 minimum | u8 mode (0 fixed, 1 automatic, 2 lowered) | u8 automatic default
  * </pre>
  */
 final class MembersFormat {
@@ -24,7 +26,25 @@ final class MembersFormat {
   private static final int NO_NODE = 0xffff;
   private static final int CONFIG_BYTES = 26;
 
+  private static final int POLICY_BYTES = 19;
+
   private MembersFormat() {}
+
+  static void write(ByteBuf out, QuorumPolicy policy) {
+    out.writeLong(policy.epoch()).writeLong(policy.sequence()).writeByte(policy.minimum());
+    out.writeByte(policy.mode().ordinal()).writeBoolean(policy.automaticDefault());
+  }
+
+  static QuorumPolicy readPolicy(ByteBuf in) {
+    long epoch = need(in, POLICY_BYTES).readLong();
+    long sequence = in.readLong();
+    int minimum = in.readUnsignedByte();
+    check(minimum < Long.SIZE && (minimum > 0 || epoch == 0), "minimum write quorum", minimum);
+    int mode = in.readUnsignedByte();
+    check(mode < QuorumPolicy.Mode.values().length, "mode of the minimum", mode);
+    return new QuorumPolicy(
+        epoch, sequence, minimum, QuorumPolicy.Mode.values()[mode], in.readBoolean());
+  }
 
   static void write(ByteBuf out, Membership members) {
     out.writeInt(members.writeQuorum());

@@ -6,14 +6,16 @@ import static io.quorate.replication.format.Bytes.need;
 import io.netty.buffer.ByteBuf;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.QuorumPolicy;
+import io.quorate.core.message.LeaderHealth;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link Fields} of heartbeats, and of the replies to them and to vote requests: the cluster's
  * time when the message was sent ({@link io.quorate.core.Node#clusterMillis}), whether failover is
  * automatic, which member leads, whether the leader accepts only TLS connections, the voter
- * configuration of the nodes in the heartbeat, and, in a reply to a node that has missed a
- * membership change, the complete membership.
+ * configuration of the nodes in the heartbeat, the sender's quorum policy, the leader's health,
+ * and, in a reply to a node that has missed a membership change, the complete membership.
  *
  * <pre>
  *  time      u8 1 | u16 8 | i64 milliseconds since 1970
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param encrypted false if the sender omits the field
  * @param config null if the cluster still has its initial membership
  * @param members null if the sender omits the field
+ * @param policy null if the sender omits the field
  */
 record PeerFields(
     long sentMillis,
@@ -37,7 +40,9 @@ record PeerFields(
     int leader,
     boolean encrypted,
     @Nullable JointConfig config,
-    @Nullable Membership members) {
+    @Nullable Membership members,
+    @Nullable QuorumPolicy policy,
+    LeaderHealth health) {
 
   private static final int TIME = 1;
   private static final int FAILOVER = 2;
@@ -45,9 +50,12 @@ record PeerFields(
   private static final int TLS = 4;
   private static final int CONFIG = 5;
   private static final int MEMBERS = 6;
+  private static final int POLICY = 7;
+  private static final int HEALTH = 8;
 
   private static final PeerFields NONE =
-      new PeerFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, null, null);
+      new PeerFields(
+          0, null, LeaderInfo.UNKNOWN_INDEX, false, null, null, null, LeaderHealth.UNREPORTED);
 
   /** Writes the fields that are set, if the format has fields. */
   void write(ByteBuf out, int format) {
@@ -72,6 +80,13 @@ record PeerFields(
     if (members != null) {
       Fields.write(out, MEMBERS, value -> MembersFormat.write(value, members));
     }
+    if (policy != null && format >= Formats.FIRST_WITH_POLICY) {
+      Fields.write(out, POLICY, value -> MembersFormat.write(value, policy));
+    }
+    if (!health.equals(LeaderHealth.UNREPORTED)) {
+      int flags = (health.stalled() ? 1 : 0) | (health.shortOfQuorum() ? 2 : 0);
+      Fields.write(out, HEALTH, value -> value.writeLong(health.leaseNanos()).writeByte(flags));
+    }
   }
 
   /** Reads the rest of a message. */
@@ -87,7 +102,15 @@ record PeerFields(
         collector.leader,
         collector.encrypted,
         collector.votes,
-        collector.members);
+        collector.members,
+        collector.policy,
+        collector.health);
+  }
+
+  private static LeaderHealth readHealth(ByteBuf in) {
+    long leaseNanos = need(in, Long.BYTES + 1).readLong();
+    int flags = in.readByte();
+    return new LeaderHealth(leaseNanos, (flags & 1) != 0, (flags & 2) != 0);
   }
 
   private static final class FieldCollector implements Fields.Reader {
@@ -98,6 +121,8 @@ record PeerFields(
     private boolean encrypted;
     private @Nullable JointConfig votes;
     private @Nullable Membership members;
+    private @Nullable QuorumPolicy policy;
+    private LeaderHealth health = LeaderHealth.UNREPORTED;
 
     @Override
     public void read(int tag, ByteBuf value) {
@@ -108,6 +133,8 @@ record PeerFields(
         case TLS -> encrypted = need(value, 1).readByte() != 0;
         case CONFIG -> votes = MembersFormat.readConfig(value);
         case MEMBERS -> members = MembersFormat.read(value);
+        case POLICY -> policy = MembersFormat.readPolicy(value);
+        case HEALTH -> health = readHealth(value);
         default -> {
           return; // a field of a later release
         }

@@ -10,6 +10,7 @@ import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
@@ -23,9 +24,9 @@ import java.util.List;
  * The bodies of {@code POST /v1/replication/...} and of their responses, built from the pieces of
  * {@link Bytes} and {@link ReplyFormat}. Each begins with one byte, its {@linkplain Formats
  * format}. A format that this release does not support is rejected, and so is anything too short or
- * too long. Format 7 is format 6 with {@link Fields} at the end of the heartbeat and the reply, and
- * format 8 supports membership changes. The path of a heartbeat is {@code hello}, and that of a
- * vote request is {@value #VOTE}.
+ * too long. Format 7 is format 6 with {@link Fields} at the end of the heartbeat and the reply,
+ * format 8 supports membership changes, and format 9 quorum policies. The path of a heartbeat is
+ * {@code hello}, and that of a vote request is {@value #VOTE}.
  *
  * <pre>
  *  heartbeat u8 format | leadership | process | i64 base | u8 flags (1 elected, 2 unclean)
@@ -108,7 +109,9 @@ public final class ReplicationFormat {
             leaderInfo.index(),
             leaderInfo.encrypted(),
             members.config().epoch() == 0 ? null : members.config(),
-            null)
+            null,
+            members.policy().isSet() ? members.policy() : null,
+            heartbeat.health())
         .write(out, format);
   }
 
@@ -142,12 +145,14 @@ public final class ReplicationFormat {
     Membership members = MembersFormat.readUrls(in, in.readInt(), in.readLong(), in.readLong());
     PeerFields fields = PeerFields.read(in, format);
     JointConfig config = fields.config();
+    Membership configured = config == null ? members : MembersFormat.with(members, config);
+    QuorumPolicy policy = fields.policy();
     return new HeartbeatMessage(
-        heartbeat,
+        heartbeat.with(fields.health()),
         new LeaderInfo(
             id,
             url,
-            config == null ? members : MembersFormat.with(members, config),
+            policy == null ? configured : configured.with(policy),
             fields.automaticFailover(),
             fields.leader(),
             fields.encrypted()),

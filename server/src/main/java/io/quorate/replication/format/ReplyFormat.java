@@ -8,6 +8,7 @@ import io.netty.handler.codec.CorruptedFrameException;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.message.Reply;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +88,9 @@ public final class ReplyFormat {
             LeaderInfo.UNKNOWN_INDEX,
             false,
             null,
-            reply.members())
+            reply.members(),
+            reply.policy(),
+            LeaderHealth.UNREPORTED)
         .write(out, format);
   }
 
@@ -128,7 +131,8 @@ public final class ReplyFormat {
             leaseLeftNanos,
             install,
             acknowledged,
-            fields.members()),
+            fields.members(),
+            fields.policy()),
         nodeId,
         fields.sentMillis(),
         fields.automaticFailover());

@@ -194,7 +194,9 @@ public final class FollowerLink {
         ReplicationFormat.HEARTBEAT,
         body ->
             ReplicationFormat.writeHeartbeat(
-                body, format.next(message.leaderInfo().members().config().epoch()), message),
+                body,
+                format.next(message.leaderInfo().members().config().epoch(), core.state().policy()),
+                message),
         (reply, now) -> core.onHeartbeatReply(follower, heartbeatNumber, reply, now));
   }
 
@@ -202,7 +204,8 @@ public final class FollowerLink {
     post(
         ReplicationFormat.VOTE,
         body ->
-            ReplicationFormat.writeVoteRequest(body, format.next(request.membersEpoch()), request),
+            ReplicationFormat.writeVoteRequest(
+                body, format.next(request.membersEpoch(), core.state().policy()), request),
         (reply, now) -> core.onVoteReply(follower, number, reply, now));
   }
 

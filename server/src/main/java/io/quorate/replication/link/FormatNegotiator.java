@@ -2,6 +2,7 @@ package io.quorate.replication.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.ReplyFormat;
 import io.quorate.replication.format.ReplyFormat.SentReply;
@@ -26,12 +27,15 @@ public final class FormatNegotiator {
   }
 
   /**
-   * The format for a message that includes the voter configuration. Older formats omit the
-   * configuration, so after a membership change the receiver would assume the initial voters.
+   * The format for a heartbeat or a vote request. Older formats omit the voter configuration and
+   * the quorum policy, so the receiver would assume the initial ones.
    *
    * @param membersEpoch epoch of the voter configuration; 0 for the initial one
    */
-  int next(long membersEpoch) {
+  int next(long membersEpoch, QuorumPolicy policy) {
+    if (policy.isSet()) {
+      return Math.max(next, Formats.FIRST_WITH_POLICY);
+    }
     return membersEpoch == 0 ? next : Math.max(next, Formats.FIRST_WITH_MEMBERSHIP_CHANGES);
   }
 

@@ -2,17 +2,22 @@ package io.quorate.replication.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
+import io.netty.handler.codec.CorruptedFrameException;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.core.message.Reply;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.ReplicationFormat;
+import io.quorate.replication.format.ReplyFormat;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Polls a joining node until it responds, before the membership changes. The node's process may
- * have only just started. Owned by the leader's loop.
+ * Polls a joining node until it responds, and checks its reply, before the leader gives up its
+ * epoch for that node. The node's process may have only just started. Owned by the leader's loop.
  */
 final class JoinProbe implements LinkConnectionHandler.Exchange {
 
@@ -21,15 +26,25 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
   private final EventLoop loop;
   private final LinkPool pool;
   private final Supplier<ByteBuf> request;
+  private final Function<Reply, @Nullable String> rejection;
   private final long deadlineNanos;
 
   /** Completes with why the node cannot join, worded to follow its URL, or else empty. */
   private final CompletableFuture<Optional<String>> result = new CompletableFuture<>();
 
-  JoinProbe(EventLoop loop, LinkPool pool, Supplier<ByteBuf> request, long deadlineNanos) {
+  /**
+   * @param rejection why the node that sent a reply cannot join; null if it can
+   */
+  JoinProbe(
+      EventLoop loop,
+      LinkPool pool,
+      Supplier<ByteBuf> request,
+      Function<Reply, @Nullable String> rejection,
+      long deadlineNanos) {
     this.loop = loop;
     this.pool = pool;
     this.request = request;
+    this.rejection = rejection;
     this.deadlineNanos = deadlineNanos;
   }
 
@@ -64,15 +79,24 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
   public void onResponse(LinkResponse response) {
     int status = response.status();
     ByteBuf body = response.body();
-    // A node with other settings still sends a reply. The election reports the mismatch.
+    // A node with other settings still sends a reply, which names the mismatch.
     boolean hasReply =
         status == HttpResponseStatus.OK.code() || status == HttpResponseStatus.CONFLICT.code();
     if (!hasReply || !body.isReadable()) {
       retry("responds with " + status + ", which is not the reply of a node that can join");
-    } else if (Formats.supportsMembershipChanges(body.readUnsignedByte())) {
-      complete(Optional.empty());
+    } else if (Formats.supportsMembershipChanges(body.getUnsignedByte(body.readerIndex()))) {
+      checkReply(body);
     } else {
       complete(Optional.of("is of an earlier release: upgrade it first"));
+    }
+  }
+
+  private void checkReply(ByteBuf body) {
+    try {
+      complete(
+          Optional.ofNullable(rejection.apply(ReplyFormat.read(body, ReplyFormat.NONE).reply())));
+    } catch (CorruptedFrameException notAReply) {
+      retry("responds with something other than the reply of a node");
     }
   }
 

@@ -32,7 +32,7 @@ final class LinkPool {
   private static final int MAX_RESPONSE_BYTES = 16 << 20;
 
   private final EventLoop loop;
-  private final NameResolver resolver;
+
   private final Bootstrap bootstrap;
   private final HttpUrl url;
   private final Credentials credentials;
@@ -47,13 +47,12 @@ final class LinkPool {
   LinkPool(
       EventLoop loop,
       Class<? extends Channel> channelType,
-      NameResolver resolver,
       HttpUrl url,
       Credentials credentials,
       ClusterHeaders cluster,
       long timeoutNanos) {
     this.loop = loop;
-    this.resolver = resolver;
+
     this.url = url;
     this.credentials = credentials;
     this.timeoutNanos = timeoutNanos;
@@ -99,8 +98,8 @@ final class LinkPool {
       boolean encrypted, String path, ByteBuf body, LinkConnectionHandler.Exchange exchange) {
     LinkConnectionHandler connection = new LinkConnectionHandler(this, heads);
     open.add(connection);
-    resolver
-        .resolve(url.host())
+    NameResolver.PLATFORM
+        .resolve(url.host(), timeoutNanos)
         .whenCompleteAsync(
             (address, unresolved) -> {
               if (unresolved != null) {

@@ -65,6 +65,8 @@ public final class Links implements Outbox {
   /** Nodes that this one must not reach, for tests and demonstrations. */
   private final Set<HttpUrl> cut = new HashSet<>();
 
+  private final PeerNames names = new PeerNames();
+
   private @Nullable Node core;
   private Settings settings;
 
@@ -117,7 +119,7 @@ public final class Links implements Outbox {
   public void open(List<String> urls) {
     close();
     known = List.copyOf(urls);
-    NameResolver resolver = new NameResolver(timeoutNanos);
+
     BatchEncoder encoder = new BatchEncoder(this::leader);
     FlushScheduler turns = new FlushScheduler(loop);
     LanePriority priority = new LanePriority();
@@ -137,7 +139,6 @@ public final class Links implements Outbox {
               new LinkPool(
                   loop,
                   channelType,
-                  resolver,
                   url,
                   credentials,
                   new ClusterHeaders(core(), url.toString()),
@@ -189,7 +190,11 @@ public final class Links implements Outbox {
     }
   }
 
-  public void expire(long nowNanos) {
+  /**
+   * Fails overdue requests, and refreshes addresses. Call this every few to tens of milliseconds.
+   */
+  public void tick(long nowNanos) {
+    names.tick(core().state().membership(), nowNanos);
     List.copyOf(links).forEach(link -> link.expire(nowNanos));
   }
 
@@ -221,7 +226,6 @@ public final class Links implements Outbox {
         new LinkPool(
             loop,
             channelType,
-            new NameResolver(timeoutNanos),
             url,
             credentials,
             new ClusterHeaders(core(), url.toString()),
@@ -238,6 +242,7 @@ public final class Links implements Outbox {
               ReplicationFormat.writeHeartbeat(body, Formats.SUPPORTED.oldest(), probe);
               return body;
             },
+            core()::joinRejection,
             deadlineNanos)
         .await();
   }

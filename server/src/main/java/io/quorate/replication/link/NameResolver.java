@@ -4,62 +4,123 @@ import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves names as the platform does, again each time, on separate threads, so that a slow name
- * server blocks no event loop.
+ * Resolves the names of other nodes as the platform does, again each time. Each name has at most
+ * one lookup in progress, on a thread of its own, so a slow lookup delays neither an event loop nor
+ * another name. While a lookup is slow or fails, the last known address is used. Thread-safe.
  */
 public final class NameResolver {
+  /** The resolver of this process, so that replication and forwarding share what it knows. */
+  public static final NameResolver PLATFORM = new NameResolver(InetAddress::getByName);
 
-  private static final int THREADS = 4;
-  private static final int QUEUE_CAPACITY = 1024;
+  /** How long to wait for a lookup if there is a last known address. */
+  private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  private final Executor executor;
-  private final long timeoutNanos;
+  /** {@link #prefetch} keeps an address for this long. */
+  private static final long REFRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /**
-   * Starts no thread before one is needed.
-   *
-   * @param timeoutNanos how long a lookup may take
+   * Far more names than a cluster has nodes. Beyond this number, those without a lookup in progress
+   * are forgotten.
    */
-  public NameResolver(long timeoutNanos) {
-    this.timeoutNanos = timeoutNanos;
-    ThreadPoolExecutor threads =
-        new ThreadPoolExecutor(
-            THREADS,
-            THREADS,
-            10,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(QUEUE_CAPACITY),
-            new DefaultThreadFactory("resolver", true));
-    threads.allowCoreThreadTimeOut(true);
-    this.executor = threads;
+  private static final int MAX_NAMES = 1024;
+
+  /** Looks a name up, and may block. */
+  interface Lookup {
+    InetAddress addressOf(String host) throws UnknownHostException;
   }
 
-  /** Fails if the name has no address or the lookup takes too long. IP addresses need no lookup. */
-  public CompletionStage<InetAddress> resolve(String host) {
-    if (NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)) {
+  /**
+   * The latest lookup of a name.
+   *
+   * @param earlier the address that the last successful lookup before it found; null if there was
+   *     none
+   */
+  private record Attempt(
+      CompletableFuture<InetAddress> result, long startedNanos, @Nullable InetAddress earlier) {
+    boolean hasSucceeded() {
+      return result.isDone() && !result.isCompletedExceptionally();
+    }
+
+    @Nullable InetAddress lastKnown() {
+      return hasSucceeded() ? result.join() : earlier;
+    }
+  }
+
+  private final Lookup lookup;
+  private final Executor threads =
+      Executors.newCachedThreadPool(new DefaultThreadFactory("resolver", true));
+  private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
+
+  NameResolver(Lookup lookup) {
+    this.lookup = lookup;
+  }
+
+  /**
+   * Fails if no address of the name is known, and none is found in time. IP addresses need no
+   * lookup.
+   */
+  public CompletionStage<InetAddress> resolve(String host, long timeoutNanos) {
+    if (isAddress(host)) {
       return CompletableFuture.supplyAsync(() -> lookUp(host), Runnable::run);
     }
-    try {
-      return CompletableFuture.supplyAsync(() -> lookUp(host), executor)
-          .orTimeout(timeoutNanos, TimeUnit.NANOSECONDS);
-    } catch (RejectedExecutionException queueFull) {
-      return CompletableFuture.failedStage(queueFull);
+    Attempt attempt = start(host);
+    InetAddress known = attempt.earlier();
+    if (known == null) {
+      return attempt.result().copy().orTimeout(timeoutNanos, TimeUnit.NANOSECONDS);
+    }
+    long waitNanos = Math.max(0, attempt.startedNanos() + MAX_WAIT_NANOS - System.nanoTime());
+    return attempt
+        .result()
+        .exceptionally(failure -> known)
+        .completeOnTimeout(known, waitNanos, TimeUnit.NANOSECONDS);
+  }
+
+  /** Looks the name up in the background, unless a recent address is known. */
+  public void prefetch(String host) {
+    Attempt latest = attempts.get(host);
+    boolean recent =
+        latest != null
+            && latest.hasSucceeded()
+            && System.nanoTime() - latest.startedNanos() < REFRESH_NANOS;
+    if (!recent && !isAddress(host)) {
+      start(host);
     }
   }
 
-  private static InetAddress lookUp(String host) {
+  /** Starts a lookup, or returns the one in progress. */
+  private Attempt start(String host) {
+    if (attempts.size() > MAX_NAMES) {
+      attempts.values().removeIf(attempt -> attempt.result().isDone());
+    }
+    return attempts.compute(
+        host,
+        (name, latest) ->
+            latest != null && !latest.result().isDone()
+                ? latest
+                : new Attempt(
+                    CompletableFuture.supplyAsync(() -> lookUp(name), threads),
+                    System.nanoTime(),
+                    latest == null ? null : latest.lastKnown()));
+  }
+
+  private static boolean isAddress(String host) {
+    return NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
+  }
+
+  private InetAddress lookUp(String host) {
     try {
-      return InetAddress.getByName(host);
+      return lookup.addressOf(host);
     } catch (UnknownHostException unknown) {
       throw new CompletionException(unknown);
     }

@@ -200,7 +200,14 @@ final class MembershipTest {
     Membership other = new Membership(List.of(A), 0, 7, 11, 13);
     assertThat(THREE.withLearner(D, NO_NODE).withSettingsOf(other))
         .isEqualTo(
-            new Membership(List.of(A, B, C, D), 2, 2, 11, 13, new JointConfig(0, 7, 7, 3, -1)));
+            new Membership(
+                List.of(A, B, C, D),
+                2,
+                2,
+                11,
+                13,
+                new JointConfig(0, 7, 7, 3, -1),
+                QuorumPolicy.NONE));
   }
 
   @Test

@@ -18,6 +18,7 @@ import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
+import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
@@ -50,7 +51,14 @@ final class ElectionTest {
     state.enterEpoch(new EpochState(HELD, 0, false, false, List.of()));
     return new Election(
         new ElectionSettings(
-            cause, force, Leadership.NONE, 22, true, MIN_WRITE_QUORUM, LEASE_NANOS),
+            cause,
+            force,
+            Leadership.NONE,
+            22,
+            true,
+            MIN_WRITE_QUORUM,
+            LEASE_NANOS,
+            AvailabilitySettings.FIXED),
         state,
         self,
         new PersistenceWaits(Disk.NONE),

@@ -2,12 +2,15 @@ package io.quorate.core.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.state.Lease;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class ElectionTimerTest {
 
   private static final long LEASE = TimeUnit.SECONDS.toNanos(2);
+
+  private static final long SHORT_LEASE = LEASE / 4;
 
   private final ElectionTimer timer = new ElectionTimer(LEASE);
 
@@ -18,6 +21,36 @@ class ElectionTimerTest {
 
     assertThat(timer.hasExpired(2 * LEASE)).isFalse();
     assertThat(timer.hasExpired(2 * LEASE + LEASE / 10)).isTrue();
+  }
+
+  @Test
+  void shortLeaseGivesATimeoutOfTwoLeases() {
+    timer.onHeartbeat(SHORT_LEASE, 0);
+    assertExpiresAfter(2 * SHORT_LEASE);
+    assertThat(timer.leaderLeftNanos(SHORT_LEASE)).isEqualTo(SHORT_LEASE);
+  }
+
+  @Test
+  void closedConnectionSkipsTheSilenceButNotTheLease() {
+    timer.onHeartbeat(SHORT_LEASE, 0);
+    timer.onDisconnected();
+    timer.postpone(SHORT_LEASE);
+    assertExpiresAfter(Lease.withMargin(SHORT_LEASE));
+    assertThat(timer.leaderLeftNanos(0)).isZero();
+  }
+
+  @Test
+  void timeoutIsPostponedAtMostToTheFullLease() {
+    timer.onHeartbeat(SHORT_LEASE, 0);
+    for (long now = 0; now < 2 * LEASE; now += SHORT_LEASE) {
+      timer.postpone(now);
+    }
+    assertExpiresAfter(Lease.withMargin(LEASE));
+  }
+
+  private void assertExpiresAfter(long nanos) {
+    assertThat(timer.hasExpired(nanos)).isFalse();
+    assertThat(timer.hasExpired(nanos + 1)).isTrue();
   }
 
   @Test

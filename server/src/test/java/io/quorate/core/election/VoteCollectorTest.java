@@ -10,6 +10,7 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.message.Reply;
+import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.PersistenceWaits;
 import io.quorate.core.state.RequestNumbers;
@@ -25,6 +26,16 @@ final class VoteCollectorTest {
   private static final long RETRY_NANOS = 10;
   private static final Leadership HELD = new Leadership(1, 11);
   private static final Leadership CANDIDATE = new Leadership(2, 22);
+  private static final ElectionSettings SETTINGS =
+      new ElectionSettings(
+          ElectionSettings.Cause.PROMOTION_OR_TRANSFER,
+          false,
+          Leadership.NONE,
+          22,
+          true,
+          MIN_WRITE_QUORUM,
+          LEASE_NANOS,
+          AvailabilitySettings.FIXED);
 
   private final NodeState state = new NodeState(1 << 20);
   private final Follower self =
@@ -34,19 +45,12 @@ final class VoteCollectorTest {
           state,
           self.process(),
           new Membership(List.of("http://a", "http://b"), 0, 1, 0, 0),
-          MIN_WRITE_QUORUM,
+          SETTINGS,
           new RequestNumbers());
   private final Peer other = electorate.peer(0);
   private final VoteCollector collector =
       new VoteCollector(
-          new ElectionSettings(
-              ElectionSettings.Cause.PROMOTION_OR_TRANSFER,
-              false,
-              Leadership.NONE,
-              22,
-              true,
-              MIN_WRITE_QUORUM,
-              LEASE_NANOS),
+          SETTINGS,
           CANDIDATE,
           electorate,
           self,

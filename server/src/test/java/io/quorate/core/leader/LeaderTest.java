@@ -16,6 +16,7 @@ import io.quorate.core.data.VersionRanges;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Reply;
+import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
@@ -69,7 +70,16 @@ final class LeaderTest {
         Leader.elected(
             state,
             new Membership(List.of("http://l", "http://f0", "http://f1", "http://f2"), 0, 1, 0, 0),
-            new LeaderSettings(new ProcessIdentity(8, 8), base, true, false, 1, 0, Set.of()),
+            new LeaderSettings(
+                new ProcessIdentity(8, 8),
+                base,
+                true,
+                false,
+                1,
+                0,
+                AvailabilitySettings.FIXED,
+                false,
+                Set.of()),
             LIMITS,
             new ClusterClock(now -> BEGAN_MILLIS + now / MILLI, state.store(), 0),
             outbox,
@@ -267,26 +277,39 @@ final class LeaderTest {
     assertThat(retry(leader, "one", 10).outcomes).containsExactly("CONFIRMED 1.2, 1 of 1");
   }
 
-  /** More values are stuck than one pass scans, and all precede the one that can be deleted. */
   @Test
-  void expiredValuesWithoutQuorumDoNotBlockDeletionOfOthers() {
-    int stuck = 1_500;
-    for (int i = 1; i <= stuck; i++) {
-      applyExpired("a" + i, 3, i);
-    }
-    applyExpired("z", 1, stuck + 1);
+  void expiryNeedsOnlyTheStreamingFollowers() {
+    applyExpired("lock", 3, 1);
     Leader leader = lead();
     enters(leader, 0, 1);
-    leader.deleteExpired(nowNanos);
-    leader.deleteExpired(nowNanos);
-    assertThat(isDeleted("z")).isTrue();
-    assertThat(leader.lastVersion()).isEqualTo(base + 1);
-    assertThat(isDeleted("a1")).isFalse();
     enters(leader, 1, 1);
-    enters(leader, 2, 1);
     leader.deleteExpired(nowNanos);
-    leader.deleteExpired(nowNanos);
-    assertThat(leader.lastVersion()).isGreaterThan(base + 1);
+    assertThat(isDeleted("lock")).isTrue();
+    assertThat(leader.largestQuorum()).isEqualTo(2);
+  }
+
+  @Test
+  void backlogOfExpiriesLeavesCapacityForClients() {
+    for (int i = 1; i <= 10 * WAITING; i++) {
+      applyExpired("a" + i, 1, i);
+    }
+    Leader leader = lead();
+    enters(leader, 0, 1);
+    for (int call = 0; call < WAITING; call++) {
+      leader.deleteExpired(nowNanos);
+    }
+    assertThat(leader.unconfirmed()).isPositive().isLessThan(WAITING);
+  }
+
+  @Test
+  void expiredValueIsDeletedOnDemandAheadOfTheBacklog() {
+    applyExpired("a", 1, 1);
+    applyExpired("z", 1, 2);
+    Leader leader = lead();
+    enters(leader, 0, 1);
+    leader.deleteIfExpired(Key.of("z"), nowNanos);
+    assertThat(isDeleted("z")).isTrue();
+    assertThat(isDeleted("a")).isFalse();
   }
 
   @Test

@@ -55,6 +55,7 @@ final class AppendedCheck {
   private void appended(SimNode node, Ledger ledger, List<Mutation> mutations, int required) {
     Mutation last = mutations.get(mutations.size() - 1);
     List<ClientWrite> writes = ClientWrite.of(oracle, ledger, mutations, required);
+    oracle.minimum.appended(ledger, last, required);
     if (last.attributes().expiry()) {
       expiries.appended(ledger, last, required);
     } else {

@@ -34,6 +34,15 @@ final class ClientWrite {
   /** Whether the stores of a quorum of followers ever held the complete write. */
   boolean hadQuorum;
 
+  /** The largest number of followers that were seen to hold the complete write. */
+  int maxHolders;
+
+  /** Whether the write was allowed to become visible without its quorum. */
+  boolean released;
+
+  /** When the leader appended the write, on its own clock. */
+  final long appendedNanos;
+
   /** Whether the write was reported to a client as confirmed. */
   boolean reportedConfirmed;
 
@@ -50,6 +59,7 @@ final class ClientWrite {
     this.expiresAtMillis = mutation.attributes().expiresAtMillis();
     this.isExpiry = mutation.attributes().expiry();
     this.batch = together;
+    this.appendedNanos = ledger.leader.nowNanos();
   }
 
   /** The mutations of one write. */

@@ -21,6 +21,13 @@ final class Clients {
   private final SplittableRandom random;
   private long requests;
   private boolean stopped;
+
+  /**
+   * Whether quorums below an automatic minimum are drawn. That stops at times, so that the minimum
+   * rises.
+   */
+  private boolean smallQuorums = true;
+
   private final List<ClientRequest> outstanding = new ArrayList<>();
 
   /** The first attempts of the latest requests that have an idempotency key. */
@@ -30,6 +37,24 @@ final class Clients {
     this.world = world;
     this.random = world.randomFor("clients");
     world.timeline.after(Plan.MILLI, this::next);
+    if (world.plan.availability().automaticMinimum() || world.plan.changesMinimum()) {
+      toggleSmallQuorums();
+    }
+  }
+
+  private void toggleSmallQuorums() {
+    smallQuorums = !smallQuorums;
+    world.timeline.after(
+        random.nextLong((smallQuorums ? 30 : 200) * Plan.MILLI), this::toggleSmallQuorums);
+  }
+
+  /** Sends one change with this quorum, outside the random workload. */
+  ClientRequest send(SimNode node, Change change, int quorum) {
+    ClientRequest request =
+        new ClientRequest(
+            world, node, List.of(change), null, quorum, node.nowNanos() + Plan.LINK_TIMEOUT_NANOS);
+    node.run(() -> send(node, request));
+    return request;
   }
 
   void stop() {
@@ -203,7 +228,8 @@ final class Clients {
 
   private int drawQuorum() {
     int followers = world.plan.followers();
-    return random.nextInt(50) == 0 ? followers + 1 : random.nextInt(followers + 1);
+    int quorum = random.nextInt(50) == 0 ? followers + 1 : random.nextInt(followers + 1);
+    return quorum == 0 || smallQuorums ? quorum : Math.max(quorum, followers / 2);
   }
 
   private long drawDeadline(SimNode node) {

@@ -28,6 +28,7 @@ final class ConditionCheck {
       return;
     }
     oracle.events().record(SimEvent.CONDITION_HELD);
+    oracle.expiries.requireNotExpired(ledger, write);
     Revision newest = newest(ledger, write.key);
     if (!holds(condition, newest)) {
       throw new InvariantViolation(
@@ -80,7 +81,7 @@ final class ConditionCheck {
     boolean certain = false;
     for (int index = ofKey.size() - 1; index >= 0; index--) {
       ClientWrite seen = ofKey.get(index);
-      certain |= oracle.hasHadQuorum(seen);
+      certain |= oracle.mayBeVisible(seen);
       if (certain && !holds(condition, seen.isDelete() ? null : seen.revision)) {
         return true;
       }

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that a value expires after its time to live, regardless of leader changes and wall clocks.
  * Expiry is exact to the millisecond on the leader's clock. In real time, the only error is the
- * delay of propagating the cluster time between nodes. The delete of an expired value requires the
- * same quorum as its write, and nothing else is deleted without a request.
+ * delay of propagating the cluster time between nodes. The delete of an expired value has a quorum
+ * if its write had one, no condition sees an expired value, and nothing else is deleted without a
+ * request.
  */
 final class ExpiryCheck {
 
@@ -57,7 +58,7 @@ final class ExpiryCheck {
     if (expired == null
         || expired.expiresAtMillis == 0
         || expired.expiresAtMillis > ledger.millis() + 1
-        || Math.min(expired.required, ledger.members.config().size() - 1) != required
+        || (expired.required == 0) != (required == 0)
         || !delete.isDelete()) {
       throw new InvariantViolation(
           Invariant.EXPIRY,
@@ -70,6 +71,16 @@ final class ExpiryCheck {
     }
     boolean inherited = expired.ledger != ledger;
     oracle.events().record(inherited ? SimEvent.INHERITED_VALUE_EXPIRED : SimEvent.EXPIRED);
+  }
+
+  /** Checks that the value which a conditional write replaces has not expired. */
+  void requireNotExpired(Ledger ledger, ClientWrite conditional) {
+    ClientWrite seen = newest(ledger, conditional.key);
+    if (seen != null && seen.expiresAtMillis != 0 && seen.expiresAtMillis < ledger.millis() - 1) {
+      throw new InvariantViolation(
+          Invariant.EXPIRY,
+          "the condition of " + conditional + " saw " + seen + " at " + ledger.millis());
+    }
   }
 
   private @Nullable ClientWrite newest(Ledger ledger, int key) {

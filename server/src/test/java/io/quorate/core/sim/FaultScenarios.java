@@ -1,6 +1,7 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.QuorumPolicy;
 import java.util.SplittableRandom;
 
 /** Sequences of faults and operator commands that are too rare to occur by chance. */
@@ -12,6 +13,9 @@ final class FaultScenarios {
 
   /** The epoch of the latest hidden membership change. */
   private long hiddenEpoch;
+
+  /** The latest policy that {@link #hidePolicy} has seen. */
+  private QuorumPolicy seenPolicy = QuorumPolicy.NONE;
 
   FaultScenarios(SimWorld world, Operator operator, DiskFaults disks) {
     this.world = world;
@@ -104,6 +108,26 @@ final class FaultScenarios {
             other -> cut(winner, other, other.isIn(members, members.config().outgoing())));
         world.timeline.after(upTo(160, random), () -> cut(winner, false));
       }
+    }
+  }
+
+  /**
+   * Leaves a leader that has just changed its minimum with one follower, before the others receive
+   * the policy.
+   */
+  void hidePolicy(SplittableRandom random) {
+    SimNode leader = world.leader();
+    if (leader == null) {
+      return;
+    }
+    QuorumPolicy before = seenPolicy;
+    seenPolicy = leader.node().state().policy();
+    if (seenPolicy.minimum() != before.minimum() && random.nextBoolean()) {
+      SimNode reached = world.anyNode(random);
+      world.trace(() -> leader + " reaches only " + reached);
+      cut(leader, true);
+      cut(leader, reached, false);
+      world.timeline.after(upTo(200, random), () -> cut(leader, false));
     }
   }
 

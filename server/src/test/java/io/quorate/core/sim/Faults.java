@@ -1,6 +1,8 @@
 package io.quorate.core.sim;
 
 import io.quorate.core.data.Membership;
+import io.quorate.core.leader.MinimumQuorum;
+import io.quorate.core.membership.QuorumChange;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -39,6 +41,13 @@ final class Faults {
       recur("switchover", 2, 33, this::switchOver);
       recur("replacement", 2, 33, plots::replace);
       recur("lost grant", 1, 33, plots::replaceAndWipe);
+      recur("reset", 1, total, this::resetAndIsolate);
+      if (world.plan.changesMinimum()) {
+        recur("change of the minimum", 12, 33, this::changeMinimum);
+      }
+      if (world.randomFor("hidden policies").nextInt(3) == 0) {
+        recur(world.randomFor("hidden policy"), Plan.MILLI, plots::hidePolicy);
+      }
       if (world.plan.spares() > 0) {
         recur("change of the nodes", 12, 33, this::changeMembers);
         if (world.randomFor("hidden changes").nextInt(3) == 0) {
@@ -132,6 +141,32 @@ final class Faults {
     world.nodes.forEach(other -> cut(node, other, true));
     world.timeline.after(
         2 * drawDurationNanos(random), () -> world.nodes.forEach(other -> cut(node, other, false)));
+  }
+
+  /** A firewall resets the connections of a live leader, and then drops its packets. */
+  private void resetAndIsolate(SplittableRandom random) {
+    SimNode leader = world.leader();
+    if (leader != null) {
+      world.trace(() -> leader + "'s connections are reset");
+      leader.resetConnections();
+      world.nodes.forEach(other -> cut(leader, other, true));
+      world.timeline.after(
+          drawDurationNanos(random), () -> world.nodes.forEach(other -> cut(leader, other, false)));
+    }
+  }
+
+  private void changeMinimum(SplittableRandom random) {
+    SimNode leader = world.leader();
+    if (leader != null) {
+      int minimum =
+          random.nextInt(3) == 0
+              ? MinimumQuorum.AUTOMATIC
+              : random.nextInt(1, Math.max(1, leader.leader().followers().size()) + 1);
+      operator.changeQuorums(
+          leader,
+          new QuorumChange(
+              minimum, random.nextInt(4) == 0 ? (Boolean) random.nextBoolean() : null));
+    }
   }
 
   private void pause(@Nullable SimNode node, SplittableRandom random) {

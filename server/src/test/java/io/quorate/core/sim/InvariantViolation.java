@@ -63,6 +63,10 @@ final class InvariantViolation extends AssertionError {
     ELECTED,
     /** No election timeout leads to a vote request while a quorum still follows a leader. */
     LEADER_STABILITY,
+    /** Writes satisfy the highest minimum write quorum that any election could use. */
+    MINIMUM_HOLDS,
+    /** With default settings, service continues while a majority of the nodes is left. */
+    AVAILABLE,
     /** An epoch has only one leadership. */
     ONE_LEADERSHIP,
     /** A node that knows of its removal neither serves nor starts an election. */

@@ -82,7 +82,7 @@ final class LeadershipCheck {
             .filter(node -> node.hasHadLeaderContactFor(STEADY_NANOS))
             .count();
     int voters = members.config().size();
-    return steady >= voters - world.plan.votesNeeded(voters);
+    return steady >= voters - world.plan.fewestVotes(voters, members.policy());
   }
 
   /**
@@ -137,7 +137,7 @@ final class LeadershipCheck {
       eligible += voted && node.wasCompleteAtVote(begun.leadership) ? 1 : 0;
     }
     int nodes = Long.bitCount(voters);
-    if (responses < nodes && eligible < world.plan.votesNeeded(nodes)) {
+    if (responses < nodes && eligible < world.plan.votesNeeded(nodes, begun.members.policy())) {
       throw new InvariantViolation(
           Invariant.ELECTION_QUORUM,
           begun.leadership

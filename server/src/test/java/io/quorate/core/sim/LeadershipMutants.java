@@ -15,16 +15,16 @@ final class LeadershipMutants {
             "an append is acknowledged before it is persisted",
             Invariant.PERSISTED_FIRST,
             "PeerRequestHandler.java",
-            "follower.onAppend(append, nowNanos); persistence.afterPersisted(() -> "
+            "roles.onAppend(nowNanos); } persistence.afterPersisted(() -> "
                 + "respond.accept(reply));",
-            "follower.onAppend(append, nowNanos); respond.accept(reply);"),
+            "roles.onAppend(nowNanos); } respond.accept(reply);"),
         Mutant.of(
             "a skipped write is acknowledged before the newer one is persisted",
             Invariant.PERSISTED_FIRST,
             "PeerRequestHandler.java",
-            "follower.onAppend(append, nowNanos); persistence.afterPersisted(() -> "
+            "roles.onAppend(nowNanos); } persistence.afterPersisted(() -> "
                 + "respond.accept(reply));",
-            "follower.onAppend(append, nowNanos); boolean skipped = true; for (var "
+            "roles.onAppend(nowNanos); } boolean skipped = true; for (var "
                 + "mutation : append.mutations()) { var progress = "
                 + "state.store().newest(mutation.key()); skipped &= progress != null && "
                 + "!progress.revision().equals(mutation.revision()); } if (skipped) { "
@@ -125,8 +125,8 @@ final class LeadershipMutants {
             "the election timer never fires",
             Invariant.ELECTED,
             "RoleManager.java",
-            "&& electionTimer.hasExpired(nowNanos) && isVoter()",
-            "&& nowNanos < 0"),
+            "return electionTimer.hasExpired(nowNanos) && mayRunUnattended();",
+            "return nowNanos < 0;"),
         Mutant.of(
             "an election timeout starts a forced election",
             Invariant.LEADER_STABILITY,
@@ -137,13 +137,13 @@ final class LeadershipMutants {
             "a node continues its pre-vote after voting for another",
             Invariant.LEADER_STABILITY,
             "RoleManager.java",
-            "Cause.TIMEOUT && candidate.election().isPreVote()",
-            "Cause.TIMEOUT && nowNanos < 0"),
+            "isSuspicion() && candidate.election().isPreVote()",
+            "isSuspicion() && nowNanos < 0"),
         Mutant.of(
             "a pre-vote succeeds although the voters have a leader",
             Invariant.LEADER_STABILITY,
             "PreVote.java",
-            "(enough && free.isEnough())",
+            "enough && free.isEnough()",
             "enough"),
         Mutant.of(
             "one vote too few elects",
@@ -167,14 +167,14 @@ final class LeadershipMutants {
             "a leader serves before followers have entered",
             Invariant.ENTERED_BEFORE_SERVICE,
             "LeaderSettings.java",
-            "return elected ? Math.min(minWriteQuorum, followers) : 0;",
+            "return elected ? Math.min(minimum, followers) : 0;",
             "return 0;"),
         Mutant.of(
             "confirmed reads need no lease",
             Invariant.LEASE,
             "Leader.java",
-            "sentNanos == null ? Long.MIN_VALUE : sentNanos + settings.leaseNanos();",
-            "Long.MAX_VALUE;"),
+            "return contact.readableUntilNanos();",
+            "return Long.MAX_VALUE;"),
         Mutant.of(
             "a follower votes despite a lease",
             Invariant.LEASE,
@@ -233,7 +233,7 @@ final class LeadershipMutants {
             "inherited writes are served before followers have entered",
             Invariant.ENTERED_BEFORE_SERVICE,
             "Leader.java",
-            "&& followers.entered() >= settings.servingQuorum(followers.size())",
+            "&& followers.entered() >= servingQuorum()",
             ""));
   }
 }

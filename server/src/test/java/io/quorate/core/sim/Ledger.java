@@ -4,9 +4,11 @@ import io.quorate.core.data.EpochState;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -57,6 +59,16 @@ final class Ledger {
   final @Nullable ClientWrite[] readFloor;
 
   final CompletionCheck completions;
+
+  /**
+   * Per node: the highest version through which it has ever persisted this leadership's writes; -1
+   * if it never entered.
+   */
+  final long[] persistedThrough;
+
+  /** The leader's latest policy. */
+  QuorumPolicy policy;
+
   boolean served;
 
   /** Whether a later leadership, not a forced one, began before this one. */
@@ -84,6 +96,9 @@ final class Ledger {
     this.inherited = inherited;
     this.known = new NodeMonitor[plan.totalNodes()];
     this.confirmedThrough = base;
+    this.persistedThrough = new long[plan.totalNodes()];
+    Arrays.fill(persistedThrough, -1);
+    this.policy = members.policy();
     this.readFloor = new ClientWrite[inherited.size()];
     this.completions = new CompletionCheck(members.others().size());
     for (int key = 0; key < inherited.size(); key++) {

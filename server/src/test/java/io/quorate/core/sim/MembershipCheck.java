@@ -60,7 +60,8 @@ final class MembershipCheck {
             .filter(node -> known.getOrDefault(node.index, 0L) < config.epoch())
             .count();
     if (!config.isSettled()
-        && unaware >= world.plan.votesNeeded(Long.bitCount(config.outgoing()))) {
+        && unaware
+            >= world.plan.fewestVotes(Long.bitCount(config.outgoing()), serving.members.policy())) {
       throw new InvariantViolation(
           Invariant.CHANGE_STAYS,
           serving.leadership + " serves, and " + unaware + " could undo it");

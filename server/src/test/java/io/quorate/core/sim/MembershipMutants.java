@@ -15,8 +15,8 @@ final class MembershipMutants {
             "a learner counts towards write quorums",
             Invariant.CONFIRMED_IS_A_PREFIX,
             "AppendedWrites.java",
-            "if ((voterMask >> follower & 1) != 0) {",
-            "if (follower >= 0) {"),
+            "return (voterMask >> follower & 1) != 0;",
+            "return follower >= 0;"),
         Mutant.of(
             "a learner votes",
             Invariant.ELECTION_QUORUM,

@@ -2,9 +2,11 @@ package io.quorate.core.sim;
 
 import io.quorate.core.Cores;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.membership.MembershipChangeRequest;
+import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.sim.InvariantViolation.Invariant;
@@ -48,6 +50,7 @@ final class Operator {
   private int roundsCalm;
   private int roundsWithoutLeader;
   private int refusals;
+  private boolean gone;
 
   /** Whether the faults have stopped, so that a forced promotion is justified. */
   private boolean calm;
@@ -63,7 +66,15 @@ final class Operator {
     refusals = 0;
   }
 
+  /** From now on, the nodes are on their own. */
+  void leave() {
+    gone = true;
+  }
+
   private void round() {
+    if (gone) {
+      return;
+    }
     if (!world.plan.durable()) {
       restartBlockingFollowers();
     }
@@ -117,13 +128,15 @@ final class Operator {
   }
 
   private boolean couldElect(Membership members, long voters) {
-    long eligible =
+    List<NodeState> eligible =
         world.nodes.stream()
             .filter(node -> node.isRunning() && node.isIn(members, voters))
             .map(node -> node.node().state())
             .filter(state -> state.isIntact() && !state.isUninitialised())
-            .count();
-    return eligible >= world.plan.votesNeeded(Long.bitCount(voters));
+            .toList();
+    QuorumPolicy newest =
+        eligible.stream().map(NodeState::policy).reduce(QuorumPolicy.NONE, QuorumPolicy::orNewer);
+    return eligible.size() >= world.plan.votesNeeded(Long.bitCount(voters), newest);
   }
 
   /** Picks the node for a forced promotion: the most up-to-date one that knows it is a voter. */
@@ -222,6 +235,22 @@ final class Operator {
                             case REFUSED -> SimEvent.MEMBERS_REFUSED;
                             case UNKNOWN -> SimEvent.MEMBERS_UNCERTAIN;
                           });
+                    },
+                    leader.nowNanos()));
+  }
+
+  void changeQuorums(SimNode leader, QuorumChange change) {
+    world.trace(() -> "operator sends " + leader + " " + change);
+    leader.run(
+        () ->
+            leader
+                .node()
+                .changeQuorums(
+                    change,
+                    leader.nowNanos() + random.nextLong(5, 200) * Plan.MILLI,
+                    outcome -> {
+                      world.trace(() -> leader + ": " + change + ": " + outcome);
+                      world.oracle.minimum.onChanged(leader, change, outcome);
                     },
                     leader.nowNanos()));
   }

@@ -49,6 +49,7 @@ final class Oracle {
   final AtomicityCheck atomicity = new AtomicityCheck(this);
   final IdempotencyCheck idempotency;
   final MembershipCheck members = new MembershipCheck();
+  final MinimumCheck minimum;
   private final AppendedCheck appended;
   final ReadYourWritesCheck readYourWrites;
 
@@ -59,6 +60,7 @@ final class Oracle {
     this.world = world;
     this.floor = new ClientWrite[world.plan.keys()];
     this.readYourWrites = new ReadYourWritesCheck(world);
+    this.minimum = new MinimumCheck(world);
     this.expiries = new ExpiryCheck(world, this);
     this.idempotency = new IdempotencyCheck(world, this);
     this.appended = new AppendedCheck(world, this, conditions, expiries);
@@ -94,6 +96,7 @@ final class Oracle {
     Ledger ledger = ledgerOf(node);
     if (ledger != null) {
       observeServing(node, ledger);
+      minimum.observe(node, ledger);
       checkLeader(node.leader(), ledger);
       if (ledger.served) {
         atomicity.confirmed(node.leader(), ledger);
@@ -177,7 +180,8 @@ final class Oracle {
               .filter(each -> each != node)
               .filter(each -> each.isIn(ledger.members, ledger.members.config().incoming()))
               .count();
-      if (world.plan.durable() && others < world.plan.minWriteQuorum()) {
+      if (world.plan.durable()
+          && others < ledger.members.policy().minimumOr(world.plan.minWriteQuorum())) {
         throw new InvariantViolation(
             Invariant.ENTERED_BEFORE_SERVICE,
             ledger.leadership + " serves, entered by " + ledger.entered);
@@ -191,6 +195,9 @@ final class Oracle {
     Ledger entered = ledgers.get(node.monitor().durableState().epochState().leadership());
     if (entered != null) {
       entered.entered.add(node.index);
+      entered.persistedThrough[node.index] =
+          Math.max(
+              entered.persistedThrough[node.index], node.monitor().durableState().appliedVersion());
       entered.processes.add(node.monitor());
     }
   }
@@ -222,9 +229,32 @@ final class Oracle {
   /** Whether the write's quorum holds the complete write now, or has held it. */
   boolean hasHadQuorum(ClientWrite write) {
     if (!write.hadQuorum) {
-      write.hadQuorum = holders(write) >= write.required;
+      write.maxHolders = Math.max(write.maxHolders, holders(write));
+      write.hadQuorum = write.maxHolders >= write.required;
     }
     return write.hadQuorum;
+  }
+
+  /**
+   * Whether readers may see the write: it has had its quorum, or it has timed out and no election
+   * can lose it.
+   */
+  boolean mayBeVisible(ClientWrite write) {
+    if (hasHadQuorum(write) || write.released) {
+      return true;
+    }
+    SimNode leader = write.ledger.leader;
+    NodeMonitor process = leader.monitorOrNull();
+    boolean timedOut =
+        write.isExpiry
+            ? leader.nowNanos() - write.appendedNanos >= Plan.LINK_TIMEOUT_NANOS
+            : write.reportedUnconfirmed;
+    write.released =
+        timedOut
+            && process != null
+            && process.covers(write)
+            && write.maxHolders >= minimum.usableMinimum(write.ledger);
+    return write.released;
   }
 
   int holders(ClientWrite write) {
@@ -419,13 +449,13 @@ final class Oracle {
     }
     while (ledger.confirmedThrough < confirmed) {
       ClientWrite write = ledger.get(ledger.confirmedThrough + 1);
-      if (!hasHadQuorum(write)) {
+      if (!mayBeVisible(write)) {
         throw new InvariantViolation(
             Invariant.CONFIRMED_IS_A_PREFIX,
             "confirmed through " + confirmed + ", and " + write + " held by " + holders(write));
       }
       if (write.reportedUnconfirmed) {
-        world.events.record(SimEvent.CONFIRMED_LATER);
+        world.events.record(write.hadQuorum ? SimEvent.CONFIRMED_LATER : SimEvent.RELEASED);
       }
       ledger.confirmedThrough++;
     }

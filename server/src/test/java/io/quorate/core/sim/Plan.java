@@ -1,5 +1,7 @@
 package io.quorate.core.sim;
 
+import io.quorate.core.data.QuorumPolicy;
+import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.TestLimits;
 import java.util.SplittableRandom;
@@ -8,7 +10,7 @@ import java.util.SplittableRandom;
  * The parameters of one seed: the size of the cluster, its limits and the faults of its network.
  *
  * @param durable whether the nodes have disks
- * @param minWriteQuorum the smallest write quorum
+ * @param minWriteQuorum the minimum write quorum with which the cluster is created
  * @param keys few, so that writes often hit the same key
  * @param persistNanos longest time that a disk takes to persist a write
  * @param leaseNanos lease for confirmed reads
@@ -20,6 +22,8 @@ import java.util.SplittableRandom;
  * @param forcedPromotions whether the operator may promote by force
  * @param wipes whether nodes lose their data
  * @param spares additional nodes that may be added to the cluster or replace a member
+ * @param defaultQuorum the configured default write quorum
+ * @param changesMinimum whether the operator changes the minimum write quorum
  */
 record Plan(
     int followers,
@@ -41,7 +45,10 @@ record Plan(
     boolean leaderRestarts,
     boolean forcedPromotions,
     boolean wipes,
-    int spares) {
+    int spares,
+    int defaultQuorum,
+    AvailabilitySettings availability,
+    boolean changesMinimum) {
 
   static final long MICRO = 1_000;
   static final long MILLI = 1_000_000;
@@ -70,19 +77,24 @@ record Plan(
 
   static Plan draw(SplittableRandom random) {
     boolean durable = random.nextInt(4) > 0;
-    int followers = durable ? random.nextInt(2, 6) : random.nextInt(3, 6);
+    int followers = durable ? random.nextInt(2, 7) : random.nextInt(3, 6);
     boolean calmNetwork = random.nextInt(4) == 0;
     boolean longSnapshots = random.nextInt(4) == 0;
     boolean leaderRestarts = !durable && random.nextInt(5) < 2;
+    boolean automatic = durable && random.nextBoolean();
+    int minimum =
+        durable && !automatic && random.nextBoolean() ? random.nextInt(1, followers + 1) : 1;
+    long leaseNanos =
+        random.nextInt(2) == 0 ? 40 * MILLI : random.nextLong(20 * MILLI, 250 * MILLI);
     return new Plan(
         followers,
         durable,
-        durable && random.nextInt(3) == 0 ? random.nextInt(1, followers + 1) : 1,
+        minimum,
         longSnapshots ? random.nextInt(15, 40) : random.nextInt(3, 12),
         random.nextInt(0, followers + 1),
         drawLimits(random, longSnapshots),
         random.nextInt(3) == 0 ? 200 * MICRO : random.nextLong(20 * MILLI),
-        random.nextInt(2) == 0 ? 40 * MILLI : random.nextLong(20 * MILLI, 250 * MILLI),
+        leaseNanos,
         random.nextInt(4) == 0 ? 0 : random.nextLong((random.nextInt(4) == 0 ? 10 : 3) * MILLI),
         random.nextLong(2_000, 3_500),
         durable ? random.nextLong(300 * MILLI, 900 * MILLI) : leaderRestarts ? 200 * MILLI : 0,
@@ -94,7 +106,14 @@ record Plan(
         leaderRestarts,
         random.nextInt(6) == 0,
         durable && random.nextInt(2) == 0,
-        durable && random.nextInt(3) == 0 ? random.nextInt(1, 3) : 0);
+        durable && random.nextInt(3) == 0 ? random.nextInt(1, 3) : 0,
+        random.nextInt(minimum, followers + 1),
+        new AvailabilitySettings(
+            automatic,
+            automatic,
+            random.nextLong(5 * MILLI, 60 * MILLI),
+            random.nextBoolean() ? leaseNanos : random.nextLong(20 * MILLI, leaseNanos + 1)),
+        durable && random.nextInt(3) == 0);
   }
 
   /**
@@ -137,7 +156,12 @@ record Plan(
   }
 
   /** The election quorum, as docs/design/leadership.md defines it. */
-  int votesNeeded(int voters) {
-    return Math.max(voters - minWriteQuorum, voters / 2 + 1);
+  int votesNeeded(int voters, QuorumPolicy policy) {
+    return Math.max(voters - policy.minimumOr(minWriteQuorum), voters / 2 + 1);
+  }
+
+  /** The fewest votes that any election can need, while the minimum may change. */
+  int fewestVotes(int voters, QuorumPolicy policy) {
+    return policy.isSet() ? voters / 2 + 1 : votesNeeded(voters, policy);
   }
 }

@@ -29,7 +29,7 @@ final class ReadCheck {
     boolean guaranteed = true;
     if (entry.epoch() == ledger.leadership.epoch()) {
       read = ledger.require(key, entry, "a confirmed read");
-      if (!oracle.hasHadQuorum(read)) {
+      if (!oracle.mayBeVisible(read)) {
         throw new InvariantViolation(
             Invariant.CONFIRMED_READS, "read " + read + ", held by " + oracle.holders(read));
       }

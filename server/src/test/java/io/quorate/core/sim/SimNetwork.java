@@ -46,6 +46,12 @@ final class SimNetwork {
     channels[from][to].cut = isCut && !healed;
   }
 
+  /** Cuts both directions, even after {@link #heal}. */
+  void partition(int one, int other) {
+    channels[one][other].cut = true;
+    channels[other][one].cut = true;
+  }
+
   void send(int from, int to, Runnable delivery) {
     Channel channel = channels[from][to];
     if (channel.cut) {

@@ -8,6 +8,7 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
+import io.quorate.core.election.ElectionSettings;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Outbox;
@@ -15,6 +16,7 @@ import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
+import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import java.util.ArrayList;
@@ -199,6 +201,7 @@ final class SimNode implements Outbox {
             world.plan.minWriteQuorum(),
             world.plan.durable() ? world.plan.leaseNanos() : 0,
             world.plan.durable() ? world.plan.leaseNanos() : 0,
+            world.plan.availability(),
             world.plan.limits(),
             wall,
             random::nextLong);
@@ -211,7 +214,7 @@ final class SimNode implements Outbox {
   /** The initial membership. */
   static Membership initialMembers(Plan plan, int self) {
     List<String> urls = IntStream.range(0, plan.nodes()).mapToObj(SimNode::url).toList();
-    return new Membership(urls, self, 1, 0, 0);
+    return new Membership(urls, self, plan.defaultQuorum(), 0, 0);
   }
 
   /** Whether this node is in the given set of voters. */
@@ -227,6 +230,9 @@ final class SimNode implements Outbox {
   void crash() {
     if (node != null) {
       world.trace(() -> this + " crashes");
+      if (isServing() && random.nextBoolean()) {
+        resetConnections();
+      }
       node = null;
       leaseSinceNanos = null;
       leaderContactSinceNanos = null;
@@ -236,6 +242,17 @@ final class SimNode implements Outbox {
       if (disk != null) {
         disk.crash();
       }
+    }
+  }
+
+  /** The other nodes see the connections of this leader close. */
+  void resetConnections() {
+    Leadership leadership = leader().leadership();
+    world.events.record(SimEvent.CONNECTIONS_RESET);
+    for (SimNode other : world.nodes) {
+      world.timeline.after(
+          random.nextLong(Plan.MILLI),
+          () -> other.run(() -> other.node().onDisconnected(leadership)));
     }
   }
 
@@ -384,6 +401,10 @@ final class SimNode implements Outbox {
 
   @Override
   public void requestVote(int follower, long number, VoteRequest request) {
+    if (node().role() instanceof CandidateRole candidate
+        && candidate.election().cause() == ElectionSettings.Cause.TAKEOVER) {
+      world.events.record(SimEvent.TAKEOVER);
+    }
     if (node().view().candidateAfterTimeout()) {
       world.events.record(SimEvent.ELECTION_TIMED_OUT);
       LeadershipCheck.onElectionTimeout(world, this);

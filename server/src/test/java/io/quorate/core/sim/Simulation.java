@@ -14,16 +14,23 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one seed: a storm of writes and faults, then a calm phase until all nodes have caught up.
- * The invariants that an event affects are checked after that event, and all of them at the end.
+ * Runs one seed: a storm of writes and faults, a calm phase until all nodes have caught up, and
+ * sometimes an {@link Outage}. The invariants that an event affects are checked after that event,
+ * and all of them at the end.
  */
 final class Simulation {
 
   /** All nodes must catch up within this time after the last fault. */
   private static final long CONVERGENCE_NANOS = 160 * Plan.LINK_TIMEOUT_NANOS;
 
+  /**
+   * Late messages, and the later steps of a fault scenario, come within this time after the storm.
+   */
+  private static final long AFTERMATH_NANOS = 400 * Plan.MILLI;
+
   private final SimWorld world;
   private final Clients clients;
+  private final Operator operator;
   private final Faults faults;
   private final WatchCheck watches;
 
@@ -31,7 +38,8 @@ final class Simulation {
     this.world = new SimWorld(seed, events, traced);
     this.clients = new Clients(world);
     this.watches = new WatchCheck(world);
-    this.faults = new Faults(world, new Operator(world));
+    this.operator = new Operator(world);
+    this.faults = new Faults(world, operator);
   }
 
   /**
@@ -45,8 +53,20 @@ final class Simulation {
     clients.stop();
     world.trace(() -> "the storm is over");
     faults.stop();
+    long quietNanos = world.timeline.nowNanos() + AFTERMATH_NANOS;
     calm();
+    if (world.plan.durable() && world.randomFor("with outage").nextInt(3) == 0) {
+      world.timeline.runFor(quietNanos - world.timeline.nowNanos());
+      calm();
+      outage();
+    }
     return world.timeline.eventsRun();
+  }
+
+  private void outage() {
+    SimNode leader = Objects.requireNonNull(world.leader());
+    Membership members = Objects.requireNonNull(leader.node().state().membership());
+    new Outage(world, clients, operator, leader, votersOf(members)).run();
   }
 
   private void storm() {
@@ -63,10 +83,7 @@ final class Simulation {
       if (world.timeline.nowNanos() > endNanos) {
         throw new InvariantViolation(Invariant.CONVERGENCE, divergence);
       }
-      long nextPollNanos = world.timeline.nowNanos() + 5 * Plan.MILLI;
-      while (world.timeline.nowNanos() < nextPollNanos) {
-        world.timeline.step();
-      }
+      world.timeline.runFor(5 * Plan.MILLI);
       divergence = divergence();
     }
     SimNode leader = world.leader();

@@ -95,6 +95,7 @@ final class SimulationTest {
                 ReplicationMutants.all(),
                 LeadershipMutants.all(),
                 MembershipMutants.all(),
+                AvailabilityMutants.all(),
                 FeedMutants.all(),
                 WriteMutants.all())
             .flatMap(List::stream)

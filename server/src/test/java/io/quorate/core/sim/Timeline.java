@@ -42,4 +42,12 @@ final class Timeline {
     eventsRun++;
     event.action().run();
   }
+
+  /** Runs events until at least this much time has passed. */
+  void runFor(long nanos) {
+    long endNanos = nowNanos + nanos;
+    while (nowNanos < endNanos) {
+      step();
+    }
+  }
 }

@@ -62,7 +62,7 @@ final class WatchCheck {
   }
 
   private boolean isConfirmed(ClientWrite write) {
-    if (world.oracle.hasHadQuorum(write)) {
+    if (world.oracle.mayBeVisible(write)) {
       return true;
     }
     if (inheritedBy(write) == null) {

@@ -14,14 +14,17 @@ final class WriteMutants {
         Mutant.of(
             "values expire early",
             Invariant.EXPIRY,
-            "Leader.java",
-            "expiries().due(clock.millis(nowNanos), ",
-            "expiries().due(clock.millis(nowNanos) + 3, "),
+            "Expirer.java",
+            List.of(
+                "due(clock.millis(nowNanos),",
+                "due(clock.millis(nowNanos) + 3,",
+                "> clock.millis(nowNanos))",
+                "> clock.millis(nowNanos) + 3)")),
         Mutant.of(
             "values never expire",
             Invariant.CONVERGENCE,
-            "Leader.java",
-            "expiries().due(clock.millis(nowNanos), MAX_EXPIRIES_PER_CALL)",
+            "Expirer.java",
+            "expiries().due(clock.millis(nowNanos), maxKeys)",
             "expiries().due(clock.millis(nowNanos), 0)"),
         Mutant.of(
             "a replaced value's expiry stays scheduled",
@@ -62,9 +65,9 @@ final class WriteMutants {
         Mutant.of(
             "a value is deleted with no quorum",
             Invariant.EXPIRY,
-            "Leader.java",
-            "return required == 0",
-            "return required >= 0"),
+            "Expirer.java",
+            "return value.required() == 0",
+            "return value.required() >= 0"),
         Mutant.of(
             "an expiry time is lost in a snapshot",
             Invariant.ONLY_WHAT_WAS_WRITTEN,

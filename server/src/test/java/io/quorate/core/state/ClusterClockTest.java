@@ -81,6 +81,7 @@ final class ClusterClockTest {
                 0,
                 0,
                 0,
+                AvailabilitySettings.FIXED,
                 LIMITS,
                 machine,
                 () -> 7),

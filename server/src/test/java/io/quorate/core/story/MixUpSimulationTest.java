@@ -84,8 +84,8 @@ final class MixUpSimulationTest {
               "a new node list takes effect although one of its nodes is missing",
               Invariant.REPAIRED,
               "ElectionSettings.java",
-              "cause == Cause.ADDRESS_CHANGE ? 0 : minWriteQuorum",
-              "minWriteQuorum"),
+              "cause == Cause.ADDRESS_CHANGE ? 0 :",
+              ""),
           Mutant.of(
               "a disk is used at the address of another node",
               Invariant.KEPT_APART,
@@ -108,8 +108,8 @@ final class MixUpSimulationTest {
               "an ID is binding before any follower has stored it",
               Invariant.ONE_ID,
               "ClusterIdGuard.java",
-              "holders >= Math.min(",
-              "holders >= 0 * Math.min("),
+              "holders >= bindingQuorum(",
+              "holders >= 0 * bindingQuorum("),
           Mutant.of(
               "a new leader ignores the IDs of its voters",
               Invariant.REPAIRED,

@@ -5,7 +5,9 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
+import io.quorate.core.leader.MinimumQuorum;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.TestLimits;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +28,7 @@ import java.util.function.Predicate;
  * <pre>
  * enable elections                  from now on, nodes do not wait for a promotion
  * use no disks                      a crash loses all data; the start quorum is one follower
+ * choose automatic quorums          a lowered minimum rises after 3 s; leases are short
  * send no cluster IDs               as older releases do
  * start n0 n1 n2                    the first is the leader
  * put a=1 w=2 at n0                 accepts several keys; id=x adds an idempotency key
@@ -38,6 +41,8 @@ import java.util.function.Predicate;
  * add n3 at n0                      a membership change; also "remove n3 at n0"
  * replace n2 with n3 at n0
  * members at n0                     prints the configuration that the node has stored
+ * minimum 2 at n0                   changes the minimum write quorum; also "minimum auto at n0"
+ * quorums at n0                     prints the leader's quorums, and how many nodes may fail
  * deliver                           all messages, including those that they trigger
  * deliver n0 to n1 n2               the messages in flight; without "to", all from n0
  * delay n0 to n1                    holds back messages in flight until "deliver late n0 to n1"
@@ -78,6 +83,8 @@ final class Story {
   /** The nodes that run a release without the cluster header. */
   Predicate<String> withoutHeaders = name -> false;
 
+  AvailabilitySettings availability = AvailabilitySettings.FIXED;
+
   private boolean automatic;
   private boolean durable = true;
   private long nowNanos;
@@ -115,6 +122,8 @@ final class Story {
     switch (arguments.get(0)) {
       case "enable" -> automatic = true;
       case "use" -> durable = false;
+      case "choose" ->
+          availability = new AvailabilitySettings(true, true, 3_000 * MILLI, 250 * MILLI);
       case "send" -> withoutHeaders = name -> true;
       case "start" -> start(rest);
       case "put", "delete" -> write(rest);
@@ -126,6 +135,13 @@ final class Story {
       case "remove" -> node(last).changeMembers(null, rest.get(0));
       case "replace" -> node(last).changeMembers(rest.get(2), rest.get(0));
       case "members" -> node(last).printMembers();
+      case "minimum" ->
+          node(last)
+              .changeMinimum(
+                  rest.get(0).equals("auto")
+                      ? MinimumQuorum.AUTOMATIC
+                      : Integer.parseInt(rest.get(0)));
+      case "quorums" -> node(last).printQuorums();
       case "tick" -> tick(Long.parseLong(rest.get(0)));
       case "run" -> run(Long.parseLong(rest.get(0)));
       case "deliver" -> {

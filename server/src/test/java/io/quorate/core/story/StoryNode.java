@@ -11,12 +11,14 @@ import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.Write;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.MembershipChangeRequest;
+import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
+import io.quorate.core.view.FaultTolerance;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +63,7 @@ final class StoryNode implements Waiter {
             1,
             leaseNanos,
             leaseNanos,
+            story.availability,
             limits,
             nowNanos -> Cores.WALL.millis(nowNanos) + wallOffsetMillis,
             story::nextId);
@@ -184,6 +187,36 @@ final class StoryNode implements Waiter {
 
   private static @Nullable String url(@Nullable String name) {
     return name == null ? null : Story.SCHEME + name;
+  }
+
+  void changeMinimum(int minimum) {
+    long now = story.nowNanos();
+    long deadlineNanos = now + limits.linkTimeoutNanos();
+    run(
+        () ->
+            node()
+                .changeQuorums(
+                    new QuorumChange(minimum, null), deadlineNanos, this::minimumChanged, now));
+  }
+
+  private void minimumChanged(TransitionOutcome outcome) {
+    print(
+        outcome.kind() == TransitionOutcome.Kind.DONE
+            ? "minimum changed"
+            : "minimum not changed, " + outcome.reason());
+  }
+
+  void printQuorums() {
+    FaultTolerance tolerance = Cores.leaderOf(node()).faultTolerance(story.nowNanos());
+    print(
+        "default w="
+            + tolerance.defaultQuorum()
+            + ", minimum "
+            + tolerance.quorums().minimum()
+            + ", "
+            + tolerance.failures()
+            + " may fail");
+    print(tolerance.reason());
   }
 
   void printMembers() {

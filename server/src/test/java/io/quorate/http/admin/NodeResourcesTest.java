@@ -31,7 +31,7 @@ final class NodeResourcesTest {
         .isEqualTo(
             "{\"id\":\"n0\",\"role\":\"leader\",\"epoch\":2,\"leader\":\"n0\","
                 + "\"leader_url\":\"http://n0:8080\",\"incarnation\":\"00ff\","
-                + "\"transport\":\"nio\",\"replication_formats\":\"6-8\","
+                + "\"transport\":\"nio\",\"replication_formats\":\"6-9\","
                 + "\"last_version\":9,\"applied_version\":9,"
                 + "\"confirmed_version\":7,"
                 + "\"held_back_by\":{\"epoch\":2,\"version\":8,\"required\":3,\"acks\":1},"
@@ -39,7 +39,10 @@ final class NodeResourcesTest {
                 + "\"keys\":5,\"tombstones\":1,\"uptime_ms\":1234,\"watchers\":2,"
                 + "\"cluster_id\":\"00000000000000c1\","
                 + "\"unclean\":true,\"granted_epoch\":3,\"min_write_quorum\":2,"
+                + "\"min_write_quorum_mode\":\"automatic\",\"write_quorum_mode\":\"automatic\","
                 + "\"lease_ms\":2000,\"lease_left_ms\":1.5,\"serving\":true,\"failover\":\"automatic\",\"spare_nodes\":1,"
+                + "\"failures_tolerated\":1,\"failures_tolerated_reason\":"
+                + "\"5 of 6 nodes are available; a write needs 4 and an election 4\","
                 + "\"durability\":{\"data_dir\":true,\"fsync\":\"always\","
                 + "\"may_lose\":\"nothing that was acknowledged\"},"
                 + "\"log_bytes\":77,\"snapshot_version\":8,"
@@ -96,7 +99,7 @@ final class NodeResourcesTest {
     assertThat(wire.call("GET", "/v1/config").text())
         .isEqualTo(
             "{\"write_quorum\":3,\"min_delay_ms\":0,\"max_delay_ms\":0,"
-                + "\"write_timeout_ms\":5000}");
+                + "\"write_timeout_ms\":5000,\"min_write_quorum\":1}");
   }
 
   @Test
@@ -107,7 +110,7 @@ final class NodeResourcesTest {
     assertThat(patched.text())
         .isEqualTo(
             "{\"write_quorum\":3,\"min_delay_ms\":0.1,\"max_delay_ms\":1,"
-                + "\"write_timeout_ms\":5000}");
+                + "\"write_timeout_ms\":5000,\"min_write_quorum\":1}");
     assertThat(leader.settings().maxDelayNanos()).isEqualTo(1_000_000);
     wire.callWithBody("PATCH", "/v1/config", "{\"write_quorum\":\"all\",\"write_timeout_ms\":250}");
     assertThat(leader.settings().writeQuorum()).isEqualTo(5);
@@ -124,7 +127,7 @@ final class NodeResourcesTest {
   void followerCanHaveADelayOfItsOwnUntilAllGetOne() {
     String own = "{\"followers\":{\"follower-1\":{\"min_delay_ms\":2,\"max_delay_ms\":3}}}";
     assertThat(wire.callWithBody("PATCH", "/v1/config", own).text())
-        .endsWith("\"write_timeout_ms\":5000," + own.substring(1));
+        .contains("\"write_timeout_ms\":5000," + own.substring(1, own.length() - 1));
     assertThat(leader.settings().delayOf(1)).isEqualTo(new Settings.Delay(2_000_000, 3_000_000));
     assertThat(leader.settings().delayOf(0)).isEqualTo(new Settings.Delay(0, 0));
 
@@ -143,7 +146,7 @@ final class NodeResourcesTest {
     assertThat(wire.callWithBody("PATCH", "/v1/config", "{\"max_delay_ms\":2}").text())
         .isEqualTo(
             "{\"write_quorum\":1,\"min_delay_ms\":0,\"max_delay_ms\":2,"
-                + "\"write_timeout_ms\":7000}");
+                + "\"write_timeout_ms\":7000,\"min_write_quorum\":1}");
   }
 
   @ParameterizedTest

@@ -154,6 +154,20 @@ final class TransitionTest {
     assertThat(toLeader.call("GET", "/v1/kv/k").text()).isEqualTo("v");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"/v1/kv/k", "/v1/kv"})
+  void confirmedReadIsRepeatedOnceTheLeaseIsRenewed(String target) {
+    leader.leaseExpired = true;
+    leader.whileAwaitingLease =
+        () -> {
+          new Wire(leader).put("/v1/kv/k", "new");
+          leader.leaseExpired = false;
+        };
+    ReceivedResponse read = toLeader.call("GET", target, "Accept: application/json");
+    assertThat(read.status()).isEqualTo(200);
+    assertThat(read.text()).contains("\"key\":\"k\"");
+  }
+
   @Test
   void leaseIsCheckedAfterTheValueIsRead() {
     toLeader.put("/v1/kv/k", "old");

@@ -210,13 +210,18 @@ final class ForwardToLeaderTest {
 
   @Test
   void requestIsNotForwardedTwice() throws IOException {
-    ReceivedResponse redirected = call(port, "PUT", "/v1/kv/k", "v", "Via: 1.1 proxy, 1.1 quorate");
+    ReceivedResponse redirected = call(port, "PUT", "/v1/kv/k", "v", "Quorate-Forwarded: true");
     assertThat(redirected.status()).isEqualTo(307);
     assertThat(redirected.header("Location")).isEqualTo("http://advertised.example/v1/kv/k");
   }
 
   @Test
-  void clientIsRedirectedIfTheLeadersNodeUrlIsUnknown() throws IOException {
+  void requestIsForwardedWhateverItsProxyIsCalled() throws IOException {
+    assertThat(call(port, "PUT", "/v1/kv/k", "v", "Via: 1.1 quorate").status()).isEqualTo(200);
+  }
+
+  @Test
+  void clientIsRedirectedIfTheLeadersNodeUrlStaysUnknown() throws IOException {
     setLeaderUrl(null);
     assertThat(call(port, "PUT", "/v1/kv/k", "v").status()).isEqualTo(307);
   }

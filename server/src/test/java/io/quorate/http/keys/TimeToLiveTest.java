@@ -83,16 +83,21 @@ final class TimeToLiveTest {
     assertThat(wire.call("GET", "/v1/kv/stays").text()).isEqualTo("v");
   }
 
-  /** The quorum of the value has to confirm its expiry, too. */
   @Test
-  void unconfirmedExpiryIsHiddenFromConfirmedReaders() {
+  void confirmedReadDeletesAnExpiredValueThatTheTimerHasNotReached() {
     wire.put(KEY + "?ttl=1s&w=2", "v");
-    leader.holding();
-    leader.passTime(SECOND);
-    assertThat(wire.call("GET", KEY).text()).isEqualTo("v");
-    assertThat(wire.call("GET", KEY + "?consistency=local").status()).isEqualTo(404);
-    leader.deliver(0, 2);
-    leader.deliver(1, 2);
+    leader.clusterMillis = 1_000;
+    assertThat(wire.call("GET", KEY + "?consistency=local").text()).isEqualTo("v");
+    assertThat(wire.call("GET", KEY).status()).isEqualTo(404);
+    assertThat(wire.call("GET", "/v1/writes/1.2").text()).contains("\"confirmed\":true");
+  }
+
+  @Test
+  void expiredValueIsHiddenEvenIfItsDeleteIsNotConfirmed() {
+    wire.put(KEY + "?ttl=1s&w=2", "v");
+    wire.put("/v1/kv/stays?ttl=2s", "v");
+    leader.holding().clusterMillis = 1_000;
+    assertThat(wire.call("GET", "/v1/kv").text()).contains("\"stays\"").doesNotContain("\"k\"");
     assertThat(wire.call("GET", KEY).status()).isEqualTo(404);
   }
 

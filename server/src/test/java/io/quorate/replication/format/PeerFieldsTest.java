@@ -1,5 +1,6 @@
 package io.quorate.replication.format;
 
+import static io.quorate.core.message.LeaderHealth.UNREPORTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,8 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.QuorumPolicy;
+import io.quorate.core.message.LeaderHealth;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class PeerFieldsTest {
 
   private static final PeerFields EMPTY =
-      new PeerFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, null, null);
+      new PeerFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, null, null, null, UNREPORTED);
 
   private static final JointConfig CONFIG = new JointConfig(9, -1, Long.MIN_VALUE, 63, 0);
 
@@ -35,16 +38,38 @@ final class PeerFieldsTest {
   void fieldsAreReadAsTheyWereWritten() {
     for (PeerFields fields :
         List.of(
-            new PeerFields(1_800_000_000_000L, true, 0, false, null, null),
-            new PeerFields(-1, false, 63, true, null, null),
-            new PeerFields(7, null, LeaderInfo.UNKNOWN_INDEX, false, null, null),
-            new PeerFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, CONFIG, null),
-            new PeerFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, null, MEMBERS),
+            new PeerFields(1_800_000_000_000L, true, 0, false, null, null, null, UNREPORTED),
+            new PeerFields(-1, false, 63, true, null, null, null, UNREPORTED),
+            new PeerFields(7, null, LeaderInfo.UNKNOWN_INDEX, false, null, null, null, UNREPORTED),
             new PeerFields(
-                0, null, LeaderInfo.UNKNOWN_INDEX, false, null, MEMBERS.seenBy("http://c")),
-            new PeerFields(7, true, 2, true, CONFIG, MEMBERS),
+                0, null, LeaderInfo.UNKNOWN_INDEX, false, CONFIG, null, null, UNREPORTED),
+            new PeerFields(
+                0, null, LeaderInfo.UNKNOWN_INDEX, false, null, MEMBERS, null, UNREPORTED),
+            new PeerFields(
+                0,
+                null,
+                LeaderInfo.UNKNOWN_INDEX,
+                false,
+                null,
+                MEMBERS.seenBy("http://c"),
+                null,
+                UNREPORTED),
+            new PeerFields(7, true, 2, true, CONFIG, MEMBERS, null, UNREPORTED),
             EMPTY)) {
       assertThat(PeerFields.read(written(fields, 7), 7)).isEqualTo(fields);
+    }
+  }
+
+  @Test
+  void policyNeedsItsFormatButHealthDoesNot() {
+    QuorumPolicy policy = new QuorumPolicy(7, 3, 63, QuorumPolicy.Mode.LOWERED, true);
+    for (LeaderHealth health :
+        List.of(new LeaderHealth(500, true, false), new LeaderHealth(0, false, true))) {
+      PeerFields fields = new PeerFields(1, true, 0, false, CONFIG, null, policy, health);
+
+      assertThat(PeerFields.read(written(fields, 9), 9)).isEqualTo(fields);
+      assertThat(PeerFields.read(written(fields, 8), 8))
+          .isEqualTo(new PeerFields(1, true, 0, false, CONFIG, null, null, health));
     }
   }
 
@@ -55,16 +80,17 @@ final class PeerFieldsTest {
 
   @Test
   void earlierFormatHasNoFields() {
-    ByteBuf out = written(new PeerFields(1, true, 0, false, CONFIG, MEMBERS), 6);
+    ByteBuf out = written(new PeerFields(1, true, 0, false, CONFIG, MEMBERS, null, UNREPORTED), 6);
     assertThat(out.isReadable()).isFalse();
     assertThat(PeerFields.read(out, 6)).isEqualTo(EMPTY);
   }
 
   @Test
   void fieldsOfALaterReleaseAreSkipped() {
-    ByteBuf out = written(new PeerFields(1, true, 0, false, null, null), 7);
+    ByteBuf out = written(new PeerFields(1, true, 0, false, null, null, null, UNREPORTED), 7);
     Fields.write(out, 99, value -> value.writeLong(1));
-    assertThat(PeerFields.read(out, 7)).isEqualTo(new PeerFields(1, true, 0, false, null, null));
+    assertThat(PeerFields.read(out, 7))
+        .isEqualTo(new PeerFields(1, true, 0, false, null, null, null, UNREPORTED));
   }
 
   @Test
@@ -83,8 +109,10 @@ final class PeerFieldsTest {
   void incompleteConfigAndMembersAreRefused() {
     for (PeerFields fields :
         List.of(
-            new PeerFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, CONFIG, null),
-            new PeerFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, null, MEMBERS))) {
+            new PeerFields(
+                0, null, LeaderInfo.UNKNOWN_INDEX, false, CONFIG, null, null, UNREPORTED),
+            new PeerFields(
+                0, null, LeaderInfo.UNKNOWN_INDEX, false, null, MEMBERS, null, UNREPORTED))) {
       ByteBuf field = written(fields, 8);
       int tag = field.readUnsignedByte();
       ByteBuf complete = field.readSlice(field.readUnsignedShort());
@@ -107,7 +135,7 @@ final class PeerFieldsTest {
   @CsvSource({"2, -1", "-2, -1", "-1, 2", "-1, -128"})
   void nodeOutsideTheMembersIsRefused(int learner, int replaced) {
     Membership wrong = MEMBERS.with(new JointConfig(7, 0b11, 0b11, learner, replaced));
-    ByteBuf out = written(new PeerFields(0, null, 0, false, null, wrong), 8);
+    ByteBuf out = written(new PeerFields(0, null, 0, false, null, wrong, null, UNREPORTED), 8);
     assertThatThrownBy(() -> PeerFields.read(out, 8)).isInstanceOf(CorruptedFrameException.class);
   }
 }

@@ -1,0 +1,156 @@
+package io.quorate.core.membership;
+
+import io.quorate.core.leader.Followers;
+import io.quorate.core.leader.Leader;
+import io.quorate.core.leader.MinimumQuorum;
+import io.quorate.core.role.RoleManager;
+import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.state.NodeState;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validates an operator's {@link QuorumChange}, and reports its outcome once it is settled. Owned
+ * by {@code Node}.
+ */
+public final class QuorumChanger {
+  /**
+   * @param previous the choice to restore if the new one cannot be issued in time
+   */
+  private record Pending(
+      Leader leader,
+      QuorumChange change,
+      int previous,
+      long deadlineNanos,
+      Consumer<TransitionOutcome> callback) {}
+
+  private final RoleManager roles;
+  private final NodeState state;
+  private final boolean durable;
+  private @Nullable Pending pending;
+
+  public QuorumChanger(RoleManager roles, NodeState state, boolean durable) {
+    this.roles = roles;
+    this.state = state;
+    this.durable = durable;
+  }
+
+  public boolean isInProgress() {
+    return pending != null;
+  }
+
+  /**
+   * @param changingMembers whether a membership change is in progress
+   */
+  public void begin(
+      QuorumChange change,
+      boolean changingMembers,
+      long deadlineNanos,
+      Consumer<TransitionOutcome> callback,
+      long nowNanos) {
+    if (!(roles.current() instanceof LeaderRole leading) || !leading.isServing()) {
+      callback.accept(TransitionOutcome.unknown(roles.servingState().describe()));
+      return;
+    }
+    Leader leader = leading.leader();
+    MinimumQuorum minimum = leader.minimum();
+    Integer chosen = change.minimum();
+    Boolean automatic = change.automaticDefault();
+    boolean changesMinimum = chosen != null && (chosen != minimum.fixed() || !minimum.isSettled());
+    boolean changesDefault = automatic != null && automatic != state.policy().automaticDefault();
+    String rejection = changesMinimum || changesDefault ? unsupported(leader.followers()) : null;
+    if (rejection == null && changesMinimum) {
+      rejection =
+          changingMembers
+              ? "a membership change is under way"
+              : rejection(Objects.requireNonNull(chosen), leader, nowNanos);
+    }
+    if (rejection != null) {
+      callback.accept(TransitionOutcome.refused(rejection));
+      return;
+    }
+
+    if (changesMinimum) {
+      pending = new Pending(leader, change, minimum.fixed(), deadlineNanos, callback);
+      minimum.choose(Objects.requireNonNull(chosen), nowNanos);
+    } else {
+      callback.accept(finish(change, leader, nowNanos));
+    }
+  }
+
+  /** Changes the default quorum's mode last, so that a refused request changes nothing. */
+  private TransitionOutcome finish(QuorumChange change, Leader leader, long nowNanos) {
+    Boolean automatic = change.automaticDefault();
+    if (automatic != null && automatic != state.policy().automaticDefault()) {
+      leader.minimum().setAutomaticDefault(automatic, nowNanos);
+    }
+    return TransitionOutcome.done(leader.leadership().epoch(), 0);
+  }
+
+  /** Why this cluster cannot have a policy; null if it can. */
+  private @Nullable String unsupported(Followers followers) {
+    if (!durable) {
+      return "changing the minimum write quorum, or making a quorum automatic, needs a DATA_DIR on every node";
+    } else if (followers.size() == 0) {
+      return "a single node has no quorums to change";
+    }
+    String outdated = state.policy().isSet() ? null : followers.withoutPolicySupport();
+    return outdated == null
+        ? null
+        : outdated
+            + " is of an earlier release, or has not responded: upgrade and start all nodes first";
+  }
+
+  private @Nullable String rejection(int chosen, Leader leader, long nowNanos) {
+    Followers followers = leader.followers();
+    int needed = leader.minimum().commitQuorum();
+    if (pending != null) {
+      return "another change of the minimum write quorum is under way";
+    } else if (chosen > leader.minimum().enforced() && followers.streaming() < chosen) {
+      return "a minimum write quorum of "
+          + chosen
+          + " takes that many streaming followers, and there are "
+          + followers.streaming();
+    } else if (followers.connected(nowNanos) < needed) {
+      return "changing the minimum write quorum takes "
+          + needed
+          + " followers, and "
+          + followers.connected(nowNanos)
+          + " are connected";
+    }
+    return null;
+  }
+
+  /**
+   * Completes the pending request if it is settled or has failed. Runs after each step of the node.
+   */
+  public void advance(long nowNanos) {
+    Pending current = pending;
+    if (current == null) {
+      return;
+    }
+    MinimumQuorum minimum = current.leader().minimum();
+    if (!current.leader().isServing()) {
+      complete(
+          current,
+          TransitionOutcome.unknown(
+              "this node no longer leads, and the change may or may not last"));
+    } else if (minimum.isSettled()) {
+      complete(current, finish(current.change(), current.leader(), nowNanos));
+    } else if (nowNanos >= current.deadlineNanos() && minimum.isIssued()) {
+      complete(
+          current,
+          TransitionOutcome.unknown(
+              "too few followers have stored the change in time, but it may still complete"));
+    } else if (nowNanos >= current.deadlineNanos()) {
+      minimum.choose(current.previous(), nowNanos);
+      complete(current, TransitionOutcome.refused("too few followers caught up in time"));
+    }
+  }
+
+  private void complete(Pending completed, TransitionOutcome outcome) {
+    pending = null;
+    completed.callback().accept(outcome);
+  }
+}

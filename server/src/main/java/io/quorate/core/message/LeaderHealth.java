@@ -1,0 +1,16 @@
+package io.quorate.core.message;
+
+/**
+ * What a heartbeat reports about the leader's contact with its followers.
+ *
+ * @param leaseNanos the lease that the leader requests with this heartbeat; 0 for the cluster's
+ *     full lease
+ * @param stalled whether the leader does not serve, or so few followers respond that another node
+ *     may lead
+ * @param shortOfQuorum whether too few followers respond for a write with the default quorum. In a
+ *     pre-vote request: whether the candidate wants to take over for that reason
+ */
+public record LeaderHealth(long leaseNanos, boolean stalled, boolean shortOfQuorum) {
+  /** Assumed if the sender reports nothing. */
+  public static final LeaderHealth UNREPORTED = new LeaderHealth(0, false, false);
+}

@@ -1,0 +1,52 @@
+package io.quorate.core.view;
+
+import io.quorate.core.state.ElectionQuorum;
+
+/**
+ * How many more nodes may fail, whichever they are, before writes with the default quorum stop.
+ *
+ * @param nodes the voters, the leader included
+ * @param available the voters that are connected and have entered the leader's epoch, the leader
+ *     included
+ * @param defaultQuorum the default write quorum
+ */
+public record FaultTolerance(int nodes, int available, int defaultQuorum, QuorumStatus quorums) {
+  public int failures() {
+    return Math.max(0, available - Math.max(neededToElect(), neededToWrite()));
+  }
+
+  private int neededToElect() {
+    return ElectionQuorum.needed(nodes - 1, quorums.minimum());
+  }
+
+  /** A new leader serves only with the minimum number of followers, even if the default is 0. */
+  private int neededToWrite() {
+    return 1 + Math.max(defaultQuorum, Math.min(quorums.minimum(), nodes - 1));
+  }
+
+  /** Why no more nodes may fail. */
+  public String reason() {
+    String text =
+        available
+            + " of "
+            + nodes
+            + " nodes are available; a write needs "
+            + neededToWrite()
+            + " and an election "
+            + neededToElect();
+    if (neededToElect() == nodes / 2 + 1) {
+      return text;
+    }
+    return text
+        + ", because the minimum write quorum is "
+        + switch (quorums.mode()) {
+          case FIXED -> "set to " + quorums.minimum();
+          case AUTOMATIC ->
+              quorums.minimum()
+                  + (quorums.minimum() == defaultQuorum
+                      ? ", like the default quorum"
+                      : " until more followers have caught up");
+          case LOWERED -> "lowered to " + quorums.minimum() + " for recent writes with that w";
+        };
+  }
+}

@@ -1,0 +1,190 @@
+package io.quorate.core.sim;
+
+import io.quorate.core.sim.InvariantViolation.Invariant;
+import io.quorate.mutant.Mutant;
+import java.util.List;
+
+/** Mutants of the changing minimum write quorum, of failover, and of stuck writes. */
+final class AvailabilityMutants {
+  private AvailabilityMutants() {}
+
+  static List<Mutant> all() {
+    return List.of(
+        Mutant.of(
+            "a lower minimum applies before it is committed",
+            Invariant.MINIMUM_HOLDS,
+            "MinimumQuorum.java",
+            "ceiling = Math.max(ceiling, policy.minimum());",
+            "ceiling = policy.minimum();"),
+        Mutant.of(
+            "a policy is committed with one follower too few",
+            Invariant.MINIMUM_HOLDS,
+            "MinimumQuorum.java",
+            "followers.storing(policy) >= commitQuorum()",
+            "followers.storing(policy) + 1 >= commitQuorum()"),
+        Mutant.of(
+            "a policy is committed before the leader has persisted it",
+            Invariant.MINIMUM_HOLDS,
+            "MinimumQuorum.java",
+            "&& writes.isPersisted(issuedPosition)",
+            ""),
+        Mutant.of(
+            "the minimum rises before enough followers have the earlier writes",
+            Invariant.MINIMUM_HOLDS,
+            "MinimumQuorum.java",
+            "return followers.holding(current.version()) >= minimum",
+            "return minimum > 0"),
+        Mutant.of(
+            "smaller quorums are accepted while the minimum rises",
+            Invariant.MINIMUM_HOLDS,
+            "MinimumQuorum.java",
+            "return raise == null ? ceiling : Math.max(ceiling, raise.minimum());",
+            "return ceiling;"),
+        Mutant.of(
+            "a leader serves before its policy is committed",
+            Invariant.MINIMUM_HOLDS,
+            "Leader.java",
+            "&& minimum.allowsServing()",
+            ""),
+        Mutant.of(
+            "a late heartbeat takes back a policy",
+            Invariant.MINIMUM_HOLDS,
+            "PeerRequestHandler.java",
+            "state.storeMembership(withoutStalePolicy(members, heartbeat.leadership()));",
+            "state.storeMembership(members);"),
+        Mutant.of(
+            "a change of the minimum is reported before it is committed",
+            Invariant.MINIMUM_HOLDS,
+            "QuorumChanger.java",
+            "} else if (minimum.isSettled()) {",
+            "} else if (minimum.isIssued()) {"),
+        Mutant.of(
+            "a candidate ignores the policies of its voters",
+            Invariant.MINIMUM_HOLDS,
+            "Electorate.java",
+            "reportedPolicy = reportedPolicy.orNewer(theirs);",
+            ""),
+        Mutant.of(
+            "the lease quorum ignores a higher minimum",
+            Invariant.LEASE,
+            "MinimumQuorum.java",
+            "ElectionQuorum.blocking(followers.size(), enforced())",
+            "ElectionQuorum.blocking(followers.size(), settings.minWriteQuorum())"),
+        Mutant.of(
+            "the leader relies on the full lease after requesting a short one",
+            Invariant.LEASE,
+            "Replicator.java",
+            "follower.requestedLeaseNanos = heartbeat.requestedLeaseNanos();",
+            "follower.requestedLeaseNanos = heartbeat.leaseNanos();"),
+        Mutant.of(
+            "a lowered minimum never rises again",
+            Invariant.AVAILABLE,
+            "MinimumQuorum.java",
+            "nowNanos + settings.availability().raiseAfterNanos();",
+            "Long.MAX_VALUE;"),
+        Mutant.of(
+            "the automatic default is a majority of the followers",
+            Invariant.AVAILABLE,
+            "QuorumPolicy.java",
+            "Math.max(nodes / 2,",
+            "Math.max((nodes - 1) / 2 + 1,"),
+        Mutant.of(
+            "an election ignores a higher minimum",
+            Invariant.AVAILABLE,
+            "ElectionSettings.java",
+            "? 0 : policy.minimumOr(minWriteQuorum);",
+            "? 0 : Math.min(minWriteQuorum, policy.minimumOr(minWriteQuorum));"),
+        Mutant.of(
+            "no follower takes over from a leader that reaches too few",
+            Invariant.AVAILABLE,
+            "LeaderMonitor.java",
+            "if (!shortOfQuorum ||",
+            "if (nowNanos > 0 ||"),
+        Mutant.of(
+            "a leader without its lease is hidden from a takeover",
+            Invariant.AVAILABLE,
+            "PeerRequestHandler.java",
+            "request.health().shortOfQuorum() && roles.current().isLeader()",
+            "nowNanos < 0"),
+        Mutant.of(
+            "a follower takes over although it reaches too few itself",
+            Invariant.LEADER_STABILITY,
+            "PreVote.java",
+            "&& (!isTakeover() || electorate.canTakeOver())",
+            ""),
+        Mutant.of(
+            "a membership change does not check that it can win",
+            Invariant.LEADER_STABILITY,
+            "MembershipChange.java",
+            "if (shortfall == null) {",
+            "if (!slot.isOccupied()) {"),
+        Mutant.of(
+            "a stuck write holds back watches for good",
+            Invariant.AVAILABLE,
+            "Leader.java",
+            "writes.releaseStuck(followers.streaming(), minimum.enforced());",
+            ""),
+        Mutant.of(
+            "a stuck write is visible on too few followers",
+            Invariant.CONFIRMED_IS_A_PREFIX,
+            "AppendedWrites.java",
+            "&& write.acknowledgements() >= minimum",
+            ""),
+        Mutant.of(
+            "a stuck write is visible before its leader has persisted it",
+            Invariant.CONFIRMED_IS_A_PREFIX,
+            "AppendedWrites.java",
+            ">= minimum && write.isPersisted(persistedPosition)",
+            ">= minimum"),
+        Mutant.of(
+            "a write is visible without its quorum before it has timed out",
+            Invariant.CONFIRMED_IS_A_PREFIX,
+            "AppendedWrites.java",
+            "boolean stuck = write.isOverdue() &&",
+            "boolean stuck ="),
+        Mutant.of(
+            "a retry of a stuck write succeeds without its quorum",
+            Invariant.CONFIRMED_IS_HELD,
+            "AppendedWrites.java",
+            "underReplicated.add(write);",
+            ""),
+        Mutant.of(
+            "an expiry waits for failed followers",
+            Invariant.AVAILABLE,
+            "Expirer.java",
+            "Math.min(value.required(), followers.streaming());",
+            "value.required();"),
+        Mutant.of(
+            "an expiry has a quorum below the minimum",
+            Invariant.CONVERGENCE,
+            "Expirer.java",
+            "Math.max(reachable, Math.max(minimum.enforced(), minimum.fixed()))",
+            "Math.max(reachable, 1)"),
+        Mutant.of(
+            "a condition sees an expired value",
+            Invariant.EXPIRY,
+            "Leader.java",
+            "refusal = expirer.deleteBeforeConditions(request, nowNanos);",
+            ""),
+        Mutant.of(
+            "a leader that is cut off does not notice",
+            Invariant.AVAILABLE,
+            "RoleManager.java",
+            "leading.isServing() && leading.leader().hasQuorumContact(nowNanos)",
+            "leading.isServing()"),
+        new Mutant(
+            "a closed connection ends the lease",
+            Invariant.LEASE.name(),
+            List.of(
+                new Mutant.Edit(
+                    "Node.java",
+                    "roles.onLeaderDisconnected();",
+                    "roles.onLeaderDisconnected(); follower.endLease();"),
+                new Mutant.Edit(
+                    "ElectionTimer.java", "Math.min(deadlineNanos, leaseEndNanos)", "0"),
+                new Mutant.Edit(
+                    "Follower.java",
+                    "public void stopFollowing() {",
+                    "public void endLease() { lease.end(0); } public void stopFollowing() {"))));
+  }
+}

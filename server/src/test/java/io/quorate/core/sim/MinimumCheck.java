@@ -1,0 +1,142 @@
+package io.quorate.core.sim;
+
+import io.quorate.core.data.Mutation;
+import io.quorate.core.data.QuorumPolicy;
+import io.quorate.core.leader.MinimumQuorum;
+import io.quorate.core.membership.QuorumChange;
+import io.quorate.core.membership.TransitionOutcome;
+import io.quorate.core.sim.InvariantViolation.Invariant;
+import io.quorate.core.state.NodeState;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Checks that no election can assume a higher minimum write quorum than the writes satisfy. What an
+ * election could assume is derived from the nodes' disks alone.
+ */
+final class MinimumCheck {
+  private final SimWorld world;
+
+  MinimumCheck(SimWorld world) {
+    this.world = world;
+  }
+
+  /**
+   * The highest minimum, of this leadership or an earlier one, with which some set of intact voters
+   * could elect a leader.
+   */
+  int usableMinimum(Ledger ledger) {
+    if (!world.plan.durable() || ledger.unclean) {
+      return 1;
+    }
+    List<QuorumPolicy> stored = storedPolicies(ledger);
+    int usable = 1;
+    for (QuorumPolicy policy : stored) {
+      int adopters = 0;
+      for (QuorumPolicy other : stored) {
+        adopters += other.isNewerThan(policy) ? 0 : 1;
+      }
+      if (policy.epoch() <= ledger.leadership.epoch()
+          && adopters >= world.plan.votesNeeded(ledger.members.config().size(), policy)) {
+        usable = Math.max(usable, policy.minimumOr(world.plan.minWriteQuorum()));
+      }
+    }
+    return usable;
+  }
+
+  private List<QuorumPolicy> storedPolicies(Ledger ledger) {
+    List<QuorumPolicy> stored = new ArrayList<>();
+    for (SimNode node : world.nodes) {
+      NodeMonitor monitor = node.monitorOrNull();
+      NodeState state = monitor == null ? null : monitor.durableState();
+      if (state != null
+          && state.isIntact()
+          && !state.isUninitialised()
+          && node.isIn(ledger.members, ledger.members.config().incoming())) {
+        stored.add(state.policy());
+      }
+    }
+    return stored;
+  }
+
+  /** Checks the quorum of a write that the leader has appended. */
+  void appended(Ledger ledger, Mutation last, int required) {
+    if (required > 0
+        && required < ledger.members.config().size() - 1
+        && required < usableMinimum(ledger)) {
+      throw new InvariantViolation(
+          Invariant.MINIMUM_HOLDS,
+          last + " has w=" + required + ", and voters have stored " + storedPolicies(ledger));
+    }
+  }
+
+  /**
+   * Runs after each step of a leader. A higher minimum needs that many followers with all earlier
+   * writes.
+   */
+  void observe(SimNode leader, Ledger ledger) {
+    QuorumPolicy policy = leader.node().state().policy();
+    int before = ledger.policy.minimumOr(world.plan.minWriteQuorum());
+    int minimum = policy.minimumOr(world.plan.minWriteQuorum());
+    ledger.policy = policy;
+    if (minimum != before) {
+      world.trace(() -> leader + " issues " + policy);
+      world.events.record(minimum > before ? SimEvent.MINIMUM_RAISED : SimEvent.MINIMUM_LOWERED);
+    }
+    if (minimum > before) {
+      requireHolders(ledger, minimum);
+    }
+  }
+
+  private void requireHolders(Ledger ledger, int minimum) {
+    long version = ledger.appended();
+    while (version > ledger.base
+        && (ledger.get(version).required == 0 || ledger.get(version).required >= minimum)) {
+      version--;
+    }
+    int holders = 0;
+    for (SimNode node : world.nodes) {
+      boolean isFollower =
+          node != ledger.leader && node.isIn(ledger.members, ledger.members.config().incoming());
+      holders += isFollower && ledger.persistedThrough[node.index] >= version ? 1 : 0;
+    }
+    if (holders < minimum) {
+      throw new InvariantViolation(
+          Invariant.MINIMUM_HOLDS,
+          "raised to " + minimum + ", and " + holders + " followers have version " + version);
+    }
+  }
+
+  /**
+   * Checks the outcome of an operator's request. After a success, no majority may be unaware of the
+   * new minimum.
+   */
+  void onChanged(SimNode leader, QuorumChange change, TransitionOutcome outcome) {
+    world.events.record(
+        switch (outcome.kind()) {
+          case DONE -> SimEvent.MINIMUM_CHANGED;
+          case REFUSED -> SimEvent.MINIMUM_REFUSED;
+          case UNKNOWN -> SimEvent.MINIMUM_UNCERTAIN;
+        });
+    Ledger ledger = world.oracle.ledgerOf(leader);
+    Integer minimum = change.minimum();
+    if (outcome.kind() != TransitionOutcome.Kind.DONE
+        || ledger == null
+        || ledger.unclean
+        || minimum == null
+        || minimum == MinimumQuorum.AUTOMATIC) {
+      return;
+    }
+    long unaware =
+        storedPolicies(ledger).stream()
+            .filter(
+                policy ->
+                    policy.epoch() <= ledger.leadership.epoch()
+                        && policy.minimumOr(world.plan.minWriteQuorum()) != minimum)
+            .count();
+    if (unaware > ledger.members.config().size() / 2) {
+      throw new InvariantViolation(
+          Invariant.MINIMUM_HOLDS, change + " is reported as settled: " + storedPolicies(ledger));
+    }
+  }
+}
