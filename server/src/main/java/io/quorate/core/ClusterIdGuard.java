@@ -81,7 +81,7 @@ public final class ClusterIdGuard {
     boolean unchallenged =
         roles.current() instanceof LeaderRole leading
             && leading.isServing()
-            && leading.leader().hasQuorumContact(nowNanos);
+            && leading.leader().readableUntilNanos() > nowNanos;
     return new ClusterHeader(requestIdentity(), enteredEpoch(), unchallenged, to);
   }
 

@@ -8,6 +8,7 @@ import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.role.RoleState.FollowerRole;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
@@ -30,8 +31,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -52,8 +51,6 @@ public final class NodeDriver {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeDriver.class);
 
-  private static final long TICK_MILLIS = 20;
-
   private final Identity identity;
   private final EventLoop loop;
   private final Persistence persistence;
@@ -72,7 +69,10 @@ public final class NodeDriver {
   private final RolePublisher publisher;
   private final NodeServices services;
 
-  private @Nullable Future<?> tickTask;
+  private final Ticker ticker;
+
+  /** The newest version at the previous tick. */
+  private long tickedVersion;
 
   /**
    * Does nothing before {@link #start}.
@@ -100,6 +100,7 @@ public final class NodeDriver {
       Consumer<Replica> subscriber) {
     this.identity = identity;
     this.loop = loop;
+    this.ticker = new Ticker(loop, this::tick);
     this.persistence = persistence;
     this.nodeSettings = nodeSettings;
     this.failover = failover;
@@ -143,12 +144,13 @@ public final class NodeDriver {
         () -> {
           core.start(System.nanoTime());
           publisher.start();
-          tickTask = loop.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+          ticker.start();
         },
         loop);
   }
 
   private void onTransition() {
+    ticker.setIdle(false);
     publisher.onTransition();
   }
 
@@ -190,11 +192,24 @@ public final class NodeDriver {
         leading.tick(now);
       }
       export.poll(now);
+      ticker.setIdle(isIdle(now));
+      tickedVersion = core.state().lastVersion();
     } catch (Throwable bug) {
       // A periodic task that throws never runs again, and then no deadline would ever expire.
       Fatal.check(bug);
       LOG.error("the node's tick failed", bug);
     }
+  }
+
+  /**
+   * Whether this node only receives heartbeats, and its election timer cannot expire before the
+   * next idle tick.
+   */
+  private boolean isIdle(long nowNanos) {
+    return core.role() instanceof FollowerRole
+        && core.state().lastVersion() == tickedVersion
+        && watches.size() == 0
+        && (!isDurable() || core.hasLiveLeader(nowNanos + Ticker.IDLE_NANOS));
   }
 
   /**
@@ -266,9 +281,7 @@ public final class NodeDriver {
           watches.stop();
           refreshRole();
           export.stop(System.nanoTime());
-          if (tickTask != null) {
-            tickTask.cancel(false);
-          }
+          ticker.stop();
         },
         loop);
   }
@@ -279,6 +292,9 @@ public final class NodeDriver {
       following.refreshCaughtUp();
     }
     export.poll(System.nanoTime());
+    if (ticker.isIdle()) {
+      tick();
+    }
   }
 
   /**

@@ -19,7 +19,7 @@ import java.util.Set;
 public final class FailoverRows implements Experiment {
   private static final int ETCD_MEMBERS = 5;
 
-  private static final int KILLS = 30;
+  private static final int KILLS = 9;
 
   @Override
   public Set<Row> rows() {

@@ -104,8 +104,13 @@ public record Membership(
    * identity when TLS is enabled. So are the case of the host and a trailing dot.
    */
   private static String hostAndPort(String url) {
-    String name = name(url).toLowerCase(Locale.ROOT).replaceFirst("\\.(?=(:[0-9]+)?$)", "");
-    return name.matches(".*:[0-9]+") ? name : name + (url.startsWith("https") ? ":443" : ":80");
+    // No regular expressions: both ends of every heartbeat get here once for each node.
+    String name = name(url).toLowerCase(Locale.ROOT);
+    int colon = name.lastIndexOf(':');
+    boolean hasPort = colon > name.lastIndexOf(']');
+    String host = hasPort ? name.substring(0, colon) : name;
+    String port = hasPort ? name.substring(colon) : url.startsWith("https") ? ":443" : ":80";
+    return (host.endsWith(".") ? host.substring(0, host.length() - 1) : host).concat(port);
   }
 
   /** Converts a follower index to an index among the URLs. */
@@ -122,8 +127,9 @@ public record Membership(
    * The index of the voter or learner at this URL; {@link JointConfig#NO_NODE} if there is none.
    */
   public int find(String url) {
+    String wanted = hostAndPort(url);
     for (int node = 0; node < urls.size(); node++) {
-      if (config.isVoterOrLearner(node) && hostAndPort(urls.get(node)).equals(hostAndPort(url))) {
+      if (config.isVoterOrLearner(node) && hostAndPort(urls.get(node)).equals(wanted)) {
         return node;
       }
     }
@@ -143,7 +149,7 @@ public record Membership(
    * @return the conflict, worded to follow the node's name; null if there is none
    */
   public @Nullable String addressConflict(String url) {
-    int node = find(url);
+    int node = !isRemoved() && url.equals(urls.get(self)) ? self : find(url);
     return isRemoved() || node == NO_NODE || node == self
         ? null
         : "has the DATA_DIR of "
@@ -182,7 +188,11 @@ public record Membership(
 
   /** The membership to send to the node at this URL. */
   public Membership seenBy(String url) {
-    return seenBy(urls.stream().map(Membership::hostAndPort).toList().indexOf(hostAndPort(url)));
+    int exact = urls.indexOf(url);
+    return seenBy(
+        exact != NO_NODE
+            ? exact
+            : urls.stream().map(Membership::hostAndPort).toList().indexOf(hostAndPort(url)));
   }
 
   /** The membership to send to this node. A removed node gets one in which it has no index. */
