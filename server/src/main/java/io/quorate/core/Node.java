@@ -232,11 +232,11 @@ public final class Node {
    * Why the node that sent this reply to a pre-vote request cannot join, worded to follow its name;
    * null if it can.
    */
-  public @Nullable String joinRejection(Reply reply) {
+  public @Nullable String joinRejection(Reply reply, long nowNanos) {
     boolean isMember =
         reply.process().sharesDataWith(settings.process())
             || (roles.current() instanceof LeaderRole leading
-                && leading.leader().followers().includesDataOf(reply.process()));
+                && leading.leader().followers().includesDataOf(reply.process(), nowNanos));
     return JoinRules.rejection(reply, state, isMember);
   }
 

@@ -105,8 +105,8 @@ final class PeerRequestHandler {
 
   /**
    * A follower supports no pre-vote before its own election timeout. A leader is named to a
-   * candidate that wants to take over even if too few followers respond to it, because its vote
-   * voids the leases that it still renews.
+   * candidate that wants to take over even if too few followers respond to it, because that
+   * candidate may be the only node that reaches a majority.
    */
   private Reply preVoteReply(Heartbeat request, long nowNanos) {
     Reply reply =

@@ -98,7 +98,7 @@ final class PeerRequestDispatcher {
       }
       Responder responder =
           new Responder(responseFormat(formats, body), ReplicationFormat.isElectionRequest(path));
-      if (responder.sendsTime
+      if (responder.isElectionRequest
           && responder.format < Formats.FIRST_WITH_POLICY
           && core.state().policy().isSet()) {
         return misdirected(
@@ -243,26 +243,30 @@ final class PeerRequestDispatcher {
   private final class Responder implements Consumer<Reply> {
     private final CompletableFuture<ReplicationResponse> response = new CompletableFuture<>();
     private final int format;
-    private final boolean sendsTime;
+    private final boolean isElectionRequest;
     private @Nullable Runnable onDisconnect;
 
-    Responder(int format, boolean sendsTime) {
+    Responder(int format, boolean isElectionRequest) {
       this.format = format;
-      this.sendsTime = sendsTime;
+      this.isElectionRequest = isElectionRequest;
     }
 
     @Override
     public void accept(Reply reply) {
       ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
-      long sentMillis = sendsTime ? core.clusterMillis(System.nanoTime()) : 0;
+      long sentMillis = isElectionRequest ? core.clusterMillis(System.nanoTime()) : 0;
       ReplyFormat.write(
           body,
           format,
-          new SentReply(reply, identity.id(), sentMillis, sendsTime ? failover.known() : null));
+          new SentReply(
+              reply, identity.id(), sentMillis, isElectionRequest ? failover.known() : null));
       int status = reply.verdict() == Reply.Verdict.ACCEPTED ? 200 : 409;
       response.complete(
           new ReplicationResponse(
-              status, body, sendsTime ? core.guard().responseHeader().text() : null, onDisconnect));
+              status,
+              body,
+              isElectionRequest ? core.guard().responseHeader().text() : null,
+              onDisconnect));
     }
 
     void pulled(@Nullable SnapshotChunk chunk) {

@@ -65,7 +65,7 @@ final class PageIT {
     browser.open(page);
 
     awaitText("#summary", leader.id() + " leads, and all 3 followers have its writes");
-    browser.click("#settings input[type=checkbox]");
+    browser.click("#settings label:last-of-type input[type=checkbox]");
     awaitText("#journey-text", "It waits for 2 of 3");
     awaitText("#cost-text", "writes of the last seconds");
 

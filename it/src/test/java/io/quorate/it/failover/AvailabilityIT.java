@@ -65,6 +65,8 @@ final class AvailabilityIT {
                   .contains("key-new=after", "key-lock=null"));
     }
     awaitTolerance(current.leader(), 0, "automatic");
+    // The election ended while a request to the paused node was still in flight.
+    assertThat(current.leader().printed()).doesNotContain("Exception");
   }
 
   @Test

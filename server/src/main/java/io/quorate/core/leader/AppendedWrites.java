@@ -166,7 +166,7 @@ final class AppendedWrites {
   /**
    * Appends the delete of an expired value.
    *
-   * @param required the quorum of the value's own write
+   * @param required the delete's quorum
    */
   Write appendExpiry(Key key, int required, long deadlineNanos) {
     var attributes = new Attributes(required, 0, true, 0, null, false);

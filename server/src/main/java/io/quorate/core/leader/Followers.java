@@ -204,9 +204,10 @@ public final class Followers {
     return sentNanos != null && sentNanos >= sinceNanos;
   }
 
-  /** Whether a follower has this process's data directory. */
-  public boolean includesDataOf(ProcessIdentity process) {
-    return all.stream().anyMatch(follower -> !follower.leaving && follower.sharesDataWith(process));
+  /** Whether a connected follower has this process's data directory. */
+  public boolean includesDataOf(ProcessIdentity process, long nowNanos) {
+    return all.stream()
+        .anyMatch(follower -> isConnected(follower, nowNanos) && follower.sharesDataWith(process));
   }
 
   /**

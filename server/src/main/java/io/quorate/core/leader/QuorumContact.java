@@ -54,16 +54,24 @@ final class QuorumContact {
     return wasUnchallengedAt(nowNanos - settings.leaseNanos() + 1, null);
   }
 
-  /** The report for the next heartbeat to this follower. */
+  /**
+   * The report for the next heartbeat to this follower. A leader that has long lacked its lease
+   * quorum requests no lease, which would only keep the follower from electing another leader.
+   */
   LeaderHealth health(FollowerProgress follower, long nowNanos) {
+    boolean inContact = hasQuorumContact(nowNanos);
+    boolean shortOfQuorum = isShortOfQuorum(nowNanos);
     long leaseNanos =
+        shortOfQuorum && !inContact ? LeaderHealth.NO_LEASE_NANOS : leaseNanos(follower);
+    return new LeaderHealth(leaseNanos, !writes.isServing() || !inContact, shortOfQuorum);
+  }
+
+  private long leaseNanos(FollowerProgress follower) {
+    long wanted =
         Math.max(
             settings.availability().shortLeaseNanos(),
             ROUND_TRIPS_PER_LEASE * follower.roundTripNanos);
-    return new LeaderHealth(
-        Math.min(leaseNanos, settings.leaseNanos()),
-        !writes.isServing() || !hasQuorumContact(nowNanos),
-        isShortOfQuorum(nowNanos));
+    return Math.min(wanted, settings.leaseNanos());
   }
 
   /**

@@ -9,7 +9,9 @@ import io.quorate.core.role.TransitionSlot;
 import io.quorate.core.role.TransitionSlot.Transition;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +40,19 @@ public final class MembershipChange {
     ELECTING
   }
 
-  /** The next epoch's membership, and the follower, if any, that must catch up first. */
-  private record Step(Membership members, int mustCatchUp) {}
+  /**
+   * One step.
+   *
+   * @param change derives the next epoch's membership from the current one, whose settings may
+   *     change until then
+   * @param members the result when the step began
+   * @param mustCatchUp the follower, if any, that must catch up first
+   */
+  private record Step(UnaryOperator<Membership> change, Membership members, int mustCatchUp) {
+    static Step of(Membership current, UnaryOperator<Membership> change, int mustCatchUp) {
+      return new Step(change, change.apply(current), mustCatchUp);
+    }
+  }
 
   private record PendingRequest(
       MembershipChangeRequest request, long deadlineNanos, Consumer<TransitionOutcome> callback) {}
@@ -120,7 +133,7 @@ public final class MembershipChange {
     }
     pending = new PendingRequest(request, deadlineNanos, callback);
     pausedNanos = 0;
-    beginStep(new Step(request.firstStep(members), JointConfig.NO_NODE), nowNanos);
+    beginStep(Step.of(members, request::firstStep, JointConfig.NO_NODE), nowNanos);
   }
 
   private void beginStep(Step next, long nowNanos) {
@@ -192,7 +205,8 @@ public final class MembershipChange {
         && roles.current() instanceof LeaderRole leading
         && isReady(current, leading.leader(), nowNanos)) {
       stage = Stage.ELECTING;
-      roles.reconfigure(current.members(), nowNanos);
+      roles.reconfigure(
+          current.change().apply(Objects.requireNonNull(state.membership())), nowNanos);
     }
   }
 
@@ -268,12 +282,12 @@ public final class MembershipChange {
     if (learner != JointConfig.NO_NODE && (waiting == null || waiting.request().add() != null)) {
       int follower = members.followerOf(learner);
       return serving.followers().isStreaming(follower, nowNanos)
-          ? new Step(members.withLearnerPromoted(), follower)
+          ? Step.of(members, Membership::withLearnerPromoted, follower)
           : null;
     }
     return waiting == null || waiting.request().isDone(members)
         ? null
-        : new Step(waiting.request().firstStep(members), JointConfig.NO_NODE);
+        : Step.of(members, waiting.request()::firstStep, JointConfig.NO_NODE);
   }
 
   private static TransitionOutcome timedOut(

@@ -79,7 +79,10 @@ public final class QuorumChanger {
     }
   }
 
-  /** Changes the default quorum's mode last, so that a refused request changes nothing. */
+  /**
+   * Changes the default quorum's mode last, so that a refused request leaves both quorums as they
+   * were.
+   */
   private TransitionOutcome finish(QuorumChange change, Leader leader, long nowNanos) {
     Boolean automatic = change.automaticDefault();
     if (automatic != null && automatic != state.policy().automaticDefault()) {

@@ -11,6 +11,9 @@ package io.quorate.core.message;
  *     pre-vote request: whether the candidate wants to take over for that reason
  */
 public record LeaderHealth(long leaseNanos, boolean stalled, boolean shortOfQuorum) {
+  /** The shortest lease, which leaves the follower free to vote. */
+  public static final long NO_LEASE_NANOS = 1;
+
   /** Assumed if the sender reports nothing. */
   public static final LeaderHealth UNREPORTED = new LeaderHealth(0, false, false);
 }

@@ -4,18 +4,24 @@ import io.quorate.core.data.Refusal;
 import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.LeaderLimits;
 import java.util.ArrayDeque;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
- * Writes that arrived during a change of leadership. They have no version yet, and wait in order of
- * arrival.
+ * Writes that arrived during a change of leadership, or that wait for a lower minimum write quorum.
+ * They have no version yet, and wait in order of arrival.
  */
 public final class HeldWrites {
 
   private final LeaderLimits limits;
   private final ArrayDeque<WriteRequest> oldestFirst = new ArrayDeque<>();
   private long sizeBytes;
+
+  /** The distinct quorums of the held writes. */
+  private final Set<Integer> quorums = new TreeSet<>();
 
   public HeldWrites(LeaderLimits limits) {
     this.limits = limits;
@@ -30,11 +36,11 @@ public final class HeldWrites {
       refuse(
           write,
           oldestFirst.size()
-              + " writes wait for the change of leadership to end, which is the limit");
+              + " writes wait for a change of leadership or quorum, which is the limit");
     } else if (sizeBytes >= limits.pendingBytes()) {
       refuse(
           write,
-          "writes that wait for the change of leadership to end take "
+          "writes that wait for a change of leadership or quorum take "
               + sizeBytes
               + " bytes of "
               + limits.pendingBytes());
@@ -49,6 +55,7 @@ public final class HeldWrites {
 
   private void add(WriteRequest write) {
     oldestFirst.add(write);
+    quorums.add(write.writeQuorum());
     sizeBytes += write.sizeBytes();
   }
 
@@ -62,9 +69,18 @@ public final class HeldWrites {
   }
 
   /**
+   * Whether the condition holds for the quorum of every held write. Does not depend on the number
+   * of writes.
+   */
+  boolean allQuorumsMatch(IntPredicate condition) {
+    return quorums.stream().allMatch(condition::test);
+  }
+
+  /**
    * Passes on the writes that need not wait any longer, oldest first. The rest keep their order.
    */
   public void release(Predicate<WriteRequest> mustWait, Consumer<WriteRequest> dispatch) {
+    quorums.clear();
     for (int left = oldestFirst.size(); left > 0; left--) {
       WriteRequest write = oldestFirst.remove();
       sizeBytes -= write.sizeBytes();

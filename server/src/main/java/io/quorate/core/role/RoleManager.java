@@ -8,6 +8,7 @@ import io.quorate.core.election.ElectionSettings.Cause;
 import io.quorate.core.election.ElectionTimer;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.role.RoleState.FollowerRole;
@@ -335,7 +336,11 @@ public final class RoleManager {
   /** This node has accepted a leader's heartbeat. */
   public void onFollowing(Heartbeat heartbeat, long nowNanos) {
     Leadership leadership = heartbeat.leadership();
-    electionTimer.onHeartbeat(heartbeat.requestedLeaseNanos(), nowNanos);
+    if (heartbeat.health().leaseNanos() == LeaderHealth.NO_LEASE_NANOS) {
+      electionTimer.reset(nowNanos);
+    } else {
+      electionTimer.onHeartbeat(heartbeat.requestedLeaseNanos(), nowNanos);
+    }
     monitor.onHeartbeat(heartbeat.health(), nowNanos);
     leaderLost = false;
     schedule.onFollowing();

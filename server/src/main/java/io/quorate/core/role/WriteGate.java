@@ -88,7 +88,10 @@ public final class WriteGate {
 
   /** Dispatches the held writes that need not wait any longer. */
   public void release(long nowNanos) {
-    if (releasing || slot.isOccupied() || held.isEmpty() || awaitsElection()) {
+    if (releasing
+        || slot.isOccupied()
+        || held.isEmpty()
+        || held.allQuorumsMatch(quorum -> mustWait(quorum, nowNanos))) {
       return;
     }
     releasing = true;

@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  *  epoch state leadership | base i64 | own flag | unclean flag | ancestors i32 | ancestor ...
  *  ancestor    leadership | through i64
  *  membership  self i32 | write quorum i32 | min delay i64 | max delay i64 |
- *              urls i32 | url ... | config, only after a membership change or with a policy | policy, if there is one
+ *              urls i32 | url ... | config, only after a membership change or with a policy |
+ *              policy, if there is one
  *  config      epoch i64 | incoming i64 | outgoing i64 | learner i32 | replaced i32
- * policy       epoch i64 | sequence i64 | minimum i32 | mode i32 | automatic default flag
+ *  policy      epoch i64 | sequence i64 | minimum i32 | mode i32 | automatic default flag
  *  url         bytes i32 | UTF-8
  *  snapshot    leadership | attempt i64 | version i64 | since i64 | tombstone floor i64 |
  *  head        epoch state

@@ -18,7 +18,8 @@ import java.util.List;
  *  members  i32 write quorum | i64 min delay ns | i64 max delay ns
  *           | u16 index of the receiver | u16 count | text node url ... | config
  *  config   i64 epoch | i64 incoming | i64 outgoing | u8 learner | u8 replaced
- * policy  i64 epoch | i64 sequence | u8 minimum | u8 mode (0 fixed, 1 automatic, 2 lowered) | u8 automatic default
+ *  policy   i64 epoch | i64 sequence | u8 minimum | u8 mode (0 fixed, 1 automatic, 2 lowered)
+ *           | u8 automatic default
  * </pre>
  */
 final class MembersFormat {

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  *  tls       u8 4 | u16 1 | u8 1
  *  config    u8 5 | u16   | config, as documented in {@link MembersFormat}
  *  members   u8 6 | u16   | members, as documented in {@link MembersFormat}
+ *  policy    u8 7 | u16 19 | policy, as documented in {@link MembersFormat}; since format 9
+ *  health    u8 8 | u16 9  | i64 requested lease ns | u8 flags (1 stalled, 2 short of its quorum)
  * </pre>
  *
  * @param sentMillis 0 if the sender omits the field

@@ -262,21 +262,20 @@ public final class FollowerLink {
   }
 
   private void onLost(long requestSession, Throwable cause) {
-    if (session == CLOSED) {
+    // The core itself ends a session, and must not be called back in the middle of that step.
+    if (requestSession != session || session == CLOSED) {
       return;
     }
-    if (requestSession == session) {
-      String message = String.valueOf(cause.getMessage());
-      foreign = cause instanceof ForeignNodeException;
-      boolean incompatible = foreign || cause instanceof Formats.NoCommonFormatException;
-      String problem = incompatible ? message : "is unreachable: " + message;
-      if (incompatible && !problem.equals(loss)) {
-        LOG.warn("follower {} {}", nodeId, problem);
-      } else if (loss == null) {
-        LOG.info("follower {} {}", nodeId, problem);
-      }
-      loss = problem;
+    String message = String.valueOf(cause.getMessage());
+    foreign = cause instanceof ForeignNodeException;
+    boolean incompatible = foreign || cause instanceof Formats.NoCommonFormatException;
+    String problem = incompatible ? message : "is unreachable: " + message;
+    if (incompatible && !problem.equals(loss)) {
+      LOG.warn("follower {} {}", nodeId, problem);
+    } else if (loss == null) {
+      LOG.info("follower {} {}", nodeId, problem);
     }
+    loss = problem;
     core.onRequestFailed(follower, requestSession, System.nanoTime());
   }
 

@@ -242,7 +242,7 @@ public final class Links implements Outbox {
               ReplicationFormat.writeHeartbeat(body, Formats.SUPPORTED.oldest(), probe);
               return body;
             },
-            core()::joinRejection,
+            reply -> core().joinRejection(reply, System.nanoTime()),
             deadlineNanos)
         .await();
   }

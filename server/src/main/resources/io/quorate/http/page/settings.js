@@ -37,6 +37,8 @@ export class Settings {
   constructor(form) {
     this.problem = element('p', { class: 'feedback bad', role: 'alert' });
     this.quorum = slider('Write quorum w: how many followers a write waits for', 1, w => this.change({ write_quorum: w }), w => `${w} of ${this.quorum?.input.max ?? 1}`);
+    this.automatic = element('input', { type: 'checkbox', onchange: () => this.change({ write_quorum: this.automatic.checked ? 'auto' : this.config.write_quorum }) });
+    this.automaticRow = element('label', { class: 'row' }, this.automatic, element('span', {}, 'Choose w from the number of nodes'));
     this.links = element('select', { 'aria-label': 'Links', onchange: () => this.showDelays() }, element('option', { value: '' }, 'all links'));
     this.minDelay = slider('Injected delay, from', STEPS.length - 1, () => this.changeDelays(this.minDelay), index => inMs(STEPS[index]));
     this.maxDelay = slider('to', STEPS.length - 1, () => this.changeDelays(this.maxDelay), index => inMs(STEPS[index]));
@@ -45,6 +47,7 @@ export class Settings {
     form.addEventListener('submit', event => event.preventDefault());
     form.append(
       this.quorum.row,
+      this.automaticRow,
       element('div', { class: 'row' }, element('span', {}, 'Delay of'), this.links),
       this.minDelay.row,
       this.maxDelay.row,
@@ -58,6 +61,8 @@ export class Settings {
     const ids = (status.followers ?? []).map(follower => follower.id);
     this.quorum.input.max = ids.length;
     this.quorum.set(config.write_quorum);
+    this.automatic.checked = status.write_quorum_mode === 'automatic';
+    this.automaticRow.style.display = status.durability.data_dir && ids.length > 0 ? '' : 'none';
     if (ids.join() !== [...this.links.options].slice(1).map(option => option.value).join()) {
       this.links.replaceChildren(element('option', { value: '' }, 'all links'), ...ids.map(id => element('option', { value: id }, id)));
     }

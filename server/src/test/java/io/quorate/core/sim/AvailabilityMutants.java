@@ -107,6 +107,12 @@ final class AvailabilityMutants {
             "request.health().shortOfQuorum() && roles.current().isLeader()",
             "nowNanos < 0"),
         Mutant.of(
+            "a leader without its quorum keeps requesting leases",
+            Invariant.AVAILABLE,
+            "QuorumContact.java",
+            "shortOfQuorum && !inContact ?",
+            "nowNanos < 0 ?"),
+        Mutant.of(
             "a follower takes over although it reaches too few itself",
             Invariant.LEADER_STABILITY,
             "PreVote.java",

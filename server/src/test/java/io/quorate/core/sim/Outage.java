@@ -140,13 +140,19 @@ final class Outage {
   }
 
   /**
-   * The majority that is left without the leader includes the one follower whose lease the leader
-   * still renews.
+   * The majority that is left without the leader includes the one follower that the leader still
+   * reaches. Either that follower cannot reach the leader, or it is the only node that reaches the
+   * others.
    */
   private void cutLeaderPartly() {
-    followers
-        .subList(1, followers.size())
-        .forEach(follower -> world.network.partition(leader.index, follower.index));
+    List<SimNode> unreached = followers.subList(1, followers.size());
+    unreached.forEach(follower -> world.network.partition(leader.index, follower.index));
+    if (random.nextBoolean()) {
+      leader.acceptsConnections = false;
+    } else {
+      unreached.forEach(
+          one -> unreached.forEach(other -> world.network.partition(one.index, other.index)));
+    }
     followers.subList(1, followers.size() / 2).forEach(this::fail);
     awaitService();
     world.events.record(SimEvent.SURVIVED_PARTIAL_CUT);

@@ -384,7 +384,7 @@ final class SimLink {
         };
     Runnable arrives =
         () -> {
-          if (target.isRunning()) {
+          if (target.isRunning() && target.acceptsConnections) {
             target.run(handle);
           } else {
             refuse.run();

@@ -64,6 +64,9 @@ final class SimNode implements Outbox {
   /** Since when this follower has had uninterrupted leader contact, on its own clock; or null. */
   private @Nullable Long leaderContactSinceNanos;
 
+  /** Whether requests to this node arrive. Replies to its own requests arrive in any case. */
+  boolean acceptsConnections = true;
+
   /** How many votes this node has cast for other candidates. */
   int votesCast;
 
