@@ -4,14 +4,15 @@ import io.quorate.core.state.Lease;
 
 /**
  * The election timeout: measures how long neither a leader nor a candidate has contacted this node.
- * The timeout is two of the leases that the leader requests, and at most the cluster's full lease.
- * Owned by {@code RoleManager}.
+ * The timeout is somewhat longer than the lease that the leader requests, and at most the cluster's
+ * full lease. Owned by {@code RoleManager}.
  */
 public final class ElectionTimer {
   /** After all nodes have restarted, the last leader may be the slowest to start. */
   private static final int LEASES_AT_START = 5;
 
-  private static final int LEASES_PER_TIMEOUT = 2;
+  /** With a heartbeat every half lease, the timeout tolerates the loss of two. */
+  private static final double LEASES_PER_TIMEOUT = 1.6;
 
   private final long maxTimeoutNanos;
   private long deadlineNanos;
@@ -45,7 +46,7 @@ public final class ElectionTimer {
 
   /** The leader has made contact, and has requested this lease. */
   public void onHeartbeat(long leaseNanos, long nowNanos) {
-    timeoutNanos = Math.min(LEASES_PER_TIMEOUT * leaseNanos, maxTimeoutNanos);
+    timeoutNanos = Math.min(Math.round(LEASES_PER_TIMEOUT * leaseNanos), maxTimeoutNanos);
     heartbeatNanos = nowNanos;
     leaseEndNanos = nowNanos + Lease.withMargin(leaseNanos);
     deadlineNanos = nowNanos + timeoutNanos;

@@ -157,19 +157,16 @@ final class PreVote {
   }
 
   /**
-   * After an election timeout, the old leader is expected to stay silent, and gets only a quarter
-   * of a turn to respond.
+   * After an election timeout, the old leader is expected to stay silent, and gets only a moment to
+   * respond.
    */
   private boolean mayIgnoreSilentPeers(long nowNanos) {
     return settings.cause() == ElectionSettings.Cause.TIMEOUT
-        && nowNanos - sinceNanos >= turnNanos() / 4;
+        && nowNanos - sinceNanos >= momentNanos();
   }
 
-  /** The time that one candidate gets to win. */
-  private long turnNanos() {
-    return Math.min(
-        limits.linkTimeoutNanos(),
-        Math.max(limits.heartbeatNanos(), ROUND_TRIPS_TO_WIN * electorate.maxRoundTripNanos()));
+  private long momentNanos() {
+    return limits.heartbeatNanos() / 4;
   }
 
   /** Whether the new learner may still respond. It gets as much time as any slow peer. */
@@ -205,8 +202,11 @@ final class PreVote {
     if (!settings.cause().isSuspicion()) {
       return true;
     }
-    long turnNanos = turnNanos();
-    long jitterNanos = Math.floorMod(settings.leadershipId(), turnNanos / 4 + 1);
+    long turnNanos =
+        Math.min(
+            limits.linkTimeoutNanos(),
+            Math.max(limits.heartbeatNanos(), ROUND_TRIPS_TO_WIN * electorate.maxRoundTripNanos()));
+    long jitterNanos = Math.floorMod(settings.leadershipId(), momentNanos() + 1);
     return nowNanos - winnableSinceNanos >= electorate.peersAhead() * turnNanos + jitterNanos;
   }
 

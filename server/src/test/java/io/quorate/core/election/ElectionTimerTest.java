@@ -24,10 +24,10 @@ class ElectionTimerTest {
   }
 
   @Test
-  void shortLeaseGivesATimeoutOfTwoLeases() {
+  void shortLeaseGivesAShortTimeout() {
     timer.onHeartbeat(SHORT_LEASE, 0);
-    assertExpiresAfter(2 * SHORT_LEASE);
-    assertThat(timer.leaderLeftNanos(SHORT_LEASE)).isEqualTo(SHORT_LEASE);
+    assertExpiresAfter(TimeUnit.MILLISECONDS.toNanos(800));
+    assertThat(timer.leaderLeftNanos(SHORT_LEASE)).isEqualTo(TimeUnit.MILLISECONDS.toNanos(300));
   }
 
   @Test

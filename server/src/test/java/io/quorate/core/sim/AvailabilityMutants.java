@@ -161,11 +161,11 @@ final class AvailabilityMutants {
             "Math.min(value.required(), followers.streaming());",
             "value.required();"),
         Mutant.of(
-            "an expiry has a quorum below the minimum",
-            Invariant.CONVERGENCE,
-            "Expirer.java",
-            "Math.max(reachable, Math.max(minimum.enforced(), minimum.fixed()))",
-            "Math.max(reachable, 1)"),
+            "a write below the minimum is admitted if that cannot be lowered",
+            Invariant.MINIMUM_HOLDS,
+            "Admission.java",
+            "required < minimum.enforced()",
+            "required < 0"),
         Mutant.of(
             "a condition sees an expired value",
             Invariant.EXPIRY,

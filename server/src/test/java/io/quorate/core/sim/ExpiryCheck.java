@@ -4,6 +4,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.leader.Change;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
+import io.quorate.core.store.Store;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +90,18 @@ final class ExpiryCheck {
     return newest != null || inherited == null
         ? newest
         : oracle.require(key, inherited, "the inherited state");
+  }
+
+  /** Checks that the node's schedule of expiries has no more keys than have an expiring value. */
+  void checkSchedule(SimNode node) {
+    Store store = node.node().store();
+    long expiring =
+        oracle.keys.stream().filter(key -> store.newest(key) instanceof Entry.Expiring).count();
+    if (store.expiries().size() != expiring) {
+      throw new InvariantViolation(
+          Invariant.EXPIRY,
+          node + " has " + expiring + " expiring values, and schedules " + store.expiries().size());
+    }
   }
 
   /** A value that a healthy leader should have deleted long ago; null if there is none. */

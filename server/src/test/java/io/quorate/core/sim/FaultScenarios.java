@@ -17,6 +17,11 @@ final class FaultScenarios {
   /** The latest policy that {@link #hidePolicy} has seen. */
   private QuorumPolicy seenPolicy = QuorumPolicy.NONE;
 
+  /** The latest minimum that {@link #promoteWithStalePolicy} has seen. */
+  private int seenMinimum;
+
+  private long hiddenWinnerEpoch;
+
   FaultScenarios(SimWorld world, Operator operator, DiskFaults disks) {
     this.world = world;
     this.operator = operator;
@@ -123,12 +128,56 @@ final class FaultScenarios {
     QuorumPolicy before = seenPolicy;
     seenPolicy = leader.node().state().policy();
     if (seenPolicy.minimum() != before.minimum() && random.nextBoolean()) {
-      SimNode reached = world.anyNode(random);
-      world.trace(() -> leader + " reaches only " + reached);
-      cut(leader, true);
-      cut(leader, reached, false);
-      world.timeline.after(upTo(200, random), () -> cut(leader, false));
+      leaveWithOneFollower(leader, random);
     }
+  }
+
+  /**
+   * One follower misses a lower minimum. Then the leader is cut off, and that follower is promoted.
+   */
+  void promoteWithStalePolicy(SplittableRandom random) {
+    SimNode leader = world.leader();
+    QuorumPolicy policy = leader == null ? QuorumPolicy.NONE : leader.node().state().policy();
+    boolean lowered = policy.isSet() && policy.minimum() < seenMinimum;
+    seenMinimum = policy.minimum();
+    if (leader != null && lowered) {
+      SimNode stale = other(leader, leader, random);
+      world.trace(() -> stale + " misses " + policy);
+      cut(leader, stale, true);
+      world.timeline.after(
+          upTo(40, random),
+          () -> {
+            cut(leader, true);
+            operator.promote(stale, false);
+            world.timeline.after(upTo(200, random), () -> cut(leader, false));
+          });
+    }
+  }
+
+  /**
+   * Leaves a candidate that has just won with one follower, before the others receive its policy.
+   */
+  void hideWinner(SplittableRandom random) {
+    for (SimNode winner : world.nodes) {
+      long epoch =
+          winner.isRunning() && winner.node().role().isCandidate()
+              ? winner.node().state().policy().epoch()
+              : 0;
+      if (epoch > hiddenWinnerEpoch
+          && epoch == winner.node().state().votedFor().epoch()
+          && winner.node().state().epochState().ledBySelf()) {
+        hiddenWinnerEpoch = epoch;
+        leaveWithOneFollower(winner, random);
+      }
+    }
+  }
+
+  private void leaveWithOneFollower(SimNode node, SplittableRandom random) {
+    SimNode reached = world.anyNode(random);
+    world.trace(() -> node + " reaches only " + reached);
+    cut(node, true);
+    cut(node, reached, false);
+    world.timeline.after(upTo(200, random), () -> cut(node, false));
   }
 
   private static long upTo(int maxMillis, SplittableRandom random) {

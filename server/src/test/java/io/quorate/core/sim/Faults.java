@@ -45,6 +45,11 @@ final class Faults {
       if (world.plan.changesMinimum()) {
         recur("change of the minimum", 12, 33, this::changeMinimum);
       }
+      if (world.plan.availability().automaticMinimum()
+          && world.randomFor("stale policies").nextInt(8) == 0) {
+        recur(world.randomFor("stale policy"), Plan.MILLI / 2, plots::promoteWithStalePolicy);
+        recur(world.randomFor("hidden winner"), Plan.MILLI / 2, plots::hideWinner);
+      }
       if (world.randomFor("hidden policies").nextInt(3) == 0) {
         recur(world.randomFor("hidden policy"), Plan.MILLI, plots::hidePolicy);
       }

@@ -3,6 +3,7 @@ package io.quorate.core.sim;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.message.Reply;
+import io.quorate.core.message.VoteRequest;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
 import java.util.Collection;
@@ -57,7 +58,11 @@ final class LeadershipCheck {
    * their pre-votes before its next heartbeat arrived. So is a leader that kept its lease through
    * alternating followers, and any leader if the candidate was paused after its pre-vote.
    */
-  static void onElectionTimeout(SimWorld world, SimNode candidate) {
+  static void onElectionTimeout(SimWorld world, SimNode candidate, VoteRequest request) {
+    if (request.force()) {
+      throw new InvariantViolation(
+          Invariant.LEADER_STABILITY, candidate + " forces an election without an operator");
+    }
     Long pausedNanos = candidate.pausedNanos;
     if (pausedNanos != null && world.timeline.nowNanos() - pausedNanos < STEADY_NANOS) {
       return;

@@ -69,7 +69,7 @@ final class LeadershipMutants {
             "return version != otherVersion ? version > otherVersion : epoch > otherEpoch;"),
         Mutant.of(
             "the state of voters in other epochs is merged",
-            Invariant.CONVERGENCE,
+            Invariant.LEADER_COMPLETENESS,
             "StatePull.java",
             "if (vote.leadership().equals(state.epochState().leadership())) {",
             "if (vote.hasIntactData()) {"),

@@ -66,6 +66,12 @@ final class Ledger {
    */
   final long[] persistedThrough;
 
+  /** Per node: until when, in simulated time, this leadership's heartbeats can bind it. */
+  final long[] boundUntilNanos;
+
+  /** The smallest quorum above 0 among the writes since the minimum was last raised. */
+  int smallestQuorum = Integer.MAX_VALUE;
+
   /** The leader's latest policy. */
   QuorumPolicy policy;
 
@@ -96,6 +102,7 @@ final class Ledger {
     this.inherited = inherited;
     this.known = new NodeMonitor[plan.totalNodes()];
     this.confirmedThrough = base;
+    this.boundUntilNanos = new long[plan.totalNodes()];
     this.persistedThrough = new long[plan.totalNodes()];
     Arrays.fill(persistedThrough, -1);
     this.policy = members.policy();

@@ -13,7 +13,7 @@ final class MembershipMutants {
     return List.of(
         Mutant.of(
             "a learner counts towards write quorums",
-            Invariant.CONFIRMED_IS_A_PREFIX,
+            Invariant.CONFIRMED_IS_HELD,
             "AppendedWrites.java",
             "return (voterMask >> follower & 1) != 0;",
             "return follower >= 0;"),

@@ -1,5 +1,6 @@
 package io.quorate.core.sim;
 
+import java.util.Comparator;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.leader.MinimumQuorum;
@@ -8,6 +9,7 @@ import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.NodeState;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -61,12 +63,47 @@ final class MinimumCheck {
 
   /** Checks the quorum of a write that the leader has appended. */
   void appended(Ledger ledger, Mutation last, int required) {
+    ledger.smallestQuorum =
+        required > 0 ? Math.min(ledger.smallestQuorum, required) : ledger.smallestQuorum;
     if (required > 0
         && required < ledger.members.config().size() - 1
         && required < usableMinimum(ledger)) {
       throw new InvariantViolation(
           Invariant.MINIMUM_HOLDS,
           last + " has w=" + required + ", and voters have stored " + storedPolicies(ledger));
+    }
+  }
+
+  /**
+   * Checks that an election did not assume more than the writes of the last serving leadership
+   * satisfy.
+   */
+  void onBegin(Ledger begun, Collection<Ledger> others) {
+    Ledger last =
+        others.stream()
+            .filter(other -> other.served && LeadershipCheck.isEarlier(other, begun))
+            .max(Comparator.comparingLong(other -> other.leadership.epoch()))
+            .orElse(null);
+    boolean clean = !begun.unclean && others.stream().noneMatch(other -> other.unclean);
+    if (clean && last != null && begun.policy.minimum() > last.smallestQuorum) {
+      throw new InvariantViolation(
+          Invariant.MINIMUM_HOLDS,
+          begun.leadership
+              + " began with "
+              + begun.policy
+              + " after a write with w="
+              + last.smallestQuorum);
+    }
+  }
+
+  /** Checks a leadership that starts serving: no majority may be unaware of its policy. */
+  void onServing(Ledger ledger) {
+    long unaware =
+        storedPolicies(ledger).stream().filter(ledger.members.policy()::isNewerThan).count();
+    if (!ledger.unclean && unaware > ledger.members.config().size() / 2) {
+      throw new InvariantViolation(
+          Invariant.MINIMUM_HOLDS,
+          ledger.leadership + " serves, and voters have stored " + storedPolicies(ledger));
     }
   }
 
@@ -85,6 +122,7 @@ final class MinimumCheck {
     }
     if (minimum > before) {
       requireHolders(ledger, minimum);
+      ledger.smallestQuorum = Integer.MAX_VALUE;
     }
   }
 

@@ -3,6 +3,7 @@ package io.quorate.core.sim;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.message.Append;
@@ -46,6 +47,7 @@ final class NodeMonitor {
   private final Map<Long, Leadership> sentVotes = new HashMap<>();
 
   private Leadership votedFor = Leadership.NONE;
+  private QuorumPolicy policy = QuorumPolicy.NONE;
 
   /** Per vote: whether the node still held everything that it had ever acknowledged. */
   private final Map<Leadership, Boolean> completeAtVote = new HashMap<>();
@@ -77,6 +79,7 @@ final class NodeMonitor {
     store = new StoreMonitor(world, recovered, toString());
     atomicity = new AtomicityMonitor(world, recovered, toString());
     votedFor = recovered.votedFor();
+    policy = recovered.policy();
     if (disk != null) {
       checkRecovered(disk.shadow(), recovered);
     }
@@ -132,6 +135,11 @@ final class NodeMonitor {
         completeAtVote.put(now, !state.isUninitialised() && state.isIntact());
       }
     }
+    if (policy.epoch() == state.policy().epoch() && policy.isNewerThan(state.policy())) {
+      throw new InvariantViolation(
+          Invariant.MINIMUM_HOLDS, this + " had " + policy + ", and now has " + state.policy());
+    }
+    policy = state.policy();
     if (changes.poll()) {
       store.check();
       atomicity.check();

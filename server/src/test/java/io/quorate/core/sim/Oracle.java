@@ -50,6 +50,7 @@ final class Oracle {
   final IdempotencyCheck idempotency;
   final MembershipCheck members = new MembershipCheck();
   final MinimumCheck minimum;
+  final LeaseCheck leases;
   private final AppendedCheck appended;
   final ReadYourWritesCheck readYourWrites;
 
@@ -61,6 +62,7 @@ final class Oracle {
     this.floor = new ClientWrite[world.plan.keys()];
     this.readYourWrites = new ReadYourWritesCheck(world);
     this.minimum = new MinimumCheck(world);
+    this.leases = new LeaseCheck(world);
     this.expiries = new ExpiryCheck(world, this);
     this.idempotency = new IdempotencyCheck(world, this);
     this.appended = new AppendedCheck(world, this, conditions, expiries);
@@ -122,6 +124,7 @@ final class Oracle {
     Membership led = Objects.requireNonNull(state.membership());
     Ledger begun = new Ledger(epochState, node, led, inherited, world.plan);
     LeadershipCheck.onBegin(world, begun, ledgers.values());
+    minimum.onBegin(begun, ledgers.values());
     ledgers.put(epochState.leadership(), begun);
     atomicity.inherited(begun);
     idempotency.inherited(begun);
@@ -187,6 +190,7 @@ final class Oracle {
             ledger.leadership + " serves, entered by " + ledger.entered);
       }
       LeadershipCheck.onServing(world, ledger);
+      minimum.onServing(ledger);
     }
   }
 

@@ -142,7 +142,7 @@ final class ReplicationMutants {
             "if (chunk.number() == 0) {"),
         Mutant.of(
             "acknowledgements of pending writes outlive a reset",
-            Invariant.CONFIRMED_IS_A_PREFIX,
+            Invariant.CONFIRMED_IS_HELD,
             "Replicator.java",
             "writes.withdraw(follower.index);",
             ""),

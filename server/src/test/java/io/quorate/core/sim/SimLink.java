@@ -130,6 +130,7 @@ final class SimLink {
                 Invariant.CONVERGENCE, target + " refuses the list " + sentMembers);
           }
           long now = target.nowNanos();
+          world.oracle.leases.onHeartbeat(target, message);
           node.onHeartbeat(message, address, sentMembers, respond, now);
           node.onClusterTime(message.leadership(), sentMillis, now);
           node.guard().onHeartbeat(sender, message.leadership());
@@ -152,9 +153,17 @@ final class SimLink {
         request,
         (node, respond) -> {
           Leadership before = node.state().votedFor();
-          node.onVoteRequest(message, respond, target.nowNanos());
-          if (!before.equals(message.proposed())
-              && node.state().votedFor().equals(message.proposed())) {
+          boolean isRepeated = before.equals(message.proposed());
+          node.onVoteRequest(
+              message,
+              reply -> {
+                if (!isRepeated) {
+                  LeaseCheck.onVoteReply(message, reply);
+                }
+                respond.accept(reply);
+              },
+              target.nowNanos());
+          if (!isRepeated && node.state().votedFor().equals(message.proposed())) {
             target.votesCast++;
             MembershipCheck.onVote(node, message);
           }

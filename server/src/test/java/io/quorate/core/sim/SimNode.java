@@ -311,6 +311,7 @@ final class SimNode implements Outbox {
               since(
                   node().hasLiveLeader(nowNanos() + 2 * Plan.TICK_NANOS), leaderContactSinceNanos);
           LimitCheck.check(world, this, links);
+          world.oracle.leases.check(this);
         });
     ticks++;
     if (node != null && ticks % RECEIPT_CHECK_INTERVAL_TICKS == 0) {
@@ -410,7 +411,7 @@ final class SimNode implements Outbox {
     }
     if (node().view().candidateAfterTimeout()) {
       world.events.record(SimEvent.ELECTION_TIMED_OUT);
-      LeadershipCheck.onElectionTimeout(world, this);
+      LeadershipCheck.onElectionTimeout(world, this, request);
     }
     world.trace(() -> this + ": requests the vote of " + links.get(follower) + ": " + request);
     links.get(follower).requestVote(number, request);

@@ -150,6 +150,7 @@ final class Simulation {
     }
     for (SimNode each : votersOf(members)) {
       world.oracle.checkReceipts(each);
+      world.oracle.expiries.checkSchedule(each);
       String kept = world.oracle.idempotency.overdue(each, ledger);
       if (kept != null) {
         return kept;

@@ -52,7 +52,7 @@ final class WriteMutants {
             ""),
         Mutant.of(
             "a leader without the cluster time ignores that of its peers",
-            Invariant.CONVERGENCE,
+            Invariant.EXPIRY,
             "ClusterClock.java",
             "if (!certain) { syncToLeader(",
             "if (clusterMillis == 0) { syncToLeader("),
