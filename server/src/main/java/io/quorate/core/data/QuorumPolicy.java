@@ -1,5 +1,8 @@
 package io.quorate.core.data;
 
+import java.util.Arrays;
+import java.util.Optional;
+
 /**
  * A cluster's minimum write quorum, and whether its quorums follow the number of nodes. Each leader
  * issues the policy again in its own epoch. Policies are ordered by epoch and sequence, and a
@@ -19,11 +22,27 @@ public record QuorumPolicy(
   /** Who chooses the minimum. The ordinals are stored, and sent to other nodes. */
   public enum Mode {
     /** An operator. Writes with a smaller quorum are refused. */
-    FIXED,
+    FIXED(0),
     /** The leader, from the number of nodes. */
-    AUTOMATIC,
+    AUTOMATIC(1),
     /** The leader, which keeps the minimum low because recent writes requested a smaller quorum. */
-    LOWERED
+    LOWERED(2);
+
+    private final int code;
+
+    Mode(int code) {
+      this.code = code;
+    }
+
+    /** The number that stands for this mode on disk and in messages. */
+    public int code() {
+      return code;
+    }
+
+    /** The mode with this code, if there is one. */
+    public static Optional<Mode> of(int code) {
+      return Arrays.stream(values()).filter(mode -> mode.code == code).findAny();
+    }
   }
 
   public boolean isSet() {

@@ -43,7 +43,6 @@ public final class Leader {
   public static final int MAX_FOLLOWERS = 63;
 
   private final LeaderSettings settings;
-  private final LeaderLimits limits;
   private final ClusterClock clock;
   private final NodeState state;
   private final AppendedWrites writes;
@@ -132,7 +131,6 @@ public final class Leader {
       long nowNanos) {
     this.state = state;
     this.settings = settings;
-    this.limits = limits;
     this.clock = clock;
     this.writes = new AppendedWrites(state, limits, progress);
     this.retention = new Retention(writes, limits, clock.millis(nowNanos));

@@ -41,6 +41,8 @@ public final class QuorumChanger {
   }
 
   /**
+   * Starts the change, or refuses it.
+   *
    * @param changingMembers whether a membership change is in progress
    */
   public void begin(

@@ -11,6 +11,8 @@ import io.quorate.core.data.QuorumPolicy;
  */
 public record QuorumStatus(int minimum, QuorumPolicy.Mode mode, boolean automaticDefault) {
   /**
+   * The status under this policy.
+   *
    * @param configuredMinimum applies if the cluster has no policy
    */
   public static QuorumStatus of(QuorumPolicy policy, int configuredMinimum) {

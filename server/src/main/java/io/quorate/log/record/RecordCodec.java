@@ -91,7 +91,7 @@ public final class RecordCodec {
       out.i64(policy.epoch())
           .i64(policy.sequence())
           .i32(policy.minimum())
-          .i32(policy.mode().ordinal())
+          .i32(policy.mode().code())
           .flag(policy.automaticDefault());
     }
   }
@@ -121,7 +121,12 @@ public final class RecordCodec {
 
   private static QuorumPolicy policy(ByteBuffer in) {
     return new QuorumPolicy(
-        in.getLong(), in.getLong(), in.getInt(), QuorumPolicy.Mode.values()[in.getInt()], flag(in));
+        in.getLong(),
+        in.getLong(),
+        in.getInt(),
+        QuorumPolicy.Mode.of(in.getInt())
+            .orElseThrow(() -> new IllegalArgumentException("unknown mode of the minimum")),
+        flag(in));
   }
 
   static void write(GrowableBuffer out, SnapshotHead head) {

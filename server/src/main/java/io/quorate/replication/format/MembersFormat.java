@@ -33,7 +33,7 @@ final class MembersFormat {
 
   static void write(ByteBuf out, QuorumPolicy policy) {
     out.writeLong(policy.epoch()).writeLong(policy.sequence()).writeByte(policy.minimum());
-    out.writeByte(policy.mode().ordinal()).writeBoolean(policy.automaticDefault());
+    out.writeByte(policy.mode().code()).writeBoolean(policy.automaticDefault());
   }
 
   static QuorumPolicy readPolicy(ByteBuf in) {
@@ -42,9 +42,9 @@ final class MembersFormat {
     int minimum = in.readUnsignedByte();
     check(minimum < Long.SIZE && (minimum > 0 || epoch == 0), "minimum write quorum", minimum);
     int mode = in.readUnsignedByte();
-    check(mode < QuorumPolicy.Mode.values().length, "mode of the minimum", mode);
+    check(QuorumPolicy.Mode.of(mode).isPresent(), "mode of the minimum", mode);
     return new QuorumPolicy(
-        epoch, sequence, minimum, QuorumPolicy.Mode.values()[mode], in.readBoolean());
+        epoch, sequence, minimum, QuorumPolicy.Mode.of(mode).orElseThrow(), in.readBoolean());
   }
 
   static void write(ByteBuf out, Membership members) {

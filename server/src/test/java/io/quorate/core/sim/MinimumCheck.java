@@ -1,6 +1,5 @@
 package io.quorate.core.sim;
 
-import java.util.Comparator;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.leader.MinimumQuorum;
@@ -10,6 +9,7 @@ import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.NodeState;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 
 /**
