@@ -103,8 +103,22 @@ final class Oracle {
       if (ledger.served) {
         atomicity.confirmed(node.leader(), ledger);
       }
+    } else {
+      observeLastPolicy(node);
     }
     observeEntered(node);
+  }
+
+  /** A leader may issue a policy in the same step in which it resigns. */
+  private void observeLastPolicy(SimNode node) {
+    NodeState state = node.node().state();
+    Ledger led = ledgers.get(state.epochState().leadership());
+    if (led != null
+        && led.leader == node
+        && state.policy().epoch() == led.leadership.epoch()
+        && state.policy().isNewerThan(led.policy)) {
+      minimum.observe(node, led);
+    }
   }
 
   /** Opens a ledger if the node has just become leader. */
