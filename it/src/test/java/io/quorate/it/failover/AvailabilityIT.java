@@ -106,6 +106,7 @@ final class AvailabilityIT {
 
     Cluster current = cluster.awaitSettled();
     assertThat(Leadership.status(current.leader()).path("write_quorum").asInt(-1)).isZero();
+    assertThat(current.leader().client().put("key", "value", "w=all").status()).isEqualTo(200);
     Replicas.assertConverged(current);
   }
 

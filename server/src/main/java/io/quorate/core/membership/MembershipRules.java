@@ -62,7 +62,7 @@ public record MembershipRules(boolean durable, int minWriteQuorum) {
     if (followers < minimum) {
       return followers
           + (followers == 1 ? " follower" : " followers")
-          + " would be left, and the minimum write quorum is "
+          + " would be left, and the minimum write quorum (MIN_WRITE_QUORUM) is "
           + minimum;
     }
     // The joint configuration needs an election quorum of both the old and the new voters.

@@ -68,6 +68,10 @@ public final class QuorumChanger {
               ? "a membership change is under way"
               : rejection(Objects.requireNonNull(chosen), leader, nowNanos);
     }
+    boolean automates = Boolean.TRUE.equals(automatic);
+    if (rejection == null && automates && pending != null) {
+      rejection = "another change of the quorums is under way";
+    }
     if (rejection != null) {
       callback.accept(TransitionOutcome.refused(rejection));
       return;
@@ -76,8 +80,13 @@ public final class QuorumChanger {
     if (changesMinimum) {
       pending = new Pending(leader, change, minimum.fixed(), deadlineNanos, callback);
       minimum.choose(Objects.requireNonNull(chosen), nowNanos);
+    } else if (automates) {
+      pending = new Pending(leader, change, minimum.fixed(), deadlineNanos, callback);
+      changeDefault(change, leader, nowNanos);
     } else {
-      callback.accept(finish(change, leader, nowNanos));
+      // A fixed default takes effect at once, even while too few followers are left to store it.
+      changeDefault(change, leader, nowNanos);
+      callback.accept(done(leader));
     }
   }
 
@@ -85,11 +94,14 @@ public final class QuorumChanger {
    * Changes the default quorum's mode last, so that a refused request leaves both quorums as they
    * were.
    */
-  private TransitionOutcome finish(QuorumChange change, Leader leader, long nowNanos) {
+  private void changeDefault(QuorumChange change, Leader leader, long nowNanos) {
     Boolean automatic = change.automaticDefault();
     if (automatic != null && automatic != state.policy().automaticDefault()) {
       leader.minimum().setAutomaticDefault(automatic, nowNanos);
     }
+  }
+
+  private static TransitionOutcome done(Leader leader) {
     return TransitionOutcome.done(leader.leadership().epoch(), 0);
   }
 
@@ -142,7 +154,10 @@ public final class QuorumChanger {
           TransitionOutcome.unknown(
               "this node no longer leads, and the change may or may not last"));
     } else if (minimum.isSettled()) {
-      complete(current, finish(current.change(), current.leader(), nowNanos));
+      changeDefault(current.change(), current.leader(), nowNanos);
+      if (minimum.isSettled() || !Boolean.TRUE.equals(current.change().automaticDefault())) {
+        complete(current, done(current.leader()));
+      }
     } else if (nowNanos >= current.deadlineNanos() && minimum.isIssued()) {
       complete(
           current,

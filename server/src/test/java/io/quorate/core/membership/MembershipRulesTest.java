@@ -158,7 +158,8 @@ final class MembershipRulesTest {
     MembershipRules two = new MembershipRules(true, 2);
     MembershipChangeRequest request = new MembershipChangeRequest(null, "http://n1");
     assertThat(two.rejection(request, cluster(3), leader(3, 2), nowNanos))
-        .isEqualTo("1 follower would be left, and the minimum write quorum is 2");
+        .isEqualTo(
+            "1 follower would be left, and the minimum write quorum (MIN_WRITE_QUORUM) is 2");
     assertThat(two.rejection(request, cluster(4), leader(4, 3), nowNanos)).isNull();
   }
 

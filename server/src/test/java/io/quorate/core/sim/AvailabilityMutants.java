@@ -59,6 +59,12 @@ final class AvailabilityMutants {
             "} else if (minimum.isSettled()) {",
             "} else if (minimum.isIssued()) {"),
         Mutant.of(
+            "an automatic default is reported before it is committed",
+            Invariant.MINIMUM_HOLDS,
+            "QuorumChanger.java",
+            "} else if (automates) {",
+            "} else if (false) {"),
+        Mutant.of(
             "a candidate ignores the policies of its voters",
             Invariant.MINIMUM_HOLDS,
             "Electorate.java",

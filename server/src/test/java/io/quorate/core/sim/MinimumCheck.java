@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Checks that no election can assume a higher minimum write quorum than the writes satisfy. What an
@@ -147,7 +148,7 @@ final class MinimumCheck {
 
   /**
    * Checks the outcome of an operator's request. After a success, no majority may be unaware of the
-   * new minimum.
+   * new minimum, or that the default has become automatic.
    */
   void onChanged(SimNode leader, QuorumChange change, TransitionOutcome outcome) {
     world.events.record(
@@ -157,20 +158,26 @@ final class MinimumCheck {
           case UNKNOWN -> SimEvent.MINIMUM_UNCERTAIN;
         });
     Ledger ledger = world.oracle.ledgerOf(leader);
-    Integer minimum = change.minimum();
-    if (outcome.kind() != TransitionOutcome.Kind.DONE
-        || ledger == null
-        || ledger.unclean
-        || minimum == null
-        || minimum == MinimumQuorum.AUTOMATIC) {
+    if (outcome.kind() != TransitionOutcome.Kind.DONE || ledger == null || ledger.unclean) {
       return;
     }
+    Integer minimum = change.minimum();
+    if (minimum != null && minimum != MinimumQuorum.AUTOMATIC) {
+      requireSettled(
+          ledger, change, policy -> policy.minimumOr(world.plan.minWriteQuorum()) == minimum);
+    }
+    if (Boolean.TRUE.equals(change.automaticDefault())) {
+      requireSettled(ledger, change, QuorumPolicy::automaticDefault);
+    }
+  }
+
+  private void requireSettled(
+      Ledger ledger, QuorumChange change, Predicate<QuorumPolicy> reflectsChange) {
     long unaware =
         storedPolicies(ledger).stream()
             .filter(
                 policy ->
-                    policy.epoch() <= ledger.leadership.epoch()
-                        && policy.minimumOr(world.plan.minWriteQuorum()) != minimum)
+                    policy.epoch() <= ledger.leadership.epoch() && !reflectsChange.test(policy))
             .count();
     if (unaware > ledger.members.config().size() / 2) {
       throw new InvariantViolation(
