@@ -81,8 +81,8 @@ final class RareMutantsTest {
               "a lease starts at the response, not at the request",
               "slow-heartbeat-response.txt",
               "Replicator.java",
-              "follower.leaseFromNanos = follower.heartbeatSentNanos;",
-              "follower.leaseFromNanos = follower.lastContactNanos;"),
+              "follower.heartbeatSentNanos + follower.requestedLeaseNanos",
+              "follower.lastContactNanos + follower.requestedLeaseNanos"),
           Mutant.of(
               "a lease has no margin for clock drift",
               "state.LeaseTest#followerDoesNotVoteBeforeItsLeaseExpires",
