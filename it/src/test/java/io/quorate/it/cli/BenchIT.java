@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -58,6 +59,7 @@ final class BenchIT {
    * exits.
    */
   @Test
+  @Tag("soak")
   void peerThatDoesNotStartFailsOnlyItsOwnRowAndTheReportSaysWhy() throws Exception {
     Path tools = Files.createDirectory(directory.resolve("tools"));
     tool(
