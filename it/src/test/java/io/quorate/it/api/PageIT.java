@@ -95,6 +95,7 @@ final class PageIT {
   }
 
   @Test
+  @Tag("soak")
   @Timeout(240)
   void checkerFindsNoViolationWhenTheLeaderOfAPlaygroundIsKilled(@TempDir Path directory)
       throws Exception {
