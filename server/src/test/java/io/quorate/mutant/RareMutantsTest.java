@@ -60,6 +60,12 @@ final class RareMutantsTest {
               "required() <= maxHolders;",
               "required() <= maxHolders + 1;"),
           Mutant.of(
+              "the acknowledgement of a removed follower is forgotten",
+              "retry-after-removal.txt",
+              "Followers.java",
+              "follower.voter || follower.outgoingVoter",
+              "follower.voter"),
+          Mutant.of(
               "a restored node accepts a node without a cluster header",
               "ClusterIdGuardTest#restoredNodeRefusesANodeWithoutHeader",
               "ClusterIdGuard.java",

@@ -113,14 +113,17 @@ public final class Followers {
 
   /**
    * Whether a write of an earlier epoch cannot have been confirmed, because too many followers
-   * joined this epoch without it. A quorum above the number of followers included nodes that have
-   * since been removed.
+   * joined this epoch without it. A follower that is being removed may have acknowledged it. A
+   * quorum above the number of followers included nodes that have since been removed.
    */
   boolean missedQuorum(Mutation write) {
-    long lacking =
-        voters.stream().filter(follower -> follower.joinedWithout(write.revision())).count();
+    long possibleHolders =
+        all.stream()
+            .filter(follower -> follower.voter || follower.outgoingVoter)
+            .filter(follower -> !follower.joinedWithout(write.revision()))
+            .count();
     int required = write.attributes().required();
-    return required <= size() && size() - lacking < required;
+    return required <= size() && possibleHolders < required;
   }
 
   /** How many voters have entered the leader's epoch. */
