@@ -305,7 +305,7 @@ final class SimNode implements Outbox {
           node().tick(nowNanos());
           // At least until the next tick, so that no break in between is missed.
           boolean holdsLease =
-              isServing() && leader().readableUntilNanos() - nowNanos() > Plan.TICK_NANOS;
+              isServing() && leader().readableUntilNanos() > nowNanos() + Plan.TICK_NANOS;
           leaseSinceNanos = since(holdsLease, leaseSinceNanos);
           leaderContactSinceNanos =
               since(
