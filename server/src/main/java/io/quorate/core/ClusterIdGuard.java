@@ -145,8 +145,9 @@ public final class ClusterIdGuard {
         || sender.enteredEpoch() > 0
         || ours == null
         || !hasOwnDisk()
-        || ours.config().epoch() > 0) {
-      return null; // after a membership change, the response corrects the sender's list
+        || ours.config().epoch() > 0
+        || theirs.config().epoch() > 0) {
+      return null; // after a membership change, the newer list replaces the older one
     }
     List<String> urls = theirs.urls();
     boolean same =

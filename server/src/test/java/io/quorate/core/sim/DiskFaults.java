@@ -56,12 +56,16 @@ final class DiskFaults {
     }
   }
 
-  /** Wipes the node unless it is the last one of the cluster that holds any data. */
+  /**
+   * Wipes the node unless it is the last of the cluster's original nodes that holds any data. Once
+   * all of those are empty, they cannot tell their cluster from a new one.
+   */
   boolean wipe(SimNode node) {
     Membership members = world.members();
     for (SimNode other : world.nodes) {
       NodeMonitor monitor = other.monitorOrNull();
       if (other != node
+          && other.index <= world.plan.followers()
           && other.isIn(members, members.config().incoming() & members.config().outgoing())
           && monitor != null
           && !monitor.durableState().isUninitialised()) {

@@ -128,15 +128,17 @@ final class Operator {
   }
 
   private boolean couldElect(Membership members, long voters) {
-    List<NodeState> eligible =
+    List<NodeState> running =
         world.nodes.stream()
             .filter(node -> node.isRunning() && node.isIn(members, voters))
             .map(node -> node.node().state())
-            .filter(state -> state.isIntact() && !state.isUninitialised())
             .toList();
+    long eligible =
+        running.stream().filter(state -> state.isIntact() && !state.isUninitialised()).count();
+    // A voter without data still reports its policy.
     QuorumPolicy newest =
-        eligible.stream().map(NodeState::policy).reduce(QuorumPolicy.NONE, QuorumPolicy::orNewer);
-    return eligible.size() >= world.plan.votesNeeded(Long.bitCount(voters), newest);
+        running.stream().map(NodeState::policy).reduce(QuorumPolicy.NONE, QuorumPolicy::orNewer);
+    return eligible >= world.plan.votesNeeded(Long.bitCount(voters), newest);
   }
 
   /** Picks the node for a forced promotion: the most up-to-date one that knows it is a voter. */
