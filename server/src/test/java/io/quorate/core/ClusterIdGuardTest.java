@@ -3,6 +3,7 @@ package io.quorate.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.EpochState;
+import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
@@ -49,6 +50,21 @@ final class ClusterIdGuardTest {
   void restoredNodeRefusesANodeWithoutHeader() {
     state.enterEpoch(new EpochState(EARLIER, 0, false, false, List.of()));
     assertThat(startFirstNode().guard().checkRequest(null)).contains("was restored from a backup");
+  }
+
+  @Test
+  void differentListIsRefusedUnlessItComesFromAMembershipChange() {
+    var configured = new Membership(List.of("http://n1", "http://n0", "http://n3"), 1, 1, 0, 0);
+    var changed =
+        configured.with(new JointConfig(2, 0b111, 0b111, JointConfig.NO_NODE, JointConfig.NO_NODE));
+    state.storeMembership(
+        new Membership(List.of("http://n1", "http://n0", "http://n2"), 1, 1, 0, 0));
+    var guard = startFirstNode().guard();
+    state.enterEpoch(new EpochState(EARLIER, 0, false, false, List.of()));
+    var sender = ClusterHeader.of(ClusterIdentity.NONE);
+
+    assertThat(guard.checkMembership(sender, configured)).contains("correct FOLLOWER_URLS");
+    assertThat(guard.checkMembership(sender, changed)).isNull();
   }
 
   @Test
