@@ -19,7 +19,7 @@ public record QuorumPolicy(
   /** The cluster has no policy, so its minimum is {@code MIN_WRITE_QUORUM}. */
   public static final QuorumPolicy NONE = new QuorumPolicy(0, 0, 0, Mode.FIXED, false);
 
-  /** Who chooses the minimum. The ordinals are stored, and sent to other nodes. */
+  /** Who chooses the minimum. */
   public enum Mode {
     /** An operator. Writes with a smaller quorum are refused. */
     FIXED(0),
