@@ -220,6 +220,11 @@ public final class LoopbackLeader implements LeaderReplica {
   }
 
   @Override
+  public CompletionStage<Arrivals> arrivals() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
   public CompletionStage<Convergence> convergence(long timeoutNanos) {
     throw new UnsupportedOperationException();
   }

@@ -10,6 +10,7 @@ import io.quorate.core.election.JoinRules;
 import io.quorate.core.feed.Feed;
 import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.core.feed.VersionWaits;
+import io.quorate.core.follower.ArrivalOrder;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.follower.PullServer;
@@ -425,6 +426,11 @@ public final class Node {
         slot.pending() == TransitionSlot.Transition.MEMBERSHIP_CHANGE,
         slot.isOccupied() || roles.expectsLeader(),
         follower.confirmedVersion());
+  }
+
+  /** The order in which writes arrived while this node was a follower. */
+  public ArrivalOrder arrivals() {
+    return follower.arrivals();
   }
 
   /** Whether this node may serve local reads while it is not the leader. */

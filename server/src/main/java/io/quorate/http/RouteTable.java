@@ -3,6 +3,7 @@ package io.quorate.http;
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.access.Credentials;
 import io.quorate.http.admin.ApiDescription;
+import io.quorate.http.admin.ArrivalsAction;
 import io.quorate.http.admin.ConfigActions;
 import io.quorate.http.admin.ConvergenceAction;
 import io.quorate.http.admin.MembersActions;
@@ -81,6 +82,7 @@ final class RouteTable {
             bodies)
         .get(Paths.WRITES, Permission.READ_FOUND_KEY, new WriteReports(leader))
         .get(Paths.CONVERGENCE, Permission.READ_ALL, new ConvergenceAction(leader))
+        .get(Paths.ARRIVALS, Permission.METRICS, new ArrivalsAction(leader))
         .get(Paths.CONFIG, Permission.METRICS, config::get)
         .withBody(
             HttpMethod.PATCH,
@@ -142,6 +144,7 @@ final class RouteTable {
             bodies)
         .get(Paths.WRITES, Permission.READ_FOUND_KEY, toLeader)
         .get(Paths.CONVERGENCE, Permission.READ_ALL, toLeader)
+        .get(Paths.ARRIVALS, Permission.METRICS, toLeader)
         .get(Paths.CONFIG, Permission.METRICS, toLeader)
         .withBody(HttpMethod.PATCH, Paths.CONFIG, Permission.ADMIN, toLeader, maxBodyBytes, bodies)
         .on(HttpMethod.POST, Paths.SWITCHOVER, Permission.ADMIN, toLeader)

@@ -132,6 +132,7 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
         core.store().tombstones(),
         identity.uptimeMillis(),
         driver.watches().size(),
+        core.arrivals().counts(),
         null,
         null,
         driver.persistence().status(),

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   private final MembershipRequests membershipRequests;
   private final ConfirmedReads reads;
   private final WriteSamples samples;
+  private final ArrivalsCollector arrivals;
   private final Background comparisons = new Background("convergence");
 
   private volatile Settings settings;
@@ -86,6 +88,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     this.reads = new ConfirmedReads(loop, System::nanoTime, leader.settings().leaseNanos());
     this.fixedMinimum = leader.minimum().fixed();
     this.samples = new WriteSamples(leader, links.size());
+    this.arrivals = new ArrivalsCollector(loop, leader, links);
     for (int follower = 0; follower < links.size(); follower++) {
       int index = follower;
       links.get(follower).setResponseListener(nowNanos -> samples.onResponse(index, nowNanos));
@@ -347,6 +350,13 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
         new ConvergenceCheck(new ComparedNodes(loop, leader, links, clusterState, deadline));
     return new ConvergenceWait(loop, clusterState, () -> comparisons.call(check::compare), deadline)
         .start();
+  }
+
+  @Override
+  public CompletionStage<Arrivals> arrivals() {
+    return driver
+        .onLoop(() -> arrivals.collect(System.nanoTime()))
+        .thenCompose(Function.identity());
   }
 
   @Override

@@ -70,6 +70,7 @@ final class LeaderReports {
         leader.store().tombstones(),
         identity.uptimeMillis(),
         driver.watches().size(),
+        driver.core().arrivals().counts(),
         completions(),
         followers(nowNanos),
         driver.persistence().status(),

@@ -16,6 +16,7 @@ import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeServices.ReplicationResponse;
 import io.quorate.replication.convergence.DigestFormat;
 import io.quorate.replication.convergence.Digests;
+import io.quorate.replication.format.ArrivalsFormat;
 import io.quorate.replication.format.Bytes;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.LeaderInfo;
@@ -124,6 +125,9 @@ final class PeerRequestDispatcher {
             core.onPull(ReplicationFormat.readPull(body), responder::pulled, now);
         case ReplicationFormat.INVITE ->
             core.onTimeoutNow(ReplicationFormat.readInvite(body), responder, now);
+        case ArrivalsFormat.PATH -> {
+          return arrivals();
+        }
         case DigestFormat.DIGESTS -> {
           return digests.serveSums();
         }
@@ -186,6 +190,14 @@ final class PeerRequestDispatcher {
     return CompletableFuture.completedStage(
         new ReplicationResponse(
             NodeServices.MISDIRECTED, Unpooled.copiedBuffer(conflict, StandardCharsets.UTF_8)));
+  }
+
+  private CompletionStage<ReplicationResponse> arrivals() {
+    ArrivalsFormat.Report report =
+        new ArrivalsFormat.Report(core.arrivals().counts(), core.arrivals().overtakenKeys());
+    return CompletableFuture.completedStage(
+        new ReplicationResponse(
+            200, ArrivalsFormat.write(ByteBufAllocator.DEFAULT.buffer(), report)));
   }
 
   private static CompletionStage<ReplicationResponse> empty(int status) {

@@ -106,6 +106,7 @@ final class FollowerPipelineTest {
                 + "\"last_version\":9,\"applied_version\":4,\"confirmed_version\":0,"
                 + "\"held_back_by\":null,\"write_quorum\":null,\"min_delay_ms\":null,"
                 + "\"max_delay_ms\":null,\"keys\":1,\"tombstones\":0,\"uptime_ms\":5,\"watchers\":0,"
+                + "\"arrivals\":{\"received\":0,\"out_of_order\":0,\"skipped\":0},"
                 + "\"cluster_id\":null,"
                 + "\"unclean\":false,\"granted_epoch\":3,\"min_write_quorum\":1,"
                 + "\"min_write_quorum_mode\":\"fixed\",\"write_quorum_mode\":\"fixed\","

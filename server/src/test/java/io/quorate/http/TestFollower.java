@@ -13,6 +13,7 @@ import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.store.Store;
+import io.quorate.core.view.ArrivalCounts;
 import io.quorate.core.view.QuorumStatus;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.Measures;
@@ -107,6 +108,7 @@ public final class TestFollower implements FollowerReplica {
             0,
             5,
             0,
+            ArrivalCounts.NONE,
             null,
             null,
             NodeStatus.Durability.NONE,

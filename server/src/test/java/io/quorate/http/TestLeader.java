@@ -21,6 +21,7 @@ import io.quorate.core.state.ServingState;
 import io.quorate.core.state.TestLimits;
 import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
+import io.quorate.core.view.ArrivalCounts;
 import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.QuorumStatus;
 import io.quorate.core.view.WriteView;
@@ -357,6 +358,11 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   }
 
   @Override
+  public CompletionStage<Arrivals> arrivals() {
+    return CompletableFuture.completedFuture(new Arrivals(List.of(), 0));
+  }
+
+  @Override
   public NodeServices node() {
     return node;
   }
@@ -488,6 +494,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
           1,
           1234,
           2,
+          new ArrivalCounts(30, 4, 1),
           List.of(
               new NodeStatus.QuorumCompletions(
                   2,

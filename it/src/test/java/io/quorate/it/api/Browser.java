@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +17,15 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.openqa.selenium.By;
-import org.openqa.selenium.Dimension;
 import org.openqa.selenium.JavascriptExecutor;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.interactions.PointerInput;
+import org.openqa.selenium.interactions.Sequence;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -100,6 +103,39 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
     driver().findElement(By.cssSelector(selector)).click();
   }
 
+  /** Taps the middle of an element with a finger. */
+  void tap(String selector) {
+    PointerInput finger = new PointerInput(PointerInput.Kind.TOUCH, "finger");
+    WebElement target = driver().findElement(By.cssSelector(selector));
+    driver()
+        .perform(
+            List.of(
+                new Sequence(finger, 0)
+                    .addAction(
+                        finger.createPointerMove(
+                            Duration.ZERO, PointerInput.Origin.fromElement(target), 0, 0))
+                    .addAction(finger.createPointerDown(0))
+                    .addAction(finger.createPointerUp(0))));
+  }
+
+  /** Presses keys on whichever element has the focus. */
+  void press(CharSequence... keys) {
+    new Actions(driver()).sendKeys(keys).perform();
+  }
+
+  /** Runs a script in the page, and returns its result as text. */
+  String evaluate(String expression) {
+    return String.valueOf(driver().executeScript("return " + expression));
+  }
+
+  /** Sets the size of the viewport. */
+  void resize(int width, int height) {
+    driver()
+        .executeCdpCommand(
+            "Emulation.setDeviceMetricsOverride",
+            Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+  }
+
   void type(String selector, CharSequence... keys) {
     driver().findElement(By.cssSelector(selector)).sendKeys(keys);
   }
@@ -114,7 +150,7 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
         .executeCdpCommand(
             "Emulation.setEmulatedMedia",
             Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", colours))));
-    driver().manage().window().setSize(new Dimension(width, 900));
+    resize(width, 900);
     JavascriptExecutor page = driver();
     Object overflow =
         page.executeScript("return document.documentElement.scrollWidth - innerWidth");
@@ -122,7 +158,7 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
         .as("pixels beyond a width of %d", width)
         .matches("0|-\\d+");
     Object height = page.executeScript("return document.documentElement.scrollHeight");
-    driver().manage().window().setSize(new Dimension(width, Integer.parseInt("" + height) + 150));
+    resize(width, Integer.parseInt("" + height));
     Files.createDirectories(file.toAbsolutePath().getParent());
     Files.write(file, driver().getScreenshotAs(OutputType.BYTES));
   }

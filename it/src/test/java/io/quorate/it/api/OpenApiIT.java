@@ -168,6 +168,7 @@ final class OpenApiIT {
             "/v1/kv",
             "/v1/writes/1.1",
             "/v1/convergence",
+            "/v1/arrivals",
             "/v1/config",
             "/v1/figures",
             "/v1/members",

@@ -66,6 +66,9 @@ final class LateWriteIT {
     assertThat(twice.acknowledged()).containsExactly(1L, 3L);
     assertThat(twice.appliedVersion()).isEqualTo(3);
     assertThat(follower.client().get("key", "")).contains(new VersionedValue("third", EPOCH, 3));
+    assertThat(follower.client().status().path("arrivals").toString())
+        .isEqualTo("{\"received\":3,\"out_of_order\":2,\"skipped\":1}");
+
     fakeLeader.append(state, put(4, "key", "fourth"));
     assertThat(follower.client().get("key", "")).contains(new VersionedValue("fourth", EPOCH, 4));
   }

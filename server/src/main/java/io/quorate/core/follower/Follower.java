@@ -36,6 +36,7 @@ public final class Follower {
   private final int minWriteQuorum;
   private final long leaseNanos;
   private final Lease lease;
+  private final ArrivalOrder arrivals = new ArrivalOrder();
   private long confirmedVersion;
 
   /** The last candidate that this process voted for. */
@@ -133,6 +134,7 @@ public final class Follower {
     }
     if (!following.equals(leadership)) {
       following = leadership;
+      arrivals.forgetKeys();
       confirmedVersion = 0;
       caughtUpVersion = UNKNOWN;
     }
@@ -174,6 +176,7 @@ public final class Follower {
     for (int begin = 0; begin < mutations.size(); ) {
       int end = begin + 1 + mutations.get(begin).attributes().mutationsAfter();
       List<Mutation> write = mutations.subList(begin, end);
+      arrivals.record(write, state);
       state.apply(write);
       begin = end;
     }
@@ -221,6 +224,7 @@ public final class Follower {
    * they could return older data than before.
    */
   public void beginSnapshot(SnapshotHead head) {
+    arrivals.forgetKeys();
     state.incoming().begin(head);
     caughtUp &= state.isIntact();
   }
@@ -312,6 +316,10 @@ public final class Follower {
             ? Reply.Install.NONE
             : new Reply.Install(install.head().attempt(), install.nextNumber()),
         acknowledged);
+  }
+
+  public ArrivalOrder arrivals() {
+    return arrivals;
   }
 
   public ProcessIdentity process() {

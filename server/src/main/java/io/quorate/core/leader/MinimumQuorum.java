@@ -143,6 +143,11 @@ public final class MinimumQuorum {
     advance(nowNanos);
   }
 
+  /** Ends the period for which writes with a small quorum keep an automatic minimum low. */
+  public void forgetSmallQuorums() {
+    Arrays.fill(neededUntilNanos, Long.MIN_VALUE);
+  }
+
   /**
    * Sets whether the default quorum follows the number of nodes. All nodes must support policies.
    */

@@ -1,5 +1,6 @@
 package io.quorate.core.membership;
 
+import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.leader.Followers;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.MinimumQuorum;
@@ -59,7 +60,11 @@ public final class QuorumChanger {
     MinimumQuorum minimum = leader.minimum();
     Integer chosen = change.minimum();
     Boolean automatic = change.automaticDefault();
-    boolean changesMinimum = chosen != null && (chosen != minimum.fixed() || !minimum.isSettled());
+    boolean endsLowering =
+        Objects.equals(chosen, MinimumQuorum.AUTOMATIC)
+            && state.policy().mode() == QuorumPolicy.Mode.LOWERED;
+    boolean changesMinimum =
+        chosen != null && (chosen != minimum.fixed() || !minimum.isSettled() || endsLowering);
     boolean changesDefault = automatic != null && automatic != state.policy().automaticDefault();
     String rejection = changesMinimum || changesDefault ? unsupported(leader.followers()) : null;
     if (rejection == null && changesMinimum) {
@@ -75,6 +80,9 @@ public final class QuorumChanger {
     if (rejection != null) {
       callback.accept(TransitionOutcome.refused(rejection));
       return;
+    }
+    if (endsLowering) {
+      minimum.forgetSmallQuorums();
     }
 
     if (changesMinimum) {

@@ -2,6 +2,7 @@ package io.quorate.http.admin;
 
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.quorate.core.view.ArrivalCounts;
 import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.LeaderLoad;
 import io.quorate.http.admin.MetricFamilies.Sample;
@@ -38,6 +39,7 @@ final class NodeMetrics {
     NodeMetrics metrics = new NodeMetrics(measures);
     metrics.leadership(ready);
     metrics.versions();
+    metrics.arrivals();
     Measures.OfLeader leader = measures.leader();
     if (leader != null) {
       metrics.load(leader);
@@ -109,6 +111,17 @@ final class NodeMetrics {
         status.confirmedVersion());
     families.gauge("quorate_keys", "Keys that have a value on this node.", status.keys());
     families.gauge("quorate_tombstones", "Deletes that this node remembers.", status.tombstones());
+  }
+
+  private void arrivals() {
+    ArrivalCounts counts = status.arrivals();
+    families.counter(
+        "quorate_replicated_writes",
+        "Puts and deletes received from a leader: in order, out of order and stored, or skipped because their key had a newer version.",
+        List.of(
+            Sample.of(counts.received() - counts.outOfOrder(), "arrival", "in_order"),
+            Sample.of(counts.outOfOrder() - counts.skipped(), "arrival", "out_of_order"),
+            Sample.of(counts.skipped(), "arrival", "skipped")));
   }
 
   private void load(Measures.OfLeader leader) {

@@ -37,6 +37,9 @@ public final class StatusJson {
     json.writeNumberField("tombstones", status.tombstones());
     json.writeNumberField("uptime_ms", status.uptimeMillis());
     json.writeNumberField("watchers", status.watchers());
+    json.writeObjectFieldStart("arrivals");
+    ArrivalsAction.write(json, status.arrivals());
+    json.writeEndObject();
     leadership(json, status.election());
     durability(json, status.durability());
     access(json, access);

@@ -12,6 +12,7 @@ public final class Paths {
   public static final String STATUS = "/v1/status";
   public static final String CONFIG = "/v1/config";
   public static final String CONVERGENCE = "/v1/convergence";
+  public static final String ARRIVALS = "/v1/arrivals";
   public static final String PROMOTE = "/v1/promote";
   public static final String SWITCHOVER = "/v1/switchover";
   public static final String MEMBERS = "/v1/members";

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.quorate.access.Credentials;
+import io.quorate.http.admin.ArrivalsAction;
 import io.quorate.http.admin.ConfigActions;
 import io.quorate.http.admin.StatusJson;
 import io.quorate.http.exchange.Exchange;
@@ -12,6 +13,7 @@ import io.quorate.http.text.JsonText;
 import io.quorate.http.watch.WatchLimiter;
 import io.quorate.replication.api.BodyParts;
 import io.quorate.replication.api.LeaderReplica;
+import io.quorate.replication.api.LeaderReplica.Arrivals;
 import io.quorate.replication.api.LeaderReplica.SampledWrite;
 import io.quorate.replication.api.LeaderReplica.Samples;
 import io.quorate.replication.api.NodeStatus;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Sends one server-sent event twice a second:
  *
  * <pre>
- *  data: {"status":{as /v1/status},"config":{as /v1/config},"writes":[
+ *  data: {"status":{as /v1/status},"config":{as /v1/config},"arrivals":{as /v1/arrivals},"writes":[
  *         {"token":"1.17","w":3,"ack_us":[412,null,530]}, ... ]}
  * </pre>
  *
@@ -46,6 +48,12 @@ final class FigureEvents implements BodyParts {
 
   /** Cursor into the sampled writes. Negative before the first event, which contains no writes. */
   private long cursor = -1;
+
+  /**
+   * Requested one event ahead, so that a slow follower does not delay an event; null before the
+   * first.
+   */
+  private @Nullable CompletableFuture<Arrivals> arrivals;
 
   /** Written by any thread. */
   private volatile boolean ended;
@@ -78,9 +86,10 @@ final class FigureEvents implements BodyParts {
       return;
     }
     started = true;
+    Arrivals collected = takeArrivals();
     leader
         .status()
-        .thenCombine(leader.samples(cursor), this::event)
+        .thenCombine(leader.samples(cursor), (status, samples) -> event(status, samples, collected))
         .whenCompleteAsync(
             (event, failure) -> {
               if (event == null) {
@@ -92,7 +101,17 @@ final class FigureEvents implements BodyParts {
             loop);
   }
 
-  private ByteBuf event(NodeStatus status, Samples samples) {
+  /** The arrivals if they have been collected since the last event. */
+  private @Nullable Arrivals takeArrivals() {
+    CompletableFuture<Arrivals> requested = arrivals;
+    if (requested != null && !requested.isDone()) {
+      return null;
+    }
+    arrivals = leader.arrivals().toCompletableFuture();
+    return requested == null || requested.isCompletedExceptionally() ? null : requested.join();
+  }
+
+  private ByteBuf event(NodeStatus status, Samples samples, @Nullable Arrivals collected) {
     cursor = samples.through();
     byte[] json =
         JsonText.object(
@@ -103,6 +122,11 @@ final class FigureEvents implements BodyParts {
               generator.writeObjectFieldStart("config");
               ConfigActions.write(generator, leader.settings(), leader.followerIds());
               generator.writeEndObject();
+              if (collected != null) {
+                generator.writeObjectFieldStart("arrivals");
+                ArrivalsAction.write(generator, collected);
+                generator.writeEndObject();
+              }
               generator.writeArrayFieldStart("writes");
               for (SampledWrite write : samples.writes()) {
                 write(generator, write);

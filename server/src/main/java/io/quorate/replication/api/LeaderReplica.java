@@ -7,6 +7,7 @@ import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Entry;
+import io.quorate.core.view.ArrivalCounts;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -156,6 +157,33 @@ public interface LeaderReplica extends Replica {
    * has expired.
    */
   CompletionStage<Convergence> convergence(long timeoutNanos);
+
+  /** Requests from the followers in which order writes arrived. Takes a second at most. */
+  CompletionStage<Arrivals> arrivals();
+
+  /**
+   * The order in which writes arrived at a leader's followers.
+   *
+   * @param followers those that responded
+   * @param overtakenKeys how many keys would differ from the leader's on at least one of them if
+   *     the last arrival won
+   */
+  record Arrivals(List<AtFollower> followers, int overtakenKeys) {
+
+    /** The arrivals at one follower. */
+    public record AtFollower(String id, ArrivalCounts counts, int overtakenKeys) {}
+
+    public Arrivals {
+      followers = List.copyOf(followers);
+    }
+
+    /** The sum over the followers. */
+    public ArrivalCounts total() {
+      return followers.stream()
+          .map(AtFollower::counts)
+          .reduce(ArrivalCounts.NONE, ArrivalCounts::plus);
+    }
+  }
 
   /**
    * The nodes of a cluster, as its leader knows them.

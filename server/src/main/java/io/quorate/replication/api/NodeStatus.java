@@ -1,5 +1,6 @@
 package io.quorate.replication.api;
 
+import io.quorate.core.view.ArrivalCounts;
 import io.quorate.core.view.FaultTolerance;
 import io.quorate.core.view.QuorumStatus;
 import io.quorate.replication.format.Formats;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param writeQuorum the leader's; null on a follower that has not learned it yet
  * @param minDelayNanos the leader's injected delay; null on a follower that has not learned it yet
  * @param watchers open watches on this node
+ * @param arrivals the order in which writes arrived while this node was a follower
  * @param completions on the leader, for each quorum that has confirmed a write; null on a follower
  * @param followers on the leader, in the order of its configuration; null on a follower
  * @param durability which of its data survives the end of its process
@@ -44,6 +46,7 @@ public record NodeStatus(
     long tombstones,
     long uptimeMillis,
     int watchers,
+    ArrivalCounts arrivals,
     @Nullable List<QuorumCompletions> completions,
     @Nullable List<FollowerStatus> followers,
     Durability durability,

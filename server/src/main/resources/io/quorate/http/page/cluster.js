@@ -1,159 +1,168 @@
-// Draws the nodes and animates sampled writes in slow motion, one at a time.
+// Draws the nodes and their links. Each node opens a menu of actions; in a playground, each link can be cut.
 
-import { inMs, onWidth, shape, shortIds } from './dom.js';
+import { onWidth, shape, shortIds } from './dom.js';
+import { Journey } from './journey.js';
+import { NodeMenu } from './menu.js';
 
 const ROW = 58;
-const SHOWN_MS = 1600;
-const PAUSE_MS = 1300;
+const SCISSORS = 'M-3 2L5 -8M3 2L-5 -8M-2 4.5a2.5 2.5 0 1 0 0 .1M7 4.5a2.5 2.5 0 1 0 0 .1';
+
+/** The space beside the followers in which cuts between two of them are drawn. */
+const CUT_MARGIN = 22;
 
 function stateOf(follower) {
   if (follower.state === 'streaming') return follower.lag > 1000 ? `${follower.lag} behind` : 'up to date';
   return follower.last_contact_ms > 1500 || follower.problem ? 'unreachable' : follower.state.replace('_', ' ');
 }
 
+/** A group of shapes that works like a button. */
+function control(attributes, activate, ...shapes) {
+  const onkeydown = event => {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    activate();
+  };
+  return shape('g', { class: 'control', role: 'button', tabindex: 0, onclick: activate, onkeydown, ...attributes }, ...shapes);
+}
+
 export class ClusterPicture {
-  constructor(container, text) {
+  /** @param {(id: string) => void} handOver makes a follower the leader */
+  constructor(container, text, handOver) {
     this.container = container;
-    this.text = text;
+    this.handOver = handOver;
     this.width = 0;
-    this.nodes = [];
-    this.next = null;
-    this.reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+    this.leader = null;
+    /** The nodes that the last leader reported, itself included. */
+    this.reported = new Map();
+    this.faults = null;
+    this.svg = container.appendChild(shape('svg', {}));
+    this.menu = new NodeMenu(container, id => this.focus(id));
+    this.journey = new Journey(text);
     onWidth(container, width => {
       this.width = width;
-      this.draw();
+      this.update();
     });
-    this.play();
   }
 
-  /** Updates the nodes and queues the newest write for animation. */
-  show(figures) {
-    const { status, writes } = figures;
+  show({ status, writes }) {
     const followers = status.followers ?? [];
-    const names = shortIds([status.id, ...followers.map(follower => follower.id)]);
-    const nodes = followers.map((follower, index) => ({
-      id: follower.id,
-      name: names[index + 1],
-      state: stateOf(follower),
-      gone: stateOf(follower) === 'unreachable',
-    }));
-    const leader = { name: names[0], epoch: status.epoch };
-    const before = JSON.stringify([this.leader, this.nodes]);
-    this.leader = leader;
-    this.nodes = nodes;
-    this.next = writes.findLast?.(write => write.ack_us.length === nodes.length) ?? writes.at(-1) ?? null;
-    if (before !== JSON.stringify([leader, nodes])) this.draw();
+    this.leader = { id: status.id, epoch: status.epoch };
+    this.reported = new Map([[status.id, 'leads'], ...followers.map(follower => [follower.id, stateOf(follower)])]);
+    this.update();
+    this.journey.queue(writes.findLast(write => write.ack_us.length === followers.length), followers.map(follower => follower.id));
   }
 
   /** Shows the cluster without a leader. */
   showNone() {
-    if (!this.leader) return;
     this.leader = null;
-    this.next = null;
-    this.draw();
+    this.journey.queue(null, []);
+    this.update();
   }
 
-  draw() {
-    if (this.width === 0) return;
-    const { width, nodes } = this;
-    const box = Math.min(190, (width - 60) / 2);
-    const height = Math.max(2, nodes.length) * ROW;
+  /**
+   * Adds a playground's faults.
+   * @param faults has `nodes`, by id, each with `state` and the ids it is `cutFrom`; `actions(id)`; and `toggle(id, id)`
+   */
+  showFaults(faults) {
+    this.faults = faults;
+    this.update();
+  }
+
+  nodes() {
+    const ids = [...new Set([...this.reported.keys(), ...(this.faults?.nodes.keys() ?? [])])].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+    const names = shortIds(ids);
+    return ids.map((id, index) => {
+      const { state: process = 'runs', cutFrom = [] } = this.faults?.nodes.get(id) ?? {};
+      const leads = id === this.leader?.id;
+      const reported = leads ? `leads, epoch ${this.leader.epoch}` : this.leader ? this.reported.get(id) ?? 'unreachable' : 'has no leader';
+      const state = process === 'runs' ? reported : process;
+      return { id, name: names[index], leads, state, gone: process !== 'runs' || state === 'unreachable', cutFrom };
+    });
+  }
+
+  /** Redraws only on a change, so that animations and clicks are not interrupted. */
+  update() {
+    const nodes = this.nodes();
+    const drawn = JSON.stringify([this.width, nodes, this.faults != null]);
+    if (this.width === 0 || drawn === this.drawn) return;
+    this.drawn = drawn;
+    const focused = this.svg.contains(document.activeElement) ? document.activeElement.dataset : {};
+    const svg = this.draw(nodes);
+    this.svg.replaceWith(svg);
+    this.svg = svg;
+    if (focused.node) this.focus(focused.node);
+    if (focused.link) this.find('link', focused.link)?.focus();
+  }
+
+  find(kind, id) {
+    return [...this.svg.querySelectorAll('.control')].find(one => one.dataset[kind] === id);
+  }
+
+  focus(id) {
+    this.find('node', id)?.focus();
+  }
+
+  draw(nodes) {
+    const leader = nodes.find(node => node.leads);
+    const rows = nodes.filter(node => !node.leads);
+    const width = this.width - (this.faults ? CUT_MARGIN : 0);
+    const box = Math.min(180, (width - 90) / 2);
+    const height = Math.max(2, rows.length) * ROW;
     const middle = height / 2;
-    const svg = shape('svg', { viewBox: `0 0 ${width} ${height}`, height, role: 'img', 'aria-label': this.describe() });
-    this.lines = nodes.map((node, index) => {
-      const y = index * ROW + ROW / 2;
-      svg.append(shape('line', { class: node.gone || !this.leader ? 'link gone' : 'link', x1: box, y1: middle, x2: width - box, y2: y }));
-      return { x1: box, y1: middle, x2: width - box, y2: y };
-    });
-    svg.append(
-      shape('rect', { class: this.leader ? 'box leads' : 'box gone', x: 2, y: middle - 42, width: box - 4, height: 84, rx: 10 }),
-      shape('text', { x: 14, y: middle - 14, class: 'strong' }, this.leader ? this.leader.name : 'no leader'),
-      shape('text', { x: 14, y: middle + 6, class: 'quiet' }, this.leader ? `leads, epoch ${this.leader.epoch}` : 'electing'));
-    this.confirmed = shape('text', { x: 14, y: middle + 28, class: 'good strong' });
-    svg.append(this.confirmed);
-    this.marks = nodes.map((node, index) => {
-      const y = index * ROW;
-      const rect = shape('rect', { class: node.gone ? 'box gone' : 'box', x: width - box, y: y + 4, width: box - 2, height: ROW - 8, rx: 10 });
-      const state = shape('text', { x: width - box + 12, y: y + 43, class: node.gone ? 'quiet bad' : 'quiet' }, node.state);
-      svg.append(
-        rect,
-        shape('text', { x: width - box + 12, y: y + 25 }, node.name),
-        state);
-      return { rect, state, plain: rect.getAttribute('class'), label: node.state, style: state.getAttribute('class'), acknowledged: false };
-    });
-    this.dots = nodes.map(() => shape('circle', { class: 'write', r: 7, visibility: 'hidden' }));
-    svg.append(...this.dots);
-    this.container.replaceChildren(svg);
-  }
-
-  describe() {
-    return this.leader
-      ? `${this.leader.name} leads. ${this.nodes.map(node => `${node.name}: ${node.state}`).join('. ')}`
-      : 'There is no leader.';
-  }
-
-  async play() {
-    for (;;) {
-      const write = this.next;
-      this.next = null;
-      if (write && this.marks && write.ack_us.length === this.nodes.length) await this.animate(write);
-      else await new Promise(done => setTimeout(done, 200));
+    const svg = shape('svg', { viewBox: `0 0 ${this.width} ${height}`, height, role: 'group', 'aria-label': 'The nodes of the cluster' });
+    const lanes = new Map(rows.map((node, index) => [node.id, { x1: box, y1: middle, x2: width - box, y2: (index + 0.5) * ROW }]));
+    for (const node of rows) {
+      const gone = !leader || leader.gone || node.gone || node.cutFrom.includes(leader.id);
+      svg.append(shape('line', { class: gone ? 'link gone' : 'link', ...lanes.get(node.id) }));
+      for (const other of node.cutFrom.filter(id => lanes.has(id) && id > node.id)) {
+        const [from, to] = [lanes.get(node.id).y2, lanes.get(other).y2];
+        const bulge = width + Math.min(2 * CUT_MARGIN - 6, 8 + Math.abs(to - from) / 7);
+        svg.append(shape('path', { class: 'link gone', fill: 'none', d: `M${width} ${from}Q${bulge} ${(from + to) / 2} ${width} ${to}` }));
+      }
     }
+    const confirmed = shape('text', { x: 14, y: middle + 28, class: 'good strong' });
+    const frame = { x: 2, y: middle - 42, width: box - 4, height: 84 };
+    svg.append(leader ? this.box(leader, frame).group : shape('g', {},
+      shape('rect', { class: 'box gone', rx: 10, ...frame }),
+      shape('text', { x: 14, y: middle + 5, class: 'strong' }, 'no leader')), confirmed);
+    for (const node of rows) {
+      const lane = lanes.get(node.id);
+      if (leader && this.faults?.nodes.has(node.id)) svg.append(this.scissors(leader, node, lane));
+      Object.assign(lane, this.box(node, { x: width - box, y: lane.y2 - ROW / 2 + 4, width: box - 2, height: ROW - 8 }));
+      lane.dot = shape('circle', { class: 'write', r: 7, visibility: 'hidden' });
+      svg.append(lane.group, lane.dot);
+    }
+    this.journey.setStage({ lanes, confirmed });
+    return svg;
   }
 
-  /** Animates one write's round trip to each follower, until the slowest has acknowledged. */
-  animate(write) {
-    const times = write.ack_us.map(us => (us == null ? Infinity : us / 1000));
-    const arrived = times.filter(Number.isFinite).sort((a, b) => a - b);
-    const slowest = arrived.at(-1) ?? 1;
-    const scale = SHOWN_MS / slowest;
-    const completes = arrived[write.w - 1];
-    const slowed = Math.max(1, Number(scale.toPrecision(1)));
-    this.text.textContent = `Write ${write.token}, slowed about ${slowed.toLocaleString('en')} times. It waits for ${write.w} of ${times.length}.`;
-    const svg = this.container.firstChild;
-    this.confirmed.textContent = write.w === 0 ? '✓ no acks needed' : '';
-    this.marks.forEach(mark => {
-      mark.acknowledged = false;
-      mark.state.textContent = mark.label;
-      mark.state.setAttribute('class', mark.style);
-      mark.rect.setAttribute('class', mark.plain);
-    });
-    const begin = performance.now();
-    const jump = this.reducedMotion.matches || document.hidden;
-    return new Promise(done => {
-      const step = () => {
-        const passed = jump ? Infinity : (performance.now() - begin) / scale;
-        if (svg !== this.container.firstChild) {
-          done(); // the picture was redrawn
-          return;
-        }
-        times.forEach((time, index) => {
-          const line = this.lines[index];
-          const share = passed / time;
-          const way = share < 0.5 ? share * 2 : 2 - share * 2;
-          const dot = this.dots[index];
-          if (share >= 1 || !Number.isFinite(time)) {
-            dot.setAttribute('visibility', 'hidden');
-            if (share >= 1 && !this.marks[index].acknowledged) this.acknowledge(this.marks[index], time, write.w, completes);
-          } else {
-            dot.setAttribute('visibility', 'visible');
-            dot.setAttribute('cx', line.x1 + (line.x2 - line.x1) * way);
-            dot.setAttribute('cy', line.y1 + (line.y2 - line.y1) * way);
-          }
-        });
-        if (passed >= slowest) setTimeout(done, PAUSE_MS);
-        else requestAnimationFrame(step);
-      };
-      step();
-    });
+  box(node, frame) {
+    const rect = shape('rect', { class: `box${node.leads ? ' leads' : ''}${node.gone ? ' gone' : ''}`, rx: 10, ...frame });
+    const state = shape('text', { x: frame.x + 12, y: frame.y + (node.leads ? 46 : 39), class: node.gone ? 'quiet bad' : 'quiet' }, node.state);
+    const shapes = [rect, shape('text', { x: frame.x + 12, y: frame.y + (node.leads ? 26 : 21), class: node.leads && 'strong' }, node.name), state];
+    const label = `${node.id}, ${node.state}`;
+    if (node.leads && !this.faults) return { group: shape('g', { role: 'img', 'aria-label': label }, ...shapes) };
+    const open = () => this.menu.open(node.id, this.actions(node), frame, node.leads);
+    const group = control({ 'data-node': node.id, 'aria-haspopup': 'menu', 'aria-label': label }, open,
+      ...shapes, shape('text', { x: frame.x + frame.width - 10, y: frame.y + 21, 'text-anchor': 'end', class: 'strong' }, '⋯'));
+    return { group, rect, state };
   }
 
-  acknowledge(mark, time, w, completes) {
-    const inQuorum = w > 0 && time <= completes;
-    mark.acknowledged = true;
-    mark.state.textContent = inQuorum ? `✓ ${inMs(time)}` : inMs(time);
-    mark.state.setAttribute('class', inQuorum ? 'good strong' : 'quiet');
-    if (inQuorum) mark.rect.setAttribute('class', 'box counted');
-    if (time === completes) this.confirmed.textContent = `✓ ${inMs(time)}`;
+  actions(node) {
+    const handOver = this.leader && !node.leads && !node.gone ? [{ name: 'lead', text: 'Make leader', run: () => this.handOver(node.id) }] : [];
+    return [...handOver, ...(this.faults?.actions(node.id) ?? [])];
+  }
+
+  /** The button on the link from the leader to a follower. */
+  scissors(leader, node, { x1, y1, x2, y2 }) {
+    const cut = node.cutFrom.includes(leader.id);
+    const cx = x2 - Math.min(46, (x2 - x1) * 0.25);
+    const cy = y1 + ((y2 - y1) * (cx - x1)) / (x2 - x1);
+    const label = `${cut ? 'Repair' : 'Cut'} the link between ${leader.id} and ${node.id}`;
+    return control({ 'data-link': node.id, 'aria-label': label }, () => this.faults.toggle(leader.id, node.id),
+      shape('title', {}, label),
+      shape('circle', { cx, cy, r: 21, fill: 'transparent' }),
+      shape('circle', { class: cut ? 'box cut' : 'box', cx, cy, r: 14 }),
+      shape('path', { class: 'icon', transform: `translate(${cx} ${cy})`, d: cut ? 'M-6 0h12M0 -6v12' : SCISSORS }));
   }
 }

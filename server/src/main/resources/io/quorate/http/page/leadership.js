@@ -1,4 +1,4 @@
-// Controls for switchover, promotion and the convergence check.
+// Controls for promotion and the convergence check.
 
 import { request } from './api.js';
 import { element } from './dom.js';
@@ -15,14 +15,13 @@ export class Leadership {
     this.container = container;
     this.tolerance = element('p', { class: 'note' });
     this.text = element('p', { class: 'note' });
-    this.list = element('ul', {});
+    this.promotion = element('button', { type: 'button', hidden: true, onclick: () => this.promote(false) }, 'Promote this node');
     this.feedback = element('p', { class: 'feedback', role: 'status' });
     this.more = element('div', { class: 'row' });
     container.append(
       this.tolerance,
       this.text,
-      this.list,
-      element('div', { class: 'row' }, element('button', { type: 'button', onclick: () => this.compare() }, 'Do all replicas agree?')),
+      element('div', { class: 'row' }, element('button', { type: 'button', onclick: () => this.compare() }, 'Do all replicas agree?'), this.promotion),
       this.feedback,
       this.more);
   }
@@ -34,7 +33,6 @@ export class Leadership {
   }
 
   show({ status }) {
-    const ids = (status.followers ?? []).map(follower => follower.id);
     const explanation =
       status.failover === 'automatic'
         ? status.spare_nodes > 0
@@ -45,26 +43,16 @@ export class Leadership {
     if (this.tolerance.textContent !== tolerance) this.tolerance.textContent = tolerance;
     if (this.leaderless) this.more.replaceChildren();
     this.leaderless = false;
+    this.promotion.hidden = true;
     if (this.text.textContent !== explanation) this.text.textContent = explanation;
-    if (this.shown === ids.join()) return;
-    this.shown = ids.join();
-    this.list.replaceChildren(...ids.map(id =>
-      element('li', {}, element('span', {}, id), element('button', { type: 'button', onclick: () => this.switchOver(id) }, 'Make leader'))));
   }
 
   showNone() {
+    if (this.leaderless) return;
     this.leaderless = true;
-    if (this.shown === null) return;
-    this.shown = null;
     this.tolerance.textContent = '';
     this.text.textContent = 'There is no leader, so writes are unavailable. If the nodes do not elect one, promote a node. This is safe: the promotion is refused if too few nodes respond.';
-    this.list.replaceChildren(element('li', {}, element('span', {}, 'This node'), element('button', { type: 'button', onclick: () => this.promote(false) }, 'Promote')));
-  }
-
-  async switchOver(id) {
-    this.report(`Transferring leadership to ${id}. No write is lost; new writes pause briefly.`);
-    const { ok, json, problem } = await request('POST', `v1/switchover?to=${encodeURIComponent(id)}`);
-    this.report(ok ? `${json.to} leads now. Writes waited ${Math.round(json.paused_ms)} ms.` : problem, ok ? 'good' : 'bad');
+    this.promotion.hidden = false;
   }
 
   async promote(force) {

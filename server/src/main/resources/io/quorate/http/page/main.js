@@ -1,6 +1,7 @@
 // Shows the cluster that this node belongs to.
 
 import { request } from './api.js';
+import { ArrivalsTable } from './arrivals.js';
 import { byId } from './dom.js';
 import { ClusterPicture } from './cluster.js';
 import { follow } from './feed.js';
@@ -9,8 +10,22 @@ import { Leadership } from './leadership.js';
 import { QuorumChart } from './quorums.js';
 import { Settings } from './settings.js';
 
+/** Shows the outcome of an action below the cluster picture. */
+export function reportAction(text, kind = '') {
+  byId('cluster-feedback').textContent = text;
+  byId('cluster-feedback').className = `feedback ${kind}`;
+}
+
+async function handOver(id) {
+  reportAction(`Transferring leadership to ${id}. No write is lost; new writes pause briefly.`);
+  const { ok, json, problem } = await request('POST', `v1/switchover?to=${encodeURIComponent(id)}`);
+  reportAction(ok ? `${json.to} leads now. Writes waited ${Math.round(json.paused_ms)} ms.` : problem, ok ? 'good' : 'bad');
+}
+
+export const picture = new ClusterPicture(byId('cluster'), byId('journey-text'), handOver);
 const parts = [
-  new ClusterPicture(byId('cluster'), byId('journey-text')),
+  picture,
+  new ArrivalsTable(byId('arrivals')),
   new QuorumChart(byId('cost'), byId('cost-text')),
   new Settings(byId('settings')),
   new Leadership(byId('leadership')),

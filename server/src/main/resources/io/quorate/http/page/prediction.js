@@ -2,6 +2,9 @@
 
 const DRAWS = 4000;
 
+/** Unlike a subtraction, this also compares two infinities. */
+const ascending = (a, b) => (a < b ? -1 : a > b ? 1 : 0);
+
 /** A seeded random generator, so that the prediction does not flicker. */
 function seededRandom(seed) {
   let state = seed;
@@ -21,21 +24,21 @@ export function percentile(sorted, share) {
 export function quorumTimes(writes, followers) {
   const byQuorum = Array.from({ length: followers }, () => []);
   for (const times of writes) {
-    const sorted = times.map(time => time ?? Infinity).sort((a, b) => a - b);
+    const sorted = times.map(time => time ?? Infinity).sort(ascending);
     sorted.forEach((time, rank) => byQuorum[rank].push(time));
   }
   return byQuorum.map(times => {
-    times.sort((a, b) => a - b);
+    times.sort(ascending);
     return { p50: percentile(times, 0.5), p99: percentile(times, 0.99) };
   });
 }
 
-/** Predicts the same percentiles from the delays alone, each drawn uniformly from its range. */
+/** Predicts the same percentiles from the delays alone, each drawn uniformly from its range; null for a follower that is gone. */
 export function predicted(delays) {
   const random = seededRandom(7);
   const writes = [];
   for (let draw = 0; draw < DRAWS; draw++) {
-    writes.push(delays.map(([min, max]) => min + (max - min) * random()));
+    writes.push(delays.map(range => range && range[0] + (range[1] - range[0]) * random()));
   }
   return quorumTimes(writes, delays.length);
 }

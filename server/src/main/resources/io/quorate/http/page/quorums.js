@@ -3,8 +3,15 @@
 import { element, inMs, onWidth, shape } from './dom.js';
 import { predicted, quorumTimes } from './prediction.js';
 
-const WINDOW_MS = 10_000;
-const HEIGHT = 210;
+const WINDOW_MS = 30_000;
+
+/** The first writes are left out: the nodes and the browser are still busy with opening the page. */
+const OPENING_MS = 2000;
+
+/** With fewer writes, the 99th percentile would be just the slowest one. */
+const MIN_WRITES_FOR_P99 = 100;
+
+const HEIGHT = 258;
 const TOP = 34;
 const BOTTOM = 30;
 
@@ -25,13 +32,14 @@ export class QuorumChart {
 
   show(figures) {
     const now = performance.now();
+    this.openedAt ??= now;
     const { status, config, writes } = figures;
     const followers = status.followers?.length ?? 0;
     if (this.epoch !== status.epoch) this.writes = [];
     this.epoch = status.epoch;
     const delays = (status.followers ?? []).map(follower => {
       const own = config.followers?.[follower.id] ?? config;
-      return [own.min_delay_ms, own.max_delay_ms];
+      return follower.state === 'streaming' ? [own.min_delay_ms, own.max_delay_ms] : null;
     });
     if (JSON.stringify(delays) !== JSON.stringify(this.delays)) {
       this.delays = delays;
@@ -39,14 +47,15 @@ export class QuorumChart {
       this.writes = [];
     }
     for (const write of writes) {
-      if (write.ack_us.length === followers) this.writes.push({ now, times: write.ack_us.map(us => (us == null ? null : us / 1000)) });
+      if (write.ack_us.length === followers && now - this.openedAt > OPENING_MS) this.writes.push({ now, times: write.ack_us.map(us => (us == null ? null : us / 1000)) });
     }
     this.writes = this.writes.filter(write => now - write.now < WINDOW_MS);
     this.chosen = config.write_quorum;
     this.measured = quorumTimes(this.writes.map(write => write.times), followers);
+    if (this.writes.length < MIN_WRITES_FOR_P99) this.measured.forEach(times => (times.p99 = NaN));
     this.text.textContent =
       this.writes.length === 0
-        ? 'No writes in the last seconds.'
+        ? 'Waiting for writes.'
         : `From ${this.writes.length.toLocaleString('en')} writes of the last seconds, in milliseconds.`;
     this.draw();
   }
@@ -80,6 +89,7 @@ export class QuorumChart {
     };
     group.append(line(expected, 'predicted'), line(measured, 'measured'));
     expected.forEach((ms, rank) => {
+      if (!Number.isFinite(ms)) return;
       const [cx, cy] = [x(rank), y(ms)];
       const below = cy + 19;
       if (below < y(0) && !(cy < y(measured[rank]))) group.append(shape('text', { x: cx, y: below, 'text-anchor': 'middle', class: 'predicted' }, figure(ms)));
