@@ -42,4 +42,9 @@ public final class Numbers {
   public static double toMs(double us) {
     return us / US_PER_MS;
   }
+
+  /** Two decimals below 10, one below 100, else none. */
+  public static String brief(double number) {
+    return fixed(number, number < 10 ? 2 : number < 100 ? 1 : 0);
+  }
 }

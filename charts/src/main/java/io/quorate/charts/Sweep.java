@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param completions one for each write quorum for which the leader reported who completed it
  * @param links one for each follower whose round trips the leader reported
  * @param staleness one for each write quorum at which it was measured
+ * @param reordering null if the leader does not report it
  * @param proof null when the sweep ended before the proof
  */
 public record Sweep(
@@ -29,6 +30,7 @@ public record Sweep(
     List<Completions> completions,
     List<Link> links,
     List<Staleness> staleness,
+    @Nullable Reordering reordering,
     @Nullable Proof proof) {
 
   /** The version of the format that this code writes and reads. */
@@ -52,7 +54,7 @@ public record Sweep(
     }
   }
 
-  /** A sweep that did not measure staleness. */
+  /** A sweep that measured neither staleness nor reordering. */
   public Sweep(
       String startedAt,
       boolean complete,
@@ -73,6 +75,7 @@ public record Sweep(
         completions,
         links,
         List.of(),
+        null,
         proof);
   }
 
@@ -131,9 +134,8 @@ public record Sweep(
   /**
    * The settings of a sweep.
    *
-   * @param followers how many followers the cluster has
-   * @param minDelayMs lower bound of the injected delay, milliseconds, as the leader reports it
-   * @param maxDelayMs upper bound of the injected delay, milliseconds, as the leader reports it
+   * @param topology the injected delays, as the leader reports them
+   * @param fsync when the leader fsyncs: {@code none} without a disk; null if unknown
    * @param connections of the loaded closed loop, or of the open loop
    * @param rate requested rate per second; null exactly when closed
    * @param arrivals null exactly when closed
@@ -147,9 +149,8 @@ public record Sweep(
    */
   public record Settings(
       String leader,
-      int followers,
-      double minDelayMs,
-      double maxDelayMs,
+      Topology topology,
+      @Nullable String fsync,
       Mode mode,
       int connections,
       @Nullable Double rate,
@@ -179,6 +180,10 @@ public record Sweep(
           (writes == null) != (durationSeconds == null),
           "writes " + writes + " with duration " + durationSeconds);
     }
+
+    public int followers() {
+      return topology.followers();
+    }
   }
 
   /** The machine, and the versions of the programs. */
@@ -197,6 +202,8 @@ public record Sweep(
    * @param latency of the {@code count} requests; null exactly when there was none
    * @param spectrum enough of the distribution to draw it, by rising percentile below 100
    * @param rounds how many rounds these figures come from
+   * @param blocks how many blocks these figures come from, all rounds together
+   * @param perSecondInterval of {@link #perSecond}; null in an open loop, and with one block
    * @param complete false when this was cut short
    * @param histogramFile file name of the {@code .hgrm}, beside the sweep's own file
    * @param hlogTag the tag in the sweep's {@code .hlog}
@@ -217,6 +224,8 @@ public record Sweep(
       @Nullable Latency latency,
       List<Point> spectrum,
       int rounds,
+      int blocks,
+      @Nullable Interval perSecondInterval,
       boolean complete,
       String histogramFile,
       String hlogTag) {
@@ -284,11 +293,22 @@ public record Sweep(
    * @param beyond samples greater than it; of the mean, all samples; of the maximum, 0
    * @param low minimum of the rounds' own figures, microseconds; null with one round
    * @param high maximum of the rounds' own figures, microseconds; null with one round
+   * @param interval microseconds; null for the maximum, and where none was estimated
    */
-  public record Figure(double us, long beyond, @Nullable Double low, @Nullable Double high) {
+  public record Figure(
+      double us,
+      long beyond,
+      @Nullable Double low,
+      @Nullable Double high,
+      @Nullable Interval interval) {
     /** Refuses one bound without the other. */
     public Figure {
       require((low == null) == (high == null), "low " + low + " with high " + high);
+    }
+
+    /** A figure without a confidence interval. */
+    public Figure(double us, long beyond, @Nullable Double low, @Nullable Double high) {
+      this(us, beyond, low, high, null);
     }
   }
 

@@ -19,6 +19,7 @@ public final class ResultBuilder {
   Sweep.@Nullable Latency latency;
   List<Sweep.Point> spectrum;
   int rounds;
+  @Nullable Interval perSecondInterval;
   public boolean complete;
   public String tag;
 
@@ -36,6 +37,7 @@ public final class ResultBuilder {
     latency = original.latency();
     spectrum = original.spectrum();
     rounds = original.rounds();
+    perSecondInterval = original.perSecondInterval();
     complete = original.complete();
     tag = original.hlogTag();
   }
@@ -73,6 +75,8 @@ public final class ResultBuilder {
         latency,
         spectrum,
         rounds,
+        original.blocks(),
+        perSecondInterval,
         complete,
         tag + ".hgrm",
         tag);

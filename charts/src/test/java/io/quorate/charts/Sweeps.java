@@ -147,7 +147,7 @@ public final class Sweeps {
               figure(predicted.quantile(0.9), 1_000),
               figure(predicted.quantile(0.99), 100),
               figure(predicted.quantile(0.999), 10),
-              figure(predicted.widthUs(), 0));
+              figure(predicted.maxUs(), 0));
       long stale = Math.round(9_000 * predicted.staleShare());
       staleness.add(new Staleness(quorum, 10_000, stale, shown, spectrum));
     }
@@ -161,6 +161,7 @@ public final class Sweeps {
         sweep.completions(),
         sweep.links(),
         staleness,
+        null,
         sweep.proof());
   }
 
@@ -169,12 +170,16 @@ public final class Sweeps {
   }
 
   public static Sweep.Settings settings(Sweep.Mode mode) {
+    return settings(mode, Topology.uniform(FOLLOWERS, 0.1, 1), null);
+  }
+
+  private static Sweep.Settings settings(
+      Sweep.Mode mode, Topology topology, @Nullable String fsync) {
     boolean open = mode == Sweep.Mode.OPEN;
     return new Sweep.Settings(
         "http://127.0.0.1:8080",
-        FOLLOWERS,
-        0.1,
-        1,
+        topology,
+        fsync,
         mode,
         20,
         open ? 4000.0 : null,
@@ -215,6 +220,8 @@ public final class Sweeps {
         latency(load, delay, quorum, count),
         spectrum(load, delay, quorum),
         3,
+        3,
+        null,
         true,
         file(load, delay, quorum) + ".hgrm",
         file(load, delay, quorum));
@@ -275,9 +282,7 @@ public final class Sweeps {
   public static double micros(Sweep.Load load, Sweep.Delay delay, int quorum, double percentile) {
     double share = percentile / 100;
     double waited =
-        delay == Sweep.Delay.NONE
-            ? 0
-            : new Prediction(quorum, FOLLOWERS, 100, 1000).quantile(share);
+        delay == Sweep.Delay.NONE ? 0 : prediction(quorum, FOLLOWERS, 100, 1000).quantile(share);
     double cost = 90 + 6 * quorum - 40 * Math.log10(Math.max(1 - share, 1e-6));
     double tail = share > 0.985 ? 900 * (share - 0.985) / 0.015 : 0;
     return switch (load) {
@@ -310,5 +315,53 @@ public final class Sweeps {
       links.add(new Sweep.Link("follower-" + follower, 150_000, 61.5 + follower, 95, 210, 4100));
     }
     return links;
+  }
+
+  /** The prediction for equal links, with bounds in microseconds. */
+  public static Prediction prediction(int quorum, int followers, double minUs, double maxUs) {
+    return new Prediction(quorum, Topology.uniform(followers, minUs / 1000, maxUs / 1000).links());
+  }
+
+  /** Two followers nearby, and three overseas. */
+  public static Topology twoContinents() {
+    Topology.Link near = new Topology.Link(0.5, 1.5);
+    Topology.Link far = new Topology.Link(76, 84, "cross the ocean");
+    return new Topology("two-continents", List.of(far, near, far, near, far));
+  }
+
+  /**
+   * The complete sweep on these links, with confidence intervals of this relative margin, and with
+   * reordering.
+   */
+  public static Sweep withIntervals(Topology topology, double margin) {
+    Sweep sweep =
+        changed(
+            complete(),
+            draft -> {
+              draft.figures(
+                  figure ->
+                      new Sweep.Figure(
+                          figure.us(),
+                          figure.beyond(),
+                          null,
+                          null,
+                          new Interval(1 - margin, 1 + margin).times(figure.us())));
+              draft.perSecondInterval =
+                  new Interval(1 - margin, 1 + margin).times(draft.count / draft.seconds);
+            });
+    Reordering reordering =
+        new Reordering(List.of(new Reordering.AtQuorum(1, 50_000, 36_000, 1_700, 8.5)), 7);
+    return new Sweep(
+        sweep.startedAt(),
+        true,
+        sweep.command(),
+        settings(Sweep.Mode.CLOSED, topology, "always"),
+        sweep.machine(),
+        sweep.results(),
+        sweep.completions(),
+        sweep.links(),
+        List.of(),
+        reordering,
+        sweep.proof());
   }
 }

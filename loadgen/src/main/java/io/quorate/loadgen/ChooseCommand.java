@@ -6,6 +6,7 @@ import io.quorate.charts.file.UnusableSweepException;
 import io.quorate.charts.summary.QuorumAdvisor;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.CommandException;
+import io.quorate.loadgen.cluster.Topologies;
 import io.quorate.loadgen.load.Flags;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +57,12 @@ final class ChooseCommand implements Callable<Integer> {
           "the directory of a sweep, ideally run with --staleness (default: run a short one now)")
   private @Nullable Path from;
 
+  @Option(
+      names = Topologies.FLAG,
+      paramLabel = "LINKS",
+      description = "the links of that short sweep, as for sweep")
+  private @Nullable String topology;
+
   ChooseCommand(CommandContext context) {
     this.context = context;
   }
@@ -69,6 +76,11 @@ final class ChooseCommand implements Callable<Integer> {
                 : (Double) (MICROS_PER_MILLI * Flags.duration("--p99", p99).toMillis()),
             Flags.integer("--lose", lose, 0, MAX_NODES),
             stale == null ? null : (Double) share("--stale", stale));
+    if (from != null) {
+      TopologyFlags.reject(Topologies.FLAG, topology, "--from: a sweep has its own links");
+    } else if (topology != null) {
+      Topologies.parse(topology, TopologyFlags.MAX_FOLLOWERS);
+    }
     Path directory = from == null ? sweepNow() : from;
     QuorumAdvisor.lines(read(directory), requirements).forEach(context.out()::println);
     return 0;
@@ -86,7 +98,11 @@ final class ChooseCommand implements Callable<Integer> {
     Path directory = Flags.defaultOut("choose");
     int status =
         new CommandLine(new SweepCommand(context))
-            .execute("--writes=2000", "--no-baseline", "--staleness", "--out=" + directory);
+            .execute(
+                topology == null ? "--writes=2000" : Topologies.FLAG + "=" + topology,
+                "--no-baseline",
+                "--staleness",
+                "--out=" + directory);
     if (status != 0) {
       throw CommandException.failed(
           "the sweep failed, so there are no results to base a choice on");

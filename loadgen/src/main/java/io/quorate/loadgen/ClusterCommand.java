@@ -1,5 +1,6 @@
 package io.quorate.loadgen;
 
+import io.quorate.charts.Topology;
 import io.quorate.charts.json.JsonValue;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.CommandException;
@@ -11,6 +12,7 @@ import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.cluster.TopologyKeeper;
 import io.quorate.loadgen.load.Flags;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -26,8 +28,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Runs a cluster until the user stops it. */
@@ -50,11 +54,7 @@ final class ClusterCommand implements Callable<Integer> {
 
   private final CommandContext context;
 
-  @Option(
-      names = "--followers",
-      paramLabel = "N",
-      description = "how many followers (default ${DEFAULT-VALUE})")
-  private String followers = "5";
+  @Mixin private final TopologyFlags links = new TopologyFlags();
 
   @Option(
       names = "--write-quorum",
@@ -63,18 +63,6 @@ final class ClusterCommand implements Callable<Integer> {
           "followers that must confirm a write without w: a number, majority or all"
               + " (default: majority, or with --data-dir half of the nodes)")
   private @Nullable String writeQuorum;
-
-  @Option(
-      names = "--min-delay-ms",
-      paramLabel = "MS",
-      description = "lower bound of the injected delay " + DelayRange.MIN_DEFAULT_HELP)
-  private @Nullable String minDelayMs;
-
-  @Option(
-      names = "--max-delay-ms",
-      paramLabel = "MS",
-      description = "upper bound of the injected delay " + DelayRange.MAX_DEFAULT_HELP)
-  private @Nullable String maxDelayMs;
 
   @Option(
       names = "--port",
@@ -104,18 +92,22 @@ final class ClusterCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException {
-    LocalCluster.Config config = config();
+    Topology topology = links.read(DelayRange.DEFAULT);
+    LocalCluster.Config config = config(topology);
     requireFreePorts(config);
     try (HttpClient client = new HttpClient();
         LocalCluster cluster = LocalCluster.start(config, client, context)) {
-      printSummary(cluster, config, isAutomatic(client, cluster.leader()));
+      List<NodeUrl> urls =
+          Stream.concat(Stream.of(cluster.leader()), cluster.followers().stream()).toList();
+      TopologyKeeper.apply(cluster, topology, client, context.stop()).keep(() -> urls);
+      printSummary(cluster, config, topology, isAutomatic(client, cluster.leader()));
       return runUntilStopped(cluster, client);
     }
   }
 
-  private LocalCluster.Config config() throws CommandException {
-    int count = Flags.integer("--followers", followers, 1, SweepFlags.MAX_FOLLOWERS);
-    DelayRange delays = DelayRange.of(minDelayMs, maxDelayMs);
+  private LocalCluster.Config config(Topology topology) throws CommandException {
+    int count = topology.followers();
+    DelayRange delays = DelayRange.of(topology);
     int leaderPort = Flags.integer("--port", port, 0, MAX_PORT - count);
     if (writeQuorum != null && !writeQuorum.matches("majority|all")) {
       Flags.integer("--write-quorum", writeQuorum, 0, count);
@@ -184,12 +176,14 @@ final class ClusterCommand implements Callable<Integer> {
     return status != null && "automatic".equals(status.getString("failover"));
   }
 
-  private void printSummary(LocalCluster cluster, LocalCluster.Config config, boolean automatic) {
+  private void printSummary(
+      LocalCluster cluster, LocalCluster.Config config, Topology topology, boolean automatic) {
     PrintStream out = context.out();
     out.println("leader      " + cluster.leader());
     for (int follower = 0; follower < cluster.followers().size(); follower++) {
       out.printf(Locale.ROOT, "follower-%d  %s%n", follower + 1, cluster.followers().get(follower));
     }
+    out.println("delay       " + topology.describe());
     Path data = config.data();
     out.println("data in     " + (data == null ? "memory only" : data + "/node-0 and so on"));
     out.println(

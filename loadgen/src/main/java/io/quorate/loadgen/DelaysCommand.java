@@ -5,10 +5,9 @@ import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Request;
-import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.StatusReader;
 import io.quorate.loadgen.cluster.DelayRange;
+import io.quorate.loadgen.cluster.LinkDelays;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.load.Flags;
 import io.quorate.loadgen.load.Mix;
@@ -24,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
@@ -52,10 +52,10 @@ final class DelaysCommand implements Callable<Integer> {
   private static final int KEYS = 100;
   private static final int VALUE_BYTES = 64;
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(7);
+
   private static final Duration RUN_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration POLL = Duration.ofMillis(50);
-  private static final int OK = 200;
+
   private static final String ROW = "%9s  %-6s  %9s  %7s  %10s  %10s  %10s%n";
 
   private record Load(String name, int connections) {}
@@ -80,7 +80,7 @@ final class DelaysCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException {
-    int count = Flags.integer("--followers", followers, 1, SweepFlags.MAX_FOLLOWERS);
+    int count = Flags.integer("--followers", followers, 1, TopologyFlags.MAX_FOLLOWERS);
     int writesEach = Flags.integer("--writes", writes, 1, 1_000_000);
     DelayRange first = new DelayRange(DELAYS_MS.get(0), DELAYS_MS.get(0));
     LocalCluster.Config config =
@@ -140,11 +140,10 @@ final class DelaysCommand implements Callable<Integer> {
   /** Sets the delay. The leader then discards what it has measured. */
   private static void setDelay(HttpClient client, NodeUrl leader, double delayMs)
       throws CommandException {
-    String patch = "{\"min_delay_ms\":" + delayMs + ",\"max_delay_ms\":" + delayMs + "}";
-    Response response =
-        client.execute(leader, Request.patchJson("/v1/config", patch), RESPONSE_TIMEOUT);
-    if (response.status() != OK) {
-      throw CommandException.failed("PATCH /v1/config " + patch + ": " + response.describe());
+    String failure =
+        new LinkDelays(new DelayRange(delayMs, delayMs), Map.of()).apply(client, leader);
+    if (failure != null) {
+      throw CommandException.failed(failure);
     }
   }
 

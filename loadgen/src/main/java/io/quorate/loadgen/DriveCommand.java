@@ -6,8 +6,10 @@ import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderChangeDetector;
 import io.quorate.loadgen.client.LeaderSearch;
+import io.quorate.loadgen.client.LoweredMinimum;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.load.Flags;
+import io.quorate.loadgen.load.FreeKeys;
 import io.quorate.loadgen.load.KeyChooser;
 import io.quorate.loadgen.load.Mix;
 import io.quorate.loadgen.load.PassRecording;
@@ -24,6 +26,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -125,7 +128,13 @@ final class DriveCommand implements Callable<Integer> {
     try (HttpClient client = new HttpClient(access.read())) {
       LeaderSearch.Found leader = new LeaderSearch(client, context.stop()).find("--url", nodes);
       context.out().println("leader " + leader.url());
-      return drive(client, leader, workers, w, workload, warmupDuration, measured);
+      WriteLog log = new WriteLog(FreeKeys.choose(workload, client, leader.url(), context));
+      try {
+        return drive(client, leader, workers, w, log, warmupDuration, measured);
+      } finally {
+        LoweredMinimum.raise(client, leader, context);
+        Optional.ofNullable(FreeKeys.remaining(log)).ifPresent(context.out()::println);
+      }
     }
   }
 
@@ -134,18 +143,17 @@ final class DriveCommand implements Callable<Integer> {
       LeaderSearch.Found leader,
       int workers,
       @Nullable Integer w,
-      Workload workload,
+      WriteLog log,
       Duration warmupDuration,
       Duration length)
       throws CommandException {
-    WriteLog log = new WriteLog(workload);
     NodeUrl node = leader.url();
     LeaderChangeDetector leaderWatch =
         new LeaderChangeDetector(new LeaderSearch(client, context.stop()), leader);
     if (!put) {
       Traffic.Config writing = new Traffic.Config(node, List.of(), 1, Mix.WRITES, w, TIMEOUT);
       try (Traffic traffic = new Traffic(client, writing, log)) {
-        run(traffic, Quota.ofWrites(workload.keys().keys()), leaderWatch);
+        run(traffic, Quota.ofWrites(log.workload().first()), leaderWatch);
       }
     }
     Mix mix = put ? Mix.WRITES : new Mix(1, Sweep.ReadFrom.LEADER);
@@ -170,9 +178,7 @@ final class DriveCommand implements Callable<Integer> {
             traffic.closedLoop(quota, recording),
             recording,
             label,
-            seconds -> RunLine.ofUnmeasured(label, recording, seconds),
-            () -> false,
-            traffic::end);
+            seconds -> RunLine.ofUnmeasured(label, recording, seconds));
     if (cutShort != null) {
       throw CommandException.failed(cutShort);
     }

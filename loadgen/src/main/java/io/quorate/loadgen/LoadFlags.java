@@ -46,7 +46,7 @@ final class LoadFlags {
       description =
           "measured writes of each pass; reads come on top (default "
               + DEFAULT_WRITES
-              + ", unless --duration is given)")
+              + ", unless --duration is given; with --topology, fewer if that many would take long)")
   private @Nullable String writes;
 
   @Option(
@@ -59,9 +59,8 @@ final class LoadFlags {
       names = "--warmup-limit",
       paramLabel = "TIME",
       description =
-          "longest warm-up of a pass, if throughput does not become steady before; the first one"
-              + " takes twice as long; 0s: no warm-up (default ${DEFAULT-VALUE})")
-  private String warmupLimit = "5s";
+          "warm-up before each load; an opening one takes four times as long; 0s: none (default 5s, with --quick 500ms)")
+  private @Nullable String warmupLimit;
 
   @Option(
       names = "--connections",
@@ -158,8 +157,13 @@ final class LoadFlags {
     return Quota.lasting(Flags.duration("--duration", duration, MAX_PASS_DURATION));
   }
 
-  Duration warmupLimit() throws CommandException {
-    return Flags.durationOrNone("--warmup-limit", warmupLimit);
+  /** Whether the user chose the length of a pass. */
+  boolean hasLength() {
+    return writes != null || duration != null;
+  }
+
+  Duration warmup(Duration preset) throws CommandException {
+    return warmupLimit == null ? preset : Flags.durationOrNone("--warmup-limit", warmupLimit);
   }
 
   int connections() throws CommandException {

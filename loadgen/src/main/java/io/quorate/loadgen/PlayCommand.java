@@ -2,10 +2,12 @@ package io.quorate.loadgen;
 
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.CommandException;
+import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.load.Flags;
 import io.quorate.loadgen.play.Play;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Runs a cluster to play with, until the user stops it. */
@@ -21,13 +23,12 @@ final class PlayCommand implements Callable<Integer> {
 
   private static final int MAX_PORT = 65_535;
 
+  /** Long enough that fsync, a cold JVM and a browser on the same machine hardly add to it. */
+  private static final DelayRange DELAY = new DelayRange(0, 200);
+
   private final CommandContext context;
 
-  @Option(
-      names = "--followers",
-      paramLabel = "N",
-      description = "how many followers (default ${DEFAULT-VALUE})")
-  private String followers = "5";
+  @Mixin private final TopologyFlags links = new TopologyFlags();
 
   @Option(
       names = "--port",
@@ -44,7 +45,8 @@ final class PlayCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException {
-    int count = Flags.integer("--followers", followers, 1, SweepFlags.MAX_FOLLOWERS);
-    return Play.run(count, Flags.integer("--port", port, 0, MAX_PORT), !noBrowser, context);
+
+    return Play.run(
+        links.read(DELAY), Flags.integer("--port", port, 0, MAX_PORT), !noBrowser, context);
   }
 }

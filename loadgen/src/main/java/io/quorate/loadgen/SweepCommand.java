@@ -1,6 +1,6 @@
 package io.quorate.loadgen;
 
-import io.quorate.charts.Sweep;
+import io.quorate.charts.Topology;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
@@ -8,23 +8,24 @@ import io.quorate.loadgen.client.LeaderSearch;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.StatusReader;
-import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.cluster.DelayRange;
+import io.quorate.loadgen.cluster.LinkDelays;
 import io.quorate.loadgen.cluster.LocalCluster;
-import io.quorate.loadgen.load.Flags;
-import io.quorate.loadgen.load.Pass;
-import io.quorate.loadgen.load.WriteLog;
-import io.quorate.loadgen.sweep.ReplicaVerifier;
-import io.quorate.loadgen.sweep.SettingsText;
+import io.quorate.loadgen.cluster.ScratchDirectory;
+import io.quorate.loadgen.cluster.TopologyKeeper;
+import io.quorate.loadgen.load.FreeKeys;
+import io.quorate.loadgen.load.Workload;
 import io.quorate.loadgen.sweep.SweepDirectory;
-import io.quorate.loadgen.sweep.SweepReport;
-import io.quorate.loadgen.sweep.SweepResults;
+import io.quorate.loadgen.sweep.SweepPlan;
 import io.quorate.loadgen.sweep.SweepRun;
 import io.quorate.loadgen.sweep.SweepSettings;
+import io.quorate.loadgen.sweep.SweepTarget;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Writes at each write quorum from 1 to the number of followers, prints and draws the latency"
           + " of each, and proves that every follower holds exactly what the leader holds.",
+      "The quorums take turns in short blocks, in a random order; the blocks give 95 %% confidence intervals.",
       "Each quorum has two passes, both closed loops, in which a connection sends its next request"
           + " when the last one completes: 'light', one connection (the quorum's latency), and"
           + " 'loaded', many (the cluster's throughput). With --rate it has one, an open loop."
@@ -59,81 +61,84 @@ final class SweepCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     SweepSettings settings = flags.settings();
-    SweepDirectory directory = SweepDirectory.at(settings.out());
-    try (HttpClient client = new HttpClient(flags.access());
-        directory) {
+    try (SweepDirectory directory = SweepDirectory.at(settings.out());
+        HttpClient client = new HttpClient(flags.access())) {
       List<NodeUrl> nodes = settings.nodes();
-      if (nodes != null) {
-        LeaderSearch search = new LeaderSearch(client, context.stop());
-        LeaderSearch.Found leader = search.find(SweepFlags.LEADER, nodes);
-        return sweep(settings, directory, client, leader, null);
-      }
-      directory.create();
-      context
-          .out()
-          .println("starting a leader and " + settings.followers() + " followers on loopback");
-      LocalCluster.Config config =
-          new LocalCluster.Config(
-              settings.followers(),
-              null,
-              settings.delays(),
-              LocalCluster.ANY_PORT,
-              directory.nodeLogs());
-      try (LocalCluster cluster = LocalCluster.start(config, client, context)) {
-        NodeStatus status = new StatusReader(client).leaderStatus(cluster.leader());
-        LeaderSearch.Found leader = new LeaderSearch.Found(cluster.leader(), status);
-        return sweep(settings, directory, client, leader, cluster);
-      }
+      boolean succeeded =
+          nodes == null
+              ? sweepOwnCluster(settings, directory, client)
+              : sweepRunningCluster(nodes, settings, directory, client);
+      return succeeded ? 0 : CommandException.FAILED;
     }
   }
 
-  private int sweep(
-      SweepSettings settings,
-      SweepDirectory directory,
-      HttpClient client,
-      LeaderSearch.Found found,
-      @Nullable LocalCluster ownCluster)
+  private boolean sweepRunningCluster(
+      List<NodeUrl> nodes, SweepSettings settings, SweepDirectory directory, HttpClient client)
       throws CommandException {
-    NodeUrl leader = found.url();
-    NodeStatus status = found.status();
-    Set<Integer> quorums = quorums(settings, leader, status.followers().size());
+    LeaderSearch.Found leader =
+        new LeaderSearch(client, context.stop()).find(SweepFlags.LEADER, nodes);
+    NodeStatus status = leader.status();
+    int followers = status.followers().size();
+    if (followers == 0) {
+      throw CommandException.badInput(
+          SweepFlags.LEADER
+              + ": "
+              + leader.url()
+              + " has no followers: a sweep needs at least one");
+    }
+    int smallest = Math.min(status.smallestQuorum(), followers);
+    // A quorum that cannot be reached would end the sweep in its first cycle.
+    int largest = Math.max(smallest, status.streamingFollowers());
+    Set<Integer> quorums = SweepFlags.quorums(settings, smallest + "-" + largest, followers);
+    LinkDelays delays = LinkDelays.read(client, leader);
+    SweepPlan plan =
+        new SweepPlan(settings, delays.topology(status), quorums, "always".equals(status.fsync()));
     directory.create();
-    WriteLog log = new WriteLog(settings.workload());
-    SweepRun run = new SweepRun(client, found, settings, log, context, ownCluster);
-    boolean baseline = settings.hasBaseline(status.maxDelayMs() > 0);
-    SweepReport report =
-        new SweepReport(
-            context.out(),
+    context.out().println(plan.describeDuration());
+    Workload workload = FreeKeys.choose(settings.workload(), client, leader.url(), context);
+    return new SweepRun(
+            client,
+            new SweepTarget(leader, delays, null),
+            plan,
+            workload,
             directory,
             commandLine(),
-            SettingsText.of(settings, leader, status),
-            SettingsText.machine(status, ownCluster != null),
-            new SweepResults(settings),
-            run.completers());
-    report.printHeader(quorums, baseline);
-    String cutShort =
-        run.measure(Pass.all(settings.loads(), quorums, settings.rounds(), baseline), report::add);
-    if (cutShort == null && settings.staleness()) {
-      cutShort = run.measureStaleness(quorums);
-    }
-    Sweep.Proof proof = null;
-    if (cutShort == null) {
-      List<NodeUrl> followers = status.followers().stream().map(NodeStatus.Follower::url).toList();
-      proof = new ReplicaVerifier(client, log).check(leader, followers, context.stop());
-    }
-    String incomplete = incomplete(cutShort, run);
-    report.end(incomplete, proof, run.staleness(), run.failures());
-    boolean proven = proof != null && proof.converged() && log.unconfirmedWrites() == 0;
-    return proven && incomplete == null && run.isDelayRestored() ? 0 : CommandException.FAILED;
+            context)
+        .run();
   }
 
-  private @Nullable String incomplete(@Nullable String cutShort, SweepRun run) {
-    if (cutShort == null && context.stop().isRequested()) {
-      return StopSignal.STOPPED + " during the proof";
+  private boolean sweepOwnCluster(
+      SweepSettings settings, SweepDirectory directory, HttpClient client) throws CommandException {
+    SweepPlan plan = SweepFlags.ownPlan(settings);
+    Topology topology = settings.topology();
+    Path parent = settings.dataDirectory();
+    try (ScratchDirectory data =
+        parent == null ? null : ScratchDirectory.in(parent, SweepFlags.DATA_DIR, "sweep-")) {
+      directory.create();
+      context.out().println(plan.describeDuration());
+      context
+          .out()
+          .println("starting a leader and " + topology.followers() + " followers on loopback");
+      LocalCluster.Config config =
+          new LocalCluster.Config(
+              topology.followers(),
+              null,
+              DelayRange.of(topology),
+              LocalCluster.ANY_PORT,
+              directory.nodeLogs(),
+              Map.of(),
+              data == null ? null : data.path());
+      try (LocalCluster cluster = LocalCluster.start(config, client, context)) {
+        TopologyKeeper.apply(cluster, topology, client, context.stop());
+        LeaderSearch.Found leader =
+            new LeaderSearch.Found(
+                cluster.leader(), new StatusReader(client).leaderStatus(cluster.leader()));
+        SweepTarget target = new SweepTarget(leader, LinkDelays.read(client, leader), cluster);
+        return new SweepRun(
+                client, target, plan, settings.workload(), directory, commandLine(), context)
+            .run();
+      }
     }
-    return cutShort == null && !run.passesCutShort().isEmpty()
-        ? String.join("; ", run.passesCutShort())
-        : cutShort;
   }
 
   /** The command line that this command was invoked with. */
@@ -141,15 +146,5 @@ final class SweepCommand implements Callable<Integer> {
     List<String> arguments = new ArrayList<>(List.of(spec.root().name()));
     arguments.addAll(spec.root().commandLine().getParseResult().originalArgs());
     return arguments;
-  }
-
-  private static Set<Integer> quorums(SweepSettings settings, NodeUrl leader, int followers)
-      throws CommandException {
-    if (followers == 0) {
-      throw CommandException.badInput(
-          SweepFlags.LEADER + ": " + leader + " has no followers: a sweep needs at least one");
-    }
-    String requested = settings.quorums();
-    return Flags.quorums("--quorums", requested == null ? "1-" + followers : requested, followers);
   }
 }

@@ -1,26 +1,42 @@
 package io.quorate.loadgen;
 
+import io.quorate.charts.Topology;
 import io.quorate.loadgen.client.ClientAccess;
 import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.load.Flags;
+import io.quorate.loadgen.load.Quota;
+import io.quorate.loadgen.sweep.SweepPlan;
 import io.quorate.loadgen.sweep.SweepSettings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The flags of a sweep. */
 final class SweepFlags {
-  static final int MAX_FOLLOWERS = 50;
 
   /** Names a running cluster. */
   static final String LEADER = "--leader";
 
   private static final int MAX_ROUNDS = 100;
-  private static final int DEFAULT_FOLLOWERS = 5;
+  static final String DATA_DIR = "--data-dir";
+
+  private static final String OWN_CLUSTER_ONLY = LEADER + ": it configures the sweep's own cluster";
+  private static final Duration WARMUP = Duration.ofSeconds(5);
+  private static final Duration QUICK_WARMUP = Duration.ofMillis(500);
+
+  /** With --topology, the default number of writes is what fits into this time, in steps of 100. */
+  private static final double TOPOLOGY_SECONDS = 90;
+
+  private static final double QUICK_TOPOLOGY_SECONDS = 15;
+  private static final long WRITES_STEP = 100;
+  private static final long MIN_TOPOLOGY_WRITES = 400;
 
   @Option(
       names = LEADER,
@@ -33,15 +49,24 @@ final class SweepFlags {
   private @Nullable String leader;
 
   @Option(
-      names = "--followers",
-      paramLabel = "N",
-      description = "followers of the sweep's own cluster (default 5)")
-  private @Nullable String followers;
+      names = "--quick",
+      description = "measure only the loaded pass, without a baseline and with a short warm-up")
+  private boolean quick;
+
+  @Mixin private final TopologyFlags links = new TopologyFlags();
+
+  @Option(
+      names = DATA_DIR,
+      paramLabel = "DIR",
+      description =
+          "measure with fsync: the sweep's own cluster keeps its data in a new directory in DIR, which is deleted at the end (default in memory)")
+  private @Nullable String dataDir;
 
   @Option(
       names = "--quorums",
       paramLabel = "LIST",
-      description = "write quorums, such as 1-5 or 1,3,5 (default 1 to the number of followers)")
+      description =
+          "write quorums, such as 1-5 or 1,3,5 (default: all that the cluster accepts and can reach)")
   private @Nullable String quorums;
 
   @Option(
@@ -76,22 +101,6 @@ final class SweepFlags {
   @Mixin private final AccessFlags access = new AccessFlags();
 
   @Option(
-      names = "--min-delay-ms",
-      paramLabel = "MS",
-      description =
-          "lower bound of the injected delay of the sweep's own cluster "
-              + DelayRange.MIN_DEFAULT_HELP)
-  private @Nullable String minDelayMs;
-
-  @Option(
-      names = "--max-delay-ms",
-      paramLabel = "MS",
-      description =
-          "upper bound of the injected delay of the sweep's own cluster "
-              + DelayRange.MAX_DEFAULT_HELP)
-  private @Nullable String maxDelayMs;
-
-  @Option(
       names = "--out",
       paramLabel = "DIR",
       description = "where the results go (default out/sweep-<timestamp>)")
@@ -99,57 +108,75 @@ final class SweepFlags {
 
   /** Builds the settings from the flags, checking the range of each. */
   SweepSettings settings() throws CommandException {
+    SweepSettings settings = settings(load.quota());
+    if (!links.hasLinks() || load.hasLength()) {
+      return settings;
+    }
+    long writes = settings.quota().writes();
+    double fitting =
+        writes
+            * (quick ? QUICK_TOPOLOGY_SECONDS : TOPOLOGY_SECONDS)
+            / ownPlan(settings).measuredSeconds();
+    long rounded = Math.max(MIN_TOPOLOGY_WRITES, WRITES_STEP * Math.round(fitting / WRITES_STEP));
+    return settings(Quota.ofWrites(Math.min(writes, rounded)));
+  }
+
+  private SweepSettings settings(Quota quota) throws CommandException {
     List<NodeUrl> nodes = leader == null ? null : Flags.urls(LEADER, leader);
     if (nodes != null) {
-      rejectOwnClusterFlags();
+      links.rejectAll(OWN_CLUSTER_ONLY);
+      TopologyFlags.reject(DATA_DIR, dataDir, OWN_CLUSTER_ONLY);
     }
-    if (baseline && noBaseline) {
+    if (baseline && (noBaseline || quick)) {
       throw CommandException.badInput(
-          "--baseline: got it together with --no-baseline, takes one of the two");
+          "--baseline: got it together with "
+              + (quick ? "--quick" : "--no-baseline")
+              + ", takes one of the two");
     }
-    DelayRange delays = DelayRange.of(minDelayMs, maxDelayMs);
-    int followerCount =
-        followers == null
-            ? DEFAULT_FOLLOWERS
-            : Flags.integer("--followers", followers, 1, MAX_FOLLOWERS);
+    Topology topology = links.read(DelayRange.DEFAULT);
     if (quorums != null && nodes == null) {
-      Flags.quorums("--quorums", quorums, followerCount);
+      Flags.quorums("--quorums", quorums, topology.followers());
     }
     return new SweepSettings(
         nodes,
-        followerCount,
+        topology,
+        dataDir == null ? null : Path.of(dataDir),
         quorums,
         load.rate(),
         load.arrivals(),
-        load.quota(),
-        load.warmupLimit(),
+        quota,
+        load.warmup(quick ? QUICK_WARMUP : WARMUP),
         load.connections(),
         load.mix(),
         load.workload(),
         Flags.integer("--rounds", rounds, 1, MAX_ROUNDS),
         (baseline || noBaseline) ? (Boolean) baseline : null,
+        quick,
         staleness,
-        delays,
         outDirectory(),
         load.timeout());
+  }
+
+  /** The plan for the sweep's own cluster. */
+  static SweepPlan ownPlan(SweepSettings settings) throws CommandException {
+    Topology topology = settings.topology();
+    return new SweepPlan(
+        settings,
+        topology,
+        quorums(settings, "1-" + topology.followers(), topology.followers()),
+        settings.dataDirectory() != null);
+  }
+
+  /** The quorums that the user chose, or else the preset ones. */
+  static Set<Integer> quorums(SweepSettings settings, String preset, int followers)
+      throws CommandException {
+    return Flags.quorums(
+        "--quorums", Objects.requireNonNullElse(settings.quorums(), preset), followers);
   }
 
   /** The credentials for an external cluster; none for the sweep's own. */
   ClientAccess access() throws CommandException {
     return leader == null ? ClientAccess.NONE : access.read();
-  }
-
-  private void rejectOwnClusterFlags() throws CommandException {
-    rejectWithLeader("--followers", followers);
-    rejectWithLeader("--min-delay-ms", minDelayMs);
-    rejectWithLeader("--max-delay-ms", maxDelayMs);
-  }
-
-  private static void rejectWithLeader(String flag, @Nullable String got) throws CommandException {
-    if (got != null) {
-      throw CommandException.flag(
-          flag, got, "nothing together with --leader: it configures the sweep's own cluster");
-    }
   }
 
   private Path outDirectory() {

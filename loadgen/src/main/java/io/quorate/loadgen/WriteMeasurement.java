@@ -169,9 +169,7 @@ public final class WriteMeasurement {
                   run,
                   recording,
                   label,
-                  seconds -> RunLine.ofUnmeasured(label, recording, seconds),
-                  () -> false,
-                  traffic::end);
+                  seconds -> RunLine.ofUnmeasured(label, recording, seconds));
       if (cutShort != null) {
         throw CommandException.failed(label + ": " + cutShort);
       }

@@ -60,6 +60,9 @@ public final class FakeNode implements AutoCloseable {
 
   public volatile String convergence = "";
 
+  /** The body of {@code GET /v1/config}. */
+  public volatile String config = "{\"min_delay_ms\":0.1,\"max_delay_ms\":1}";
+
   /** Convergence requests block on this latch. */
   public volatile CountDownLatch convergenceGate = new CountDownLatch(0);
 
@@ -105,7 +108,12 @@ public final class FakeNode implements AutoCloseable {
 
   /** Puts a value on this node only. */
   public void hold(int key, KeyVersion version, byte[] value) {
-    store.put(Workload.keyName(key), new StoredValue(version, value));
+    store.put(keyName(key), new StoredValue(version, value));
+  }
+
+  /** The name of a key under the default prefix. */
+  public static String keyName(int key) {
+    return Workload.uniform(1, 1, Workload.MIN_VALUE_BYTES).keyName(key);
   }
 
   @Override
@@ -211,6 +219,10 @@ public final class FakeNode implements AutoCloseable {
   }
 
   private void config(HttpExchange exchange) throws IOException {
+    if (exchange.getRequestMethod().equals("GET")) {
+      reply(exchange, 200, config);
+      return;
+    }
     patches.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
     reply(exchange, patchStatus.applyAsInt(patches.size()), "{}");
   }

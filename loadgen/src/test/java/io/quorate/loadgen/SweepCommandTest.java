@@ -2,6 +2,8 @@ package io.quorate.loadgen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.charts.file.SweepFile;
+import io.quorate.loadgen.client.KeyVersion;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.sweep.ResultTable;
 import java.io.IOException;
@@ -9,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -51,9 +55,9 @@ final class SweepCommandTest {
 
   @Test
   void sweepWithAnUnconfirmedWriteExitsWithStatus1() {
-    leader.writeStatus = number -> number == 50 ? 504 : 200;
+    leader.writeStatus = number -> number == 70 ? 504 : 200;
     assertThat(sweep("--writes", "30", NO_WARMUP)).isEqualTo(1);
-    assertThat(printed()).contains("not confirmed: w=1 loaded: writes {504=1}", "proof: converged");
+    assertThat(printed()).contains(" loaded: writes {504=1}", "proof: converged");
   }
 
   @Test
@@ -72,14 +76,11 @@ final class SweepCommandTest {
 
   @Test
   void sweepEndsAndKeepsItsResultsWhenTheClusterStopsConfirming() {
-    leader.writeStatus = number -> number <= 520 ? 200 : 503;
+    leader.writeStatus = number -> number <= 1_005 ? 200 : 503;
     assertThat(sweep("--writes", "500", NO_WARMUP, "--timeout", "100ms", "--connections", "1"))
         .isEqualTo(1);
     assertThat(printed())
-        .contains(
-            "light            1 write",
-            "loaded*          1 write",
-            "incomplete: w=1 loaded: no request succeeded")
+        .contains("light            1 write", "loaded*", " loaded: no request succeeded")
         .doesNotContain("proof");
     assertThat(directory.resolve("out/light-w1-write.hgrm")).exists();
   }
@@ -100,7 +101,7 @@ final class SweepCommandTest {
   @Tag("slow")
   void baselineSetsTheDelayToZeroAndBackInEachRound() throws IOException {
     assertThat(sweep("--writes", "5", NO_WARMUP, "--rounds", "2", "--baseline")).isZero();
-    assertThat(leader.patches).containsExactly(NONE, OWN, NONE, OWN, NONE, OWN, NONE, OWN);
+    assertThat(leader.patches).containsExactly(NONE, OWN, NONE, OWN);
     assertThat(leader.writes.get()).isEqualTo(2 * (4 + 2) * 5);
     assertThat(printed()).contains("light no delay   2 write", "min", "max", ResultTable.ROUNDS);
     assertThat(directory.resolve("out/light-nolag-w2-write.hgrm")).exists();
@@ -241,7 +242,7 @@ final class SweepCommandTest {
           .containsPattern("closed loop, " + operation + ": [1-9]\\d* requests/s, p50 .* 0 failed");
     }
     assertThat(leader.reads.get()).isPositive();
-    assertThat(leader.notFound.get()).isZero();
+    assertThat(leader.notFound.get()).as("only the check that the keys are free").isEqualTo(3);
   }
 
   @Test
@@ -256,13 +257,88 @@ final class SweepCommandTest {
     assertThat(sweep("--writes", "1000000", NO_WARMUP)).isEqualTo(1);
     assertThat(printed())
         .contains(
-            "light*           1 write",
+            "light* ",
             ResultTable.CUT_SHORT,
             "writes {no response before the end=1}",
             "incomplete: stopped by the user");
     assertThat(Files.readString(directory.resolve("out/sweep.json")))
         .containsOnlyOnce("\"histogram_file\"")
         .doesNotContain("\"complete\" : true");
+  }
+
+  @Test
+  void quorumsTakeTurnsAndEachGetsAllItsWrites() throws Exception {
+    List<String> targets = new CopyOnWriteArrayList<>();
+    leader.writeStatus =
+        number -> {
+          targets.add(leader.lastWriteTarget.replaceAll(".*w=(\\d).*", "$1"));
+          return 200;
+        };
+
+    assertThat(sweep("--quick", "--writes=23", "--connections=1", NO_WARMUP)).isZero();
+
+    assertThat(String.join("", targets)).matches("(1{6}2{6}|2{6}1{6}){3}(1{5}2{5}|2{5}1{5})");
+    assertThat(printed()).startsWith("this sweep should take about ").doesNotContain("light");
+    assertThat(SweepFile.read(directory.resolve("out/sweep.json")).results())
+        .hasSize(2)
+        .allSatisfy(
+            result -> {
+              assertThat(result.count()).isEqualTo(23);
+              assertThat(result.blocks()).isEqualTo(4);
+              assertThat(result.perSecondInterval()).isNotNull();
+            });
+    assertThat(run(List.of("choose", "--from=" + directory.resolve("out")))).isZero();
+    assertThat(printed()).contains("choose w=1");
+  }
+
+  @Test
+  void usersKeyIsKeptAndKeysOfAnEarlierRunAreReused() {
+    byte[] mine = {'m'};
+    leader.hold(1, new KeyVersion(1, 0), mine);
+    List<String> drive =
+        List.of("drive", "--url=" + leader.url(), "--duration=20ms", "--warmup=0s", "--keys=20");
+
+    assertThat(run(drive)).isZero();
+    assertThat(sweep("--quick", "--writes=30", NO_WARMUP)).isZero();
+
+    assertThat(leader.store)
+        .hasSize(21)
+        .containsEntry("key-0001", new FakeNode.StoredValue(new KeyVersion(1, 0), mine))
+        .containsKey("key-2-0019");
+    assertThat(printed())
+        .contains(
+            "writing to key-2-0000 to key-2-0019 instead",
+            "20 keys of this measurement remain in the cluster, from key-2-0000 to key-2-0019");
+  }
+
+  @Test
+  void baselineRestoresTheDelayOfEachLink() {
+    leader.config =
+        "{\"min_delay_ms\":0.1,\"max_delay_ms\":1.0,\"followers\":{\"f\":{\"min_delay_ms\":5.0,\"max_delay_ms\":9.0}}}";
+
+    assertThat(sweep("--writes=5", NO_WARMUP, "--baseline")).isZero();
+
+    assertThat(leader.patches).containsExactly(NONE, leader.config);
+    assertThat(printed()).contains("injected delay 5 to 9 ms");
+  }
+
+  @Test
+  void resultsOfAReleasedVersionOpenInCompareAndChoose() throws Exception {
+    String released =
+        Path.of(Objects.requireNonNull(getClass().getResource("released-sweep.json")).toURI())
+            .toString();
+    assertThat(sweep("--writes=5", NO_WARMUP)).isZero();
+
+    assertThat(
+            run(
+                List.of(
+                    "compare",
+                    released,
+                    directory.resolve("out").toString(),
+                    "--out=" + directory.resolve("charts"))))
+        .isZero();
+    assertThat(run(List.of("choose", "--from=" + released))).isZero();
+    assertThat(printed()).contains("B/A", "choose w=1");
   }
 
   private int sweep(String... flags) {

@@ -6,6 +6,7 @@ import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Samples;
+import io.quorate.charts.Topology;
 import io.quorate.charts.model.Prediction;
 import io.quorate.loadgen.WriteMeasurement;
 import io.quorate.loadgen.client.CommandException;
@@ -28,7 +29,6 @@ import java.util.Set;
 public final class DelayRows implements Experiment {
   private static final double RATE = 500;
   private static final double MEDIAN = 0.5;
-  private static final double MICROS_PER_MILLI = 1e3;
   private static final Duration SETTLE = Duration.ofSeconds(1);
 
   private final Series medianErrors = new Series();
@@ -127,9 +127,7 @@ public final class DelayRows implements Experiment {
     Prediction prediction =
         new Prediction(
             quorum,
-            Bench.FOLLOWERS,
-            Bench.DELAY.minMs() * MICROS_PER_MILLI,
-            Bench.DELAY.maxMs() * MICROS_PER_MILLI);
+            Topology.uniform(Bench.FOLLOWERS, Bench.DELAY.minMs(), Bench.DELAY.maxMs()).links());
     double predicted = prediction.quantile(MEDIAN);
     double beyond = with - predicted - without;
     worst = Math.max(worst, beyond);

@@ -84,7 +84,11 @@ final class ComparisonPictures {
         "throughput",
         "throughput against write quorum: A and B",
         caption(
-            "Successful requests per second. Hollow: the target rate was not reached.", List.of()),
+            "Successful requests per second. Hollow: the target rate was not reached."
+                + (Curve.anySpread(curves, Curve.Spread.Kind.CONFIDENCE)
+                    ? " Bars: 95 % confidence intervals."
+                    : ""),
+            List.of()),
         QuorumPictures.panel(
             curves, QuorumPictures.quorumAxis(before(pairs)), "requests per second (1/s)", null),
         curves,

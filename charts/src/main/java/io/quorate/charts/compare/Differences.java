@@ -1,6 +1,5 @@
 package io.quorate.charts.compare;
 
-import io.quorate.charts.Numbers;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.plot.Caption;
 import java.util.ArrayList;
@@ -27,7 +26,10 @@ final class Differences {
   private void settings(Sweep.Settings a, Sweep.Settings b) {
     differ("mode", Caption.mode(a), Caption.mode(b));
     differ("followers", String.valueOf(a.followers()), String.valueOf(b.followers()));
-    differ("injected delay", delay(a), delay(b));
+    differ("injected delay", a.topology().describe(), b.topology().describe());
+    if (a.fsync() != null && b.fsync() != null) {
+      differ("storage", Caption.storage(a), Caption.storage(b));
+    }
     differ("mix", Caption.mix(a), Caption.mix(b));
     differ("keys", Caption.keys(a), Caption.keys(b));
     differ("values", Caption.values(a), Caption.values(b));
@@ -73,13 +75,6 @@ final class Differences {
     Set<String> names = new HashSet<>();
     sweep.results().forEach(result -> names.add(result.name()));
     return names;
-  }
-
-  private static String delay(Sweep.Settings settings) {
-    return Numbers.plain(settings.minDelayMs())
-        + " to "
-        + Numbers.plain(settings.maxDelayMs())
-        + " ms";
   }
 
   private void differ(String what, String a, String b) {

@@ -1,5 +1,6 @@
 package io.quorate.charts.draw;
 
+import io.quorate.charts.Interval;
 import java.awt.Color;
 import java.awt.Shape;
 import java.util.List;
@@ -19,7 +20,7 @@ public record Curve(
    * A point of a curve.
    *
    * @param y not a number if there is no value
-   * @param spread between rounds, or null
+   * @param spread the bar through the point, or null
    * @param few whether too few samples lie beyond it: drawn hollow
    */
   public record Dot(double x, double y, @Nullable Spread spread, boolean few) {
@@ -28,12 +29,27 @@ public record Curve(
     }
   }
 
-  /**
-   * The range of the rounds' values.
-   *
-   * @param few whether too few samples of each round lie beyond its figure: drawn dotted
-   */
-  public record Spread(double low, double high, boolean few) {}
+  /** The bar through a point. */
+  public record Spread(double low, double high, Kind kind) {
+
+    /** What a bar shows. */
+    public enum Kind {
+      CONFIDENCE,
+      /** The range of the rounds' values. */
+      ROUNDS,
+      /** The same, but too few samples of each round lie beyond its figure: drawn dotted. */
+      FEW_SAMPLES
+    }
+
+    /** The bar of a confidence interval; null without one. */
+    public static @Nullable Spread of(@Nullable Interval interval) {
+      return interval == null ? null : new Spread(interval.low(), interval.high(), Kind.CONFIDENCE);
+    }
+
+    boolean few() {
+      return kind == Kind.FEW_SAMPLES;
+    }
+  }
 
   /** The maximum of all values and spreads that are drawn; 0 if there are none. */
   public static double highest(List<Curve> curves) {
@@ -65,12 +81,8 @@ public record Curve(
     return curves.stream().anyMatch(curve -> curve.dots().stream().anyMatch(Dot::few));
   }
 
-  public static boolean anySpread(List<Curve> curves) {
-    return spreads(curves).findAny().isPresent();
-  }
-
-  public static boolean anyFewSpread(List<Curve> curves) {
-    return spreads(curves).anyMatch(Spread::few);
+  public static boolean anySpread(List<Curve> curves, Spread.Kind kind) {
+    return spreads(curves).anyMatch(spread -> spread.kind() == kind);
   }
 
   private static Stream<Spread> spreads(List<Curve> curves) {

@@ -2,8 +2,12 @@ package io.quorate.charts.file;
 
 import io.quorate.charts.EnumNames;
 import io.quorate.charts.Sweep;
+import io.quorate.charts.Topology;
 import io.quorate.charts.json.JsonException;
 import io.quorate.charts.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a sweep's settings from JSON. */
 final class SettingsReader {
@@ -13,11 +17,7 @@ final class SettingsReader {
   private SettingsReader() {}
 
   static Sweep.Settings settings(JsonValue json) throws JsonException {
-    double minDelayMs = json.field("min_delay_ms").asNonNegative("milliseconds");
-    double maxDelayMs = json.field("max_delay_ms").asNonNegative("milliseconds");
-    if (maxDelayMs < minDelayMs) {
-      throw json.field("max_delay_ms").unexpected("min_delay_ms, " + minDelayMs + ", or more");
-    }
+
     Sweep.Mode mode = json.field("mode").asEnum(Sweep.Mode.class, EnumNames::of);
     boolean open = mode == Sweep.Mode.OPEN;
     JsonValue rate = json.field("rate").presentOnlyIf(open, "the mode is closed");
@@ -32,9 +32,8 @@ final class SettingsReader {
     int minValueBytes = json.field("min_value_bytes").asInt(0, Integer.MAX_VALUE);
     return new Sweep.Settings(
         json.field("leader").asString(),
-        json.field("followers").asInt(1, MAX_FOLLOWERS),
-        minDelayMs,
-        maxDelayMs,
+        topology(json),
+        optionalText(json, "fsync"),
         mode,
         json.field("connections").asInt(1, Integer.MAX_VALUE),
         open ? rate.asNonNegative("requests per second") : null,
@@ -52,5 +51,37 @@ final class SettingsReader {
         json.field("rounds").asInt(1, Integer.MAX_VALUE),
         json.field("timeout_ms").asLong(1, Long.MAX_VALUE),
         json.field("seed").asLong(Long.MIN_VALUE, Long.MAX_VALUE));
+  }
+
+  /** Files of released versions have one delay for all links. */
+  private static Topology topology(JsonValue settings) throws JsonException {
+    int followers = settings.field("followers").asInt(1, MAX_FOLLOWERS);
+    Topology.Link common = link(settings);
+    JsonValue listed = settings.optionalField("link_delays");
+    if (listed.isNull()) {
+      return Topology.uniform(followers, common.minMs(), common.maxMs());
+    }
+    List<Topology.Link> links = new ArrayList<>();
+    for (JsonValue item : listed.asList()) {
+      links.add(link(item));
+    }
+    if (links.size() != followers) {
+      throw listed.unexpected("one delay for each of the " + followers + " followers");
+    }
+    return new Topology(optionalText(settings, "topology"), links);
+  }
+
+  private static Topology.Link link(JsonValue json) throws JsonException {
+    double minMs = json.field("min_delay_ms").asNonNegative("milliseconds");
+    double maxMs = json.field("max_delay_ms").asNonNegative("milliseconds");
+    if (maxMs < minMs) {
+      throw json.field("max_delay_ms").unexpected("min_delay_ms, " + minMs + ", or more");
+    }
+    return new Topology.Link(minMs, maxMs, optionalText(json, "crossing"));
+  }
+
+  private static @Nullable String optionalText(JsonValue json, String name) throws JsonException {
+    JsonValue field = json.optionalField(name);
+    return field.isNull() ? null : field.asString();
   }
 }

@@ -1,7 +1,9 @@
 package io.quorate.charts.file;
 
 import io.quorate.charts.EnumNames;
+import io.quorate.charts.Interval;
 import io.quorate.charts.Numbers;
+import io.quorate.charts.Reordering;
 import io.quorate.charts.Staleness;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.json.JsonException;
@@ -36,6 +38,7 @@ final class SweepReader {
         completions(json.field("completions"), settings.followers()),
         links(json.field("links")),
         staleness(json, settings.followers()),
+        reordering(json.optionalField("reordering"), settings.followers()),
         proof(json.field("proof")));
   }
 
@@ -91,6 +94,8 @@ final class SweepReader {
     JsonValue late = json.field("late_us").presentOnlyIf(open, "the mode is closed");
     long count = json.field("count").asLong(0, Long.MAX_VALUE);
     JsonValue latency = json.field("latency").presentOnlyIf(count > 0, "no request was counted");
+    int rounds = json.field("rounds").asInt(0, Integer.MAX_VALUE);
+    JsonValue blocks = json.optionalField("blocks");
     return new Sweep.Result(
         load,
         mode,
@@ -106,7 +111,9 @@ final class SweepReader {
         open ? late(late) : null,
         count > 0 ? latency(latency) : null,
         spectrum(json.field("spectrum")),
-        json.field("rounds").asInt(0, Integer.MAX_VALUE),
+        rounds,
+        blocks.isNull() ? rounds : blocks.asInt(0, Integer.MAX_VALUE),
+        interval(json.optionalField("per_second_interval"), "requests per second"),
         json.field("complete").asBoolean(),
         json.field("histogram_file").asString(),
         json.field("hlog_tag").asString());
@@ -146,7 +153,20 @@ final class SweepReader {
         json.field("value_us").asNonNegative("microseconds"),
         json.field("beyond").asLong(0, Long.MAX_VALUE),
         low.isNull() ? null : low.asNonNegative("microseconds"),
-        low.isNull() ? null : high.asNonNegative("microseconds"));
+        low.isNull() ? null : high.asNonNegative("microseconds"),
+        interval(json.optionalField("interval_us"), "microseconds"));
+  }
+
+  private static @Nullable Interval interval(JsonValue json, String unit) throws JsonException {
+    if (json.isNull()) {
+      return null;
+    }
+    List<JsonValue> bounds = json.asList();
+    if (bounds.size() != 2
+        || bounds.get(1).asNonNegative(unit) < bounds.get(0).asNonNegative(unit)) {
+      throw json.unexpected("a lower and an upper bound");
+    }
+    return new Interval(bounds.get(0).asNonNegative(unit), bounds.get(1).asNonNegative(unit));
   }
 
   private static List<Sweep.Point> spectrum(JsonValue json) throws JsonException {
@@ -213,7 +233,8 @@ final class SweepReader {
   /** Files of release b189245 have no staleness field. */
   private static List<Staleness> staleness(JsonValue sweep, int followers) throws JsonException {
     List<Staleness> staleness = new ArrayList<>();
-    for (JsonValue item : sweep.has("staleness") ? sweep.field("staleness").asList() : NONE) {
+    JsonValue listed = sweep.optionalField("staleness");
+    for (JsonValue item : listed.isNull() ? NONE : listed.asList()) {
       long reads = item.field("reads").asLong(1, Long.MAX_VALUE);
       staleness.add(
           new Staleness(
@@ -224,6 +245,26 @@ final class SweepReader {
               spectrum(item.field("spectrum"))));
     }
     return staleness;
+  }
+
+  private static @Nullable Reordering reordering(JsonValue json, int followers)
+      throws JsonException {
+    if (json.isNull()) {
+      return null;
+    }
+    List<Reordering.AtQuorum> quorums = new ArrayList<>();
+    for (JsonValue item : json.field("quorums").asList()) {
+      long received = item.field("received").asLong(0, Long.MAX_VALUE);
+      long outOfOrder = item.field("out_of_order").asLong(0, received);
+      quorums.add(
+          new Reordering.AtQuorum(
+              item.field("quorum").asInt(1, followers),
+              received,
+              outOfOrder,
+              item.field("skipped").asLong(0, outOfOrder),
+              item.field("mean_overtaken_keys").asNonNegative("keys")));
+    }
+    return new Reordering(quorums, json.field("overtaken_keys").asInt(0, Integer.MAX_VALUE));
   }
 
   private static Sweep.@Nullable Proof proof(JsonValue json) throws JsonException {

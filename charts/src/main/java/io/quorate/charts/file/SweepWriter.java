@@ -4,9 +4,12 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import io.quorate.charts.EnumNames;
+import io.quorate.charts.Interval;
+import io.quorate.charts.Reordering;
 import io.quorate.charts.Staleness;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
+import io.quorate.charts.Topology;
 import io.quorate.charts.model.Residual;
 import io.quorate.charts.model.StalenessPrediction;
 import java.io.ByteArrayOutputStream;
@@ -67,6 +70,7 @@ final class SweepWriter {
       write(residual);
     }
     json.writeEndArray();
+    write(sweep.reordering());
     write(sweep.proof());
     json.writeEndObject();
   }
@@ -75,8 +79,8 @@ final class SweepWriter {
     json.writeObjectFieldStart("settings");
     json.writeStringField("leader", settings.leader());
     json.writeNumberField("followers", settings.followers());
-    numberField("min_delay_ms", settings.minDelayMs());
-    numberField("max_delay_ms", settings.maxDelayMs());
+    write(settings.topology());
+    json.writeStringField("fsync", settings.fsync());
     enumField("mode", settings.mode());
     json.writeNumberField("connections", settings.connections());
     numberField("rate", settings.rate());
@@ -99,6 +103,42 @@ final class SweepWriter {
     json.writeNumberField("rounds", settings.rounds());
     json.writeNumberField("timeout_ms", settings.timeoutMs());
     json.writeNumberField("seed", settings.seed());
+    json.writeEndObject();
+  }
+
+  private void write(Topology topology) throws IOException {
+    numberField("min_delay_ms", topology.minMs());
+    numberField("max_delay_ms", topology.maxMs());
+    json.writeStringField("topology", topology.example());
+    json.writeArrayFieldStart("link_delays");
+    for (Topology.Link link : topology.links()) {
+      json.writeStartObject();
+      numberField("min_delay_ms", link.minMs());
+      numberField("max_delay_ms", link.maxMs());
+      json.writeStringField("crossing", link.crossing());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+
+  private void write(@Nullable Reordering reordering) throws IOException {
+    if (reordering == null) {
+      json.writeNullField("reordering");
+      return;
+    }
+    json.writeObjectFieldStart("reordering");
+    json.writeArrayFieldStart("quorums");
+    for (Reordering.AtQuorum quorum : reordering.quorums()) {
+      json.writeStartObject();
+      json.writeNumberField("quorum", quorum.quorum());
+      json.writeNumberField("received", quorum.received());
+      json.writeNumberField("out_of_order", quorum.outOfOrder());
+      json.writeNumberField("skipped", quorum.skipped());
+      numberField("mean_overtaken_keys", quorum.meanOvertakenKeys());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+    json.writeNumberField("overtaken_keys", reordering.overtakenKeys());
     json.writeEndObject();
   }
 
@@ -125,6 +165,7 @@ final class SweepWriter {
     json.writeNumberField("errors", result.errors());
     numberField("seconds", result.seconds());
     numberField("per_second", result.perSecond());
+    intervalField("per_second_interval", result.perSecondInterval());
     Boolean reached = result.rateReached();
     if (reached == null) {
       json.writeNullField("rate_reached");
@@ -135,6 +176,7 @@ final class SweepWriter {
     write(result.latency());
     spectrum(result.spectrum());
     json.writeNumberField("rounds", result.rounds());
+    json.writeNumberField("blocks", result.blocks());
     json.writeBooleanField("complete", result.complete());
     json.writeStringField("histogram_file", result.histogramFile());
     json.writeStringField("hlog_tag", result.hlogTag());
@@ -185,6 +227,7 @@ final class SweepWriter {
       json.writeNumberField("beyond", figure.beyond());
       numberField("low_us", figure.low());
       numberField("high_us", figure.high());
+      intervalField("interval_us", figure.interval());
       json.writeEndObject();
     }
     json.writeEndObject();
@@ -246,6 +289,15 @@ final class SweepWriter {
     json.writeStringField("digest", proof.digest());
     texts("problems", proof.problems());
     json.writeEndObject();
+  }
+
+  private void intervalField(String name, @Nullable Interval interval) throws IOException {
+    json.writeFieldName(name);
+    if (interval == null) {
+      json.writeNull();
+    } else {
+      json.writeArray(new double[] {interval.low(), interval.high()}, 0, 2);
+    }
   }
 
   private void texts(String name, List<String> texts) throws IOException {

@@ -153,9 +153,9 @@ public final class JsonValue {
     return field;
   }
 
-  /** Whether this object has the field. */
-  public boolean has(String name) throws JsonException {
-    return object().containsKey(name);
+  /** The field of this object; JSON's null if it is missing. */
+  public JsonValue optionalField(String name) throws JsonException {
+    return object().getOrDefault(name, new JsonValue(origin, null));
   }
 
   /** Returns the value, which must be null unless the condition holds. */

@@ -33,18 +33,6 @@ public record Residual(
     return figure.us();
   }
 
-  /** The residual of the lowest round; null with one round. */
-  public @Nullable Double low() {
-    Double low = figure.low();
-    return low == null ? null : Double.valueOf(low - predicted);
-  }
-
-  /** The residual of the highest round; null with one round. */
-  public @Nullable Double high() {
-    Double high = figure.high();
-    return high == null ? null : Double.valueOf(high - predicted);
-  }
-
   /** What the injected delay does not explain. */
   public double raw() {
     return measured() - predicted;
@@ -95,12 +83,18 @@ public record Residual(
   /** The prediction to compare the result with, or null if there is none. */
   public static @Nullable Prediction prediction(Sweep sweep, Sweep.Result result) {
     return isOfPredictedKind(result) && sustainedLoad(result)
-        ? new Prediction(
-            result.quorum(),
-            sweep.settings().followers(),
-            sweep.settings().minDelayMs() * 1000,
-            sweep.settings().maxDelayMs() * 1000)
+        ? new Prediction(result.quorum(), sweep.settings().topology().links())
         : null;
+  }
+
+  /** As {@link #prediction}, but also for a loaded pass, whose writes wait at least that long. */
+  public static @Nullable Prediction lowerBound(Sweep sweep, Sweep.Result result) {
+    return result.load() == Sweep.Load.LOADED
+            && result.delay() == Sweep.Delay.INJECTED
+            && result.quorum() > 0
+            && result.complete()
+        ? new Prediction(result.quorum(), sweep.settings().topology().links())
+        : prediction(sweep, result);
   }
 
   /** Whether the result lacks a prediction only because it was cut short or missed its rate. */

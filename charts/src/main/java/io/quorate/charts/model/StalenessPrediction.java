@@ -3,82 +3,103 @@ package io.quorate.charts.model;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
+import io.quorate.charts.Topology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 
 /**
  * How stale a random follower would be if only the injected delay took time. A write is
- * acknowledged when the w-th of N followers has it. The others receive it at the later of N uniform
- * draws; the gap between the w-th and the j-th order statistic is distributed as the (j - w)-th
- * order statistic.
+ * acknowledged when the w-th of N followers has it. A follower lacks the write t later if w of the
+ * other followers had it more than t earlier.
  *
- * @param quorum w, 1 to {@code followers}
- * @param followers N
- * @param widthUs upper minus lower bound of the delay, microseconds
+ * @param quorum w, 1 to the number of followers
  */
-public record StalenessPrediction(int quorum, int followers, double widthUs) {
-  private static final int BISECTIONS = 60;
+public record StalenessPrediction(int quorum, Topology topology) {
 
-  /** Checks the ranges. */
+  /**
+   * The width that a constant delay is given, so that links with the same one arrive in random
+   * order.
+   */
+  private static final double TIE_BREAK_MS = 1e-6;
+
+  /** Checks the quorum. */
   public StalenessPrediction {
-    if (quorum < 1 || quorum > followers || !(widthUs >= 0)) {
-      throw new IllegalArgumentException(quorum + " of " + followers + ", width " + widthUs);
+    if (quorum < 1 || quorum > topology.followers()) {
+      throw new IllegalArgumentException(quorum + " of " + topology.followers());
     }
   }
 
   public static StalenessPrediction of(Sweep.Settings settings, int quorum) {
-    double widthMs = settings.maxDelayMs() - settings.minDelayMs();
-    return new StalenessPrediction(quorum, settings.followers(), widthMs * Numbers.US_PER_MS);
+    return new StalenessPrediction(quorum, settings.topology());
   }
 
-  /** Chance that a follower does not have the write when it is acknowledged. */
+  /** Chance that a random follower lacks the write when it is acknowledged, whatever the links. */
   public double staleShare() {
-    return 1 - (double) quorum / followers;
+    return 1 - (double) quorum / topology.followers();
+  }
+
+  /** The same chance for the follower behind one link of the topology. */
+  public double staleShare(Topology.Link link) {
+    return staleAfter(link, 0);
+  }
+
+  /** The longest time until every follower has the write, microseconds. */
+  public double maxUs() {
+    return topology.maxMs() * Numbers.US_PER_MS - waitFor(quorum).minUs();
   }
 
   /** Mean time until a follower has the write, microseconds; 0 for those that have it. */
   public double mean() {
+    double acknowledged = waitFor(quorum).mean();
     double sum = 0;
-    for (int later = 1; later <= followers - quorum; later++) {
-      sum += distance(later).mean();
+    for (int later = quorum + 1; later <= topology.followers(); later++) {
+      sum += waitFor(later).mean() - acknowledged;
     }
-    return sum / followers;
+    return sum / topology.followers();
   }
 
   /** Chance that a follower has the write this many microseconds after the acknowledgement. */
   public double cumulative(double us) {
-    if (us < 0) {
+    if (us <= 0) {
+      return us < 0 ? 0 : (double) quorum / topology.followers();
+    }
+    double stale = 0;
+    for (Map.Entry<Topology.Link, Integer> group : topology.groups().entrySet()) {
+      stale += group.getValue() * staleAfter(group.getKey(), us);
+    }
+    return 1 - stale / topology.followers();
+  }
+
+  private double staleAfter(Topology.Link link, double us) {
+    if (quorum == topology.followers()) {
       return 0;
     }
-    double sum = quorum;
-    for (int later = 1; later <= followers - quorum; later++) {
-      sum += distance(later).cumulative(us);
-    }
-    return sum / followers;
+    List<Topology.Link> others = new ArrayList<>(topology.links());
+    others.remove(link);
+    Prediction acknowledged =
+        new Prediction(quorum, others.stream().map(StalenessPrediction::widened).toList());
+    Topology.Link own = widened(link);
+    return Prediction.average(
+        arrival -> acknowledged.cumulative(arrival - us),
+        own.minMs() * Numbers.US_PER_MS,
+        own.maxMs() * Numbers.US_PER_MS);
+  }
+
+  private static Topology.Link widened(Topology.Link link) {
+    return new Topology.Link(link.minMs(), Math.max(link.maxMs(), link.minMs() + TIE_BREAK_MS));
   }
 
   /** The microseconds after which this share of the followers, 0 to 1, have the write. */
   public double quantile(double share) {
-    if (cumulative(0) >= share) {
-      return 0;
-    }
-    double low = 0;
-    double high = widthUs;
-    for (int step = 0; step < BISECTIONS; step++) {
-      double middle = (low + high) / 2;
-      if (cumulative(middle) < share) {
-        low = middle;
-      } else {
-        high = middle;
-      }
-    }
-    return high;
+    return cumulative(0) >= share ? 0 : Prediction.invert(this::cumulative, share, 0, maxUs());
   }
 
   public double at(Statistic statistic) {
     return statistic == Statistic.MEAN ? mean() : quantile(statistic.quantile());
   }
 
-  /** From the w-th follower to this many after it. */
-  private Prediction distance(int later) {
-    return new Prediction(later, followers, 0, widthUs);
+  private Prediction waitFor(int acknowledgements) {
+    return new Prediction(acknowledgements, topology.links());
   }
 }

@@ -22,10 +22,14 @@ public final class Caption {
   public static List<String> of(String description, List<Curve> curves, Sweep sweep) {
     List<String> lines = new ArrayList<>();
     StringBuilder first = new StringBuilder(description);
-    if (Curve.anySpread(curves)) {
+    if (Curve.anySpread(curves, Curve.Spread.Kind.CONFIDENCE)) {
+      first.append(" Bars: 95 % confidence intervals.");
+    }
+    if (Curve.anySpread(curves, Curve.Spread.Kind.ROUNDS)
+        || Curve.anySpread(curves, Curve.Spread.Kind.FEW_SAMPLES)) {
       first.append(" Bars: range of the rounds.");
     }
-    if (Curve.anyFewSpread(curves)) {
+    if (Curve.anySpread(curves, Curve.Spread.Kind.FEW_SAMPLES)) {
       first.append(" Dotted bars: fewer than 10 samples beyond in each round; unreliable.");
     }
     if (Curve.anyFew(curves)) {
@@ -43,12 +47,11 @@ public final class Caption {
     Sweep.Settings settings = sweep.settings();
     return String.format(
         Locale.ROOT,
-        ("%s; followers: %d; injected delay: %s to %s ms on every link; %s; keys: %s; "
-            + "values: %s; %s; seed: %d."),
+        "%s; followers: %d; injected delay: %s; %s%s; keys: %s; values: %s; %s; seed: %d.",
         mode(settings),
         settings.followers(),
-        Numbers.plain(settings.minDelayMs()),
-        Numbers.plain(settings.maxDelayMs()),
+        settings.topology().describe(),
+        settings.fsync() == null ? "" : storage(settings) + "; ",
         mix(settings),
         keys(settings),
         values(settings),
@@ -71,6 +74,15 @@ public final class Caption {
               case POISSON -> "Poisson";
             },
             connections(settings.connections()));
+  }
+
+  /** Where the nodes keep their data. */
+  public static String storage(Sweep.Settings settings) {
+    String fsync = settings.fsync();
+    if (fsync == null) {
+      return "unknown";
+    }
+    return fsync.equals("none") ? "data in memory" : "data on disk, fsync " + fsync;
   }
 
   /** Share of reads, and where they go. */

@@ -51,6 +51,19 @@ public final class Pictures {
   }
 
   /**
+   * The writes that show best what a quorum costs: those of the lightest load that was measured.
+   */
+  public static List<Sweep.Result> lightestWrites(Sweep sweep) {
+    for (Sweep.Load load : List.of(Sweep.Load.LIGHT, Sweep.Load.OPEN, Sweep.Load.LOADED)) {
+      List<Sweep.Result> results = measured(sweep, load, Sweep.Operation.WRITE);
+      if (!results.isEmpty()) {
+        return results.stream().filter(result -> result.latency() != null).toList();
+      }
+    }
+    return List.of();
+  }
+
+  /**
    * The results of one load with injected delay, or, if the sweep has none, those without. Empty if
    * none of their requests succeeded.
    */

@@ -1,6 +1,7 @@
 package io.quorate.charts.plot;
 
 import io.quorate.charts.EnumNames;
+import io.quorate.charts.Interval;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
@@ -85,7 +86,7 @@ public final class QuorumPictures {
     return new Curve.Dot(
         x,
         Numbers.toMs(figure.us()),
-        spread(figure.low(), figure.high(), result.isSpreadUnreliable(statistic)),
+        spread(figure, 0, result.isSpreadUnreliable(statistic)),
         latency.isUnreliable(statistic));
   }
 
@@ -155,13 +156,14 @@ public final class QuorumPictures {
     for (Residual residual : residuals) {
       Double us = beyondBaseline ? residual.beyondBaseline() : Double.valueOf(residual.raw());
       if (residual.statistic() == statistic && us != null) {
-        Double low = beyondBaseline ? null : residual.low();
-        Double high = beyondBaseline ? null : residual.high();
+
         dots.add(
             new Curve.Dot(
                 residual.quorum() + shift(at),
                 Numbers.toMs(us),
-                spread(low, high, residual.spreadUnreliable()),
+                beyondBaseline
+                    ? null
+                    : spread(residual.figure(), residual.predicted(), residual.spreadUnreliable()),
                 residual.unreliable()));
       }
     }
@@ -196,10 +198,25 @@ public final class QuorumPictures {
     return (at - 1.5) * STEP;
   }
 
-  private static Curve.@Nullable Spread spread(
-      @Nullable Double lowUs, @Nullable Double highUs, boolean few) {
-    return lowUs == null || highUs == null
+  /**
+   * The figure's confidence interval or else the range of its rounds, less {@code offsetUs}, in
+   * milliseconds.
+   */
+  private static Curve.@Nullable Spread spread(Sweep.Figure figure, double offsetUs, boolean few) {
+    Interval interval = figure.interval();
+    if (interval != null) {
+      return new Curve.Spread(
+          Numbers.toMs(interval.low() - offsetUs),
+          Numbers.toMs(interval.high() - offsetUs),
+          Curve.Spread.Kind.CONFIDENCE);
+    }
+    Double low = figure.low();
+    Double high = figure.high();
+    return low == null || high == null
         ? null
-        : new Curve.Spread(Numbers.toMs(lowUs), Numbers.toMs(highUs), few);
+        : new Curve.Spread(
+            Numbers.toMs(low - offsetUs),
+            Numbers.toMs(high - offsetUs),
+            few ? Curve.Spread.Kind.FEW_SAMPLES : Curve.Spread.Kind.ROUNDS);
   }
 }

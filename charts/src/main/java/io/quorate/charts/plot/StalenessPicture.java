@@ -30,7 +30,7 @@ final class StalenessPicture {
     List<Curve> shown = new ArrayList<>();
     for (Staleness staleness : sweep.staleness()) {
       StalenessPrediction prediction = StalenessPrediction.of(sweep.settings(), staleness.quorum());
-      endUs = Math.max(endUs, Math.max(prediction.widthUs(), staleness.timeToVisible().p99().us()));
+      endUs = Math.max(endUs, Math.max(prediction.maxUs(), staleness.timeToVisible().p99().us()));
     }
     for (Staleness staleness : sweep.staleness()) {
       StalenessPrediction prediction = StalenessPrediction.of(sweep.settings(), staleness.quorum());

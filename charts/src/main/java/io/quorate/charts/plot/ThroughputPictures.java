@@ -53,7 +53,7 @@ public final class ThroughputPictures {
         "throughput-" + EnumNames.of(first.load()),
         "Throughput against write quorum",
         Caption.subtitle(sweep, first),
-        Caption.of(description, List.of(), sweep),
+        Caption.of(description, open ? List.of() : curves, sweep),
         QuorumPictures.panel(
             curves, QuorumPictures.quorumAxis(all), "requests per second (1/s)", null),
         CurvePanel.legend(curves),
@@ -101,6 +101,10 @@ public final class ThroughputPictures {
 
   public static Curve.Dot dot(Sweep.Result result, double shift) {
     boolean missed = Boolean.FALSE.equals(result.rateReached());
-    return new Curve.Dot(result.quorum() + shift, result.perSecond(), null, missed);
+    return new Curve.Dot(
+        result.quorum() + shift,
+        result.perSecond(),
+        Curve.Spread.of(result.perSecondInterval()),
+        missed);
   }
 }

@@ -1,17 +1,22 @@
 package io.quorate.charts.report;
 
+import io.quorate.charts.Interval;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.model.Prediction;
 import io.quorate.charts.model.Residual;
 import io.quorate.charts.model.StalenessPrediction;
+import io.quorate.charts.plot.Caption;
 import io.quorate.charts.plot.Pictures;
 import io.quorate.charts.summary.Headline;
+import io.quorate.charts.summary.Overlaps;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.DoubleFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The upper part of the page: one sentence, and one chart for each question. */
@@ -25,12 +30,21 @@ final class Overview {
     this.sweep = sweep;
   }
 
-  /** The median as a file of its own; null if there is none. */
+  /** The median and the mean as a file of their own; null if there are none. */
   static @Nullable String standaloneSvg(Sweep sweep) {
-    List<OverviewChart.Column> columns = latency(sweep, Statistic.P50);
-    return columns.isEmpty()
+    return Pictures.lightestWrites(sweep).isEmpty()
         ? null
-        : OverviewChart.draw("Median latency by write quorum", columns, Overview::ms, true);
+        : OverviewChart.standalone("Median and mean latency by write quorum", headline(sweep));
+  }
+
+  /** The median and the mean, on one scale. */
+  private static List<OverviewChart> headline(Sweep sweep) {
+    List<OverviewChart.Column> median = latency(sweep, Statistic.P50);
+    List<OverviewChart.Column> mean = latency(sweep, Statistic.MEAN);
+    double top = OverviewChart.top(Stream.concat(median.stream(), mean.stream()).toList());
+    return List.of(
+        new OverviewChart("Median, ms", median, Numbers::brief, top),
+        new OverviewChart("Mean, ms", mean, Numbers::brief, top));
   }
 
   void write() {
@@ -42,60 +56,74 @@ final class Overview {
     if (!story.sentence().isEmpty()) {
       html.element("p", story.sentence(), "class", "sentence");
     }
+    html.element("p", context(), "class", "lead");
+    List<Sweep.Result> writes = Pictures.lightestWrites(sweep);
+    List<Sweep.Result> loaded = Pictures.measured(sweep, Sweep.Load.LOADED, Sweep.Operation.WRITE);
+    List<OverviewChart> headline = headline(sweep);
+    html.open("div", "class", "questions");
     figure(
-        "Median",
-        "Half of the writes take less, in ms. The prediction knows only the injected delay.",
-        latency(sweep, Statistic.P50),
-        Overview::ms);
+        headline.get(0),
+        "Half of the writes take less. The prediction knows only the injected delay.",
+        Overlaps.sentence(writes, Statistic.P50));
     figure(
-        "99th percentile",
-        "One write in a hundred takes longer, in ms.",
-        latency(sweep, Statistic.P99),
-        Overview::ms);
+        headline.get(1),
+        "The average, which a few slow writes raise.",
+        Overlaps.sentence(writes, Statistic.MEAN));
     figure(
-        "Staleness",
+        chart("99th percentile, ms", latency(sweep, Statistic.P99), Numbers::brief),
+        "One write in a hundred takes longer.",
+        Overlaps.sentence(writes, Statistic.P99));
+    figure(
+        chart("Throughput", throughput(loaded), Numbers::grouped),
+        "Confirmed writes a second under load.",
+        Overlaps.sentence(loaded, Sweep.Result::perSecondInterval));
+    figure(
+        chart("Staleness", staleness(), Numbers::percent),
         "How many reads at a random follower miss a write that has just been acknowledged.",
-        staleness(),
-        Numbers::percent);
-    figure("Throughput", "Confirmed writes a second under load.", throughput(), Numbers::grouped);
+        Optional.empty());
+    html.close("div");
   }
 
-  private void figure(
-      String title,
-      String caption,
-      List<OverviewChart.Column> columns,
-      DoubleFunction<String> formatter) {
-    if (columns.isEmpty()) {
+  private String context() {
+    List<Sweep.Result> writes = Pictures.lightestWrites(sweep);
+    boolean intervals =
+        latency(sweep, Statistic.P50).stream().anyMatch(column -> column.interval() != null);
+    return "Injected delay: "
+        + sweep.settings().topology().describe()
+        + "."
+        + (writes.isEmpty() ? "" : " " + Caption.capitalize(Caption.load(writes.get(0))) + ".")
+        + (intervals ? " Bars and ± show 95 % confidence intervals." : "");
+  }
+
+  private static OverviewChart chart(
+      String title, List<OverviewChart.Column> columns, DoubleFunction<String> formatter) {
+    return new OverviewChart(title, columns, formatter, OverviewChart.top(columns));
+  }
+
+  private void figure(OverviewChart chart, String caption, Optional<String> overlaps) {
+    if (chart.columns().isEmpty()) {
       return;
     }
-    html.open("figure", "class", "question").element("h2", title);
-    html.raw(OverviewChart.draw(title + " by write quorum", columns, formatter, false));
-    html.element("figcaption", caption).close("figure");
-  }
-
-  private static String ms(double ms) {
-    return String.format(Locale.ROOT, ms < 10 ? "%.2f" : ms < 100 ? "%.1f" : "%.0f", ms);
+    html.open("figure", "class", "question").element("h2", chart.title()).raw(chart.svg());
+    html.open("figcaption").text(caption);
+    overlaps.ifPresent(sentence -> html.text(" ").element("strong", sentence));
+    html.close("figcaption").close("figure");
   }
 
   private static List<OverviewChart.Column> latency(Sweep sweep, Statistic statistic) {
-    for (Sweep.Load load : List.of(Sweep.Load.LIGHT, Sweep.Load.OPEN)) {
-      List<OverviewChart.Column> columns = new ArrayList<>();
-      for (Sweep.Result result : Pictures.measured(sweep, load, Sweep.Operation.WRITE)) {
-        Sweep.Latency latency = result.latency();
-        if (latency != null) {
-          Prediction prediction = Residual.prediction(sweep, result);
-          columns.add(
-              new OverviewChart.Column(
-                  result.quorum(),
-                  Numbers.toMs(latency.of(statistic).us()),
-                  prediction == null ? null : (Double) Numbers.toMs(prediction.at(statistic))));
-        }
-      }
-      if (!columns.isEmpty()) {
-        return columns;
-      }
+    List<OverviewChart.Column> columns = new ArrayList<>();
+    for (Sweep.Result result : Pictures.lightestWrites(sweep)) {
+      Sweep.Figure figure = Objects.requireNonNull(result.latency()).of(statistic);
+      Interval interval = figure.interval();
+      Prediction prediction = Residual.lowerBound(sweep, result);
+      columns.add(
+          new OverviewChart.Column(
+              result.quorum(),
+              Numbers.toMs(figure.us()),
+              interval == null ? null : interval.times(1 / Numbers.US_PER_MS),
+              prediction == null ? null : (Double) Numbers.toMs(prediction.at(statistic))));
     }
-    return List.of();
+    return columns;
   }
 
   private List<OverviewChart.Column> staleness() {
@@ -105,13 +133,17 @@ final class Overview {
                 new OverviewChart.Column(
                     measured.quorum(),
                     measured.staleShare(),
+                    null,
                     StalenessPrediction.of(sweep.settings(), measured.quorum()).staleShare()))
         .toList();
   }
 
-  private List<OverviewChart.Column> throughput() {
-    return Pictures.measured(sweep, Sweep.Load.LOADED, Sweep.Operation.WRITE).stream()
-        .map(result -> new OverviewChart.Column(result.quorum(), result.perSecond(), null))
+  private static List<OverviewChart.Column> throughput(List<Sweep.Result> loaded) {
+    return loaded.stream()
+        .map(
+            result ->
+                new OverviewChart.Column(
+                    result.quorum(), result.perSecond(), result.perSecondInterval(), null))
         .toList();
   }
 }

@@ -1,5 +1,7 @@
 package io.quorate.charts.report;
 
+import io.quorate.charts.Interval;
+import io.quorate.charts.Numbers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -13,9 +15,11 @@ import org.jspecify.annotations.Nullable;
 final class OverviewChart {
 
   private static final int WIDTH = 360;
-  private static final int HEIGHT = 215;
+  private static final int HEIGHT = 229;
   private static final int TOP = 26;
-  private static final int BASELINE_Y = HEIGHT - 26;
+  private static final int BASELINE_Y = HEIGHT - 40;
+  private static final int HEADING = 24;
+  private static final int GAP = 20;
 
   /** Colours that {@code report.css} has, for a picture without a page. */
   private static final String STYLE =
@@ -38,56 +42,92 @@ final class OverviewChart {
           + "paint-order:stroke}"
           + ".story polyline.measured{fill:none;stroke-width:2.4}"
           + ".story polyline.predicted{fill:none;stroke-dasharray:6 4}"
+          + ".story path.interval{stroke:var(--measured);stroke-width:1.2;fill:none}"
+          + ".story text.margin{fill:var(--faint);font-size:10px}"
+          + ".story text.heading{font-size:15px;font-weight:bold;text-anchor:start}"
           + ".story .ground{stroke:var(--line)}";
 
   /**
    * What is shown at one quorum.
    *
+   * @param interval null if none was estimated
    * @param predicted null if there is no prediction
    */
-  record Column(int quorum, double measured, @Nullable Double predicted) {}
+  record Column(
+      int quorum, double measured, @Nullable Interval interval, @Nullable Double predicted) {}
 
+  private final String title;
   private final List<Column> columns;
   private final DoubleFunction<String> formatter;
   private final double maxValue;
   private final StringBuilder svg = new StringBuilder();
 
-  private OverviewChart(List<Column> columns, DoubleFunction<String> formatter) {
+  /**
+   * @param formatter formats the value beside a mark
+   * @param maxValue the upper end of the scale
+   */
+  OverviewChart(
+      String title, List<Column> columns, DoubleFunction<String> formatter, double maxValue) {
+    this.title = title;
     this.columns = columns;
     this.formatter = formatter;
-    this.maxValue =
-        columns.stream()
-            .mapToDouble(
-                column -> {
-                  Double predicted = column.predicted();
-                  return Math.max(column.measured(), predicted == null ? 0 : predicted);
-                })
-            .filter(value -> value > 0)
-            .max()
-            .orElse(1);
+    this.maxValue = maxValue;
   }
 
-  /**
-   * Draws the chart as SVG.
-   *
-   * @param title the accessible name, for screen readers
-   * @param formatter formats the value beside a mark
-   * @param standalone whether the SVG is a file of its own
-   */
-  static String draw(
-      String title, List<Column> columns, DoubleFunction<String> formatter, boolean standalone) {
-    return new OverviewChart(columns, formatter).draw(title, standalone);
-  }
-
-  private String draw(String title, boolean standalone) {
-    add(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"story\" role=\"img\""
-            + " viewBox=\"0 0 %d %d\"%s>",
-        WIDTH, HEIGHT, standalone ? " width=\"" + 2 * WIDTH + "\"" : "");
-    svg.append(new Html().element("title", title));
-    if (standalone) {
-      svg.append("<style>").append(STYLE).append(RULES).append("</style>");
+  /** The upper end of a scale that holds these columns. */
+  static double top(List<Column> columns) {
+    double top = 0;
+    for (Column column : columns) {
+      Interval interval = column.interval();
+      Double predicted = column.predicted();
+      top = Math.max(top, interval == null ? column.measured() : interval.high());
+      top = Math.max(top, predicted == null ? 0 : predicted);
     }
+    return top > 0 ? top : 1;
+  }
+
+  String title() {
+    return title;
+  }
+
+  List<Column> columns() {
+    return columns;
+  }
+
+  /** The chart for a page that has the styles. */
+  String svg() {
+    return open(title + " by write quorum", WIDTH, HEIGHT, "") + content() + "</svg>";
+  }
+
+  /** Charts side by side, as a file of their own. */
+  static String standalone(String title, List<OverviewChart> charts) {
+    int width = charts.size() * (WIDTH + GAP) - GAP;
+    StringBuilder file =
+        new StringBuilder(open(title, width, HEIGHT + HEADING, " width=\"" + width + "\""));
+    file.append("<style>").append(STYLE).append(RULES).append("</style>");
+    for (int at = 0; at < charts.size(); at++) {
+      file.append("<g transform=\"translate(" + at * (WIDTH + GAP) + " " + HEADING + ")\">");
+      file.append(
+          new Html()
+              .element("text", charts.get(at).title, "class", "heading", "x", "4", "y", "-7"));
+      file.append(charts.get(at).content()).append("</g>");
+    }
+    return file.append("</svg>").toString();
+  }
+
+  private static String open(String title, int width, int height, String attributes) {
+    return "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"story\" role=\"img\" viewBox=\"0 0 "
+        + width
+        + " "
+        + height
+        + "\""
+        + attributes
+        + ">"
+        + new Html().element("title", title);
+  }
+
+  private String content() {
+    svg.setLength(0);
     boolean predicted = columns.stream().anyMatch(column -> column.predicted() != null);
     add("<text class=\"legend measured\" x=\"4\" y=\"13\">● measured</text>");
     if (predicted) {
@@ -100,7 +140,7 @@ final class OverviewChart {
     for (int at = 0; at < columns.size(); at++) {
       column(columns.get(at), x(at));
     }
-    return svg.append("</svg>").toString();
+    return svg.toString();
   }
 
   private void lines() {
@@ -123,7 +163,10 @@ final class OverviewChart {
 
   private void column(Column column, double x) {
     double measuredY = y(column.measured());
-    add("<text class=\"quorum\" x=\"%.1f\" y=\"%d\">w=%d</text>", x, HEIGHT - 8, column.quorum());
+    add(
+        "<text class=\"quorum\" x=\"%.1f\" y=\"%d\">w=%d</text>",
+        x, BASELINE_Y + 18, column.quorum());
+    double topY = interval(column, x);
     Double predicted = column.predicted();
     boolean above = true;
     if (predicted != null) {
@@ -144,7 +187,28 @@ final class OverviewChart {
         x, measuredY, formatter.apply(column.measured()) + " measured");
     add(
         "<text class=\"measured\" x=\"%.1f\" y=\"%.1f\">%s</text>",
-        x, above ? measuredY - 9 : measuredY + 17, formatter.apply(column.measured()));
+        x,
+        above ? Math.min(measuredY - 9, topY - 4) : measuredY + 17,
+        formatter.apply(column.measured()));
+  }
+
+  /** Draws the confidence interval and its larger margin, and returns the bar's upper end. */
+  private double interval(Column column, double x) {
+    Interval interval = column.interval();
+    if (interval == null) {
+      return y(column.measured());
+    }
+    double low = y(interval.low());
+    double high = y(interval.high());
+    add(
+        "<path class=\"interval\" d=\"M%.1f %.1fh16m-8 0V%.1fm-8 0h16\"><title>%s to %s</title></path>",
+        x - 8, low, high, formatter.apply(interval.low()), formatter.apply(interval.high()));
+    double margin =
+        Math.max(interval.high() - column.measured(), column.measured() - interval.low());
+    add(
+        "<text class=\"margin\" x=\"%.1f\" y=\"%d\">±%s</text>",
+        x, BASELINE_Y + 32, margin < 0.1 ? Numbers.fixed(margin, 3) : formatter.apply(margin));
+    return high;
   }
 
   private double x(int at) {

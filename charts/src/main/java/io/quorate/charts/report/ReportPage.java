@@ -1,12 +1,14 @@
 package io.quorate.charts.report;
 
 import io.quorate.charts.Numbers;
+import io.quorate.charts.Reordering;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.draw.Picture;
 import io.quorate.charts.draw.Style;
 import io.quorate.charts.plot.Caption;
 import io.quorate.charts.plot.CompletionPicture;
+import io.quorate.charts.summary.ReorderingTable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -46,6 +48,7 @@ final class ReportPage {
     }
     new Overview(html, sweep).write();
     proof();
+    reordering();
     collapsed("All figures", () -> new ReportTables(html, sweep).write());
     collapsed("More charts", () -> pictures(pictures));
     if (!sweep.completions().isEmpty() || !sweep.links().isEmpty()) {
@@ -85,6 +88,26 @@ final class ReportPage {
     html.close("ul");
   }
 
+  private void reordering() {
+    Reordering reordering = sweep.reordering();
+    if (reordering == null) {
+      return;
+    }
+    html.element("h2", "Why versions matter");
+    html.element(
+        "p",
+        "Each write is delayed on its own, so a newer one can overtake an older one. A follower skips a write whose key already has a newer version.");
+    html.open("p").element("strong", ReorderingTable.conclusion(reordering)).close("p");
+    html.open("div", "class", "wide").open("table").row("th", ReorderingTable.HEADER);
+    reordering.quorums().forEach(quorum -> html.row("td", ReorderingTable.cells(quorum)));
+    html.close("table").close("div");
+    html.element(
+        "p",
+        "Counted by the followers, under load. Each write arrives once at each follower. The keys are the mean over the ends of the blocks.",
+        "class",
+        "lead");
+  }
+
   private void settings() {
     Sweep.Settings settings = sweep.settings();
     Sweep.Machine machine = sweep.machine();
@@ -93,12 +116,8 @@ final class ReportPage {
     pair("Leader", settings.leader());
     pair("Followers", Numbers.grouped(settings.followers()));
     pair(
-        "Injected delay",
-        String.format(
-            Locale.ROOT,
-            "%s to %s ms, uniform, on every link, drawn anew for every write",
-            Numbers.plain(settings.minDelayMs()),
-            Numbers.plain(settings.maxDelayMs())));
+        "Injected delay", settings.topology().describe() + "; uniform, drawn anew for every write");
+    pair("Storage", Caption.storage(settings));
     pair("Mix", Caption.mix(settings));
     pair("Keys", Caption.keys(settings));
     pair("Values", Caption.values(settings));

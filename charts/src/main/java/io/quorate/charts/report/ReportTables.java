@@ -1,6 +1,7 @@
 package io.quorate.charts.report;
 
 import io.quorate.charts.EnumNames;
+import io.quorate.charts.Interval;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Staleness;
 import io.quorate.charts.Statistic;
@@ -105,7 +106,7 @@ final class ReportTables {
         "p",
         "Latency in ms, "
             + (open ? "from the intended start" : "from sending")
-            + " to the response; below each, the range of the rounds. "
+            + " to the response; below each, its 95 % confidence interval in brackets, and the range of the rounds if there are several. "
             + FEW_MARK
             + " fewer than 10 samples lie beyond it (rounds: in each, on average): unreliable."
             + (predicted
@@ -146,7 +147,13 @@ final class ReportTables {
         result.complete() ? "" : "bad");
     html.element(
         "td", Numbers.grouped((double) result.errors()), "class", result.errors() > 0 ? "bad" : "");
-    html.element("td", Numbers.grouped(result.perSecond()));
+    html.open("td").text(Numbers.grouped(result.perSecond()));
+    Interval rate = result.perSecondInterval();
+    if (rate != null) {
+      html.element(
+          "small", "[" + Numbers.grouped(rate.low()) + ", " + Numbers.grouped(rate.high()) + "]");
+    }
+    html.close("td");
     Sweep.Late late = result.late();
     if (open) {
       boolean reached = Boolean.TRUE.equals(result.rateReached());
@@ -176,6 +183,11 @@ final class ReportTables {
       Double low = figure.low();
       Double high = figure.high();
       html.text(Numbers.ms(figure.us()) + (latency.isUnreliable(statistic) ? FEW_MARK : ""));
+      Interval interval = figure.interval();
+      if (interval != null) {
+        html.element(
+            "small", "[" + Numbers.ms(interval.low()) + ", " + Numbers.ms(interval.high()) + "]");
+      }
       if (low != null && high != null) {
         String mark = result.isSpreadUnreliable(statistic) ? FEW_MARK : "";
         html.element("small", Numbers.ms(low) + "–" + Numbers.ms(high) + mark);

@@ -1,6 +1,7 @@
 package io.quorate.charts.report;
 
 import io.quorate.charts.EnumNames;
+import io.quorate.charts.Interval;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.model.Residual;
@@ -68,7 +69,12 @@ final class SummaryCsv {
       header.add(name + "_residual_us");
       header.add(name + "_beyond_baseline_us");
     }
-    header.addAll(List.of("rounds", "complete", "histogram_file", "hlog_tag"));
+    header.addAll(List.of("rounds", "complete", "histogram_file", "hlog_tag", "blocks"));
+    header.addAll(List.of("per_second_interval_low", "per_second_interval_high"));
+    for (Statistic statistic : Statistic.PREDICTED) {
+      String name = EnumNames.of(statistic);
+      header.addAll(List.of(name + "_interval_low_us", name + "_interval_high_us"));
+    }
     return header;
   }
 
@@ -107,7 +113,18 @@ final class SummaryCsv {
     values.add(String.valueOf(result.complete()));
     values.add(result.histogramFile());
     values.add(result.hlogTag());
+    values.add(String.valueOf(result.blocks()));
+    values.addAll(bounds(result.perSecondInterval()));
+    for (Statistic statistic : Statistic.PREDICTED) {
+      values.addAll(bounds(latency == null ? null : latency.of(statistic).interval()));
+    }
     return values;
+  }
+
+  private static List<String> bounds(@Nullable Interval interval) {
+    return interval == null
+        ? List.of("", "")
+        : List.of(rounded(interval.low()), rounded(interval.high()));
   }
 
   private static String rounded(@Nullable Double number) {

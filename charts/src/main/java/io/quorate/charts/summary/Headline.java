@@ -3,6 +3,7 @@ package io.quorate.charts.summary;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Statistic;
 import io.quorate.charts.Sweep;
+import io.quorate.charts.Topology;
 import io.quorate.charts.model.Prediction;
 import io.quorate.charts.model.Residual;
 import io.quorate.charts.plot.Pictures;
@@ -39,7 +40,44 @@ public record Headline(String sentence, @Nullable String warning) {
 
   /** Summarises a sweep. */
   public static Headline of(Sweep sweep) {
-    return of(medians(sweep));
+    List<Median> medians = medians(sweep);
+    boolean loaded =
+        Pictures.lightestWrites(sweep).stream()
+            .anyMatch(result -> result.load() == Sweep.Load.LOADED);
+    Headline average = of(medians, loaded);
+    String step = average.warning() == null ? step(medians, sweep.settings().topology()) : null;
+    return step == null ? average : new Headline(step, null);
+  }
+
+  /**
+   * Names the largest step from one quorum to the next that needs a link slower than all before it;
+   * null if there is none.
+   */
+  static @Nullable String step(List<Median> medians, Topology topology) {
+    List<Topology.Link> links = topology.fastestFirst();
+    String sentence = null;
+    double largestUs = 0;
+    for (int at = 1; at < medians.size(); at++) {
+      int quorum = medians.get(at).quorum();
+      Topology.Link link = links.get(quorum - 1);
+      double stepUs = medians.get(at).measured() - medians.get(at - 1).measured();
+      boolean slower =
+          links.subList(0, quorum - 1).stream().allMatch(faster -> faster.maxMs() < link.minMs());
+      if (slower && medians.get(at - 1).quorum() == quorum - 1 && stepUs > largestUs) {
+        largestUs = stepUs;
+        String crossing =
+            link.crossing() == null ? "wait for a link of " + link.range() : link.crossing();
+        sentence =
+            "w="
+                + quorum
+                + " is the first quorum that has to "
+                + crossing
+                + ": +"
+                + Numbers.brief(inMs(stepUs))
+                + " ms at the median.";
+      }
+    }
+    return sentence;
   }
 
   /** The sentence, and the warning if there is one. */
@@ -54,43 +92,42 @@ public record Headline(String sentence, @Nullable String warning) {
     return lines;
   }
 
-  /** The median write latencies under light load or, if there are none, in the open loop. */
   private static List<Median> medians(Sweep sweep) {
-    for (Sweep.Load load : List.of(Sweep.Load.LIGHT, Sweep.Load.OPEN)) {
-      List<Median> medians = new ArrayList<>();
-      for (Sweep.Result result : Pictures.measured(sweep, load, Sweep.Operation.WRITE)) {
-        Sweep.Latency latency = result.latency();
-        if (latency != null && result.quorum() > 0) {
-          Prediction prediction = Residual.prediction(sweep, result);
-          medians.add(
-              new Median(
-                  result.quorum(),
-                  latency.p50().us(),
-                  prediction == null ? null : (Double) prediction.at(Statistic.P50)));
-        }
-      }
-      if (!medians.isEmpty()) {
-        return medians;
+    List<Median> medians = new ArrayList<>();
+    for (Sweep.Result result : Pictures.lightestWrites(sweep)) {
+      Sweep.Latency latency = result.latency();
+      if (latency != null && result.quorum() > 0) {
+        Prediction prediction = Residual.lowerBound(sweep, result);
+        medians.add(
+            new Median(
+                result.quorum(),
+                latency.p50().us(),
+                prediction == null ? null : (Double) prediction.at(Statistic.P50)));
       }
     }
-    return List.of();
+    return medians;
   }
 
-  static Headline of(List<Median> medians) {
+  /**
+   * @param loaded whether the writes also waited for each other
+   */
+  static Headline of(List<Median> medians, boolean loaded) {
     if (medians.size() < 2) {
       return new Headline("", null);
     }
     boolean predicted = medians.stream().allMatch(median -> median.predicted() != null);
     double cost = slope(medians, medians.stream().map(Median::measured).toList());
-    String noise = noise(medians, predicted);
+    String noise = noise(medians, predicted && !loaded);
     if (noise != null) {
       return new Headline(
           "What a further follower costs cannot be told from this run.",
           "NOISE: " + noise + REMEDY);
     }
     String sentence =
-        String.format(
-            Locale.ROOT, "Each further follower costs about %.2f ms at the median", inMs(cost));
+        "Each further follower costs about "
+            + Numbers.brief(inMs(cost))
+            + " ms at the median"
+            + (loaded ? " under load" : "");
     if (!predicted) {
       return new Headline(sentence + ".", null);
     }
@@ -98,7 +135,7 @@ public record Headline(String sentence, @Nullable String warning) {
     String part =
         Math.round(explained / 10) >= Math.round(cost / 10)
             ? "all of it"
-            : String.format(Locale.ROOT, "%.2f of it", inMs(explained));
+            : Numbers.brief(inMs(explained)) + " of it";
     return new Headline(sentence + "; the injected delay explains " + part + ".", null);
   }
 

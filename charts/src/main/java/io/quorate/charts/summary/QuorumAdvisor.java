@@ -3,6 +3,7 @@ package io.quorate.charts.summary;
 import io.quorate.charts.Numbers;
 import io.quorate.charts.Staleness;
 import io.quorate.charts.Sweep;
+import io.quorate.charts.Topology;
 import io.quorate.charts.model.StalenessPrediction;
 import io.quorate.charts.plot.Pictures;
 import java.util.ArrayList;
@@ -37,13 +38,7 @@ public final class QuorumAdvisor {
     this.requirements = requirements;
     this.followers = sweep.settings().followers();
     this.results =
-        Pictures.measured(sweep, lightest(sweep), Sweep.Operation.WRITE).stream()
-            .filter(result -> result.latency() != null && result.quorum() > 0)
-            .toList();
-  }
-
-  private static Sweep.Load lightest(Sweep sweep) {
-    return sweep.settings().mode() == Sweep.Mode.OPEN ? Sweep.Load.OPEN : Sweep.Load.LIGHT;
+        Pictures.lightestWrites(sweep).stream().filter(result -> result.quorum() > 0).toList();
   }
 
   /** The recommendation, or the requirement that must be relaxed, with the supporting figures. */
@@ -84,6 +79,7 @@ public final class QuorumAdvisor {
             + " and "
             + (local ? "local reads at any node" : "reads with consistency=confirmed"));
     lines.addAll(reasons(chosen, local));
+    lines.addAll(byLink(chosen.quorum()));
     return lines;
   }
 
@@ -186,6 +182,28 @@ public final class QuorumAdvisor {
                   ? ""
                   : "; confirmed reads miss none, and min_version lets a client read its own writes"
                       + " at any node"));
+    }
+    return lines;
+  }
+
+  /** With unequal links, how stale a local read is depends on the follower that serves it. */
+  private List<String> byLink(int quorum) {
+    Topology topology = sweep.settings().topology();
+    List<String> lines = new ArrayList<>();
+    if (topology.isUniform()) {
+      return lines;
+    }
+    StalenessPrediction prediction = StalenessPrediction.of(sweep.settings(), quorum);
+    Double allowed = requirements.staleShare();
+    for (Topology.Link link : topology.groups().keySet()) {
+      double share = prediction.staleShare(link);
+      lines.add(
+          "  local reads behind a link of "
+              + link.range()
+              + ": "
+              + Numbers.percent(share)
+              + " stale, predicted"
+              + (allowed != null && share <= allowed ? "; fresh enough" : ""));
     }
     return lines;
   }

@@ -90,9 +90,19 @@ class SweepFileTest {
         new Sweep.Latency(figure, figure, figure, figure, figure, figure),
         List.of(),
         1,
+        1,
+        null,
         true,
         "light-w1.hgrm",
         "light-w1");
+  }
+
+  @Test
+  void linksIntervalsAndReorderingAreReadAsTheyWereWritten() throws Exception {
+    Sweep sweep = Sweeps.withIntervals(Sweeps.twoContinents(), 0.02);
+    SweepFile.write(sweep, file);
+
+    assertThat(SweepFile.read(file)).isEqualTo(sweep);
   }
 
   @Test

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.quorate.charts.Sweeps;
+import io.quorate.charts.Topology;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +21,7 @@ class PredictionTest {
   @CsvSource({"1,250,216.5", "2,400,382", "3,550,550", "4,700,718", "5,850,883.5"})
   void predictionForFiveFollowersMatchesThePublishedMeanAndMedian(
       int quorum, double meanUs, double medianUs) {
-    Prediction prediction = new Prediction(quorum, 5, 100, 1000);
+    Prediction prediction = Sweeps.prediction(quorum, 5, 100, 1000);
     assertThat(prediction.mean()).isCloseTo(meanUs, within(1e-9));
     assertThat(prediction.quantile(0.5)).isCloseTo(medianUs, within(0.5));
   }
@@ -38,7 +41,7 @@ class PredictionTest {
         }
       }
       for (int quorum = 1; quorum <= followers; quorum++) {
-        assertAgrees(new Prediction(quorum, followers, 100, 1000), waits[quorum - 1], seed);
+        assertAgrees(Sweeps.prediction(quorum, followers, 100, 1000), waits[quorum - 1], seed);
       }
     }
   }
@@ -69,7 +72,7 @@ class PredictionTest {
             .doubles(DRAWS)
             .map(any -> random.doubles(5, 100, 1000).sorted().toArray()[2])
             .toArray();
-    assertThatThrownBy(() -> assertAgrees(new Prediction(2, 5, 100, 1000), waits, 7))
+    assertThatThrownBy(() -> assertAgrees(Sweeps.prediction(2, 5, 100, 1000), waits, 7))
         .isInstanceOf(AssertionError.class);
   }
 
@@ -77,9 +80,9 @@ class PredictionTest {
   void firstAndLastOfManyFollowersMatchTheirClosedForms() {
     for (int followers : new int[] {1, 2, 5, 40, 1000}) {
       for (double x : new double[] {0.001, 0.2, 0.5, 0.93, 0.9999}) {
-        assertThat(new Prediction(1, followers, 0, 1).cumulative(x))
+        assertThat(Sweeps.prediction(1, followers, 0, 1).cumulative(x))
             .isCloseTo(1 - Math.pow(1 - x, followers), within(1e-9));
-        assertThat(new Prediction(followers, followers, 0, 1).cumulative(x))
+        assertThat(Sweeps.prediction(followers, followers, 0, 1).cumulative(x))
             .isCloseTo(Math.pow(x, followers), within(1e-9));
       }
     }
@@ -88,7 +91,7 @@ class PredictionTest {
   @Test
   void quantileIsTheInverseOfTheDistribution() {
     for (int quorum = 1; quorum <= 9; quorum++) {
-      Prediction prediction = new Prediction(quorum, 9, 50, 3000);
+      Prediction prediction = Sweeps.prediction(quorum, 9, 50, 3000);
       for (double share = 0.001; share < 1; share += 0.037) {
         double us = prediction.quantile(share);
         assertThat(prediction.cumulative(us)).isCloseTo(share, within(1e-9));
@@ -100,7 +103,7 @@ class PredictionTest {
 
   @Test
   void constantDelayIsPredictedExactly() {
-    Prediction prediction = new Prediction(2, 3, 400, 400);
+    Prediction prediction = Sweeps.prediction(2, 3, 400, 400);
     assertThat(prediction.mean()).isEqualTo(400);
     assertThat(prediction.quantile(0.99)).isEqualTo(400);
     assertThat(prediction.cumulative(399.9)).isZero();
@@ -109,11 +112,46 @@ class PredictionTest {
 
   @Test
   void predictionRefusesAnImpossibleQuorumOrDelayRange() {
-    assertThatThrownBy(() -> new Prediction(0, 5, 0, 1))
+    assertThatThrownBy(() -> Sweeps.prediction(0, 5, 0, 1))
         .isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> new Prediction(6, 5, 0, 1))
+    assertThatThrownBy(() -> Sweeps.prediction(6, 5, 0, 1))
         .isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> new Prediction(1, 5, 2, 1))
+    assertThatThrownBy(() -> Sweeps.prediction(1, 5, 2, 1))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void predictionForUnequalLinksAgreesWithMonteCarlo() {
+    long seed = System.nanoTime();
+    Random random = new Random(seed);
+    List<Topology.Link> links =
+        List.of(
+            new Topology.Link(0.1, 0.4),
+            new Topology.Link(0.3, 1),
+            new Topology.Link(0, 0.9),
+            new Topology.Link(2, 2.5));
+    for (int quorum = 1; quorum <= links.size(); quorum++) {
+      double[] waits = new double[DRAWS];
+      for (int draw = 0; draw < DRAWS; draw++) {
+        double[] delays = new double[links.size()];
+        Arrays.setAll(
+            delays,
+            link -> 1000 * random.nextDouble(links.get(link).minMs(), links.get(link).maxMs()));
+        Arrays.sort(delays);
+        waits[draw] = delays[quorum - 1];
+      }
+      assertAgrees(new Prediction(quorum, links), waits, seed);
+    }
+  }
+
+  @Test
+  void constantDelaysOfUnequalLinksArePredictedExactly() {
+    Prediction prediction =
+        new Prediction(
+            2,
+            List.of(new Topology.Link(80, 80), new Topology.Link(1, 1), new Topology.Link(5, 5)));
+
+    assertThat(prediction.mean()).isCloseTo(5_000, within(1e-6));
+    assertThat(prediction.quantile(0.5)).isEqualTo(5_000);
   }
 }

@@ -23,8 +23,6 @@ class ResidualTest {
       if (residual.statistic() == Statistic.P99) {
         assertThat(residual.beyondBaseline()).isCloseTo(200, within(1e-6));
       }
-      assertThat(residual.low())
-          .isCloseTo(0.95 * residual.measured() - residual.predicted(), within(1e-6));
     }
   }
 
@@ -49,7 +47,7 @@ class ResidualTest {
     Sweep.Result none = Sweeps.atQuorumZero();
     assertThat(Residual.prediction(sweep, none)).isNull();
     assertThat(Residual.prediction(sweep, Sweeps.result(Sweep.Load.OPEN, Sweep.Delay.INJECTED, 2)))
-        .isEqualTo(new Prediction(2, 5, 100, 1000));
+        .isEqualTo(Sweeps.prediction(2, 5, 100, 1000));
   }
 
   @Test

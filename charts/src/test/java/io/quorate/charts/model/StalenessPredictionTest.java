@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.quorate.charts.Sweeps;
+import io.quorate.charts.Topology;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,8 @@ final class StalenessPredictionTest {
     for (int followers : new int[] {1, 3, 5}) {
       for (int quorum = 1; quorum <= followers; quorum++) {
         assertAgrees(
-            new StalenessPrediction(quorum, followers, WIDTH), drawn(random, quorum, followers));
+            new StalenessPrediction(quorum, Topology.uniform(followers, 0, WIDTH / 1000)),
+            drawn(random, quorum, followers));
       }
     }
   }
@@ -52,13 +55,17 @@ final class StalenessPredictionTest {
   @Test
   void monteCarloCheckRejectsThePredictionOfAnotherQuorum() {
     double[] times = drawn(new Random(7), 3, 5);
-    assertThatThrownBy(() -> assertAgrees(new StalenessPrediction(2, 5, WIDTH), times))
+    assertThatThrownBy(
+            () ->
+                assertAgrees(
+                    new StalenessPrediction(2, Topology.uniform(5, 0, WIDTH / 1000)), times))
         .isInstanceOf(AssertionError.class);
   }
 
   @Test
   void quantileIsTheInverseOfTheShare() {
-    StalenessPrediction prediction = new StalenessPrediction(2, 5, WIDTH);
+    StalenessPrediction prediction =
+        new StalenessPrediction(2, Topology.uniform(5, 0, WIDTH / 1000));
     assertThat(prediction.quantile(0.4)).isZero();
     for (double share : new double[] {0.5, 0.9, 0.99}) {
       assertThat(prediction.cumulative(prediction.quantile(share))).isCloseTo(share, within(1e-6));
@@ -67,9 +74,30 @@ final class StalenessPredictionTest {
 
   @Test
   void nobodyIsStaleOnceAllFollowersHaveConfirmed() {
-    StalenessPrediction all = new StalenessPrediction(5, 5, WIDTH);
+    StalenessPrediction all = new StalenessPrediction(5, Topology.uniform(5, 0, WIDTH / 1000));
     assertThat(all.staleShare()).isZero();
     assertThat(all.mean()).isZero();
     assertThat(all.quantile(0.99)).isZero();
+  }
+
+  @Test
+  void onlyTheFollowersOverseasAreStaleAfterANearbyQuorum() {
+    Topology topology = Sweeps.twoContinents();
+    StalenessPrediction prediction = new StalenessPrediction(2, topology);
+
+    assertThat(prediction.staleShare(topology.fastestFirst().get(0))).isZero();
+    assertThat(prediction.staleShare(topology.fastestFirst().get(4))).isCloseTo(1, within(1e-9));
+    assertThat(prediction.cumulative(70_000)).isCloseTo(0.4, within(1e-9));
+    // The later of two nearby followers takes 1.167 ms on average, and one overseas 80 ms.
+    assertThat(prediction.mean()).isCloseTo(0.6 * (80_000 - 1_166.7), within(1.0));
+    assertThat(prediction.quantile(0.7)).isCloseTo(80_000 - 1_166.7, within(5.0));
+  }
+
+  @Test
+  void followersWithTheSameConstantDelayAreEquallyLikelyToBeStale() {
+    Topology topology = Topology.uniform(4, 5, 5);
+
+    assertThat(new StalenessPrediction(1, topology).staleShare(topology.links().get(0)))
+        .isCloseTo(0.75, within(1e-3));
   }
 }

@@ -12,6 +12,7 @@ import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.model.Residual;
 import io.quorate.charts.plot.Caption;
 import io.quorate.charts.plot.Pictures;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,9 +53,10 @@ class ReportTest {
     assertThat(page)
         .containsSubsequence(
             "class=\"sentence\">Each further follower costs about ",
-            "<h2>Median</h2>",
+            "<h2>Median, ms</h2>",
             "<svg",
-            "<h2>99th percentile</h2>",
+            "<h2>Mean, ms</h2>",
+            "<h2>99th percentile, ms</h2>",
             "<h2>Throughput</h2>",
             "<h2>Do all replicas agree?</h2>",
             "<details>",
@@ -251,5 +253,22 @@ class ReportTest {
 
   private static String page(Sweep sweep) {
     return ReportPage.of(sweep, Pictures.of(sweep));
+  }
+
+  @Test
+  void pageShowsIntervalsTheMeanTheLinksAndWhatVersionsPrevent(@TempDir Path out)
+      throws IOException {
+    Report.write(Sweeps.withIntervals(Sweeps.twoContinents(), 0.11), out);
+
+    assertThat(Files.readString(out.resolve(Report.PAGE)))
+        .contains(
+            "class=\"interval\"",
+            "This run cannot tell w=4 from w=5.",
+            "Bars: 95 % confidence intervals.",
+            "76 to 84 ms on 3 links (two-continents, illustrative)",
+            "data on disk, fsync always",
+            "36,000 (72.0 %)",
+            "disagree with the leader on 7 keys");
+    assertThat(Files.readString(out.resolve(Report.COST))).contains("Median, ms", "Mean, ms");
   }
 }

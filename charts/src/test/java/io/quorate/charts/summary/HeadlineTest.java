@@ -2,8 +2,11 @@ package io.quorate.charts.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.charts.Sweeps;
+import io.quorate.charts.Topology;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** One sentence states what a follower costs, or that noise hides it. */
@@ -17,7 +20,7 @@ final class HeadlineTest {
       medians.add(
           new Headline.Median(at + 1, measured[at], predicted ? (Double) PREDICTED[at] : null));
     }
-    return Headline.of(medians);
+    return Headline.of(medians, false);
   }
 
   @Test
@@ -44,7 +47,7 @@ final class HeadlineTest {
   void smallDropWithAFixedDelayIsNotNoise() {
     List<Headline.Median> fixed =
         List.of(new Headline.Median(1, 5_300, 5_000.0), new Headline.Median(2, 5_290, 5_000.0));
-    assertThat(Headline.of(fixed).warning()).isNull();
+    assertThat(Headline.of(fixed, false).warning()).isNull();
   }
 
   @Test
@@ -55,5 +58,33 @@ final class HeadlineTest {
   @Test
   void singleQuorumGivesNoSummary() {
     assertThat(of(true, 300).lines()).isEmpty();
+  }
+
+  private static List<Headline.Median> medians(int... quorums) {
+    double[] measured = {1_000, 1_400, 79_400, 80_500, 82_000};
+    return IntStream.of(quorums)
+        .mapToObj(w -> new Headline.Median(w, measured[w - 1], null))
+        .toList();
+  }
+
+  @Test
+  void headlineNamesTheFirstQuorumThatNeedsASlowLink() {
+    Topology own =
+        new Topology(
+            null,
+            Sweeps.twoContinents().links().stream()
+                .map(link -> new Topology.Link(link.minMs(), link.maxMs()))
+                .toList());
+
+    assertThat(Headline.step(medians(1, 2, 3, 4, 5), Sweeps.twoContinents()))
+        .isEqualTo("w=3 is the first quorum that has to cross the ocean: +78.0 ms at the median.");
+    assertThat(Headline.step(medians(2, 3), own))
+        .startsWith("w=3 is the first quorum that has to wait for a link of 76 to 84 ms");
+  }
+
+  @Test
+  void headlineNamesNoStepThatWasNotMeasuredOrDoesNotExist() {
+    assertThat(Headline.step(medians(1, 3, 5), Sweeps.twoContinents())).isNull();
+    assertThat(Headline.step(medians(1, 2, 3), Topology.uniform(5, 5, 5))).isNull();
   }
 }

@@ -62,4 +62,15 @@ final class QuorumAdvisorTest {
   void toleratedLossMustLeaveAMajority() {
     assertThat(chosen(null, 3, null)).last().asString().startsWith("--lose 3 must be lowered");
   }
+
+  @Test
+  void adviceForUnequalLinksSaysWhereLocalReadsAreFresh() {
+    assertThat(
+            QuorumAdvisor.lines(
+                Sweeps.withIntervals(Sweeps.twoContinents(), 0.01),
+                new QuorumAdvisor.Requirements(null, 2, 0.01)))
+        .contains(
+            "  local reads behind a link of 0.5 to 1.5 ms: 0.0 % stale, predicted; fresh enough",
+            "  local reads behind a link of 76 to 84 ms: 100.0 % stale, predicted");
+  }
 }

@@ -62,6 +62,11 @@ final class SweepIT {
     assertThat(files(".svg")).isNotEmpty();
     assertResults(sweep.path("results"));
     assertCompletions(sweep.path("completions"));
+    for (JsonNode quorum : sweep.path("reordering").path("quorums")) {
+      assertThat(quorum.path("received").asInt()).as("%s", quorum).isEqualTo(2 * WRITES);
+      assertThat(quorum.path("out_of_order").asInt()).as("%s", quorum).isPositive();
+    }
+    assertThat(sweep.path("reordering").path("quorums")).hasSize(2);
     assertThat(sweep.path("links")).as("%s", sweep.path("links")).hasSize(2);
     NodeClient ended = new NodeClient(sweep.path("settings").path("leader").asText());
     assertThatThrownBy(ended::status).isInstanceOf(UncheckedIOException.class);
@@ -135,29 +140,6 @@ final class SweepIT {
   }
 
   @Test
-  void baselineRestoresTheDelayOfARunningCluster() throws Exception {
-    Cluster cluster =
-        nodes.processes(ClusterPlan.of(1).with("MIN_DELAY_MS", "0.2").with("MAX_DELAY_MS", "0.4"));
-
-    JarRun run =
-        JarRun.of(
-            Jars.LOADGEN,
-            Map.of(),
-            "--leader=" + cluster.leader().url(),
-            "--baseline",
-            "--rounds=2",
-            "--writes=50",
-            "--warmup-limit=0s",
-            "--out=" + out);
-
-    assertThat(run.exitStatus()).as(run.printed()).isZero();
-    assertThat(run.out()).contains("light no delay");
-    JsonNode status = cluster.leader().client().status();
-    assertThat(status.path("min_delay_ms").asDouble()).isEqualTo(0.2);
-    assertThat(status.path("max_delay_ms").asDouble()).isEqualTo(0.4);
-  }
-
-  @Test
   void nodesExitWhenTheirSweepIsKilled() throws Exception {
     Process sweep =
         Command.start(
@@ -190,7 +172,7 @@ final class SweepIT {
                     "--out=" + results)
                 .redirectErrorStream(true)
                 .redirectOutput(printed.toFile()));
-    Eventually.asserted(() -> assertThat(Files.readString(printed)).contains("of 60 s"));
+    Eventually.asserted(() -> assertThat(Files.readString(printed)).contains("light: block"));
     List<ProcessHandle> children = sweep.descendants().toList();
     assertThat(children).hasSize(3);
 
@@ -203,7 +185,7 @@ final class SweepIT {
     assertThat(Files.readString(printed)).contains("incomplete: stopped by the user");
     JsonNode partial = new ObjectMapper().readTree(results.resolve("sweep.json").toFile());
     assertThat(partial.path("complete").toString()).isEqualTo("false");
-    assertThat(partial.path("results")).hasSize(1);
+    assertThat(partial.path("results")).isNotEmpty();
     assertThat(partial.path("results").path(0).path("complete").toString()).isEqualTo("false");
     assertThat(partial.path("results").path(0).path("count").asInt()).isPositive();
     assertThat(results.resolve("report.html")).isNotEmptyFile();

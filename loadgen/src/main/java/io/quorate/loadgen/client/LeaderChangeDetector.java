@@ -33,4 +33,16 @@ public final class LeaderChangeDetector {
             + now.url()
             + " leads now";
   }
+
+  /**
+   * The node that leads now, after a bounded wait for an election; if none does, the one that was
+   * measured.
+   */
+  public NodeUrl currentLeader() {
+    try {
+      return search.find("leader", nodes).url();
+    } catch (CommandException noLeader) {
+      return measured.url();
+    }
+  }
 }

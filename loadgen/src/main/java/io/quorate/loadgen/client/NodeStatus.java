@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param incarnation identifies one run of the node's process
  * @param leader the leader that the node reports, or null
+ * @param fsync when the node fsyncs, {@code none} without a disk; null if it does not say
+ * @param minimumMode who chose the minimum write quorum: {@code fixed}, {@code automatic} or {@code
+ *     lowered}
  * @param followers as a leader lists them; empty on a follower
  * @param completions for each write quorum, how many writes each follower completed since the
  *     leadership began; empty if the node does not report it
@@ -25,6 +29,10 @@ public record NodeStatus(
     String transport,
     double minDelayMs,
     double maxDelayMs,
+    @Nullable String fsync,
+    long lastVersion,
+    int minWriteQuorum,
+    String minimumMode,
     List<Follower> followers,
     Map<Integer, Map<String, Long>> completions) {
 
@@ -38,6 +46,7 @@ public record NodeStatus(
       String id,
       NodeUrl url,
       String state,
+      long acknowledgedVersion,
       @Nullable DelayError delayError,
       @Nullable RoundTrip roundTrip) {
     boolean isStreaming() {
@@ -62,6 +71,22 @@ public record NodeStatus(
   /** How many writes of this quorum each follower completed; empty if that is not known. */
   public Map<String, Long> completions(int quorum) {
     return completions.getOrDefault(quorum, Map.of());
+  }
+
+  /** The smallest {@code w} above 0 that the leader accepts. */
+  public int smallestQuorum() {
+    return minimumMode.equals("fixed") ? minWriteQuorum : 1;
+  }
+
+  public int streamingFollowers() {
+    return (int) followers.stream().filter(Follower::isStreaming).count();
+  }
+
+  /** Whether every streaming follower has acknowledged all writes through this version. */
+  public boolean isReplicatedThrough(long version) {
+    return followers.stream()
+        .filter(Follower::isStreaming)
+        .allMatch(follower -> follower.acknowledgedVersion() >= version);
   }
 
   public boolean isLeader() {
@@ -98,6 +123,7 @@ public record NodeStatus(
     if (followers == null) {
       return null;
     }
+    JsonValue durability = object.getObject("durability");
     return new NodeStatus(
         id,
         incarnation,
@@ -106,6 +132,10 @@ public record NodeStatus(
         transport == null ? "unknown" : transport,
         minDelayMs,
         maxDelayMs,
+        durability == null ? null : durability.getString("fsync"),
+        Objects.requireNonNullElse(object.getLong("last_version"), 0L),
+        Objects.requireNonNullElse(object.getLong("min_write_quorum"), 1L).intValue(),
+        Objects.requireNonNullElse(object.getString("min_write_quorum_mode"), "fixed"),
         followers,
         completions(object));
   }
@@ -148,7 +178,13 @@ public record NodeStatus(
       DelayError error = delayError(each.getObject("injected_delay_error_us"));
       RoundTrip roundTrip = roundTrip(each.getObject("round_trip"));
       followers.add(
-          new Follower(id == null ? parsed.toString() : id, parsed, state, error, roundTrip));
+          new Follower(
+              id == null ? parsed.toString() : id,
+              parsed,
+              state,
+              Objects.requireNonNullElse(each.getLong("acknowledged_version"), 0L),
+              error,
+              roundTrip));
     }
     return followers;
   }

@@ -1,8 +1,9 @@
 package io.quorate.loadgen.client;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
-/** Reads the status of nodes that this process started. */
+/** Reads the status of nodes. */
 public final class StatusReader {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
   private static final int OK = 200;
@@ -33,9 +34,14 @@ public final class StatusReader {
 
   /** Whether a node reports the leader role, ready or not. */
   public boolean isLeader(NodeUrl node) {
-    Response response = client.execute(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
-    NodeStatus status = response.status() == OK ? NodeStatus.of(response.body()) : null;
+    NodeStatus status = status(node);
     return status != null && status.isLeader();
+  }
+
+  /** A node's status; null if it does not respond with one. */
+  public @Nullable NodeStatus status(NodeUrl node) {
+    Response response = client.execute(node, Request.get("/v1/status"), RESPONSE_TIMEOUT);
+    return response.status() == OK ? NodeStatus.of(response.body()) : null;
   }
 
   /** Whether a node reports that it is ready; a leader does once it is serving. */

@@ -23,6 +23,12 @@ final class ClosedLoop implements Pacer {
   /** Workers with a request in flight, or in a pause. */
   private int activeWorkers;
 
+  /** The workers that have sent a request and finished, and the sum of their working times. */
+  private int finishedWorkers;
+
+  private long workedNanos;
+
+  private boolean started;
   private boolean ending;
   private @Nullable String cutShort;
 
@@ -37,6 +43,7 @@ final class ClosedLoop implements Pacer {
     startNanos = traffic.nanoTime();
     activeWorkers = workers.size();
     workers.forEach(this::next);
+    started = true;
   }
 
   private void next(Worker worker) {
@@ -49,9 +56,16 @@ final class ClosedLoop implements Pacer {
       worker.send(Worker.WHEN_SENT);
       return;
     }
+    if (started) {
+      finishedWorkers++;
+      workedNanos += nowNanos - startNanos;
+    }
     activeWorkers--;
     if (activeWorkers == 0) {
-      done.complete(new RunResult((nowNanos - startNanos) / 1e9, null, cutShort));
+      // Workers idle while the last requests complete. Counting that time would understate the
+      // throughput of a short run.
+      done.complete(
+          new RunResult(workedNanos / 1e9 / Math.max(1, finishedWorkers), null, cutShort));
     }
   }
 

@@ -17,7 +17,10 @@ final class LoadRequests {
   private final byte[][] keyNames;
 
   /** What follows the key of a write: up to the length of the value. */
-  private final byte[] afterPutKey;
+  private byte[] afterPutKey;
+
+  /** The same without the quorum. */
+  private final String afterQuorum;
 
   /** For each node, what follows the key of a read. */
   private final byte[][] afterGetKey;
@@ -32,27 +35,32 @@ final class LoadRequests {
    * @param timeout how long the leader may take to confirm a write
    */
   LoadRequests(
-      List<NodeUrl> nodes, String fields, int keys, @Nullable Integer quorum, Duration timeout) {
-    keyNames = new byte[keys][];
-    for (int key = 0; key < keys; key++) {
-      keyNames[key] = ascii(Workload.keyName(key));
+      List<NodeUrl> nodes,
+      String fields,
+      Workload workload,
+      @Nullable Integer quorum,
+      Duration timeout) {
+    keyNames = new byte[workload.keys().keys()][];
+    for (int key = 0; key < keyNames.length; key++) {
+      keyNames[key] = ascii(workload.keyName(key));
     }
-    String w = quorum == null ? "" : "w=" + quorum + "&";
-    afterPutKey =
-        ascii(
-            "?"
-                + w
-                + "timeout="
-                + timeout.toMillis()
-                + "ms HTTP/1.1\r\n"
-                + fields
-                + "host: "
-                + nodes.get(0).authority()
-                + "\r\ncontent-length: ");
+    afterQuorum =
+        "timeout="
+            + timeout.toMillis()
+            + "ms HTTP/1.1\r\n"
+            + fields
+            + "host: "
+            + nodes.get(0).authority()
+            + "\r\ncontent-length: ";
+    afterPutKey = ascii((quorum == null ? "?" : "?w=" + quorum + "&") + afterQuorum);
     afterGetKey =
         nodes.stream()
             .map(node -> ascii(" HTTP/1.1\r\n" + fields + "host: " + node.authority() + "\r\n\r\n"))
             .toArray(byte[][]::new);
+  }
+
+  void setQuorum(int quorum) {
+    afterPutKey = ascii("?w=" + quorum + "&" + afterQuorum);
   }
 
   private static byte[] ascii(String text) {

@@ -4,8 +4,10 @@ import io.quorate.charts.Sweep;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Random;
 
 /**
  * One pass of a sweep: a load on one quorum.
@@ -15,28 +17,32 @@ import java.util.Locale;
  */
 public record Pass(Sweep.Load load, Sweep.Delay delay, int quorum, int round) {
   /**
-   * All passes in their order. Every round goes through all quorums, every second round backwards,
-   * so that a machine that becomes slower does not distort a single quorum. A baseline directly
-   * follows the pass that it belongs to.
+   * The passes of one load and round, by quorum, each followed by its baseline.
    *
-   * @param loads of the passes with the cluster's own injected delay
+   * @param baseline whether loads that have a prediction are also measured without delay
    */
-  public static List<Pass> all(
-      Collection<Sweep.Load> loads, Collection<Integer> quorums, int rounds, boolean baseline) {
-    List<Integer> order = new ArrayList<>(quorums);
+  public static List<Pass> of(
+      Sweep.Load load, Collection<Integer> quorums, int round, boolean baseline) {
     List<Pass> passes = new ArrayList<>();
-    for (int round = 1; round <= rounds; round++) {
-      for (int quorum : order) {
-        for (Sweep.Load load : loads) {
-          passes.add(new Pass(load, Sweep.Delay.INJECTED, quorum, round));
-          if (baseline && isPredicted(load)) {
-            passes.add(new Pass(load, Sweep.Delay.NONE, quorum, round));
-          }
-        }
+    for (int quorum : quorums) {
+      passes.add(new Pass(load, Sweep.Delay.INJECTED, quorum, round));
+      if (baseline && isPredicted(load)) {
+        passes.add(new Pass(load, Sweep.Delay.NONE, quorum, round));
       }
-      Collections.reverse(order);
     }
     return passes;
+  }
+
+  /**
+   * The passes in a random order, for one block each. Those with the same delay stay together, so
+   * that the delay changes rarely.
+   */
+  public static List<Pass> shuffled(List<Pass> passes, Random random) {
+    List<Pass> order = new ArrayList<>(passes);
+    Collections.shuffle(order, random);
+    Sweep.Delay first = order.get(0).delay();
+    order.sort(Comparator.comparing(pass -> pass.delay() != first));
+    return order;
   }
 
   /** Only loads with a prediction need a baseline: a loaded pass measures its own queues. */

@@ -23,4 +23,18 @@ public record Quota(long writes, long nanos) {
   boolean isUsedUp(long writesBegun, long elapsedNanos) {
     return writesBegun >= writes || elapsedNanos >= nanos;
   }
+
+  /** One of {@code parts} nearly equal parts that add up to this quota. */
+  public Quota part(int index, int parts) {
+    return new Quota(part(writes, index, parts), part(nanos, index, parts));
+  }
+
+  private static long part(long whole, int index, int parts) {
+    return whole == Long.MAX_VALUE ? whole : whole / parts + (index < whole % parts ? 1 : 0);
+  }
+
+  /** Whether the length is a number of writes, not a time. */
+  public boolean isCounted() {
+    return writes != Long.MAX_VALUE;
+  }
 }

@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +23,9 @@ public final class RunMonitor {
   private final Supplier<@Nullable String> clusterFailure;
   private final Supplier<@Nullable String> leaderChange;
   private final Duration stallTimeout;
+
+  /** How long the runs since the last success took: each may be shorter than the stall timeout. */
+  private long failedRunsNanos;
 
   /**
    * @param clusterFailure why the cluster cannot continue, or null
@@ -48,19 +50,17 @@ public final class RunMonitor {
    * Waits for a run.
    *
    * @param line the progress line, given the seconds since the start
-   * @param enough polled; once it is true, {@code end} is called
    * @return why the run did not finish, or null if it did
    */
   public @Nullable String await(
       CompletableFuture<RunResult> run,
       PassRecording recording,
       String label,
-      Function<Double, String> line,
-      BooleanSupplier enough,
-      Runnable end) {
+      Function<Double, String> line) {
     long startNanos = System.nanoTime();
     StallTimer stall = new StallTimer(recording, startNanos);
-    boolean ending = false;
+    long succeededBefore = recording.count();
+
     long leaderPolledNanos = startNanos;
     while (!isDone(run)) {
       long nowNanos = System.nanoTime();
@@ -75,15 +75,15 @@ public final class RunMonitor {
           return change;
         }
       }
-      if (stall.stalledNanos(nowNanos) > stallTimeout.toNanos()) {
+      long earlierNanos = recording.count() == succeededBefore ? failedRunsNanos : 0;
+      if (earlierNanos + stall.stalledNanos(nowNanos) > stallTimeout.toNanos()) {
         return label + ": no request succeeded for " + stallTimeout.toSeconds() + " s";
       }
-      if (!ending && enough.getAsBoolean()) {
-        ending = true;
-        end.run();
-      }
+
       progress.update(() -> line.apply((nowNanos - startNanos) / 1e9));
     }
+    boolean allFailed = recording.failed() > 0 && recording.count() == succeededBefore;
+    failedRunsNanos = allFailed ? failedRunsNanos + System.nanoTime() - startNanos : 0;
     String change = recording.failed() > 0 ? leaderChange.get() : null;
     return change == null ? run.join().cutShort() : change;
   }

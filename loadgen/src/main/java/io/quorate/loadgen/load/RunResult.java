@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a run of a load ended.
  *
- * @param seconds from the first request, or the start of the schedule, to the last response
+ * @param seconds closed loop: from the first request to each worker's last response, on average;
+ *     open loop: from the start of the schedule to the last response
  * @param rateReached according to {@link RateCheck}; null for a closed loop
  * @param cutShort why it ended before its quota was used up, or null if it did not
  */

@@ -93,7 +93,7 @@ public final class StalenessLoad implements AutoCloseable {
     }
     begun++;
     long number = log.begin();
-    String key = Workload.keyName(log.workload().key(number));
+    String key = log.workload().keyName(log.workload().key(number));
     byte[] value = log.workload().value(number);
     Request request = new Request("PUT /v1/kv/" + key + putSuffix + value.length + "\r\n", value);
     recording.writes().sent();

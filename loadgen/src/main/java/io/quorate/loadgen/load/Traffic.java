@@ -77,13 +77,17 @@ public final class Traffic implements AutoCloseable {
     nodes.addAll(config.followers());
     Workload workload = log.workload();
     requests =
-        new LoadRequests(
-            nodes, client.headers(), workload.keys().keys(), config.quorum(), config.timeout());
+        new LoadRequests(nodes, client.headers(), workload, config.quorum(), config.timeout());
     random = new SplittableRandom(workload.seed() ^ READS_SALT);
     workers =
         IntStream.range(0, config.workers())
             .mapToObj(each -> new Worker(this, nodes.size()))
             .toList();
+  }
+
+  /** Changes the {@code w} of the writes of the following runs. Thread-safe. */
+  public void setQuorum(int quorum) {
+    client.loop().execute(() -> requests.setQuorum(quorum));
   }
 
   /** Each worker sends its next request when the previous one has completed. */

@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
  *   +--------------------------+-----------------------------+
  * </pre>
  *
+ * @param prefix of the keys' names
  * @param keys how often each key is written to, by the writes after the first ones
  * @param minValueBytes minimum length of a value, at least {@link #MIN_VALUE_BYTES}
  * @param maxValueBytes maximum length of a value; all lengths between are equally likely
@@ -20,16 +21,25 @@ import java.util.SplittableRandom;
  *     is something to read
  */
 public record Workload(
-    long seed, KeyChooser keys, int minValueBytes, int maxValueBytes, int first) {
+    long seed, String prefix, KeyChooser keys, int minValueBytes, int maxValueBytes, int first) {
   /** Every value starts with the number of its write. */
   public static final int MIN_VALUE_BYTES = Long.BYTES;
 
   /** Sentinel for "no write". */
   static final long NO_NUMBER = -1;
 
-  private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
-  private static final String KEY_PREFIX = "key-";
+  static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
+  static final String KEY_PREFIX = "key-";
   private static final int MIN_KEY_DIGITS = 4;
+
+  /** A workload on the keys {@code key-0000} and so on. */
+  public Workload(long seed, KeyChooser keys, int minValueBytes, int maxValueBytes, int first) {
+    this(seed, KEY_PREFIX, keys, minValueBytes, maxValueBytes, first);
+  }
+
+  Workload withPrefix(String other) {
+    return new Workload(seed, other, keys, minValueBytes, maxValueBytes, first);
+  }
 
   /** Writes of one length to equally popular keys, without first writes. */
   public static Workload uniform(long seed, int keys, int valueBytes) {
@@ -49,6 +59,10 @@ public record Workload(
         minValueBytes == maxValueBytes
             ? minValueBytes
             : random.nextInt(minValueBytes, maxValueBytes + 1);
+    return value(number, length, random);
+  }
+
+  static byte[] value(long number, int length, SplittableRandom random) {
     ByteBuffer value = ByteBuffer.allocate(length).putLong(number);
     while (value.remaining() >= Long.BYTES) {
       value.putLong(random.nextLong());
@@ -64,9 +78,9 @@ public record Workload(
     return value.length < Long.BYTES ? NO_NUMBER : ByteBuffer.wrap(value).getLong();
   }
 
-  public static String keyName(int key) {
+  public String keyName(int key) {
     String digits = Integer.toString(key);
-    return KEY_PREFIX + "0".repeat(Math.max(0, MIN_KEY_DIGITS - digits.length())) + digits;
+    return prefix + "0".repeat(Math.max(0, MIN_KEY_DIGITS - digits.length())) + digits;
   }
 
   private SplittableRandom random(long number) {

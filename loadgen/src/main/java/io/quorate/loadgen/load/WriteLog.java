@@ -48,7 +48,7 @@ public final class WriteLog {
     Arrays.fill(newestNumber, Workload.NO_NUMBER);
   }
 
-  Workload workload() {
+  public Workload workload() {
     return workload;
   }
 

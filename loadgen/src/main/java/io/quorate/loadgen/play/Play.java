@@ -1,11 +1,14 @@
 package io.quorate.loadgen.play;
 
+import io.quorate.charts.Topology;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.cluster.ScratchDirectory;
+import io.quorate.loadgen.cluster.TopologyKeeper;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -28,21 +31,25 @@ public final class Play {
    * @param port of the page
    * @return the exit status
    */
-  public static int run(int followers, int port, boolean opensBrowser, CommandContext context)
+  public static int run(Topology topology, int port, boolean opensBrowser, CommandContext context)
       throws CommandException {
     Path scratch = scratch();
     LocalCluster.Config config =
         new LocalCluster.Config(
-            followers,
+            topology.followers(),
             null,
-            DelayRange.of(null, null),
-            firstOfFree(followers + 1),
+            DelayRange.of(topology),
+            firstOfFree(topology.followers() + 1),
             scratch.resolve("output"),
             Map.of("FOLLOWER_WRITES", "forward", "TEST_DOOR", "true"),
             scratch.resolve("data"));
     try (HttpClient client = new HttpClient();
         LocalCluster cluster = LocalCluster.start(config, client, context)) {
+      context.out().println("warming up the nodes");
+      PlayWarmUp.run(cluster, config.delays(), client, context.stop());
       Playground playground = new Playground(cluster, client);
+      TopologyKeeper.apply(cluster, topology, client, context.stop())
+          .keep(playground::runningNodes);
       SessionChecker checker = new SessionChecker(playground::forced);
       try (PlayClients clients = new PlayClients(client, playground, checker::round);
           PlayServer server = serve(port, playground, checker)) {
@@ -131,7 +138,7 @@ public final class Play {
 
   private static void delete(Path directory) {
     try {
-      Playground.delete(directory);
+      ScratchDirectory.delete(directory);
     } catch (CommandException undeleted) {
       System.err.println(undeleted.getMessage());
     }

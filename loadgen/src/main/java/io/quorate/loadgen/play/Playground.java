@@ -6,10 +6,9 @@ import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Request;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
+import io.quorate.loadgen.cluster.ScratchDirectory;
 import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes of a local cluster, and the faults injected into them. Thread-safe. */
@@ -161,7 +159,8 @@ final class Playground {
       case "empty" -> {
         node.kill();
         paused.remove(name);
-        delete(Path.of(Objects.requireNonNull(cluster.variables(node).get("DATA_DIR"))));
+        ScratchDirectory.delete(
+            Path.of(Objects.requireNonNull(cluster.variables(node).get("DATA_DIR"))));
         cluster.restart(node);
       }
       default -> {
@@ -177,17 +176,6 @@ final class Playground {
       Launcher.signal(signal, node.pid());
     } catch (IOException failed) {
       throw CommandException.failed("this machine cannot pause a process: " + failed.getMessage());
-    }
-  }
-
-  /** Deletes a directory recursively. */
-  static void delete(Path directory) throws CommandException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    } catch (IOException | UncheckedIOException failed) {
-      throw CommandException.failed("cannot delete " + directory + ": " + failed);
     }
   }
 

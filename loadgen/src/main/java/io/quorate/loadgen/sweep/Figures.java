@@ -1,5 +1,6 @@
 package io.quorate.loadgen.sweep;
 
+import io.quorate.charts.Interval;
 import io.quorate.charts.Sweep;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,18 +35,20 @@ public record Figures(double mean, double p50, double p90, double p99, double p9
   }
 
   /** All rounds together, with the lowest and the highest; null without any latency. */
-  static Sweep.@Nullable Latency latency(Histogram nanos, List<Figures> rounds) {
+  static Sweep.@Nullable Latency latency(
+      Histogram nanos, List<Figures> rounds, List<Block> blocks) {
     if (nanos.getTotalCount() == 0) {
       return null;
     }
     Figures all = of(nanos);
+    Confidence confidence = new Confidence(blocks, nanos);
     return new Sweep.Latency(
-        figure(all, rounds, Figures::mean, nanos.getTotalCount()),
-        figure(all, rounds, Figures::p50, beyond(nanos, 50)),
-        figure(all, rounds, Figures::p90, beyond(nanos, 90)),
-        figure(all, rounds, Figures::p99, beyond(nanos, 99)),
-        figure(all, rounds, Figures::p999, beyond(nanos, 99.9)),
-        figure(all, rounds, Figures::max, 0));
+        figure(all, rounds, Figures::mean, nanos.getTotalCount(), confidence.ofMean()),
+        figure(all, rounds, Figures::p50, beyond(nanos, 50), confidence.ofPercentile(50)),
+        figure(all, rounds, Figures::p90, beyond(nanos, 90), confidence.ofPercentile(90)),
+        figure(all, rounds, Figures::p99, beyond(nanos, 99), confidence.ofPercentile(99)),
+        figure(all, rounds, Figures::p999, beyond(nanos, 99.9), confidence.ofPercentile(99.9)),
+        figure(all, rounds, Figures::max, 0, null));
   }
 
   /** Whether too few samples lie beyond the percentile to rely on it. */
@@ -70,13 +73,18 @@ public record Figures(double mean, double p50, double p90, double p99, double p9
   }
 
   private static Sweep.Figure figure(
-      Figures all, List<Figures> rounds, ToDoubleFunction<Figures> figure, long beyond) {
+      Figures all,
+      List<Figures> rounds,
+      ToDoubleFunction<Figures> figure,
+      long beyond,
+      @Nullable Interval interval) {
     boolean several = rounds.size() > 1;
     return new Sweep.Figure(
         figure.applyAsDouble(all),
         beyond,
         several ? rounds.stream().mapToDouble(figure).min().orElseThrow() : null,
-        several ? rounds.stream().mapToDouble(figure).max().orElseThrow() : null);
+        several ? rounds.stream().mapToDouble(figure).max().orElseThrow() : null,
+        interval);
   }
 
   /** The distribution at percentiles that become denser towards the tail, below 100. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The {@code .hlog} of a sweep: one line for each operation of each round of each pass, tagged with
  * the name of the result that it belongs to. Histograms are in nanoseconds; the maximum next to
  * each is in milliseconds, as HdrHistogram's own tools expect. Each line is in the file before the
- * next pass begins.
+ * next load begins.
  */
 final class HistogramLog implements AutoCloseable {
   private final Path file;

@@ -3,91 +3,88 @@ package io.quorate.loadgen.sweep;
 import io.quorate.charts.Sweep;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Request;
-import io.quorate.loadgen.client.Response;
-import io.quorate.loadgen.cluster.DelayRange;
+import io.quorate.loadgen.cluster.LinkDelays;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The delay that the leader injects: that of its own configuration, or none for a baseline. A
+ * The delay that the leader injects: that of its own configuration, or another for a while. A
  * caller that changes the delay must call {@link #restore} afterwards.
  */
 final class InjectedDelay {
-  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
+
   private static final int ATTEMPTS = 3;
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   private final HttpClient client;
   private final NodeUrl leader;
-  private final DelayRange injected;
+  private final LinkDelays own;
+  private final Supplier<NodeUrl> currentLeader;
 
   /**
-   * Whether the leader may inject another delay than its own; only a 200 to restoring it clears
-   * this.
+   * The delays that the leader has confirmed; null after a change that may or may not have been
+   * applied.
    */
-  private boolean altered;
+  private @Nullable LinkDelays current;
 
-  /** Whether the leader has confirmed that it injects none. */
-  private boolean none;
+  /** The node that the last attempt to restore the delay was sent to. */
+  private NodeUrl restoredAt;
 
   /**
-   * @param injected the leader's own delay, which {@link #restore} sets again
+   * @param own the leader's own delays, which {@link #restore} sets again
+   * @param currentLeader finds the node that leads now
    */
-  InjectedDelay(HttpClient client, NodeUrl leader, DelayRange injected) {
+  InjectedDelay(
+      HttpClient client, NodeUrl leader, LinkDelays own, Supplier<NodeUrl> currentLeader) {
     this.client = client;
     this.leader = leader;
-    this.injected = injected;
+    this.own = own;
+    this.currentLeader = currentLeader;
+    this.current = own;
+    this.restoredAt = leader;
   }
 
-  /** Makes the leader inject this delay. Returns why that failed, or null. */
+  /** Makes the leader inject its own delay, or none. Returns why that failed, or null. */
   @Nullable String set(Sweep.Delay wanted) {
-    return switch (wanted) {
-      case INJECTED -> restore();
-      case NONE -> none ? null : setNone();
-    };
+    return wanted == Sweep.Delay.INJECTED ? restore() : set(LinkDelays.NONE);
   }
 
-  private @Nullable String setNone() {
-    // Even if the response is lost, the change may have been applied.
-    altered = true;
-    String failure = patch(new DelayRange(0, 0));
-    none = failure == null;
+  /** Makes the leader inject these delays. Returns why that failed, or null. */
+  @Nullable String set(LinkDelays wanted) {
+    String failure = wanted.equals(current) ? null : wanted.apply(client, leader);
+    current = failure == null ? wanted : null;
     return failure;
   }
 
-  /** Restores the leader's own delay, in a few attempts. Returns why that failed, or null. */
+  /**
+   * Restores the cluster's own delay, in a few attempts, even if the leader has changed. Returns
+   * why that failed, or null.
+   */
   @Nullable String restore() {
-    String failure = altered ? patch(injected) : null;
+    String failure = set(own);
     for (int attempt = 1; failure != null && attempt < ATTEMPTS; attempt++) {
       LockSupport.parkNanos(PAUSE.toNanos());
-      failure = patch(injected);
+      restoredAt = currentLeader.get();
+      failure = restored().apply(client, restoredAt);
     }
-    altered = failure != null;
-    none = false;
+    current = failure == null ? own : null;
     return failure;
+  }
+
+  /** A new leader inherits the common delay only. */
+  private LinkDelays restored() {
+    return restoredAt.equals(leader) ? own : new LinkDelays(own.common(), Map.of());
   }
 
   /** The command that a person can type to restore the delay. */
   String restoreCommand() {
     return "curl -X PATCH -H 'Content-Type: application/json' -d '"
-        + json(injected)
+        + restored().json().replace("'", "'\\''")
         + "' "
-        + leader
+        + restoredAt
         + "/v1/config";
-  }
-
-  private @Nullable String patch(DelayRange delays) {
-    String json = json(delays);
-    Response response =
-        client.execute(leader, Request.patchJson("/v1/config", json), RESPONSE_TIMEOUT);
-    return response.status() == Response.OK
-        ? null
-        : "PATCH /v1/config " + json + " of " + leader + ": " + response.describe();
-  }
-
-  private static String json(DelayRange delays) {
-    return "{\"min_delay_ms\":" + delays.minMs() + ",\"max_delay_ms\":" + delays.maxMs() + "}";
   }
 }

@@ -1,25 +1,40 @@
 package io.quorate.loadgen.sweep;
 
+import io.quorate.charts.Sweep;
 import io.quorate.loadgen.load.Pass;
-import io.quorate.loadgen.load.PassRecording;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one pass measured.
+ * What the blocks of one pass have measured.
  *
+ * @param late how late the generator itself sent
  * @param rateReached null for a closed loop
- * @param cutShort why the pass ended early, or null if it did not
- * @param startedMillis when the measured part began, by the wall clock
+ * @param complete whether all blocks ran to their end
+ * @param startedMillis when the first block began, by the wall clock
  */
-public record PassOutcome(
+record PassOutcome(
     Pass pass,
-    PassRecording recording,
-    double seconds,
+    Measured writes,
+    Measured reads,
+    Block late,
     @Nullable Boolean rateReached,
-    @Nullable String cutShort,
+    boolean complete,
     long startedMillis) {
 
-  boolean isComplete() {
-    return cutShort == null;
+  /** The requests of one operation. */
+  record Measured(List<Block> blocks, long errors) {
+
+    boolean isEmpty() {
+      return errors == 0 && blocks.stream().allMatch(block -> block.count() == 0);
+    }
+
+    double seconds() {
+      return blocks.stream().mapToDouble(Block::seconds).sum();
+    }
+  }
+
+  Measured of(Sweep.Operation operation) {
+    return operation == Sweep.Operation.WRITE ? writes : reads;
   }
 }

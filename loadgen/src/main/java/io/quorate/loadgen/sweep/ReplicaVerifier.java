@@ -9,7 +9,6 @@ import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.Request;
 import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.StopSignal;
-import io.quorate.loadgen.load.Workload;
 import io.quorate.loadgen.load.WriteLog;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -167,8 +166,8 @@ public final class ReplicaVerifier {
     return compared;
   }
 
-  private static String target(int key) {
-    return "/v1/kv/" + Workload.keyName(key) + "?consistency=local";
+  private String target(int key) {
+    return "/v1/kv/" + log.workload().keyName(key) + "?consistency=local";
   }
 
   /** Compares one key. True if every node could be read, whatever the comparison found. */
@@ -186,7 +185,7 @@ public final class ReplicaVerifier {
               "has " + describe(response) + " where " + nodes.get(0) + " has " + describe(first);
         }
         if (mismatch != null) {
-          problem(nodes.get(node) + ": " + Workload.keyName(key) + " " + mismatch);
+          problem(nodes.get(node) + ": " + log.workload().keyName(key) + " " + mismatch);
         }
         continue;
       }
@@ -196,7 +195,7 @@ public final class ReplicaVerifier {
         problem(
             nodes.get(node)
                 + ": cannot read "
-                + Workload.keyName(key)
+                + log.workload().keyName(key)
                 + ": "
                 + response.describe());
       }

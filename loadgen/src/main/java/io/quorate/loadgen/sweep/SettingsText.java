@@ -12,18 +12,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the settings of a sweep for its files and for the terminal. */
-public final class SettingsText {
+final class SettingsText {
   private SettingsText() {}
 
-  public static Sweep.Settings of(SweepSettings requested, NodeUrl leader, NodeStatus status) {
+  static Sweep.Settings of(SweepPlan plan, NodeUrl leader, NodeStatus status) {
+    SweepSettings requested = plan.settings();
     Quota quota = requested.quota();
     Workload workload = requested.workload();
-    boolean counted = quota.writes() != Long.MAX_VALUE;
+    boolean counted = quota.isCounted();
     return new Sweep.Settings(
         leader.toString(),
-        status.followers().size(),
-        status.minDelayMs(),
-        status.maxDelayMs(),
+        plan.topology(),
+        status.fsync(),
         requested.mode(),
         requested.connections(),
         requested.rate(),
@@ -37,7 +37,7 @@ public final class SettingsText {
         workload.maxValueBytes(),
         counted ? (Long) quota.writes() : null,
         counted ? null : (Double) (quota.nanos() / 1e9),
-        requested.warmup(),
+        requested.describeWarmup(),
         requested.rounds(),
         requested.timeout().toMillis(),
         workload.seed());
@@ -48,7 +48,7 @@ public final class SettingsText {
    *
    * @param own whether the nodes run from the same jar as this code
    */
-  public static Sweep.Machine machine(NodeStatus status, boolean own) {
+  static Sweep.Machine machine(NodeStatus status, boolean own) {
     String version = version();
     return new Sweep.Machine(
         System.getProperty("os.name") + " " + System.getProperty("os.arch"),
@@ -64,10 +64,12 @@ public final class SettingsText {
   }
 
   /** The load in two lines. */
-  static List<String> load(Sweep.Settings settings) {
+  static List<String> load(Sweep.Settings settings, boolean quick) {
     String loop =
         settings.rate() == null
-            ? "closed loops of 1 and " + settings.connections() + " connections"
+            ? (quick ? "a closed loop of " : "closed loops of 1 and ")
+                + settings.connections()
+                + " connections"
             : String.format(
                 Locale.ROOT,
                 "open loop, %s/s, %s arrivals, at most %d connections",

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
 
 /**
  * The files of one sweep: what {@link Report} writes, an {@code .hgrm} for each result, one {@code
@@ -77,15 +78,16 @@ public final class SweepDirectory implements AutoCloseable {
     return path.resolve("nodes");
   }
 
-  /** Adds the latest round of a result to the log and to the result's percentiles. */
-  void write(SweepResults.Merged result, PassOutcome outcome) throws CommandException {
-    Path file = path.resolve(histogramFile(result.name()));
+  /** Adds a round of a result to the log, and writes the percentiles of all its rounds. */
+  void write(PassOutcome round, Sweep.Operation operation, Histogram total)
+      throws CommandException {
+    String name = SweepResults.name(round.pass(), operation);
+    PassOutcome.Measured measured = round.of(operation);
+    Path file = path.resolve(histogramFile(name));
     try (PrintStream out =
         new PrintStream(Files.newOutputStream(file), false, StandardCharsets.UTF_8)) {
-      result
-          .total()
-          .outputPercentileDistribution(out, TICKS_PER_HALF_DISTANCE, NANOS_PER_MILLISECOND);
-      log.add(result.name(), result.lastRound(), outcome.startedMillis(), outcome.seconds());
+      total.outputPercentileDistribution(out, TICKS_PER_HALF_DISTANCE, NANOS_PER_MILLISECOND);
+      log.add(name, Block.merge(measured.blocks()), round.startedMillis(), measured.seconds());
     } catch (IOException failed) {
       throw cannotWrite(file, failed);
     }

@@ -2,23 +2,26 @@ package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Staleness;
 import io.quorate.charts.Sweep;
+import io.quorate.charts.plot.Caption;
 import io.quorate.charts.summary.Headline;
+import io.quorate.charts.summary.Overlaps;
+import io.quorate.charts.summary.ReorderingTable;
 import io.quorate.charts.summary.ResidualTable;
 import io.quorate.charts.summary.StalenessTable;
 import io.quorate.loadgen.client.CommandException;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports one sweep on the terminal and in files. Every pass rewrites the sweep's file, which is
- * marked as incomplete until the end, so the results survive if our process is killed.
+ * Reports one sweep on the terminal and in files. The sweep's file is rewritten from time to time,
+ * and marked as incomplete until the end, so the results survive if our process is killed.
  */
-public final class SweepReport {
+final class SweepReport {
   private final PrintStream out;
   private final SweepDirectory directory;
   private final List<String> command;
@@ -26,55 +29,67 @@ public final class SweepReport {
   private final Sweep.Machine machine;
   private final SweepResults results;
   private final String startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-  private final CompletionTracker completers;
+  private final SweepPlan plan;
+  private final LeaderObserver observer;
 
   /**
    * @param command the command line
-   * @param completers what the leader reports of the measured writes
    */
-  public SweepReport(
+  SweepReport(
       PrintStream out,
       SweepDirectory directory,
       List<String> command,
-      Sweep.Settings settings,
-      Sweep.Machine machine,
-      SweepResults results,
-      CompletionTracker completers) {
+      SweepPlan plan,
+      SweepTarget target,
+      LeaderObserver observer) {
     this.out = out;
     this.directory = directory;
     this.command = command;
-    this.settings = settings;
-    this.machine = machine;
-    this.results = results;
-    this.completers = completers;
+    this.plan = plan;
+    this.settings = SettingsText.of(plan, target.leader().url(), target.leader().status());
+    this.machine = SettingsText.machine(target.leader().status(), target.ownCluster() != null);
+    this.results = new SweepResults(plan.settings());
+    this.observer = observer;
   }
 
   /** Prints what is about to be measured. */
-  public void printHeader(Set<Integer> quorums, boolean baseline) {
+  void printHeader() {
+    out.println(
+        "leader "
+            + settings.leader()
+            + ", "
+            + settings.followers()
+            + " followers"
+            + (settings.fsync() == null ? "" : ", " + Caption.storage(settings)));
+    out.println("injected delay " + settings.topology().describe());
+    SettingsText.load(settings, plan.settings().quick()).forEach(out::println);
     out.printf(
         Locale.ROOT,
-        "leader %s, %d followers, injected delay %s to %s ms%n",
-        settings.leader(),
-        settings.followers(),
-        settings.minDelayMs(),
-        settings.maxDelayMs());
-    SettingsText.load(settings).forEach(out::println);
-    out.printf(
-        Locale.ROOT,
-        "write quorums %s, %s a pass, %s%s, seed %d%n",
-        quorums,
+        "write quorums %s, interleaved, %s a pass, %s%s, seed %d%n",
+        plan.quorums(),
         SettingsText.length(settings),
         settings.rounds() == 1 ? "1 round" : settings.rounds() + " rounds",
-        baseline ? ", baseline without delay" : "",
+        plan.hasBaseline() ? ", baseline without delay" : "",
         settings.seed());
   }
 
-  /** Adds a pass that has ended, or was cut short. */
-  public void add(PassOutcome outcome) throws CommandException {
-    for (SweepResults.Merged changed : results.add(outcome)) {
-      directory.write(changed, outcome);
-    }
+  /** Saves what passes that are still running have measured. */
+  void save(List<PassOutcome> outcomes) throws CommandException {
+    outcomes.forEach(results::put);
     directory.write(sweep(false, List.of(), null));
+  }
+
+  /** Adds passes that have ended, or were cut short. */
+  void add(List<PassOutcome> outcomes) throws CommandException {
+    save(outcomes);
+    for (PassOutcome outcome :
+        outcomes.stream().sorted(Comparator.comparingLong(PassOutcome::startedMillis)).toList()) {
+      for (Sweep.Operation operation : Sweep.Operation.values()) {
+        if (!outcome.of(operation).isEmpty()) {
+          directory.write(outcome, operation, results.total(outcome.pass(), operation));
+        }
+      }
+    }
   }
 
   /**
@@ -84,7 +99,7 @@ public final class SweepReport {
    * @param staleness the staleness results; empty if not measured
    * @param failures one line for each part of the sweep in which requests failed
    */
-  public void end(
+  void end(
       @Nullable String cutShort,
       Sweep.@Nullable Proof proof,
       List<Staleness> staleness,
@@ -92,17 +107,16 @@ public final class SweepReport {
       throws CommandException {
     Sweep sweep = sweep(cutShort == null, staleness, proof);
     out.println();
-    ResultTable.lines(sweep).forEach(out::println);
-    out.println();
-    List<String> residuals = ResidualTable.lines(sweep);
-    residuals.forEach(out::println);
-    if (!residuals.isEmpty()) {
-      out.println();
-    }
-    List<String> stale = StalenessTable.lines(sweep);
-    stale.forEach(out::println);
-    if (!stale.isEmpty()) {
-      out.println();
+    for (List<String> table :
+        List.of(
+            ResultTable.lines(sweep),
+            ResidualTable.lines(sweep),
+            StalenessTable.lines(sweep),
+            ReorderingTable.lines(sweep))) {
+      table.forEach(out::println);
+      if (!table.isEmpty()) {
+        out.println();
+      }
     }
     CompletionTable.lines(sweep).forEach(out::println);
     failures.forEach(line -> out.println("not confirmed: " + line));
@@ -114,6 +128,7 @@ public final class SweepReport {
     }
     directory.writeReport(sweep);
     out.println("results in " + directory);
+    Overlaps.lines(sweep).forEach(out::println);
     Headline.of(sweep).lines().forEach(out::println);
   }
 
@@ -136,9 +151,10 @@ public final class SweepReport {
         settings,
         machine,
         results.results(),
-        completers.completions(),
-        completers.links(),
+        observer.completions().completions(),
+        observer.completions().links(),
         staleness,
+        observer.reordering(),
         proof);
   }
 }

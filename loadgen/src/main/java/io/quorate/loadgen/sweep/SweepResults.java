@@ -2,124 +2,102 @@ package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Sweep;
 import io.quorate.loadgen.load.Pass;
-import io.quorate.loadgen.load.Recording;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The results of a sweep so far: one for each load, delay, quorum and operation, over all rounds.
  */
-public final class SweepResults {
-  private record Key(Sweep.Load load, Sweep.Delay delay, int quorum, Sweep.Operation operation) {}
+final class SweepResults {
 
   private final SweepSettings settings;
-  private final Map<Key, Merged> merged = new LinkedHashMap<>();
 
-  public SweepResults(SweepSettings settings) {
+  /** By the name of the pass, then by round. */
+  private final Map<String, Map<Integer, PassOutcome>> passes = new LinkedHashMap<>();
+
+  SweepResults(SweepSettings settings) {
     this.settings = settings;
   }
 
-  /** Adds a pass, and returns the results that it changed: one for each of its operations. */
-  List<Merged> add(PassOutcome outcome) {
-    List<Merged> changed = new ArrayList<>();
-    for (Sweep.Operation operation : Sweep.Operation.values()) {
-      Recording recording =
-          switch (operation) {
-            case WRITE -> outcome.recording().writes();
-            case READ -> outcome.recording().reads();
-          };
-      if (recording.ended() > 0) {
-        Pass pass = outcome.pass();
-        Key key = new Key(pass.load(), pass.delay(), pass.quorum(), operation);
-        Merged into = merged.computeIfAbsent(key, first -> new Merged(pass, operation));
-        into.add(outcome, recording);
-        changed.add(into);
-      }
-    }
-    return changed;
+  /** Adds a pass, or replaces what its earlier blocks had measured. */
+  void put(PassOutcome outcome) {
+    passes
+        .computeIfAbsent(outcome.pass().name(), first -> new TreeMap<>())
+        .put(outcome.pass().round(), outcome);
   }
 
-  /** As the schema has them, in the order in which they were first measured. */
+  /** A result's name in files and in the log: no comma, no space. */
+  static String name(Pass pass, Sweep.Operation operation) {
+    return pass.name() + "-" + Pass.lowerCaseName(operation);
+  }
+
+  /** The latencies of all rounds of a pass, nanoseconds. */
+  Histogram total(Pass pass, Sweep.Operation operation) {
+    return Block.merge(blocks(passes.getOrDefault(pass.name(), Map.of()).values(), operation));
+  }
+
+  private static List<Block> blocks(Collection<PassOutcome> rounds, Sweep.Operation operation) {
+    return rounds.stream().flatMap(round -> round.of(operation).blocks().stream()).toList();
+  }
+
+  /** As the schema has them. */
   List<Sweep.Result> results() {
-    return merged.values().stream().map(each -> each.result(settings)).toList();
+    List<Sweep.Result> results = new ArrayList<>();
+    for (Map<Integer, PassOutcome> byRound : passes.values()) {
+      for (Sweep.Operation operation : Sweep.Operation.values()) {
+        List<PassOutcome> rounds =
+            byRound.values().stream().filter(round -> !round.of(operation).isEmpty()).toList();
+        if (!rounds.isEmpty()) {
+          results.add(result(rounds, operation));
+        }
+      }
+    }
+    results.sort(
+        Comparator.comparing(Sweep.Result::load)
+            .thenComparing(Sweep.Result::delay)
+            .thenComparingInt(Sweep.Result::quorum));
+    return results;
   }
 
-  /** One result, merged from the rounds so far. */
-  static final class Merged {
-    private final Pass pass;
-    private final Sweep.Operation operation;
-    private final Histogram total = new Histogram(Recording.SIGNIFICANT_DIGITS);
-    private final Histogram late = new Histogram(Recording.SIGNIFICANT_DIGITS);
-    private final List<Figures> rounds = new ArrayList<>();
-    private @Nullable Histogram lastRound;
-    private long errors;
-    private double seconds;
-    private boolean rateReached = true;
-    private boolean complete = true;
-    private int passes;
-
-    private Merged(Pass pass, Sweep.Operation operation) {
-      this.pass = pass;
-      this.operation = operation;
-    }
-
-    private void add(PassOutcome outcome, Recording recording) {
-      Histogram round = recording.histogram();
-      lastRound = round;
-      total.add(round);
-      late.add(outcome.recording().late().histogram());
-      if (round.getTotalCount() > 0) {
-        rounds.add(Figures.of(round));
-      }
-      errors += recording.failed();
-      seconds += outcome.seconds();
-      rateReached &= !Boolean.FALSE.equals(outcome.rateReached());
-      complete &= outcome.isComplete();
-      passes++;
-    }
-
-    /** Latencies of all rounds, nanoseconds. */
-    Histogram total() {
-      return total;
-    }
-
-    /** Latencies of the round added last, nanoseconds. */
-    Histogram lastRound() {
-      return lastRound == null ? total : lastRound;
-    }
-
-    /** The result's name in files and in the log: no comma, no space. */
-    String name() {
-      return pass.name() + "-" + Pass.lowerCaseName(operation);
-    }
-
-    private Sweep.Result result(SweepSettings settings) {
-      boolean open = pass.isOpen();
-      return new Sweep.Result(
-          pass.load(),
-          pass.mode(),
-          pass.load() == Sweep.Load.LIGHT ? 1 : settings.connections(),
-          open ? settings.rate() : null,
-          pass.delay(),
-          pass.quorum(),
-          operation,
-          total.getTotalCount(),
-          errors,
-          seconds,
-          open ? rateReached : null,
-          open
-              ? new Sweep.Late(late.getValueAtPercentile(99) / 1e3, late.getMaxValue() / 1e3)
-              : null,
-          Figures.latency(total, rounds),
-          Figures.spectrum(total),
-          passes,
-          complete && passes == settings.rounds(),
-          SweepDirectory.histogramFile(name()),
-          name());
-    }
+  private Sweep.Result result(List<PassOutcome> rounds, Sweep.Operation operation) {
+    Pass pass = rounds.get(0).pass();
+    boolean open = pass.isOpen();
+    List<Block> blocks = blocks(rounds, operation);
+    Histogram total = Block.merge(blocks);
+    Histogram late = Block.merge(rounds.stream().map(PassOutcome::late).toList());
+    List<Figures> figures =
+        rounds.stream()
+            .map(round -> Block.merge(round.of(operation).blocks()))
+            .filter(nanos -> nanos.getTotalCount() > 0)
+            .map(Figures::of)
+            .toList();
+    String name = name(pass, operation);
+    return new Sweep.Result(
+        pass.load(),
+        pass.mode(),
+        settings.connections(pass.load()),
+        open ? settings.rate() : null,
+        pass.delay(),
+        pass.quorum(),
+        operation,
+        total.getTotalCount(),
+        rounds.stream().mapToLong(round -> round.of(operation).errors()).sum(),
+        rounds.stream().mapToDouble(round -> round.of(operation).seconds()).sum(),
+        open ? rounds.stream().allMatch(round -> Boolean.TRUE.equals(round.rateReached())) : null,
+        open ? new Sweep.Late(late.getValueAtPercentile(99) / 1e3, late.getMaxValue() / 1e3) : null,
+        Figures.latency(total, figures, blocks),
+        Figures.spectrum(total),
+        rounds.size(),
+        blocks.size(),
+        open ? null : new Confidence(blocks, total).ofThroughput(),
+        rounds.size() == settings.rounds() && rounds.stream().allMatch(PassOutcome::complete),
+        SweepDirectory.histogramFile(name),
+        name);
   }
 }

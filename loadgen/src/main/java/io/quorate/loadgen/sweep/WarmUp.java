@@ -1,43 +1,115 @@
 package io.quorate.loadgen.sweep;
 
+import io.quorate.charts.Sweep;
+import io.quorate.loadgen.cluster.DelayRange;
+import io.quorate.loadgen.cluster.LinkDelays;
+import io.quorate.loadgen.load.Mix;
+import io.quorate.loadgen.load.Pass;
 import io.quorate.loadgen.load.PassRecording;
+import io.quorate.loadgen.load.Quota;
+import io.quorate.loadgen.load.Traffic;
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a warm-up may end: once throughput has been steady over windows of half a second,
- * but not before the minimum duration has passed, and at the limit at the latest.
+ * The loads of a sweep that are not measured. Each method returns why it did not finish, or null if
+ * it did.
  */
-final class WarmUp implements BooleanSupplier {
-  private static final double WINDOW_SECONDS = 0.5;
+final class WarmUp {
 
-  private final PassRecording recording;
-  private final Duration minDuration;
-  private final Duration limit;
-  private final SteadyState steadyState;
-  private final long startNanos = System.nanoTime();
-  private long windowStartNanos = startNanos;
-  private long countBefore;
+  /** How long one quorum is warmed up before the next. */
+  private static final Duration TURN = Duration.ofMillis(100);
 
-  WarmUp(PassRecording recording, Duration minDuration, Duration limit, boolean randomArrivals) {
-    this.recording = recording;
-    this.minDuration = minDuration;
-    this.limit = limit;
-    this.steadyState = new SteadyState(randomArrivals);
+  private final SweepPlan plan;
+  private final SweepSettings settings;
+  private final LoadRunner runner;
+
+  WarmUp(SweepPlan plan, LoadRunner runner) {
+    this.plan = plan;
+    this.settings = plan.settings();
+    this.runner = runner;
   }
 
-  @Override
-  public boolean getAsBoolean() {
-    long nowNanos = System.nanoTime();
-    long elapsedNanos = nowNanos - startNanos;
-    double windowSeconds = (nowNanos - windowStartNanos) / 1e9;
-    if (windowSeconds >= WINDOW_SECONDS) {
-      long count = recording.count();
-      steadyState.add(count - countBefore, windowSeconds);
-      countBefore = count;
-      windowStartNanos = nowNanos;
+  /** Writes each key once, on all followers, if there will be reads. */
+  @Nullable String preload() {
+    int keys = settings.workload().first();
+    if (keys == 0) {
+      return null;
     }
-    return elapsedNanos >= limit.toNanos()
-        || (elapsedNanos >= minDuration.toNanos() && steadyState.isSteady());
+    String label = "first writes";
+    PassRecording recording = new PassRecording();
+    try (Traffic traffic = runner.connect(SweepSettings.OPENING_WORKERS, Mix.WRITES)) {
+      traffic.setQuorum(plan.topology().followers());
+      return runner.await(
+          traffic.closedLoop(Quota.ofWrites(keys), recording),
+          recording,
+          label,
+          seconds -> RunLine.ofUnmeasured(label, recording, seconds));
+    } finally {
+      runner.recordFailures(label, recording);
+    }
+  }
+
+  /**
+   * Runs a closed loop on many workers, so that all nodes compile their hot code. But if the user
+   * specified a rate on a running cluster, this load does not exceed it. Long delays would allow
+   * too few writes, so our own cluster gets short ones meanwhile.
+   */
+  @Nullable String open() {
+    boolean full = settings.opensAtFullSpeed();
+    Sweep.Load load = full ? Sweep.Load.LOADED : Sweep.Load.OPEN;
+    boolean shortens =
+        settings.nodes() == null && plan.topology().maxMs() > DelayRange.DEFAULT.maxMs();
+    List<Pass> passes =
+        plan.passes(settings.loads().get(0), 1).stream()
+            .map(pass -> new Pass(load, pass.delay(), pass.quorum(), 1))
+            .toList();
+    try (Traffic traffic =
+        runner.connect(
+            full ? SweepSettings.OPENING_WORKERS : settings.connections(), settings.mix())) {
+      return run(traffic, passes, settings.openingWarmup(), "warm-up", shortens);
+    }
+  }
+
+  /** Runs the passes of one load in turn, on the connections that will be measured. */
+  @Nullable String before(List<Pass> passes, Traffic traffic) {
+    return run(
+        traffic,
+        passes,
+        settings.warmup(),
+        Pass.lowerCaseName(passes.get(0).load()) + " warm-up",
+        false);
+  }
+
+  private @Nullable String run(
+      Traffic traffic, List<Pass> passes, Duration length, String label, boolean shortensDelay) {
+    PassRecording recording = new PassRecording();
+    long startNanos = System.nanoTime();
+    String cutShort = null;
+    for (int turn = 0; cutShort == null; turn++) {
+      long leftNanos = length.toNanos() - (System.nanoTime() - startNanos);
+      if (leftNanos <= 0) {
+        break;
+      }
+      Pass pass = passes.get(turn % passes.size());
+      cutShort =
+          shortensDelay && pass.delay() == Sweep.Delay.INJECTED
+              ? runner.setDelay(new LinkDelays(DelayRange.DEFAULT, Map.of()))
+              : runner.setDelay(pass.delay());
+      if (cutShort == null) {
+        Quota quota = Quota.lasting(Duration.ofNanos(Math.min(leftNanos, TURN.toNanos())));
+        cutShort =
+            runner.await(
+                runner.start(traffic, pass, quota, recording),
+                recording,
+                label,
+                seconds ->
+                    RunLine.ofUnmeasured(label, recording, (System.nanoTime() - startNanos) / 1e9));
+      }
+    }
+    runner.recordFailures(label, recording);
+    return cutShort;
   }
 }

@@ -1,10 +1,10 @@
-// Faults at the press of a button, and the checker's verdict.
+// Adds faults to the cluster picture, and shows the checker's verdict.
 
-import { element, inMs, onWidth, shape } from './dom.js';
+import { element, inMs, onWidth, shape, shortIds } from './dom.js';
+import { picture, reportAction } from './main.js';
 import { act, followPlay } from './playfeed.js';
 
 const ACTIONS = { runs: [['pause', 'Pause'], ['kill', 'Kill'], ['empty', 'Empty disk']], paused: [['resume', 'Resume'], ['kill', 'Kill']], stopped: [['start', 'Start'], ['empty', 'Start empty']] };
-const STATES = { runs: 'runs', paused: 'paused', stopped: 'stopped' };
 const BAR = 30;
 
 /** Draws the timeline of a finding. */
@@ -47,17 +47,15 @@ class Playground {
   constructor() {
     this.verdict = element('p', { class: 'verdict', id: 'verdict', role: 'status' }, 'The checker is waiting for responses…');
     this.details = element('p', { class: 'note' });
-    this.nodes = element('ul', { class: 'nodes' });
-    this.problem = element('p', { class: 'feedback bad', role: 'alert' });
     this.stories = element('div', { class: 'stories' });
-    this.section = element('section', { class: 'play', 'aria-label': 'Playground' },
-      this.verdict, this.details, this.nodes, this.problem, this.stories,
-      element('p', {}, element('a', { href: 'play/session.html', download: 'quorate-session.html' }, 'Save this session as one file')));
-    document.querySelector('main').prepend(this.section);
+    document.querySelector('header').append(this.verdict);
+    document.querySelector('main').append(element('section', { class: 'play', 'aria-labelledby': 'checker-title' },
+      element('h2', { id: 'checker-title' }, 'What clients saw'), this.details, this.stories,
+      element('p', {}, element('a', { href: 'play/session.html', download: 'quorate-session.html' }, 'Save this session as one file'))));
   }
 
   async act(path) {
-    this.problem.textContent = await act(path);
+    reportAction(await act(path), 'bad');
   }
 
   show(play) {
@@ -71,11 +69,9 @@ class Playground {
     if (this.verdict.textContent !== summary) this.verdict.textContent = summary;
     this.verdict.className = broken > 0 || confirmed === 0 ? 'verdict broken' : 'verdict';
     this.details.textContent = `Without a promise: ${count(stale)} local reads were stale, and ${count(lost)} operations show that a write with w=0 was lost${forced ? `, ${count(forced)} that a forced promotion lost one` : ''}.`;
-    const state = JSON.stringify(nodes);
-    if (state !== this.state) {
-      this.state = state;
-      this.nodes.replaceChildren(...nodes.map(node => this.node(node, nodes)));
-    }
+    const ids = new Map(nodes.map(node => [node.name, node.id]));
+    this.nodes = new Map(nodes.map(node => [node.id, { ...node, cutFrom: node.cut_from.map(name => ids.get(name)) }]));
+    picture.showFaults(this);
     const stories = JSON.stringify(shown);
     if (stories !== this.renderedStories) {
       this.renderedStories = stories;
@@ -83,25 +79,32 @@ class Playground {
     }
   }
 
-  node(node, all) {
-    const buttons = ACTIONS[node.state].map(([what, text]) =>
-      element('button', { type: 'button', 'data-act': `${node.name} ${what}`, onclick: () => this.act(`nodes/${node.name}/${what}`) }, text));
-    const others = all.filter(other => other.name !== node.name);
-    const links = element('select', { 'aria-label': `Links of ${node.name}`, onchange: () => {
-      const other = links.value;
-      const isCut = other === 'all' ? node.cut_from.length > 0 : node.cut_from.includes(other);
-      this.act(`links/${node.name}/${other}/${isCut ? 'mend' : 'cut'}`);
-    } },
-      element('option', { value: '' }, 'Cut a link…'),
-      element('option', { value: 'all' }, node.cut_from.length ? 'repair all links' : 'cut all links'),
-      ...others.map(other => element('option', { value: other.name }, `${node.cut_from.includes(other.name) ? 'repair link to' : 'cut link to'} ${other.id}`)));
-    return element('li', { class: node.state },
-      element('strong', {}, node.id),
-      element('span', { class: 'quiet' }, ` ${STATES[node.state]}${node.cut_from.length ? `, ${node.cut_from.length} links cut` : ''}`),
-      element('div', { class: 'row' }, ...buttons, links));
+  /** Cuts the link between two nodes, or repairs it. */
+  toggle(id, otherId) {
+    const { name, cutFrom } = this.nodes.get(id);
+    this.act(`links/${name}/${this.nodes.get(otherId).name}/${cutFrom.includes(otherId) ? 'mend' : 'cut'}`);
+  }
+
+  /** The entries of a node's menu. */
+  actions(id) {
+    const node = this.nodes.get(id);
+    if (!node) return [];
+    const ids = [...this.nodes.keys()];
+    const names = shortIds(ids);
+    const links = (group, verb, cut) => {
+      const others = ids.filter(other => other !== id && node.cutFrom.includes(other) === cut);
+      const all = { name: `${verb} all`, text: 'all', group, run: () => this.act(`links/${node.name}/all/${verb}`) };
+      const each = others.map(other => ({ name: `${verb} ${other}`, text: names[ids.indexOf(other)], group, run: () => this.toggle(id, other) }));
+      return others.length > 1 ? [all, ...each] : each;
+    };
+    return [
+      ...ACTIONS[node.state].map(([name, text]) => ({ name, text, run: () => this.act(`nodes/${node.name}/${name}`) })),
+      ...links('Cut the link to', 'cut', false),
+      ...links('Repair the link to', 'mend', true),
+    ];
   }
 }
 
 const playground = new Playground();
 followPlay(play => playground.show(play));
-if (typeof showPlayer === 'function') showPlayer(playground.section.insertAdjacentElement('afterbegin', element('div', { class: 'player' })));
+if (typeof showPlayer === 'function') showPlayer(document.querySelector('header').appendChild(element('div', { class: 'player' })));

@@ -34,7 +34,7 @@ final class LeaderSearchTest {
     assertThat(sweep(first.url().toString())).as(commands.errors()).isZero();
     assertThat(leader.writes.get()).isPositive();
     assertThat(first.writes.get()).isZero();
-    assertThat(commands.printed()).startsWith("leader " + leader.url() + ",");
+    assertThat(commands.printed()).contains("\nleader " + leader.url() + ",");
     assertThat(Files.readString(directory.resolve("out/sweep.json")))
         .contains("\"leader\" : \"" + leader.url() + "\"");
   }

@@ -36,6 +36,7 @@ final class NodeStatusTest {
                 "b:2",
                 new NodeUrl("b", 2),
                 "probing",
+                0,
                 new NodeStatus.DelayError(12, 3.5, 70, 81),
                 new NodeStatus.RoundTrip(5, 90, 95.5, 99, 120)));
     assertThat(status.completions(2)).containsExactly(Map.entry("b:2", 9L));

@@ -103,7 +103,7 @@ final class ClosedLoopTest {
     Quota quota = Quota.lasting(Duration.ofMillis(150));
     SimulatedRun run = SimulatedRun.closed(request -> Duration.ofMillis(1), 2, quota);
     assertThat(run.recording().count()).isEqualTo(151);
-    assertThat(run.end().seconds()).isEqualTo(0.151);
+    assertThat(run.end().seconds()).as("the mean of the workers' times").isEqualTo(0.1505);
   }
 
   @Test

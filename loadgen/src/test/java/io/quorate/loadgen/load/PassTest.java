@@ -3,35 +3,52 @@ package io.quorate.loadgen.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.charts.Sweep;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class PassTest {
+
+  private static final List<Pass> LIGHT = Pass.of(Sweep.Load.LIGHT, List.of(1, 2, 3), 1, true);
+
   @Test
-  void roundsAlternateTheirDirectionAndEachBaselineFollowsItsPass() {
-    List<Pass> passes =
-        Pass.all(List.of(Sweep.Load.LIGHT, Sweep.Load.LOADED), List.of(1, 3), 2, true);
-    assertThat(passes.stream().map(pass -> pass.round() + " " + pass.label()))
-        .containsExactly(
-            "1 w=1 light",
-            "1 w=1 light no delay",
-            "1 w=1 loaded",
-            "1 w=3 light",
-            "1 w=3 light no delay",
-            "1 w=3 loaded",
-            "2 w=3 light",
-            "2 w=3 light no delay",
-            "2 w=3 loaded",
-            "2 w=1 light",
-            "2 w=1 light no delay",
-            "2 w=1 loaded");
+  void onlyLoadsWithAPredictionHaveABaseline() {
+    assertThat(LIGHT.stream().map(Pass::label))
+        .startsWith("w=1 light", "w=1 light no delay", "w=2 light")
+        .hasSize(6);
+    assertThat(Pass.of(Sweep.Load.LOADED, List.of(1, 2), 1, true).stream().map(Pass::label))
+        .containsExactly("w=1 loaded", "w=2 loaded");
   }
 
   @Test
-  void sweepWithoutABaselineHasNoPassWithoutDelay() {
-    assertThat(Pass.all(List.of(Sweep.Load.OPEN), List.of(1, 2), 1, false))
-        .containsExactly(
-            new Pass(Sweep.Load.OPEN, Sweep.Delay.INJECTED, 1, 1),
-            new Pass(Sweep.Load.OPEN, Sweep.Delay.INJECTED, 2, 1));
+  void shuffledOrderDependsOnTheSeedAloneAndChangesTheDelayOnce() {
+    Random random = new Random(5);
+    Random same = new Random(5);
+    Set<Pass> firsts = new HashSet<>();
+    for (int cycle = 0; cycle < 100; cycle++) {
+      List<Pass> order = Pass.shuffled(LIGHT, random);
+
+      assertThat(order)
+          .containsExactlyInAnyOrderElementsOf(LIGHT)
+          .isEqualTo(Pass.shuffled(LIGHT, same));
+      assertThat(order.subList(0, 3)).extracting(Pass::delay).containsOnly(order.get(0).delay());
+      firsts.add(order.get(0));
+    }
+    assertThat(firsts).hasSameSizeAs(LIGHT);
+  }
+
+  @Test
+  void partsOfAQuotaAddUpToIt() {
+    assertThat(
+            IntStream.range(0, 7)
+                .mapToLong(part -> Quota.ofWrites(100).part(part, 7).writes())
+                .sum())
+        .isEqualTo(100);
+    assertThat(Quota.lasting(Duration.ofSeconds(2)).part(3, 4))
+        .isEqualTo(Quota.lasting(Duration.ofMillis(500)));
   }
 }

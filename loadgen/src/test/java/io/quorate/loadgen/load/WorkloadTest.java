@@ -66,7 +66,7 @@ final class WorkloadTest {
 
   @Test
   void keyNamesHaveAtLeastFourDigits() {
-    assertThat(Workload.keyName(7)).isEqualTo("key-0007");
-    assertThat(Workload.keyName(99_999)).isEqualTo("key-99999");
+    assertThat(Workload.uniform(1, 1, 8).keyName(7)).isEqualTo("key-0007");
+    assertThat(Workload.uniform(1, 1, 8).keyName(99_999)).isEqualTo("key-99999");
   }
 }

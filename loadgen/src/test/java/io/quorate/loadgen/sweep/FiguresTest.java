@@ -23,7 +23,7 @@ final class FiguresTest {
   @Test
   void latencyCountsTheSamplesBeyondEachPercentile() {
     Sweep.Latency latency =
-        Objects.requireNonNull(Figures.latency(oneToThousandMicros(1), List.of()));
+        Objects.requireNonNull(Figures.latency(oneToThousandMicros(1), List.of(), List.of()));
     assertThat(latency.p50().us()).isCloseTo(500, Offset.offset(1.0));
     assertThat(latency.p50().beyond()).isBetween(499L, 500L);
     assertThat(latency.p99().beyond()).isBetween(9L, 10L);
@@ -41,7 +41,7 @@ final class FiguresTest {
     all.add(second);
     Sweep.Latency latency =
         Objects.requireNonNull(
-            Figures.latency(all, List.of(Figures.of(first), Figures.of(second))));
+            Figures.latency(all, List.of(Figures.of(first), Figures.of(second)), List.of()));
     assertThat(latency.p50().low()).isCloseTo(500, Offset.offset(1.0));
     assertThat(latency.p50().high()).isCloseTo(1_500, Offset.offset(3.0));
     assertThat(latency.p50().us()).isBetween(500.0, 1_500.0);
@@ -50,7 +50,7 @@ final class FiguresTest {
 
   @Test
   void emptyHistogramHasNoFigures() {
-    assertThat(Figures.latency(new Histogram(3), List.of())).isNull();
+    assertThat(Figures.latency(new Histogram(3), List.of(), List.of())).isNull();
     assertThat(Figures.spectrum(new Histogram(3))).isEmpty();
   }
 

@@ -6,6 +6,8 @@ import io.quorate.charts.Sweep;
 import io.quorate.loadgen.FakeNode;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.cluster.DelayRange;
+import io.quorate.loadgen.cluster.LinkDelays;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +18,8 @@ final class InjectedDelayTest {
   private final HttpClient client = new HttpClient();
   private final FakeNode leader = FakeNode.leader();
   private final InjectedDelay delay =
-      new InjectedDelay(client, leader.url(), new DelayRange(0.1, 1));
+      new InjectedDelay(
+          client, leader.url(), new LinkDelays(new DelayRange(0.1, 1), Map.of()), leader::url);
 
   @AfterEach
   void close() {
@@ -56,5 +59,19 @@ final class InjectedDelayTest {
     assertThat(delay.set(Sweep.Delay.NONE)).contains("503");
     assertThat(delay.restore()).isNull();
     assertThat(leader.patches).containsExactly(NONE, OWN);
+  }
+
+  @Test
+  void delayIsRestoredAtTheNewLeaderWithoutTheOldOnesLinks() {
+    try (FakeNode successor = FakeNode.leader()) {
+      LinkDelays own = new LinkDelays(new DelayRange(0.1, 1), Map.of("f", new DelayRange(5, 9)));
+      InjectedDelay moved = new InjectedDelay(client, leader.url(), own, successor::url);
+      leader.patchStatus = number -> number == 1 ? 200 : 307;
+
+      assertThat(moved.set(Sweep.Delay.NONE)).isNull();
+      assertThat(moved.restore()).isNull();
+
+      assertThat(successor.patches).containsExactly(OWN);
+    }
   }
 }

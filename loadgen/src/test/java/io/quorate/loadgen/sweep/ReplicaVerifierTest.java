@@ -90,14 +90,14 @@ final class ReplicaVerifierTest {
 
   @Test
   void proofFindsAMissingKey() {
-    second.store.remove(Workload.keyName(5));
+    second.store.remove(FakeNode.keyName(5));
     assertFinds(second.url() + ": key-0005 is missing");
   }
 
   @Test
   void proofFindsAKeyMissingOnAllNodes() {
     for (FakeNode node : List.of(leader, first, second)) {
-      node.store.remove(Workload.keyName(5));
+      node.store.remove(FakeNode.keyName(5));
     }
     assertFinds(leader.url() + ": key-0005 is missing");
   }
@@ -122,7 +122,7 @@ final class ReplicaVerifierTest {
     log.unconfirmed(number);
     int key = workload.key(number);
     second.hold(key, new KeyVersion(2, 1), workload.value(number));
-    assertFinds(second.url() + ": " + Workload.keyName(key) + " has version 2.1 of 24 bytes where");
+    assertFinds(second.url() + ": " + FakeNode.keyName(key) + " has version 2.1 of 24 bytes where");
   }
 
   @Test
@@ -223,7 +223,7 @@ final class ReplicaVerifierTest {
   }
 
   private static FakeNode.StoredValue stored(FakeNode node, int key) {
-    FakeNode.StoredValue stored = Objects.requireNonNull(node.store.get(Workload.keyName(key)));
+    FakeNode.StoredValue stored = Objects.requireNonNull(node.store.get(FakeNode.keyName(key)));
     return new FakeNode.StoredValue(stored.version(), stored.value().clone());
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.loadgen.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.charts.Sweep;
+import io.quorate.charts.Topology;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,8 @@ final class ResultTableTest {
             sameForAllFigures(1, null),
             List.of(),
             1,
+            1,
+            null,
             true,
             "h",
             "t");
@@ -121,6 +124,8 @@ final class ResultTableTest {
             sameForAllFigures(HOUR, HOUR / 2),
             List.of(),
             2,
+            1,
+            null,
             false,
             "h",
             "t");
@@ -155,6 +160,8 @@ final class ResultTableTest {
         latency,
         List.of(),
         1,
+        1,
+        null,
         complete,
         "h",
         "t");
@@ -164,9 +171,8 @@ final class ResultTableTest {
     Sweep.Settings settings =
         new Sweep.Settings(
             "http://127.0.0.1:8080",
-            5,
-            0.1,
-            1,
+            Topology.uniform(5, 0.1, 1),
+            null,
             Sweep.Mode.CLOSED,
             20,
             null,

@@ -1,0 +1,34 @@
+package io.quorate.charts;
+
+import java.util.List;
+
+/**
+ * The order in which the measured writes arrived at the followers, under the loaded or open loop.
+ * Each write arrives once at each follower.
+ *
+ * @param overtakenKeys on how many keys a follower would have differed from the leader after the
+ *     last block, if the last arrival had won
+ */
+public record Reordering(List<AtQuorum> quorums, int overtakenKeys) {
+
+  /**
+   * The arrivals during the blocks of one quorum.
+   *
+   * @param outOfOrder arrivals after one with a higher version
+   * @param skipped those of them whose key already had a newer version
+   * @param meanOvertakenKeys as {@link Reordering#overtakenKeys}, averaged over the ends of the
+   *     blocks
+   */
+  public record AtQuorum(
+      int quorum, long received, long outOfOrder, long skipped, double meanOvertakenKeys) {
+
+    /** 0 to 1. */
+    public double outOfOrderShare() {
+      return received == 0 ? 0 : (double) outOfOrder / received;
+    }
+  }
+
+  public Reordering {
+    quorums = List.copyOf(quorums);
+  }
+}

@@ -1,0 +1,62 @@
+package io.quorate.charts.summary;
+
+import io.quorate.charts.Interval;
+import io.quorate.charts.Statistic;
+import io.quorate.charts.Sweep;
+import io.quorate.charts.plot.Pictures;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says which neighbouring quorums cannot be told apart, because their confidence intervals overlap.
+ */
+public final class Overlaps {
+
+  private Overlaps() {}
+
+  /**
+   * One line each for the median, the p99 and the throughput, if any of their intervals overlap.
+   */
+  public static List<String> lines(Sweep sweep) {
+    List<Sweep.Result> writes = Pictures.lightestWrites(sweep);
+    List<Sweep.Result> loaded = Pictures.measured(sweep, Sweep.Load.LOADED, Sweep.Operation.WRITE);
+    List<String> lines = new ArrayList<>();
+    sentence(writes, Statistic.P50).ifPresent(sentence -> lines.add("median: " + sentence));
+    sentence(writes, Statistic.P99).ifPresent(sentence -> lines.add("p99: " + sentence));
+    sentence(loaded, Sweep.Result::perSecondInterval)
+        .ifPresent(sentence -> lines.add("throughput: " + sentence));
+    return lines;
+  }
+
+  /** The sentence about a latency figure. */
+  public static Optional<String> sentence(List<Sweep.Result> results, Statistic statistic) {
+    return sentence(
+        results,
+        result -> {
+          Sweep.Latency latency = result.latency();
+          return latency == null ? null : latency.of(statistic).interval();
+        });
+  }
+
+  /**
+   * The sentence about results that are in the order of their quorums; empty if no intervals
+   * overlap.
+   */
+  public static Optional<String> sentence(
+      List<Sweep.Result> results, Function<Sweep.Result, @Nullable Interval> interval) {
+    List<String> pairs = new ArrayList<>();
+    for (int at = 1; at < results.size(); at++) {
+      Interval before = interval.apply(results.get(at - 1));
+      Interval after = interval.apply(results.get(at));
+      if (before != null && after != null && before.overlaps(after)) {
+        pairs.add("w=" + results.get(at - 1).quorum() + " from w=" + results.get(at).quorum());
+      }
+    }
+    return pairs.isEmpty()
+        ? Optional.empty()
+        : Optional.of("This run cannot tell " + String.join(", ", pairs) + ".");
+  }
+}

@@ -1,0 +1,25 @@
+package io.quorate.charts.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.charts.Sweeps;
+import io.quorate.charts.Topology;
+import org.junit.jupiter.api.Test;
+
+final class OverlapsTest {
+
+  private static final Topology LINKS = Topology.uniform(Sweeps.FOLLOWERS, 0.1, 1);
+
+  @Test
+  void quorumsWhoseIntervalsOverlapAreNamed() {
+    assertThat(Overlaps.lines(Sweeps.withIntervals(LINKS, 0.11)))
+        .contains("median: This run cannot tell w=4 from w=5.")
+        .hasSize(3);
+  }
+
+  @Test
+  void nothingIsSaidAboutSeparateIntervalsOrWithoutAny() {
+    assertThat(Overlaps.lines(Sweeps.withIntervals(LINKS, 0.001))).isEmpty();
+    assertThat(Overlaps.lines(Sweeps.complete())).isEmpty();
+  }
+}

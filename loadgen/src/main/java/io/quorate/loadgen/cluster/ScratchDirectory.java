@@ -1,0 +1,45 @@
+package io.quorate.loadgen.cluster;
+
+import io.quorate.loadgen.client.CommandException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/** A new directory for the data of a local cluster. Closing deletes it. */
+public record ScratchDirectory(Path path) implements AutoCloseable {
+
+  /**
+   * Creates the directory in {@code parent}, and that too if it is missing.
+   *
+   * @param flag names the parent in an error
+   */
+  public static ScratchDirectory in(Path parent, String flag, String prefix)
+      throws CommandException {
+    try {
+      Files.createDirectories(parent);
+      return new ScratchDirectory(Files.createTempDirectory(parent.toAbsolutePath(), prefix));
+    } catch (IOException failed) {
+      throw CommandException.flag(
+          flag, parent.toString(), "a directory in which files can be created: " + failed);
+    }
+  }
+
+  /** Deletes a directory recursively. */
+  public static void delete(Path directory) throws CommandException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    } catch (IOException | UncheckedIOException failed) {
+      throw CommandException.failed("cannot delete " + directory + ": " + failed);
+    }
+  }
+
+  @Override
+  public void close() throws CommandException {
+    delete(path);
+  }
+}

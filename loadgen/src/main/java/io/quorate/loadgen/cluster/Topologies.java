@@ -1,0 +1,87 @@
+package io.quorate.loadgen.cluster;
+
+import io.quorate.charts.Topology;
+import io.quorate.loadgen.client.CommandException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Parses {@code --topology}: the name of an example, or a delay range for each follower. */
+public final class Topologies {
+
+  public static final String FLAG = "--topology";
+
+  /** The names of the examples, for help texts. */
+  public static final String NAMES = "three-zones, two-continents, one-slow-follower";
+
+  private static final String NUMBER = "(\\d{1,5}(?:\\.\\d{1,6})?)";
+  private static final Pattern RANGE =
+      Pattern.compile("(?:([1-9]\\d?)x)?" + NUMBER + "(?:-" + NUMBER + ")?(?:ms)?");
+
+  private Topologies() {}
+
+  /** Parses a name, or ranges in milliseconds such as {@code 2x0.5-1.5,80}. */
+  public static Topology parse(String text, int maxFollowers) throws CommandException {
+    return switch (text) {
+      case "three-zones" ->
+          example(
+              text,
+              1,
+              new Topology.Link(0.1, 0.3),
+              new Topology.Link(1, 2, "leave the leader's zone"));
+      case "two-continents" ->
+          example(
+              text, 2, new Topology.Link(0.5, 1.5), new Topology.Link(76, 84, "cross the ocean"));
+      case "one-slow-follower" ->
+          example(
+              text,
+              4,
+              new Topology.Link(0.5, 1.5),
+              new Topology.Link(20, 40, "wait for the slow follower"));
+      default -> ranges(text, maxFollowers);
+    };
+  }
+
+  /** Five followers, of which some are near the leader. */
+  private static Topology example(
+      String name, int nearFollowers, Topology.Link near, Topology.Link far) {
+    return new Topology(
+        name,
+        IntStream.range(0, 5).mapToObj(follower -> follower < nearFollowers ? near : far).toList());
+  }
+
+  private static Topology ranges(String text, int maxFollowers) throws CommandException {
+    List<Topology.Link> links = new ArrayList<>();
+    for (String part : text.split(",", -1)) {
+      Matcher range = RANGE.matcher(part.strip());
+      if (!range.matches()) {
+        throw CommandException.flag(
+            FLAG,
+            text,
+            NAMES
+                + ", or a delay in ms for each follower, such as 0.5-1.5,0.5-1.5,80 or 2x0.5-1.5,3x76-84");
+      }
+      double minMs = Double.parseDouble(range.group(2));
+      double maxMs = range.group(3) == null ? minMs : Double.parseDouble(range.group(3));
+      if (minMs > maxMs || maxMs > DelayRange.MAX_MS) {
+        throw CommandException.flag(
+            FLAG,
+            text,
+            "ranges from the shorter delay to the longer one, up to "
+                + (long) DelayRange.MAX_MS
+                + " ms");
+      }
+      links.addAll(
+          Collections.nCopies(
+              range.group(1) == null ? 1 : Integer.parseInt(range.group(1)),
+              new Topology.Link(minMs, maxMs)));
+    }
+    if (links.size() > maxFollowers) {
+      throw CommandException.flag(FLAG, text, "delays for at most " + maxFollowers + " followers");
+    }
+    return new Topology(null, links);
+  }
+}

@@ -1,0 +1,69 @@
+package io.quorate.loadgen.play;
+
+import io.quorate.charts.Sweep;
+import io.quorate.loadgen.client.CommandException;
+import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.client.NodeUrl;
+import io.quorate.loadgen.client.Request;
+import io.quorate.loadgen.client.StopSignal;
+import io.quorate.loadgen.cluster.DelayRange;
+import io.quorate.loadgen.cluster.LinkDelays;
+import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.load.Mix;
+import io.quorate.loadgen.load.PassRecording;
+import io.quorate.loadgen.load.Quota;
+import io.quorate.loadgen.load.Traffic;
+import io.quorate.loadgen.load.Workload;
+import io.quorate.loadgen.load.WriteLog;
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * Lets new nodes compile their hot code before the page opens, so that its first chart shows the
+ * delay and not the start of the JVMs.
+ */
+final class PlayWarmUp {
+
+  private static final Duration LENGTH = Duration.ofSeconds(4);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final int CONNECTIONS = 2;
+  private static final int KEYS = 4;
+  private static final int VALUE_BYTES = 16;
+
+  private PlayWarmUp() {}
+
+  /** Writes and reads without delay, then deletes the keys and injects {@code delay} again. */
+  static void run(LocalCluster cluster, DelayRange delay, HttpClient client, StopSignal stop)
+      throws CommandException {
+    NodeUrl leader = cluster.leader();
+    setDelay(LinkDelays.NONE, client, leader);
+    Workload workload = Workload.uniform(1, KEYS, VALUE_BYTES);
+    Traffic.Config config =
+        new Traffic.Config(
+            leader,
+            cluster.followers(),
+            CONNECTIONS,
+            new Mix(0.5, Sweep.ReadFrom.BOTH),
+            null,
+            TIMEOUT);
+    try (Traffic traffic = new Traffic(client, config, new WriteLog(workload))) {
+      traffic.closedLoop(Quota.lasting(LENGTH), new PassRecording()).join();
+    }
+    if (stop.isRequested()) {
+      throw CommandException.failed(StopSignal.STOPPED);
+    }
+    for (int key = 0; key < KEYS; key++) {
+      client.execute(
+          leader, new Request("DELETE /v1/kv/" + workload.keyName(key) + " HTTP/1.1\r\n"), TIMEOUT);
+    }
+    setDelay(new LinkDelays(delay, Map.of()), client, leader);
+  }
+
+  private static void setDelay(LinkDelays delays, HttpClient client, NodeUrl leader)
+      throws CommandException {
+    String failure = delays.apply(client, leader);
+    if (failure != null) {
+      throw CommandException.failed(failure);
+    }
+  }
+}

@@ -1,0 +1,135 @@
+package io.quorate.loadgen.sweep;
+
+import io.quorate.charts.Sweep;
+import io.quorate.loadgen.client.CommandException;
+import io.quorate.loadgen.load.Pass;
+import io.quorate.loadgen.load.Quota;
+import io.quorate.loadgen.load.RunResult;
+import io.quorate.loadgen.load.Traffic;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures the passes of one load and round together. Each cycle runs one block of every pass, in a
+ * random order, so that changes of the machine's speed affect all passes alike.
+ */
+final class InterleavedLoad {
+
+  /** How often the results so far are saved. Saving disturbs the next block. */
+  private static final Duration SAVE_INTERVAL = Duration.ofSeconds(30);
+
+  private final SweepSettings settings;
+  private final LoadRunner runner;
+  private final LeaderObserver observer;
+  private final SweepReport report;
+  private final Sweep.Load load;
+  private final int cycles;
+  private final Map<Pass, PassBlocks> passes = new LinkedHashMap<>();
+  private final long startNanos = System.nanoTime();
+
+  /** How many blocks have ended, of all passes. */
+  private int ended;
+
+  InterleavedLoad(
+      SweepPlan plan,
+      List<Pass> passes,
+      LoadRunner runner,
+      LeaderObserver observer,
+      SweepReport report) {
+    this.settings = plan.settings();
+    this.runner = runner;
+    this.observer = observer;
+    this.report = report;
+    this.load = passes.get(0).load();
+    this.cycles = plan.blocks(load);
+    passes.forEach(pass -> this.passes.put(pass, new PassBlocks(pass, cycles)));
+  }
+
+  /**
+   * Runs all blocks, and reports the passes however they end.
+   *
+   * @return why the sweep cannot continue, or null
+   */
+  @Nullable String measure(Traffic traffic, Random order) throws CommandException {
+    observer.begin(load);
+    String cutShort = null;
+    long savedNanos = startNanos;
+    for (int cycle = 0; cycle < cycles && cutShort == null; cycle++) {
+      if (System.nanoTime() - savedNanos > SAVE_INTERVAL.toNanos()) {
+        report.save(outcomes());
+        savedNanos = System.nanoTime();
+      }
+      for (Pass pass : Pass.shuffled(List.copyOf(passes.keySet()), order)) {
+        PassBlocks blocks = Objects.requireNonNull(passes.get(pass));
+        if (cutShort == null && blocks.cutShort() == null) {
+          cutShort = block(traffic, blocks, settings.quota().part(cycle, cycles));
+        }
+      }
+    }
+    for (PassBlocks blocks : passes.values()) {
+      runner.recordFailures(blocks.pass().label(), blocks.recording());
+      if (!blocks.isEmpty()) {
+        runner.print(blocks.describe(settings.rounds(), settings.quota()));
+      }
+    }
+    report.add(outcomes());
+    return cutShort;
+  }
+
+  private @Nullable String block(Traffic traffic, PassBlocks blocks, Quota quota) {
+    Pass pass = blocks.pass();
+    String failure = runner.setDelay(pass.delay());
+    if (failure != null) {
+      return failure;
+    }
+    long blockNanos = System.nanoTime();
+    CompletableFuture<RunResult> run = runner.start(traffic, pass, quota, blocks.recording());
+    String cutShort = runner.await(run, blocks.recording(), pass.label(), seconds -> progress());
+    // A rate that was too much for this quorum is reported, and the other passes continue.
+    boolean overloaded =
+        pass.isOpen() && run.isDone() && cutShort != null && cutShort.equals(run.join().cutShort());
+    if (cutShort != null && !overloaded) {
+      traffic.close();
+    }
+    RunResult unfinished = new RunResult((System.nanoTime() - blockNanos) / 1e9, null, cutShort);
+    blocks.endBlock(run.getNow(unfinished));
+    ended++;
+    if (cutShort != null && !overloaded) {
+      return cutShort;
+    }
+    observer.endBlock(pass);
+    return null;
+  }
+
+  private String progress() {
+    int all = cycles * passes.size();
+    double seconds = (System.nanoTime() - startNanos) / 1e9;
+    return String.format(
+            Locale.ROOT, "%s: block %d of %d", Pass.lowerCaseName(load), ended + 1, all)
+        + (ended < passes.size()
+            ? ""
+            : String.format(Locale.ROOT, ", %.0f s left", seconds * (all - ended) / ended));
+  }
+
+  private List<PassOutcome> outcomes() {
+    return passes.values().stream()
+        .filter(blocks -> !blocks.isEmpty())
+        .map(PassBlocks::outcome)
+        .toList();
+  }
+
+  /** Which passes ended before their quota was used up, and why. */
+  List<String> passesCutShort() {
+    return passes.values().stream()
+        .filter(blocks -> blocks.cutShort() != null)
+        .map(blocks -> blocks.pass().label() + ": " + blocks.cutShort())
+        .toList();
+  }
+}

@@ -1,0 +1,160 @@
+package io.quorate.loadgen.sweep;
+
+import io.quorate.charts.Sweep;
+import io.quorate.loadgen.client.CommandContext;
+import io.quorate.loadgen.client.HttpClient;
+import io.quorate.loadgen.client.LeaderChangeDetector;
+import io.quorate.loadgen.client.LeaderSearch;
+import io.quorate.loadgen.client.NodeUrl;
+import io.quorate.loadgen.cluster.LinkDelays;
+import io.quorate.loadgen.cluster.LocalCluster;
+import io.quorate.loadgen.load.ArrivalSchedule;
+import io.quorate.loadgen.load.Mix;
+import io.quorate.loadgen.load.Pass;
+import io.quorate.loadgen.load.PassRecording;
+import io.quorate.loadgen.load.ProgressLine;
+import io.quorate.loadgen.load.Quota;
+import io.quorate.loadgen.load.RunMonitor;
+import io.quorate.loadgen.load.RunResult;
+import io.quorate.loadgen.load.StalenessLoad;
+import io.quorate.loadgen.load.Traffic;
+import io.quorate.loadgen.load.WriteLog;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Starts the runs of a sweep, waits for them, and remembers their failures. */
+final class LoadRunner {
+
+  private static final Duration RESPONSE_SLACK = Duration.ofSeconds(2);
+
+  /** After this many timeouts without a successful request, the cluster is considered down. */
+  private static final int SILENT_TIMEOUTS = 2;
+
+  private final HttpClient client;
+  private final NodeUrl leader;
+  private final List<NodeUrl> followers;
+  private final SweepSettings settings;
+  private final WriteLog log;
+  private final @Nullable LocalCluster ownCluster;
+  private final ProgressLine progress;
+  private final RunMonitor monitor;
+  private final InjectedDelay delay;
+  private final SplittableRandom arrivalSeeds;
+  private final List<String> failures = new ArrayList<>();
+
+  LoadRunner(
+      HttpClient client,
+      SweepTarget target,
+      SweepSettings settings,
+      WriteLog log,
+      CommandContext context) {
+    this.client = client;
+    this.leader = target.leader().url();
+    this.followers = target.followers();
+    this.settings = settings;
+    this.log = log;
+    LocalCluster own = target.ownCluster();
+    this.ownCluster = own;
+    LeaderChangeDetector leadership =
+        new LeaderChangeDetector(new LeaderSearch(client, context.stop()), target.leader());
+    progress = new ProgressLine(context.out(), context.terminal());
+    monitor =
+        new RunMonitor(
+            context.stop(),
+            progress,
+            () -> own == null ? null : own.exitMessage(),
+            leadership::change,
+            settings.timeout().multipliedBy(SILENT_TIMEOUTS).plus(RESPONSE_SLACK));
+    delay = new InjectedDelay(client, leader, target.delays(), leadership::currentLeader);
+    arrivalSeeds = new SplittableRandom(settings.workload().seed());
+  }
+
+  /** Opens connections for any number of runs. */
+  Traffic connect(int workers, Mix mix) {
+    return new Traffic(
+        client, new Traffic.Config(leader, followers, workers, mix, null, settings.timeout()), log);
+  }
+
+  StalenessLoad stalenessLoad(int quorum, PassRecording into) {
+    return new StalenessLoad(
+        client, leader, followers, quorum, settings.timeout(), log, settings.quota(), into);
+  }
+
+  /** Starts a run with the pass's quorum and kind of loop. */
+  CompletableFuture<RunResult> start(Traffic traffic, Pass pass, Quota quota, PassRecording into) {
+    Sweep.Arrivals arrivals = settings.arrivals();
+    Double rate = settings.rate();
+    traffic.setQuorum(pass.quorum());
+    if (!pass.isOpen() || arrivals == null || rate == null) {
+      return traffic.closedLoop(quota, into);
+    }
+    return traffic.openLoop(
+        new ArrivalSchedule(arrivals, rate, arrivalSeeds.nextLong()), quota, into);
+  }
+
+  /**
+   * Waits for a run, and shows this line meanwhile. Returns why the run did not finish, or null if
+   * it did.
+   */
+  @Nullable String await(
+      CompletableFuture<RunResult> run,
+      PassRecording recording,
+      String label,
+      Function<Double, String> line) {
+    String cutShort = monitor.await(run, recording, label, line);
+    return cutShort == null ? monitor.cutShort() : cutShort;
+  }
+
+  /** Why no run can continue, or null. */
+  @Nullable String cutShort() {
+    return monitor.cutShort();
+  }
+
+  /** Returns why the leader does not inject this delay, or null. */
+  @Nullable String setDelay(Sweep.Delay wanted) {
+    return explain(delay.set(wanted));
+  }
+
+  /** As {@link #setDelay(Sweep.Delay)}, for any delays. */
+  @Nullable String setDelay(LinkDelays wanted) {
+    return explain(delay.set(wanted));
+  }
+
+  /** If a node has exited, that is the reason for a failure. */
+  private @Nullable String explain(@Nullable String failure) {
+    String ended = failure == null || ownCluster == null ? null : ownCluster.awaitExitMessage();
+    return ended == null ? failure : ended;
+  }
+
+  /**
+   * Restores the leader's own delay. Warns and returns false if that fails, unless our own cluster
+   * has ended.
+   */
+  boolean restoreDelay() {
+    String failure = delay.restore();
+    if (failure == null || (ownCluster != null && monitor.cutShort() != null)) {
+      return true;
+    }
+    print("THE INJECTED DELAY WAS NOT RESTORED: " + failure);
+    print("  this command restores it: " + delay.restoreCommand());
+    return false;
+  }
+
+  void print(String line) {
+    progress.print(line);
+  }
+
+  void recordFailures(String label, PassRecording recording) {
+    recording.failures().forEach(each -> failures.add(label + ": " + each));
+  }
+
+  /** One line for each part of the sweep that had failures, listing them. */
+  List<String> failures() {
+    return List.copyOf(failures);
+  }
+}

@@ -1,0 +1,109 @@
+package io.quorate.loadgen.sweep;
+
+import io.quorate.loadgen.load.Pass;
+import io.quorate.loadgen.load.PassRecording;
+import io.quorate.loadgen.load.Quota;
+import io.quorate.loadgen.load.Recording;
+import io.quorate.loadgen.load.RunResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the blocks of one pass. */
+final class PassBlocks {
+
+  /** The share of an open loop's requests that may fail while it still reaches its rate. */
+  private static final double MAX_FAILED_SHARE = 0.01;
+
+  private final Pass pass;
+  private final int planned;
+
+  /** All blocks record into this. */
+  private final PassRecording recording = new PassRecording();
+
+  private final List<Block> writes = new ArrayList<>();
+  private final List<Block> reads = new ArrayList<>();
+  private double seconds;
+  private int blocksAtRate;
+  private long startedMillis;
+  private @Nullable String cutShort;
+
+  PassBlocks(Pass pass, int planned) {
+    this.pass = pass;
+    this.planned = planned;
+  }
+
+  Pass pass() {
+    return pass;
+  }
+
+  PassRecording recording() {
+    return recording;
+  }
+
+  /** Why a block ended early, after which the pass gets no more; null if none did. */
+  @Nullable String cutShort() {
+    return cutShort;
+  }
+
+  /** Closes a block: it has everything that was recorded since the previous one. */
+  void endBlock(RunResult result) {
+    if (writes.isEmpty()) {
+      startedMillis = System.currentTimeMillis() - Math.round(result.seconds() * 1e3);
+    }
+    addBlock(writes, recording.writes(), result.seconds());
+    addBlock(reads, recording.reads(), result.seconds());
+    seconds += result.seconds();
+    blocksAtRate += Boolean.TRUE.equals(result.rateReached()) ? 1 : 0;
+    cutShort = result.cutShort();
+  }
+
+  private static void addBlock(List<Block> blocks, Recording recording, double seconds) {
+    Histogram added = recording.histogram().copy();
+    added.subtract(Block.merge(blocks));
+    blocks.add(new Block(added, seconds));
+  }
+
+  boolean isEmpty() {
+    return recording.count() + recording.failed() == 0;
+  }
+
+  /**
+   * An overload shows in every block, a stall of the machine in one. So most blocks must have kept
+   * the schedule.
+   */
+  private @Nullable Boolean rateReached() {
+    return pass.isOpen()
+        ? (Boolean)
+            (cutShort == null
+                && 2 * blocksAtRate > writes.size()
+                && recording.failed()
+                    <= MAX_FAILED_SHARE * (recording.count() + recording.failed()))
+        : null;
+  }
+
+  PassOutcome outcome() {
+    return new PassOutcome(
+        pass,
+        new PassOutcome.Measured(List.copyOf(writes), recording.writes().failed()),
+        new PassOutcome.Measured(List.copyOf(reads), recording.reads().failed()),
+        new Block(recording.late().histogram(), seconds),
+        rateReached(),
+        cutShort == null && writes.size() == planned,
+        startedMillis);
+  }
+
+  /** The result in one line. */
+  String describe(int rounds, Quota quota) {
+    String round = rounds == 1 ? "" : " " + pass.round() + "/" + rounds;
+    String done =
+        quota.isCounted()
+            ? String.format(Locale.ROOT, "%,d of %,d", recording.writes().ended(), quota.writes())
+            : String.format(Locale.ROOT, "%.0f of %.0f s", seconds, quota.nanos() / 1e9);
+    return RunLine.of(pass.label() + round, done + "  ", recording, seconds)
+        + (Boolean.FALSE.equals(rateReached()) ? "  RATE NOT REACHED" : "")
+        + (cutShort == null ? "" : "  cut short: " + cutShort);
+  }
+}

@@ -1,0 +1,153 @@
+package io.quorate.loadgen.sweep;
+
+import io.quorate.charts.Statistic;
+import io.quorate.charts.Sweep;
+import io.quorate.charts.Topology;
+import io.quorate.charts.model.Prediction;
+import io.quorate.charts.model.StalenessPrediction;
+import io.quorate.loadgen.load.Pass;
+import io.quorate.loadgen.load.Quota;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a sweep will measure on a cluster, in how many blocks, and how long that should take.
+ *
+ * @param durable whether the nodes write to disk
+ */
+public record SweepPlan(
+    SweepSettings settings, Topology topology, Set<Integer> quorums, boolean durable) {
+
+  /**
+   * Many short blocks spread a disturbance over all passes. But with many connections, each block
+   * begins with a burst.
+   */
+  private static final int MAX_LIGHT_BLOCKS = 50;
+
+  private static final int MAX_BLOCKS = 20;
+
+  /** Fewer blocks would give uselessly wide confidence intervals. */
+  private static final int MIN_BLOCKS = 4;
+
+  /** In a shorter block, a closed loop would do little but start and stop. */
+  private static final int MIN_WRITES_PER_CONNECTION = 5;
+
+  /** In a shorter block, an overloaded open loop would build up no queue. */
+  private static final double MIN_OPEN_SECONDS = 0.5;
+
+  /** Typical figures of six nodes on a small machine, for the estimates only. */
+  private static final double OVERHEAD_SECONDS = 0.0003;
+
+  private static final double FSYNC_SECONDS = 0.001;
+  private static final double MAX_WRITES_PER_SECOND = 15_000;
+  private static final double START_AND_REPORT_SECONDS = 8;
+
+  /** Whether there are passes without injected delay. */
+  public boolean hasBaseline() {
+    return settings.hasBaseline(topology.maxMs() > 0);
+  }
+
+  List<Pass> passes(Sweep.Load load, int round) {
+    return Pass.of(load, quorums, round, hasBaseline());
+  }
+
+  /** Into how many blocks each pass of this load is divided. */
+  int blocks(Sweep.Load load) {
+    Quota quota = settings.quota();
+    Pass slowest = new Pass(load, Sweep.Delay.INJECTED, Collections.max(quorums), 1);
+    double possible;
+    if (load == Sweep.Load.OPEN) {
+      possible =
+          seconds(slowest)
+              / Math.max(MIN_OPEN_SECONDS, MIN_WRITES_PER_CONNECTION * latencySeconds(slowest));
+    } else if (quota.isCounted()) {
+      possible = (double) quota.writes() / (MIN_WRITES_PER_CONNECTION * settings.connections(load));
+    } else {
+      possible = seconds(slowest) / (MIN_WRITES_PER_CONNECTION * latencySeconds(slowest));
+    }
+    long max = Math.min(load == Sweep.Load.LIGHT ? MAX_LIGHT_BLOCKS : MAX_BLOCKS, quota.writes());
+    return possible < MIN_BLOCKS ? 1 : (int) Math.min((double) max, possible);
+  }
+
+  /** The expected duration of the whole sweep. */
+  public double expectedSeconds() {
+    double warmUps = settings.openingWarmup().toMillis() / 1e3;
+    for (Sweep.Load load : settings.loads()) {
+      warmUps += settings.rounds() * settings.warmup().toMillis() / 1e3;
+      warmUps +=
+          settings.rounds()
+              * blocks(load)
+              * quorums.stream().mapToDouble(this::catchUpSeconds).sum();
+    }
+    return START_AND_REPORT_SECONDS + warmUps + measuredSeconds();
+  }
+
+  /** The part of the expected duration that grows with the quota. */
+  public double measuredSeconds() {
+    double seconds = 0;
+    for (Sweep.Load load : settings.loads()) {
+      seconds += settings.rounds() * passes(load, 1).stream().mapToDouble(this::seconds).sum();
+    }
+    return seconds
+        + (settings.staleness() ? quorums.stream().mapToDouble(this::stalenessSeconds).sum() : 0);
+  }
+
+  private double seconds(Pass pass) {
+    Quota quota = settings.quota();
+    Double rate = settings.rate();
+    if (!quota.isCounted()) {
+      return quota.nanos() / 1e9;
+    }
+    double requests = quota.writes() / (1 - settings.mix().reads());
+    if (rate != null) {
+      return requests / rate;
+    }
+    double busySeconds =
+        quota.writes() * latencySeconds(pass) + (requests - quota.writes()) * OVERHEAD_SECONDS;
+    return Math.max(
+        busySeconds / Math.min(quota.writes(), settings.connections(pass.load())),
+        requests / MAX_WRITES_PER_SECOND);
+  }
+
+  private double stalenessSeconds(int quorum) {
+    Quota quota = settings.quota();
+    double each =
+        latencySeconds(new Pass(Sweep.Load.LIGHT, Sweep.Delay.INJECTED, quorum, 1))
+            + OVERHEAD_SECONDS
+            + new StalenessPrediction(quorum, topology).mean() / 1e6;
+    return quota.isCounted() ? quota.writes() * each : quota.nanos() / 1e9;
+  }
+
+  private double latencySeconds(Pass pass) {
+    return (pass.delay() == Sweep.Delay.NONE ? 0 : waitSeconds(pass.quorum()))
+        + OVERHEAD_SECONDS
+        + (durable ? FSYNC_SECONDS : 0);
+  }
+
+  /** From the end of a block until the slowest follower has its last write. */
+  private double catchUpSeconds(int quorum) {
+    return topology.maxMs() / 1e3 - waitSeconds(quorum);
+  }
+
+  private double waitSeconds(int quorum) {
+    return new Prediction(quorum, topology.links()).at(Statistic.MEAN) / 1e6;
+  }
+
+  /** The line that tells the user how long to wait. */
+  public String describeDuration() {
+    double seconds = expectedSeconds();
+    String time;
+    if (seconds < 90) {
+      time = 5 * Math.round(seconds / 5) + " seconds";
+    } else if (seconds < 90 * 60) {
+      time = Math.round(seconds / 60) + " minutes";
+    } else {
+      time = Math.round(seconds / 3600) + " hours";
+    }
+    boolean canHurry = seconds > 300 && settings.loads().contains(Sweep.Load.LIGHT);
+    return "this sweep should take about "
+        + time
+        + (canHurry ? "; --quick or fewer --writes take less" : "");
+  }
+}

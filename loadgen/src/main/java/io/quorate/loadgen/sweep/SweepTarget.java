@@ -1,0 +1,24 @@
+package io.quorate.loadgen.sweep;
+
+import io.quorate.loadgen.client.LeaderSearch;
+import io.quorate.loadgen.client.NodeStatus;
+import io.quorate.loadgen.client.NodeUrl;
+import io.quorate.loadgen.cluster.LinkDelays;
+import io.quorate.loadgen.cluster.LocalCluster;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster that a sweep measures.
+ *
+ * @param leader with its status before the sweep
+ * @param delays the leader's own, which the sweep restores
+ * @param ownCluster null unless the sweep started the cluster
+ */
+public record SweepTarget(
+    LeaderSearch.Found leader, LinkDelays delays, @Nullable LocalCluster ownCluster) {
+
+  List<NodeUrl> followers() {
+    return leader.status().followers().stream().map(NodeStatus.Follower::url).toList();
+  }
+}
