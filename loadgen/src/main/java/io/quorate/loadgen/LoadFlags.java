@@ -59,7 +59,7 @@ final class LoadFlags {
       names = "--warmup-limit",
       paramLabel = "TIME",
       description =
-          "warm-up before each load; an opening one takes four times as long; 0s: none (default 5s, with --quick 500ms)")
+          "warm-up before each load; an opening one takes four times as long; 0s: none (default and at most 5s, with --quick 500ms)")
   private @Nullable String warmupLimit;
 
   @Option(

@@ -22,6 +22,7 @@ import io.quorate.loadgen.sweep.SweepSettings;
 import io.quorate.loadgen.sweep.SweepTarget;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -88,12 +89,26 @@ final class SweepCommand implements Callable<Integer> {
     }
     int smallest = Math.min(status.smallestQuorum(), followers);
     // A quorum that cannot be reached would end the sweep in its first cycle.
-    int largest = Math.max(smallest, status.streamingFollowers());
+    List<NodeStatus.Follower> streaming = status.streamingFollowers();
+    int largest = Math.max(smallest, streaming.size());
     Set<Integer> quorums = SweepFlags.quorums(settings, smallest + "-" + largest, followers);
     LinkDelays delays = LinkDelays.read(client, leader);
-    SweepPlan plan =
-        new SweepPlan(settings, delays.topology(status), quorums, "always".equals(status.fsync()));
+    // A follower that is down acknowledges nothing, so the prediction must not count on it.
+    boolean leavesOut =
+        streaming.size() < followers && Math.max(1, Collections.max(quorums)) <= streaming.size();
+    Topology topology = delays.topology(leavesOut ? streaming : status.followers());
+    SweepPlan plan = new SweepPlan(settings, topology, quorums, "always".equals(status.fsync()));
     directory.create();
+    if (leavesOut) {
+      context
+          .out()
+          .println(
+              "only "
+                  + streaming.size()
+                  + " of "
+                  + followers
+                  + " followers are streaming; the results describe a cluster without the others");
+    }
     context.out().println(plan.describeDuration());
     Workload workload = FreeKeys.choose(settings.workload(), client, leader.url(), context);
     return new SweepRun(

@@ -11,6 +11,7 @@ import io.quorate.loadgen.sweep.SweepPlan;
 import io.quorate.loadgen.sweep.SweepSettings;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -145,7 +146,7 @@ final class SweepFlags {
         load.rate(),
         load.arrivals(),
         quota,
-        load.warmup(quick ? QUICK_WARMUP : WARMUP),
+        Collections.min(List.of(WARMUP, load.warmup(quick ? QUICK_WARMUP : WARMUP))),
         load.connections(),
         load.mix(),
         load.workload(),

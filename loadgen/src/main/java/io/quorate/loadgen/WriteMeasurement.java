@@ -10,6 +10,7 @@ import io.quorate.loadgen.load.Mix;
 import io.quorate.loadgen.load.PassRecording;
 import io.quorate.loadgen.load.ProgressLine;
 import io.quorate.loadgen.load.Quota;
+import io.quorate.loadgen.load.ResumableSchedule;
 import io.quorate.loadgen.load.RunMonitor;
 import io.quorate.loadgen.load.RunResult;
 import io.quorate.loadgen.load.Traffic;
@@ -134,8 +135,10 @@ public final class WriteMeasurement {
       CommandContext context,
       PassRecording recording)
       throws CommandException {
-    ArrivalSchedule schedule =
-        new ArrivalSchedule(Sweep.Arrivals.POISSON, ratePerSecond, System.nanoTime());
+    ResumableSchedule schedule =
+        new ResumableSchedule(
+            new ArrivalSchedule(Sweep.Arrivals.POISSON, ratePerSecond, System.nanoTime()),
+            Duration.ZERO);
     return write(
         client,
         leader,

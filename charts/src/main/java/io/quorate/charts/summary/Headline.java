@@ -46,7 +46,31 @@ public record Headline(String sentence, @Nullable String warning) {
             .anyMatch(result -> result.load() == Sweep.Load.LOADED);
     Headline average = of(medians, loaded);
     String step = average.warning() == null ? step(medians, sweep.settings().topology()) : null;
-    return step == null ? average : new Headline(step, null);
+    if (step != null) {
+      return new Headline(step, null);
+    }
+    // With unequal links, an average over the quorums would be true of none of them.
+    return sweep.settings().topology().isUniform() || average.warning() != null
+        ? average
+        : new Headline(span(medians), null);
+  }
+
+  /** Names the medians of the smallest and the largest quorum. */
+  static String span(List<Median> medians) {
+    if (medians.size() < 2) {
+      return "";
+    }
+    Median first = medians.get(0);
+    Median last = medians.get(medians.size() - 1);
+    return "The median is "
+        + Numbers.brief(inMs(first.measured()))
+        + " ms at w="
+        + first.quorum()
+        + " and "
+        + Numbers.brief(inMs(last.measured()))
+        + " ms at w="
+        + last.quorum()
+        + ".";
   }
 
   /**

@@ -268,7 +268,7 @@ class ReportTest {
             "76 to 84 ms on 3 links (two-continents, illustrative)",
             "data on disk, fsync always",
             "36,000 (72.0 %)",
-            "disagree with the leader on 7 keys");
+            "with a wrong value in 7 keys");
     assertThat(Files.readString(out.resolve(Report.COST))).contains("Median, ms", "Mean, ms");
   }
 }

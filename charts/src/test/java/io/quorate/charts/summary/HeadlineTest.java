@@ -83,6 +83,12 @@ final class HeadlineTest {
   }
 
   @Test
+  void unequalLinksWithoutAStepGiveBothEnds() {
+    assertThat(Headline.span(medians(1, 3, 5)))
+        .isEqualTo("The median is 1.00 ms at w=1 and 82.0 ms at w=5.");
+  }
+
+  @Test
   void headlineNamesNoStepThatWasNotMeasuredOrDoesNotExist() {
     assertThat(Headline.step(medians(1, 3, 5), Sweeps.twoContinents())).isNull();
     assertThat(Headline.step(medians(1, 2, 3), Topology.uniform(5, 5, 5))).isNull();

@@ -78,8 +78,8 @@ public record NodeStatus(
     return minimumMode.equals("fixed") ? minWriteQuorum : 1;
   }
 
-  public int streamingFollowers() {
-    return (int) followers.stream().filter(Follower::isStreaming).count();
+  public List<Follower> streamingFollowers() {
+    return followers.stream().filter(Follower::isStreaming).toList();
   }
 
   /** Whether every streaming follower has acknowledged all writes through this version. */

@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -70,11 +71,11 @@ public record LinkDelays(DelayRange common, Map<String, DelayRange> byFollower) 
     return minMs == null || maxMs == null ? null : new DelayRange(minMs, maxMs);
   }
 
-  /** The delay of each of the leader's followers. */
-  public Topology topology(NodeStatus leader) {
+  /** The delay of each of these followers. */
+  public Topology topology(List<NodeStatus.Follower> followers) {
     return new Topology(
         null,
-        leader.followers().stream()
+        followers.stream()
             .map(follower -> byFollower.getOrDefault(follower.id(), common))
             .map(range -> new Topology.Link(range.minMs(), range.maxMs()))
             .toList());

@@ -31,6 +31,9 @@ public final class TopologyKeeper {
   /** The first leader, then the follower behind each link of the topology. */
   private final List<NodeUrl> nodes = new ArrayList<>();
 
+  /** The incarnation of the last leader that got the delays. */
+  private String configured = "";
+
   private TopologyKeeper(
       LocalCluster cluster, Topology topology, HttpClient client, StopSignal stop) {
     this.client = client;
@@ -69,6 +72,7 @@ public final class TopologyKeeper {
     if (failure != null) {
       throw CommandException.failed(failure);
     }
+    configured = leader.status().incarnation();
   }
 
   /**
@@ -96,6 +100,7 @@ public final class TopologyKeeper {
     LeaderSearch.Found leader = new LeaderSearch(client, stop).findOnce(responsive);
     try {
       if (leader != null
+          && !leader.status().incarnation().equals(configured)
           && LinkDelays.read(client, leader)
               .equals(new LinkDelays(DelayRange.of(topology), Map.of()))) {
         apply(leader);

@@ -1,7 +1,9 @@
 package io.quorate.loadgen.load;
 
 import io.netty.channel.EventLoop;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +25,15 @@ final class ClosedLoop implements Pacer {
   /** Workers with a request in flight, or in a pause. */
   private int activeWorkers;
 
-  /** The workers that have sent a request and finished, and the sum of their working times. */
-  private int finishedWorkers;
+  /** The workers that have had a response, and the sum of the times of their first ones. */
+  private final Set<Worker> responded = new HashSet<>();
 
-  private long workedNanos;
+  private long firstResponsesNanos;
 
-  private boolean started;
+  /** The sum of the times of these workers' last responses. */
+  private long lastResponsesNanos;
+
+  private long responses;
   private boolean ending;
   private @Nullable String cutShort;
 
@@ -43,7 +48,6 @@ final class ClosedLoop implements Pacer {
     startNanos = traffic.nanoTime();
     activeWorkers = workers.size();
     workers.forEach(this::next);
-    started = true;
   }
 
   private void next(Worker worker) {
@@ -56,21 +60,37 @@ final class ClosedLoop implements Pacer {
       worker.send(Worker.WHEN_SENT);
       return;
     }
-    if (started) {
-      finishedWorkers++;
-      workedNanos += nowNanos - startNanos;
+    if (responded.contains(worker)) {
+      lastResponsesNanos += nowNanos - startNanos;
     }
     activeWorkers--;
     if (activeWorkers == 0) {
-      // Workers idle while the last requests complete. Counting that time would understate the
-      // throughput of a short run.
-      done.complete(
-          new RunResult(workedNanos / 1e9 / Math.max(1, finishedWorkers), null, cutShort));
+      done.complete(new RunResult(busyNanos(nowNanos - startNanos) / 1e9, null, cutShort));
     }
+  }
+
+  /**
+   * How long the requests would have taken in the middle of a long run. Counting the time in which
+   * workers idle at the end would understate the throughput of a short one. Counting the first
+   * requests, which find no queue, as they are would overstate it.
+   */
+  private double busyNanos(long elapsedNanos) {
+    int workers = responded.size();
+    if (responses == workers) {
+      return (double) elapsedNanos;
+    }
+    double worked = (double) lastResponsesNanos / workers;
+    double steady = (double) (lastResponsesNanos - firstResponsesNanos) / workers;
+    return Math.min(
+        (double) elapsedNanos, Math.max(worked, steady * responses / (responses - workers)));
   }
 
   @Override
   public void onIdle(Worker worker, boolean succeeded) {
+    responses++;
+    if (responded.add(worker)) {
+      firstResponsesNanos += traffic.nanoTime() - startNanos;
+    }
     if (succeeded) {
       next(worker);
     } else {
@@ -89,11 +109,6 @@ final class ClosedLoop implements Pacer {
         },
         FAILED_PAUSE_MILLIS,
         TimeUnit.MILLISECONDS);
-  }
-
-  @Override
-  public void end() {
-    ending = true;
   }
 
   /** The workers account for the requests in flight, and no other requests wait to be sent. */

@@ -26,7 +26,7 @@ final class OpenLoop implements Pacer {
 
   private final Traffic traffic;
   private final EventLoop loop;
-  private final ArrivalSchedule.Starts starts;
+  private final ResumableSchedule schedule;
   private final Quota quota;
   private final RateCheck rate = new RateCheck();
   private final CompletableFuture<RunResult> done = new CompletableFuture<>();
@@ -40,27 +40,40 @@ final class OpenLoop implements Pacer {
   /** Whether no further request is to start. */
   private boolean finished;
 
+  /** When the latest request was due, and when it completed. */
+  private long lastStartNanos;
+
+  private long lastResponseNanos;
+
   private boolean timerSet;
   private @Nullable String cutShort;
 
-  OpenLoop(Traffic traffic, EventLoop loop, ArrivalSchedule schedule, Quota quota) {
+  OpenLoop(Traffic traffic, EventLoop loop, ResumableSchedule schedule, Quota quota) {
     this.traffic = traffic;
     this.loop = loop;
-    this.starts = schedule.starts();
+    this.schedule = schedule;
     this.quota = quota;
   }
 
   @Override
   public void start(List<Worker> all) {
-    originNanos = traffic.nanoTime() + LEAD_NANOS;
+    originNanos = traffic.nanoTime() + LEAD_NANOS - schedule.backlogNanos();
+    lastStartNanos = originNanos;
+    lastResponseNanos = originNanos + schedule.backlogNanos();
     workers = all.size();
     idle.addAll(all);
-    advance();
+    readSchedule();
     setTimer();
   }
 
   private void advance() {
-    long fromOriginNanos = starts.nextNanos();
+    lastStartNanos = nextNanos;
+    schedule.advance();
+    readSchedule();
+  }
+
+  private void readSchedule() {
+    long fromOriginNanos = schedule.nextNanos();
     nextNanos = originNanos + fromOriginNanos;
     if (quota.isUsedUp(traffic.writesBegun(), fromOriginNanos)) {
       finish(null);
@@ -131,6 +144,10 @@ final class OpenLoop implements Pacer {
     long nowNanos = traffic.nanoTime();
     if (succeeded) {
       rate.succeeded(worker.intendedNanos() - originNanos, nowNanos - originNanos);
+      schedule.succeeded(nowNanos - worker.intendedNanos());
+    }
+    if (worker.intendedNanos() == lastStartNanos) {
+      lastResponseNanos = nowNanos;
     }
     if (!finished && idle.isEmpty() && nextNanos <= nowNanos) {
       sendNext(worker, nowNanos, 0);
@@ -140,19 +157,25 @@ final class OpenLoop implements Pacer {
     setTimer();
   }
 
+  /** A run that is limited by time lasts until its end, even if no further request is due. */
   private void endWhenAllAreIdle() {
-    if (idle.size() == workers && !done.isDone()) {
-      double seconds = (traffic.nanoTime() - originNanos) / 1e9;
-      done.complete(new RunResult(seconds, rate.isReached(), cutShort));
+    if (idle.size() < workers || done.isDone()) {
+      return;
+    }
+    long elapsedNanos = traffic.nanoTime() - originNanos;
+    long lengthNanos = quota.isCounted() ? lastStartNanos - originNanos : quota.nanos();
+    if (cutShort != null) {
+      complete(elapsedNanos - schedule.backlogNanos());
+    } else if (elapsedNanos >= lengthNanos) {
+      complete(schedule.pause(lengthNanos, lastResponseNanos - originNanos));
+    } else if (!timerSet) {
+      timerSet = true;
+      loop.schedule(this::due, lengthNanos - elapsedNanos, TimeUnit.NANOSECONDS);
     }
   }
 
-  @Override
-  public void end() {
-    if (!finished) {
-      finish(null);
-      setTimer();
-    }
+  private void complete(long nanos) {
+    done.complete(new RunResult(nanos / 1e9, rate.isReached(), cutShort));
   }
 
   @Override

@@ -11,9 +11,6 @@ interface Pacer {
   /** Called when the request of a worker has completed. */
   void onIdle(Worker worker, boolean succeeded);
 
-  /** Stops sending, and finishes once the requests in flight have completed. */
-  void end();
-
   /** The connections are about to be closed, whether the run has ended or not. */
   void stopped();
 

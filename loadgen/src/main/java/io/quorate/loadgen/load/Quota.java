@@ -9,8 +9,6 @@ import java.time.Duration;
  * @param nanos how long requests are started
  */
 public record Quota(long writes, long nanos) {
-  /** For callers that end the load themselves. */
-  public static final Quota UNLIMITED = new Quota(Long.MAX_VALUE, Long.MAX_VALUE);
 
   public static Quota ofWrites(long writes) {
     return new Quota(writes, Long.MAX_VALUE);

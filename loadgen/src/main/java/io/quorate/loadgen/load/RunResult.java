@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a run of a load ended.
  *
- * @param seconds closed loop: from the first request to each worker's last response, on average;
- *     open loop: from the start of the schedule to the last response
+ * @param seconds the time by which to divide the requests for their rate; see {@link ClosedLoop}
+ *     and {@link ResumableSchedule}
  * @param rateReached according to {@link RateCheck}; null for a closed loop
  * @param cutShort why it ended before its quota was used up, or null if it did not
  */

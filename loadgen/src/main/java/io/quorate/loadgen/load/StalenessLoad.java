@@ -161,15 +161,10 @@ public final class StalenessLoad implements AutoCloseable {
     loop.schedule(this::write, FAILED_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Lets the write in flight complete, and starts no more. */
-  public void end() {
-    loop.execute(() -> ending = true);
-  }
-
   /** Closes the connections. */
   @Override
   public void close() {
-    end();
+    loop.execute(() -> ending = true);
     leader.close();
     followers.forEach(HttpConnection::close);
   }

@@ -97,7 +97,7 @@ public final class Traffic implements AutoCloseable {
 
   /** Starts requests on schedule, on any free worker; they queue while none is free. */
   public CompletableFuture<RunResult> openLoop(
-      ArrivalSchedule schedule, Quota quota, PassRecording into) {
+      ResumableSchedule schedule, Quota quota, PassRecording into) {
     return run(new OpenLoop(this, client.loop(), schedule, quota), into);
   }
 
@@ -112,18 +112,6 @@ public final class Traffic implements AutoCloseable {
               next.start(workers);
             });
     return next.done();
-  }
-
-  /** Lets the requests in flight complete, and sends no more. Thread-safe. */
-  public void end() {
-    client
-        .loop()
-        .execute(
-            () -> {
-              if (pace != null) {
-                pace.end();
-              }
-            });
   }
 
   /** The recording of the current run. */

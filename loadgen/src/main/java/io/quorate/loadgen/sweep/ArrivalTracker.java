@@ -87,11 +87,6 @@ final class ArrivalTracker {
     overtakenKeys = after.overtakenKeys();
   }
 
-  /** Takes the number of overtaken keys from a report at the end of the sweep. */
-  void end(Report last) {
-    overtakenKeys = last.overtakenKeys();
-  }
-
   /** Null if no block was reported. */
   @Nullable Reordering reordering() {
     List<Reordering.AtQuorum> quorums = new ArrayList<>();

@@ -49,7 +49,10 @@ final class InterleavedLoad {
     this.report = report;
     this.load = passes.get(0).load();
     this.cycles = plan.blocks(load);
-    passes.forEach(pass -> this.passes.put(pass, new PassBlocks(pass, cycles)));
+    passes.forEach(
+        pass ->
+            this.passes.put(
+                pass, new PassBlocks(pass, cycles, runner.schedule(pass, plan.longestWait(pass)))));
   }
 
   /**
@@ -90,7 +93,8 @@ final class InterleavedLoad {
       return failure;
     }
     long blockNanos = System.nanoTime();
-    CompletableFuture<RunResult> run = runner.start(traffic, pass, quota, blocks.recording());
+    CompletableFuture<RunResult> run =
+        runner.start(traffic, pass, blocks.schedule(), quota, blocks.recording());
     String cutShort = runner.await(run, blocks.recording(), pass.label(), seconds -> progress());
     // A rate that was too much for this quorum is reported, and the other passes continue.
     boolean overloaded =

@@ -68,14 +68,6 @@ final class LeaderObserver {
     }
   }
 
-  /** Call this after the last write of the sweep. */
-  void end() {
-    observe(Sweep.Load.LOADED);
-    if (report != null) {
-      arrivals.end(report);
-    }
-  }
-
   private void observe(Sweep.Load load) {
     status = awaitCaughtUp();
     report = null;

@@ -14,6 +14,7 @@ import io.quorate.loadgen.load.Pass;
 import io.quorate.loadgen.load.PassRecording;
 import io.quorate.loadgen.load.ProgressLine;
 import io.quorate.loadgen.load.Quota;
+import io.quorate.loadgen.load.ResumableSchedule;
 import io.quorate.loadgen.load.RunMonitor;
 import io.quorate.loadgen.load.RunResult;
 import io.quorate.loadgen.load.StalenessLoad;
@@ -85,16 +86,31 @@ final class LoadRunner {
         client, leader, followers, quorum, settings.timeout(), log, settings.quota(), into);
   }
 
-  /** Starts a run with the pass's quorum and kind of loop. */
-  CompletableFuture<RunResult> start(Traffic traffic, Pass pass, Quota quota, PassRecording into) {
+  /**
+   * A new schedule for an open pass; null for a closed one.
+   *
+   * @param allowance see {@link ResumableSchedule}
+   */
+  @Nullable ResumableSchedule schedule(Pass pass, Duration allowance) {
     Sweep.Arrivals arrivals = settings.arrivals();
     Double rate = settings.rate();
+    return !pass.isOpen() || arrivals == null || rate == null
+        ? null
+        : new ResumableSchedule(
+            new ArrivalSchedule(arrivals, rate, arrivalSeeds.nextLong()), allowance);
+  }
+
+  /** Starts a run with the pass's quorum: an open loop on the schedule, or else a closed loop. */
+  CompletableFuture<RunResult> start(
+      Traffic traffic,
+      Pass pass,
+      @Nullable ResumableSchedule schedule,
+      Quota quota,
+      PassRecording into) {
     traffic.setQuorum(pass.quorum());
-    if (!pass.isOpen() || arrivals == null || rate == null) {
-      return traffic.closedLoop(quota, into);
-    }
-    return traffic.openLoop(
-        new ArrivalSchedule(arrivals, rate, arrivalSeeds.nextLong()), quota, into);
+    return schedule == null
+        ? traffic.closedLoop(quota, into)
+        : traffic.openLoop(schedule, quota, into);
   }
 
   /**

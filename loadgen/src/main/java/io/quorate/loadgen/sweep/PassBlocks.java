@@ -4,6 +4,7 @@ import io.quorate.loadgen.load.Pass;
 import io.quorate.loadgen.load.PassRecording;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.load.Recording;
+import io.quorate.loadgen.load.ResumableSchedule;
 import io.quorate.loadgen.load.RunResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ final class PassBlocks {
 
   private final Pass pass;
   private final int planned;
+  private final @Nullable ResumableSchedule schedule;
 
   /** All blocks record into this. */
   private final PassRecording recording = new PassRecording();
@@ -30,13 +32,19 @@ final class PassBlocks {
   private long startedMillis;
   private @Nullable String cutShort;
 
-  PassBlocks(Pass pass, int planned) {
+  PassBlocks(Pass pass, int planned, @Nullable ResumableSchedule schedule) {
     this.pass = pass;
     this.planned = planned;
+    this.schedule = schedule;
   }
 
   Pass pass() {
     return pass;
+  }
+
+  /** Null for a closed loop. */
+  @Nullable ResumableSchedule schedule() {
+    return schedule;
   }
 
   PassRecording recording() {

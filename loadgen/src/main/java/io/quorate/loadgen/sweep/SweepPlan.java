@@ -7,8 +7,10 @@ import io.quorate.charts.model.Prediction;
 import io.quorate.charts.model.StalenessPrediction;
 import io.quorate.loadgen.load.Pass;
 import io.quorate.loadgen.load.Quota;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -33,7 +35,7 @@ public record SweepPlan(
   /** In a shorter block, a closed loop would do little but start and stop. */
   private static final int MIN_WRITES_PER_CONNECTION = 5;
 
-  /** In a shorter block, an overloaded open loop would build up no queue. */
+  /** In a shorter block, it could not be told whether an open loop reaches its rate. */
   private static final double MIN_OPEN_SECONDS = 0.5;
 
   /** Typical figures of six nodes on a small machine, for the estimates only. */
@@ -58,9 +60,10 @@ public record SweepPlan(
     Pass slowest = new Pass(load, Sweep.Delay.INJECTED, Collections.max(quorums), 1);
     double possible;
     if (load == Sweep.Load.OPEN) {
+      double gapSeconds = 1 / Objects.requireNonNull(settings.rate());
+      double eachSeconds = Math.max(gapSeconds, latencySeconds(slowest));
       possible =
-          seconds(slowest)
-              / Math.max(MIN_OPEN_SECONDS, MIN_WRITES_PER_CONNECTION * latencySeconds(slowest));
+          seconds(slowest) / Math.max(MIN_OPEN_SECONDS, MIN_WRITES_PER_CONNECTION * eachSeconds);
     } else if (quota.isCounted()) {
       possible = (double) quota.writes() / (MIN_WRITES_PER_CONNECTION * settings.connections(load));
     } else {
@@ -68,6 +71,15 @@ public record SweepPlan(
     }
     long max = Math.min(load == Sweep.Load.LIGHT ? MAX_LIGHT_BLOCKS : MAX_BLOCKS, quota.writes());
     return possible < MIN_BLOCKS ? 1 : (int) Math.min((double) max, possible);
+  }
+
+  /** The longest that the injected delay can hold up a write of this pass. */
+  Duration longestWait(Pass pass) {
+    double[] longest =
+        topology.links().stream().mapToDouble(Topology.Link::maxMs).sorted().toArray();
+    return pass.delay() == Sweep.Delay.NONE || pass.quorum() == 0
+        ? Duration.ZERO
+        : Duration.ofNanos(Math.round(longest[pass.quorum() - 1] * 1e6));
   }
 
   /** The expected duration of the whole sweep. */

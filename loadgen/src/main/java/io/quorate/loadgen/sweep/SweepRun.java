@@ -108,9 +108,7 @@ public final class SweepRun {
         cutShort = cutShort == null ? measureStaleness(quorum) : cutShort;
       }
     }
-    if (cutShort == null) {
-      observer.end();
-    }
+
     return cutShort;
   }
 

@@ -7,8 +7,10 @@ import io.quorate.loadgen.load.Mix;
 import io.quorate.loadgen.load.Pass;
 import io.quorate.loadgen.load.PassRecording;
 import io.quorate.loadgen.load.Quota;
+import io.quorate.loadgen.load.ResumableSchedule;
 import io.quorate.loadgen.load.Traffic;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +34,7 @@ final class WarmUp {
     this.runner = runner;
   }
 
-  /** Writes each key once, on all followers, if there will be reads. */
+  /** Writes each key once, at the largest quorum, if there will be reads. */
   @Nullable String preload() {
     int keys = settings.workload().first();
     if (keys == 0) {
@@ -41,7 +43,7 @@ final class WarmUp {
     String label = "first writes";
     PassRecording recording = new PassRecording();
     try (Traffic traffic = runner.connect(SweepSettings.OPENING_WORKERS, Mix.WRITES)) {
-      traffic.setQuorum(plan.topology().followers());
+      traffic.setQuorum(Collections.max(plan.quorums()));
       return runner.await(
           traffic.closedLoop(Quota.ofWrites(keys), recording),
           recording,
@@ -86,6 +88,8 @@ final class WarmUp {
   private @Nullable String run(
       Traffic traffic, List<Pass> passes, Duration length, String label, boolean shortensDelay) {
     PassRecording recording = new PassRecording();
+    // The turns share a schedule, but none inherits a backlog.
+    ResumableSchedule schedule = runner.schedule(passes.get(0), length.plus(settings.timeout()));
     long startNanos = System.nanoTime();
     String cutShort = null;
     for (int turn = 0; cutShort == null; turn++) {
@@ -102,7 +106,7 @@ final class WarmUp {
         Quota quota = Quota.lasting(Duration.ofNanos(Math.min(leftNanos, TURN.toNanos())));
         cutShort =
             runner.await(
-                runner.start(traffic, pass, quota, recording),
+                runner.start(traffic, pass, schedule, quota, recording),
                 recording,
                 label,
                 seconds ->

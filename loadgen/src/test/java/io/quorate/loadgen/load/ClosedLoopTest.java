@@ -2,6 +2,7 @@ package io.quorate.loadgen.load;
 
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.charts.Sweep;
@@ -17,6 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ClosedLoopTest {
   private static final Duration LIMIT = Duration.ofSeconds(5);
@@ -103,7 +106,15 @@ final class ClosedLoopTest {
     Quota quota = Quota.lasting(Duration.ofMillis(150));
     SimulatedRun run = SimulatedRun.closed(request -> Duration.ofMillis(1), 2, quota);
     assertThat(run.recording().count()).isEqualTo(151);
-    assertThat(run.end().seconds()).as("the mean of the workers' times").isEqualTo(0.1505);
+    assertThat(run.end().seconds()).isCloseTo(0.151, withinPercentage(0.1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {20, 40, 100})
+  void shortRunMeasuresTheCapacityOfASaturatedNode(int writes) {
+    SimulatedRun run =
+        SimulatedRun.closed(request -> Duration.ofMillis(1), 20, Quota.ofWrites(writes));
+    assertThat(writes / run.end().seconds()).isCloseTo(1_000, withinPercentage(0.1));
   }
 
   @Test

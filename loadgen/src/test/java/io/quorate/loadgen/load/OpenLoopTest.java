@@ -1,6 +1,7 @@
 package io.quorate.loadgen.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.quorate.loadgen.client.SimulatedNode;
 import java.time.Duration;
@@ -64,7 +65,7 @@ final class OpenLoopTest {
 
     assertLatencies(run, 499, request -> SERVICE.toNanos());
     assertThat(run.recording().late().count()).isEqualTo(499);
-    assertThat(run.end().seconds()).isEqualTo(SERVICE.plusMillis(998).toNanos() / 1e9);
+    assertThat(run.end().seconds()).isEqualTo(1.0);
     assertThat(run.end().rateReached()).isTrue();
   }
 
@@ -79,6 +80,38 @@ final class OpenLoopTest {
     assertThat(run.recording().late().histogram().getMaxValue())
         .as("the wait for a connection is not the generator's own lateness")
         .isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 100})
+  void blocksDoNotHideAPause(int workers) {
+    Quota quota = Quota.ofWrites(WRITES);
+    Histogram whole = writes(SimulatedRun.open(OpenLoopTest::pausingOnce, workers, RATE, quota));
+    SimulatedRun inBlocks = SimulatedRun.open(OpenLoopTest::pausingOnce, workers, RATE, quota, 20);
+
+    assertThat(writes(inBlocks).getMean()).isCloseTo(whole.getMean(), withinPercentage(5));
+    assertThat(inBlocks.end().seconds()).isCloseTo(2, withinPercentage(1));
+  }
+
+  @Test
+  void blocksDoNotHideAnOverload() {
+    SimulatedRun run =
+        SimulatedRun.open(request -> Duration.ofMillis(2), 100, RATE, ONE_SECOND, 10);
+
+    assertThat(writes(run).getMaxValue() / 1e9).isCloseTo(1, withinPercentage(5));
+    assertThat(run.received() / run.end().seconds()).isCloseTo(500, withinPercentage(2));
+  }
+
+  @Test
+  void blocksShorterThanAGapKeepTheRate() {
+    SimulatedRun run = SimulatedRun.open(request -> SERVICE, 2, 4, ONE_SECOND, 10);
+
+    assertThat(run.received()).as("due at 250, 500 and 750 ms").isEqualTo(3);
+    assertThat(run.end().seconds()).isCloseTo(1, withinPercentage(0.01));
+  }
+
+  private static Histogram writes(SimulatedRun run) {
+    return run.recording().writes().histogram();
   }
 
   /**

@@ -17,8 +17,36 @@ record SimulatedRun(RunResult end, PassRecording recording, long received) {
 
   static SimulatedRun open(
       LongFunction<Duration> serviceTime, int workers, double rate, Quota quota) {
-    ArrivalSchedule schedule = new ArrivalSchedule(Sweep.Arrivals.CONSTANT, rate, 1);
-    return run(serviceTime, workers, (traffic, into) -> traffic.openLoop(schedule, quota, into));
+    return open(serviceTime, workers, rate, quota, 1);
+  }
+
+  /** Runs the quota in blocks. The result is that of the last, with the time of all. */
+  static SimulatedRun open(
+      LongFunction<Duration> serviceTime, int workers, double rate, Quota quota, int blocks) {
+    ResumableSchedule schedule =
+        new ResumableSchedule(new ArrivalSchedule(Sweep.Arrivals.CONSTANT, rate, 1), Duration.ZERO);
+    return run(
+        serviceTime,
+        workers,
+        (traffic, into) -> {
+          CompletableFuture<RunResult> all =
+              traffic.openLoop(schedule, quota.part(0, blocks), into);
+          for (int block = 1; block < blocks; block++) {
+            Quota part = quota.part(block, blocks);
+            all =
+                all.thenCompose(
+                    before ->
+                        traffic
+                            .openLoop(schedule, part, into)
+                            .thenApply(
+                                last ->
+                                    new RunResult(
+                                        before.seconds() + last.seconds(),
+                                        last.rateReached(),
+                                        last.cutShort())));
+          }
+          return all;
+        });
   }
 
   static SimulatedRun closed(LongFunction<Duration> serviceTime, int workers, Quota quota) {

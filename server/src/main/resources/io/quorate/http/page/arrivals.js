@@ -3,6 +3,8 @@
 import { element } from './dom.js';
 
 const COUNTS = ['received', 'out_of_order', 'skipped'];
+/** Sorts after every quorum. */
+const MIXED = Infinity;
 
 export class ArrivalsTable {
   constructor(container) {
@@ -18,8 +20,10 @@ export class ArrivalsTable {
     this.conditions = conditions;
     writes.forEach(write => this.sampled.add(write.w));
     if (!arrivals?.followers.length) return;
-    // Followers do not know a write's quorum, so only the periods in which all writes had the same one count.
-    if (this.epoch === status.epoch && this.sampled.size === 1) this.add([...this.sampled][0], arrivals.followers);
+    // Followers do not know a write's quorum, so the periods with several quorums share a row.
+    if (this.epoch === status.epoch && this.sampled.size > 0) {
+      this.add(this.sampled.size === 1 ? [...this.sampled][0] : MIXED, arrivals.followers);
+    }
     this.epoch = status.epoch;
     this.before = new Map(arrivals.followers.map(follower => [follower.id, follower]));
     this.sampled.clear();
@@ -40,7 +44,7 @@ export class ArrivalsTable {
     const row = (tag, texts) => element('tr', {}, ...texts.map(text => element(tag, {}, text)));
     const count = number => number.toLocaleString('en');
     const rows = [...this.byQuorum].sort(([one], [other]) => one - other).map(([w, [received, late, skipped]]) =>
-      row('td', [`${w}`, count(received), `${count(late)} (${Math.round((100 * late) / received)} %)`, count(skipped)]));
+      row('td', [w === MIXED ? 'mixed' : `${w}`, count(received), `${count(late)} (${Math.round((100 * late) / received)} %)`, count(skipped)]));
     this.container.replaceChildren(
       element('p', {}, `If the last arrival won, followers would now disagree with the leader on ${count(keys)} ${keys === 1 ? 'key' : 'keys'}.`),
       rows.length ? element('table', {}, row('th', ['w', 'arrivals', 'out of order', 'skipped as older']), ...rows) : '');
