@@ -113,7 +113,8 @@ final class ArchitectureTest {
               "io.quorate.log.segment",
               "io.quorate.log.record",
               "io.quorate.log.storage"),
-          List.of("io.quorate.metrics"));
+          List.of("io.quorate.metrics"),
+          List.of("io.quorate.logging"));
 
   @Test
   void coreIsPlainJava() {

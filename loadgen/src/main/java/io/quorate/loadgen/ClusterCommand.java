@@ -129,6 +129,12 @@ final class ClusterCommand implements Callable<Integer> {
       return null;
     }
     Path data = Path.of(dataDir).toAbsolutePath();
+    if (dataDir.matches("[~\"'].*") && !Files.exists(data)) {
+      throw CommandException.flag(
+          "--data-dir",
+          dataDir,
+          "a path without quotes or a leading ~, which only a shell removes");
+    }
     if (Files.exists(data) && !Files.isDirectory(data)) {
       throw CommandException.flag(
           "--data-dir", dataDir, "a directory, which is created if missing");

@@ -68,7 +68,7 @@ public final class Credentials {
    *
    * @param authenticatesNodes whether other nodes need a certificate or a token
    * @param authenticatesClients whether clients need a token
-   * @param expires when the certificate expires; null without one
+   * @param expires when the certificate or one of its issuers expires; null without one
    * @param problems why changed files could not be loaded, keyed by the variables that name the
    *     files
    */
@@ -110,9 +110,9 @@ public final class Credentials {
   /** Incremented whenever the tokens change. */
   private final AtomicInteger generation = new AtomicInteger();
 
-  private Credentials(Settings settings) throws UnusableFileException {
+  private Credentials(Settings settings, @Nullable OwnName name) throws UnusableFileException {
     this.settings = settings;
-    this.tls = tls(settings);
+    this.tls = tls(settings, name);
     this.inlineClusterTokens =
         settings.clusterToken().isEmpty()
             ? ClusterTokens.NONE
@@ -134,18 +134,24 @@ public final class Credentials {
 
   private static Credentials unsecured() {
     try {
-      return new Credentials(Settings.NONE);
+      return new Credentials(Settings.NONE, null);
     } catch (UnusableFileException noFile) {
       throw new IllegalStateException(noFile);
     }
   }
 
-  /** Loads all files, and starts polling them for changes. */
+  /** As {@link #read(Settings, OwnName)}, for a certificate with any name. */
   public static Credentials read(Settings settings) throws UnusableFileException {
+    return read(settings, null);
+  }
+
+  /** Loads all files, and starts polling them for changes. */
+  public static Credentials read(Settings settings, @Nullable OwnName name)
+      throws UnusableFileException {
     if (settings.equals(Settings.NONE)) {
       return UNSECURED;
     }
-    Credentials credentials = new Credentials(settings);
+    Credentials credentials = new Credentials(settings, name);
     ScheduledExecutorService poller =
         Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("credentials", true));
     poller.scheduleWithFixedDelay(
@@ -153,7 +159,7 @@ public final class Credentials {
     return credentials;
   }
 
-  private static @Nullable WatchedFiles<TlsContexts> tls(Settings settings)
+  private static @Nullable WatchedFiles<TlsContexts> tls(Settings settings, @Nullable OwnName name)
       throws UnusableFileException {
     Map<String, Path> files = new LinkedHashMap<>();
     Path certificate = settings.certificate();
@@ -166,18 +172,7 @@ public final class Credentials {
     if (authority != null) {
       files.put("TLS_CA", authority);
     }
-    return files.isEmpty() ? null : new WatchedFiles<>(files, texts -> contexts(texts, settings));
-  }
-
-  private static TlsContexts contexts(List<String> texts, Settings settings)
-      throws UnusableFileException {
-    return TlsContexts.of(
-        settings.certificate() == null
-            ? null
-            : CertifiedKey.read("TLS_CERT", texts.get(0), "TLS_KEY", texts.get(1)),
-        settings.authority() == null
-            ? List.of()
-            : CertifiedKey.certificates("TLS_CA", texts.get(texts.size() - 1)));
+    return files.isEmpty() ? null : new WatchedFiles<>(files, new TlsLoader(settings, name));
   }
 
   /** Catches exceptions, which would otherwise cancel the periodic task. */
@@ -231,6 +226,11 @@ public final class Credentials {
   /** Whether neither authentication nor TLS is configured. */
   public boolean isUnsecured() {
     return settings.equals(Settings.NONE);
+  }
+
+  /** Whether clients need a token. */
+  public boolean authenticatesClients() {
+    return accounts != null;
   }
 
   public Tls tls() {
@@ -309,9 +309,8 @@ public final class Credentials {
    * @param timeoutNanos for the handshake
    */
   public SslHandler client(ByteBufAllocator allocator, String host, int port, long timeoutNanos) {
-    String name = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     SslHandler handler =
-        clientContext().newHandler(allocator, name.replaceFirst("%.*|\\.$", ""), port);
+        clientContext().newHandler(allocator, TlsContexts.certifiedName(host), port);
     handler.setHandshakeTimeoutMillis(TimeUnit.NANOSECONDS.toMillis(timeoutNanos));
     return handler;
   }
@@ -326,7 +325,7 @@ public final class Credentials {
 
     private static SslContext context() {
       try {
-        return TlsContexts.of(null, List.of()).client();
+        return TlsContexts.of(null, List.of(), null).client();
       } catch (UnusableFileException noFile) {
         throw new IllegalStateException(noFile);
       }

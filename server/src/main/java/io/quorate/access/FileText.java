@@ -7,9 +7,10 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 
 /** Reads small text files in the encodings in which editors save them. */
-final class FileText {
+public final class FileText {
 
   private static final int MAX_BYTES = 1 << 20;
   private static final char BYTE_ORDER_MARK = '\ufeff';
@@ -38,6 +39,23 @@ final class FileText {
       throw new UnusableFileException(
           variable + ": " + file + " cannot be read: " + unreadable.getMessage());
     }
+  }
+
+  /**
+   * Appends a line in the file's encoding, also if the file lacks a final line break or does not
+   * exist.
+   */
+  public static void appendLine(Path file, String line) throws IOException {
+    byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+    Charset encoding = encoding(bytes);
+    String before = new String(bytes, encoding);
+    String separator = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
+    Files.writeString(
+        file,
+        separator + line + "\n",
+        encoding,
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND);
   }
 
   /** Keys, certificates and tokens are ASCII; the first two bytes therefore reveal UTF-16. */

@@ -29,7 +29,7 @@ final class Pem {
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
 
-  private static final List<String> ALGORITHMS = List.of("RSA", "EC", "EdDSA", "RSASSA-PSS");
+  private static final List<String> ALGORITHMS = List.of("RSA", "EC", "EdDSA", "RSASSA-PSS", "DSA");
 
   private Pem() {}
 
@@ -66,26 +66,45 @@ final class Pem {
 
   /** The first private key. An exception's message is phrased to follow "the file". */
   static PrivateKey privateKey(String text) throws GeneralSecurityException {
+    if (text.contains("Proc-Type: 4,ENCRYPTED")) {
+      throw encrypted();
+    }
     for (MatchResult block : blocks(text, "")) {
       switch (block.group(1)) {
         case "PRIVATE KEY" -> {
           return key(bytes(block));
         }
         case "RSA PRIVATE KEY" -> {
-          if (block.group(2).contains("ENCRYPTED")) {
-            throw encrypted();
-          }
           return key(Pkcs8.ofRsa(bytes(block)));
         }
         case "EC PRIVATE KEY" -> {
           return key(Pkcs8.ofEc(bytes(block)));
         }
         case "ENCRYPTED PRIVATE KEY" -> throw encrypted();
+        case "DSA PRIVATE KEY", "OPENSSH PRIVATE KEY" ->
+            throw new GeneralSecurityException(
+                "has a "
+                    + block.group(1)
+                    + "; takes an RSA or EC key, as openssl genpkey writes it");
         default -> {} // a certificate, or the parameters of the key
       }
     }
     throw new GeneralSecurityException(
-        "has no private key; takes one that begins with -----BEGIN PRIVATE KEY-----");
+        lack(text, "private key") + "; takes one that begins with -----BEGIN PRIVATE KEY-----");
+  }
+
+  /**
+   * Why a text has no such thing, phrased to follow "the file". Names another encoding if it can
+   * tell.
+   */
+  static String lack(String text, String thing) {
+    if (text.startsWith("0") && text.chars().anyMatch(c -> c < '\t')) {
+      return "has a binary encoding, such as DER or PKCS #12, instead of PEM";
+    }
+    // This is "-----BEGIN" in Base64, as in a Kubernetes secret.
+    return text.startsWith("LS0tLS1CRUdJT")
+        ? "is PEM that was encoded in Base64 once more"
+        : "has no " + thing;
   }
 
   private static GeneralSecurityException encrypted() {

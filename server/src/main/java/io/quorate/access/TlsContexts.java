@@ -29,9 +29,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param server null if the node has no certificate
  * @param client for connections to other nodes
- * @param expires when the node's certificate expires; null without one
+ * @param expires when the node's certificate or one of its issuers expires; null without one
+ * @param nameProblem why the certificate is not valid for the node's host; null if it is
  */
-record TlsContexts(@Nullable SslContext server, SslContext client, @Nullable Instant expires) {
+record TlsContexts(
+    @Nullable SslContext server,
+    SslContext client,
+    @Nullable Instant expires,
+    @Nullable String nameProblem) {
 
   private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
 
@@ -50,8 +55,10 @@ record TlsContexts(@Nullable SslContext server, SslContext client, @Nullable Ins
   /**
    * @param own the node's certificate and key; null if there are none
    * @param authorities issuers of the nodes' certificates; empty for the JDK's trust store
+   * @param host under which other nodes reach this one; null if it is unknown
    */
-  static TlsContexts of(@Nullable CertifiedKey own, List<X509Certificate> authorities)
+  static TlsContexts of(
+      @Nullable CertifiedKey own, List<X509Certificate> authorities, @Nullable String host)
       throws UnusableFileException {
     if (own != null && !authorities.isEmpty()) {
       requireIssued(own, authorities);
@@ -70,11 +77,59 @@ record TlsContexts(@Nullable SslContext server, SslContext client, @Nullable Ins
       }
     }
     try {
+      SslContext connecting = build(client);
+      if (own == null || server == null) {
+        return new TlsContexts(null, connecting, null, null);
+      }
+      SslContext accepting = build(server);
+      SslContext probe = authorities.isEmpty() ? trusting(own) : connecting;
       return new TlsContexts(
-          server == null ? null : build(server), build(client), own == null ? null : own.expires());
+          accepting, connecting, own.expires(authorities), check(own, accepting, probe, host));
     } catch (SSLException refused) {
-      throw new UnusableFileException("TLS_CERT, TLS_KEY: cannot be used: " + refused.getMessage());
+      throw own == null
+          ? new UnusableFileException("TLS_CA: cannot be used: " + TlsFailure.reason(refused))
+          : CertifiedKey.unusable("TLS_KEY", own.key(), TlsFailure.reason(refused));
     }
+  }
+
+  /** The host of a URL as a certificate names it: without brackets, zone or final dot. */
+  static String certifiedName(String host) {
+    String name = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+    return name.replaceFirst("%.*|\\.$", "");
+  }
+
+  /** A client that trusts this certificate, whoever issued it. */
+  private static SslContext trusting(CertifiedKey own) throws SSLException {
+    return SslContextBuilder.forClient()
+        .sslProvider(SslProvider.JDK)
+        .endpointIdentificationAlgorithm("HTTPS")
+        .trustManager(own.chain())
+        .build();
+  }
+
+  /**
+   * Returns why a handshake fails under this host name only; null if it succeeds.
+   *
+   * @throws UnusableFileException when it fails under any name
+   */
+  private static @Nullable String check(
+      CertifiedKey own, SslContext server, SslContext client, @Nullable String host)
+      throws UnusableFileException {
+    String named = SelfHandshake.failure(server, client, host);
+    String unnamed =
+        named == null || host == null ? named : SelfHandshake.failure(server, client, null);
+    if (unnamed != null) {
+      throw CertifiedKey.unusable("TLS_KEY", own.key(), unnamed);
+    }
+    return named == null
+        ? null
+        : "TLS_CERT: other nodes would refuse "
+            + CertifiedKey.name(own.chain().get(0))
+            + " under the name "
+            + host
+            + ": "
+            + named
+            + "; add that name to the certificate, or set NODE_URL to one that it has";
   }
 
   private static SslContext build(SslContextBuilder builder) throws SSLException {

@@ -1,5 +1,11 @@
 package io.quorate.access;
 
+import io.netty.handler.ssl.SslClosedEngineException;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
 /** A failed TLS handshake. */
 public final class TlsFailure extends Exception {
 
@@ -9,13 +15,33 @@ public final class TlsFailure extends Exception {
     super(message, cause);
   }
 
-  /** Uses the message of the root cause, which is the informative one. */
   public static TlsFailure of(Throwable cause) {
+    return new TlsFailure("TLS failed: " + reason(cause), cause);
+  }
+
+  /** The message of the root cause, which is the informative one. */
+  static String reason(Throwable cause) {
     Throwable innermost = cause;
     while (innermost.getCause() != null) {
       innermost = innermost.getCause();
     }
     String reason = innermost.getMessage();
-    return new TlsFailure("TLS failed: " + (reason == null ? innermost.toString() : reason), cause);
+    return reason == null ? innermost.toString() : reason;
+  }
+
+  /**
+   * Describes a failed connection if one end has refused the other's TLS. With TLS 1.3, a client
+   * learns that only after its handshake. Empty for other failures, such as a silent peer.
+   */
+  public static Optional<String> describe(@Nullable Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof SslHandshakeTimeoutException
+          || cause instanceof SslClosedEngineException) {
+        return Optional.empty();
+      } else if (cause instanceof SSLException) {
+        return Optional.ofNullable(of(cause).getMessage());
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -14,7 +14,8 @@ import java.util.concurrent.Semaphore;
  * requests accepted by the previous role may still hold part of a budget.
  *
  * @param clientBodies memory for client request bodies
- * @param replicationBodies memory for peer request bodies, which clients cannot exhaust
+ * @param replicationBodies memory for peer request bodies and changes of the settings, which
+ *     clients cannot exhaust
  * @param snapshots permits for snapshot downloads
  * @param watches permits for open watches
  * @param events cache of encoded events, shared by all watches

@@ -18,8 +18,9 @@ import io.quorate.http.request.CurrentRoutes;
 import io.quorate.http.request.ExpectContinueHandler;
 import io.quorate.http.request.HeadValidationHandler;
 import io.quorate.http.request.RequestDecoder;
-import io.quorate.http.wire.ConnectionLimitHandler;
+import io.quorate.http.wire.ConnectionLimit;
 import io.quorate.http.wire.DispatchHandler;
+import io.quorate.http.wire.ExcessConnectionHandler;
 import io.quorate.http.wire.HttpPipeliningHandler;
 import io.quorate.http.wire.IdleCloseHandler;
 import io.quorate.http.wire.LingeringCloseHandler;
@@ -40,7 +41,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
   private final Credentials credentials;
   private final AccessControl guard;
   private final AccessCheckHandler accessCheck;
-  private final ConnectionLimitHandler connectionLimit;
+  private final ConnectionLimit connectionLimit;
   private final HeadValidationHandler headValidation = new HeadValidationHandler();
   private final RoutingHandler routing;
   private final NodeLoad load;
@@ -87,12 +88,7 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
     this.credentials = credentials;
     this.guard = new AccessControl(credentials, options.origins());
     this.accessCheck = new AccessCheckHandler(guard);
-    this.connectionLimit =
-        new ConnectionLimitHandler(
-            options.maxConnections(),
-            isTlsEnabled() ? options.timeouts().headNanos() : 0,
-            framing,
-            counts);
+    this.connectionLimit = new ConnectionLimit(options.maxConnections(), counts);
     this.routing = new RoutingHandler(currentRoutes, options);
     this.load = new NodeLoad(options);
     this.loadLimit = new LoadLimitHandler(load);
@@ -115,12 +111,24 @@ public final class HttpChannelInitializer extends ChannelInitializer<Channel> {
       pipeline.addLast(
           new TlsDetectionHandler(credentials, caller, options.timeouts().headNanos(), counts));
     }
-    pipeline.addLast(connectionLimit);
+
     pipeline.addLast(decoder);
     pipeline.addLast(pipelining);
     pipeline.addLast(headValidation);
     pipeline.addLast(routing);
     pipeline.addLast(accessCheck);
+    if (!connectionLimit.accept(channel)) {
+      pipeline.addLast(
+          isTlsEnabled()
+              ? new ExcessConnectionHandler(
+                  channel, connectionLimit, pipelining, null, options.timeouts().headNanos())
+              : new ExcessConnectionHandler(
+                  channel,
+                  connectionLimit,
+                  pipelining,
+                  framing,
+                  ExcessConnectionHandler.PLAINTEXT_WAIT_NANOS));
+    }
     pipeline.addLast(loadLimit);
     pipeline.addLast(
         new IdleCloseHandler(decoder, pipelining, traffic, options.timeouts().idleNanos()));

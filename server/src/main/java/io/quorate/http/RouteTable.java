@@ -90,7 +90,7 @@ final class RouteTable {
             Permission.ADMIN,
             config::change,
             MAX_PATCH_BYTES,
-            bodies)
+            budgets.replicationBodies())
         .on(HttpMethod.POST, Paths.SWITCHOVER, Permission.ADMIN, new SwitchoverAction(leader))
         .get(Paths.MEMBERS, Permission.METRICS, members::list)
         .on(HttpMethod.POST, Paths.MEMBERS, Permission.ADMIN, members::change)
@@ -111,6 +111,7 @@ final class RouteTable {
       @Nullable Forwarding forwarding) {
     RedirectToLeader redirect = new RedirectToLeader(follower);
     Action toLeader = redirect;
+    Action changeConfig = redirect;
     Action figures = redirect;
     // During a membership change this node remains the effective leader, so requests wait for its
     // next epoch instead of being redirected.
@@ -118,8 +119,11 @@ final class RouteTable {
     if (forwarding != null) {
       ForwardToLeader forward =
           new ForwardToLeader(follower, forwarding.connections(), forwarding.bodies());
-      toLeader =
-          forwarding.always() || reconfiguring ? forward : new ForwardOrRedirect(redirect, forward);
+      ForwardToLeader forwardConfig =
+          new ForwardToLeader(follower, forwarding.connections(), budgets.replicationBodies());
+      boolean always = forwarding.always() || reconfiguring;
+      toLeader = always ? forward : new ForwardOrRedirect(redirect, forward);
+      changeConfig = always ? forwardConfig : new ForwardOrRedirect(redirect, forwardConfig);
       figures = forward; // EventSource cannot set the opt-in header or follow the redirect
     }
     int maxBodyBytes = options.maxValueBytes();
@@ -146,7 +150,13 @@ final class RouteTable {
         .get(Paths.CONVERGENCE, Permission.READ_ALL, toLeader)
         .get(Paths.ARRIVALS, Permission.METRICS, toLeader)
         .get(Paths.CONFIG, Permission.METRICS, toLeader)
-        .withBody(HttpMethod.PATCH, Paths.CONFIG, Permission.ADMIN, toLeader, maxBodyBytes, bodies)
+        .withBody(
+            HttpMethod.PATCH,
+            Paths.CONFIG,
+            Permission.ADMIN,
+            changeConfig,
+            maxBodyBytes,
+            forwarding == null ? null : budgets.replicationBodies())
         .on(HttpMethod.POST, Paths.SWITCHOVER, Permission.ADMIN, toLeader)
         .get(Paths.MEMBERS, Permission.METRICS, toLeader)
         .on(HttpMethod.POST, Paths.MEMBERS, Permission.ADMIN, toLeader)

@@ -1,7 +1,11 @@
 package io.quorate.http;
 
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.http.access.AccessControl;
+import io.quorate.http.access.BrowserPolicy;
 import io.quorate.http.admin.NodeActions;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
@@ -13,6 +17,7 @@ import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.exchange.Routes;
 import io.quorate.log.recovery.ReadProgress;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
@@ -22,6 +27,9 @@ import java.util.Locale;
 final class StartingNode implements Action.Refusing {
 
   private static final long MEBIBYTE = 1 << 20;
+
+  /** A stream that ends at once. Browsers reconnect after it, but give up after a 503. */
+  private static final String RETRY = ": this node is starting\nretry: 1000\n\n";
 
   private final ReadProgress progress;
 
@@ -38,6 +46,13 @@ final class StartingNode implements Action.Refusing {
 
   @Override
   public Response refusal(Exchange exchange) {
+    if (isEventSource(exchange)) {
+      return Response.of(
+              HttpResponseStatus.OK,
+              Response.EVENTS,
+              Unpooled.copiedBuffer(RETRY, StandardCharsets.US_ASCII))
+          .closing();
+    }
     long read = progress.readBytes();
     long total = progress.totalBytes();
     Problem starting =
@@ -53,5 +68,11 @@ final class StartingNode implements Action.Refusing {
         AccessControl.maySeeStatus(exchange)
             ? starting.number("read_bytes", read).number("total_bytes", total)
             : starting);
+  }
+
+  private static boolean isEventSource(Exchange exchange) {
+    return exchange.method().equals(HttpMethod.GET)
+        && exchange.headers().get(HttpHeaderNames.ACCEPT, "").equals("text/event-stream")
+        && BrowserPolicy.isBrowser(exchange.headers());
   }
 }

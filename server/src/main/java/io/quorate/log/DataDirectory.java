@@ -234,6 +234,11 @@ public final class DataDirectory implements AutoCloseable {
     return storage;
   }
 
+  /** Makes all further stores have no effect, but keeps the lock. */
+  synchronized void stopStoring() {
+    closed = true;
+  }
+
   /** Unlocks the directory. {@link Log#close} does this too. */
   @Override
   public synchronized void close() throws IOException {
@@ -241,15 +246,35 @@ public final class DataDirectory implements AutoCloseable {
     storage.close();
   }
 
+  /**
+   * The first of these files, in quotes, that keeps a directory from counting as empty; null if
+   * none does.
+   */
+  static @Nullable String firstFinished(List<String> files) {
+    return files.stream()
+        .filter(file -> !file.endsWith(Storage.UNFINISHED))
+        .sorted()
+        .findFirst()
+        .map(file -> '"' + file.replaceAll("\\p{Cntrl}", "?") + '"')
+        .orElse(null);
+  }
+
   /** Reads the identity; null when the directory is empty. */
   static @Nullable DirectoryIdentity identity(StoredFiles storage)
       throws RefusedException, CorruptionException, IOException {
     List<String> files = storage.list();
     if (!files.contains(IDENTITY)) {
-      if (files.stream().allMatch(file -> file.endsWith(Storage.UNFINISHED))) {
+      String obstacle = firstFinished(files);
+      if (obstacle == null) {
         return null;
       }
-      throw new RefusedException(storage.name() + " is neither empty nor a data directory");
+      throw new RefusedException(
+          storage.name()
+              + " is neither empty nor a data directory: it has "
+              + obstacle
+              + ", but no file named "
+              + IDENTITY
+              + "; move that away, or choose another directory");
     }
     ByteBuffer bytes = ByteBuffer.allocate(MAX_IDENTITY_BYTES + 1);
     try (StorageFile file = storage.openToRead(IDENTITY)) {

@@ -24,7 +24,9 @@ import io.quorate.log.storage.StoredFiles;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's journal on its disk. Appending only adds a record to memory; {@link #drain} writes and
@@ -70,6 +72,9 @@ public final class Log implements Disk {
    * thread.
    */
   private volatile int requiredFormat;
+
+  /** A file of the directory that something else has deleted; null while none is known. */
+  private volatile @Nullable String deletedFile;
 
   /** Creates a log without reading or writing anything. Call {@link #replay} next. */
   public Log(
@@ -139,7 +144,7 @@ public final class Log implements Disk {
 
   /** Whether the log has grown so much that it should be replaced by a snapshot. */
   public boolean snapshotDue() {
-    return plan.isDue(queue.position(), nanoTime.getAsLong());
+    return deletedFile == null && plan.isDue(queue.position(), nanoTime.getAsLong());
   }
 
   /**
@@ -183,6 +188,39 @@ public final class Log implements Disk {
     return plan;
   }
 
+  /**
+   * Looks for files that something else has deleted. From the first one on, the log has no
+   * capacity, but still reports the records that it has. Any thread.
+   *
+   * @return {@link #deletedFile()}
+   */
+  public @Nullable String checkFiles() {
+    if (deletedFile == null) {
+      String missing =
+          storage().missingFile(Set.of(ClockRecord.FILE)); // a node starts without that
+      if (missing != null) {
+        deletedFile = missing;
+        directory.stopStoring();
+      }
+    }
+    return deletedFile;
+  }
+
+  /** The name of a file that something else has deleted, or null. Any thread. */
+  public @Nullable String deletedFile() {
+    return deletedFile;
+  }
+
+  /** Fails the log, so that nothing more is reported as persisted. Any thread. */
+  public void abandon() {
+    commit.fail(new IOException("the log was abandoned"));
+  }
+
+  @Override
+  public boolean isLost() {
+    return deletedFile != null;
+  }
+
   /** Sizes and positions for the status. Any thread. */
   public LogCounts counts() {
     return new LogCounts(
@@ -220,7 +258,7 @@ public final class Log implements Disk {
    */
   @Override
   public long freeBytes() {
-    if (commit.hasFailed()) {
+    if (commit.hasFailed() || deletedFile != null) {
       return 0;
     }
     SegmentWriter.Capacity capacity = segments.capacity();

@@ -120,8 +120,9 @@ public final class Restore {
   private static void checkEmpty(Storage storage) throws RefusedException, IOException {
     List<String> files = storage.list();
     boolean wasInterrupted = files.contains(ATTEMPT) && !files.contains(DataDirectory.IDENTITY);
-    if (!wasInterrupted && !files.stream().allMatch(file -> file.endsWith(Storage.UNFINISHED))) {
-      throw new RefusedException(storage.name() + " is not empty");
+    String obstacle = DataDirectory.firstFinished(files);
+    if (!wasInterrupted && obstacle != null) {
+      throw new RefusedException(storage.name() + " is not empty: it has " + obstacle);
     }
   }
 

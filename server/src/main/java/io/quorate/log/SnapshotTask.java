@@ -9,6 +9,7 @@ import io.quorate.log.storage.Storage;
 import io.quorate.log.storage.StorageFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.Iterator;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +96,7 @@ public final class SnapshotTask {
             case DONE -> Phase.DONE;
             case ABORTED -> Phase.ABORTED;
           };
-    } catch (NoSpaceException | CorruptionException error) {
+    } catch (NoSpaceException | NoSuchFileException | CorruptionException error) {
       abortWith(error);
     } catch (IOException error) {
       // The disk cannot be trusted any more, even if a later snapshot would succeed.

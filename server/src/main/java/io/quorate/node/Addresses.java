@@ -5,6 +5,8 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.replication.api.HttpUrl;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The id and the URLs of a node.
@@ -36,6 +38,13 @@ record Addresses(String id, String listening, String forNodes, String forClients
             .orElse(scheme + id);
     String forClients = config.advertiseUrl().map(HttpUrl::toString).orElse(forNodes);
     return new Addresses(id, scheme + bound, forNodes, forClients);
+  }
+
+  /** All URLs under which this node was told that it is reached. */
+  List<HttpUrl> urls() {
+    return Stream.of(listening, forNodes, forClients)
+        .flatMap(url -> HttpUrl.parse(url).stream())
+        .toList();
   }
 
   /**

@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.quorate.log.OfflineBackup;
 import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.storage.CorruptionException;
+import io.quorate.log.storage.OwnerOnly;
 import io.quorate.log.storage.RefusedException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -80,7 +81,7 @@ final class BackupCommand implements Callable<Integer> {
     Path partial = file.resolveSibling(file.getFileName() + ".unfinished");
     try {
       SnapshotFile.Summary summary;
-      try (FileChannel out = FileChannel.open(partial, CREATE, TRUNCATE_EXISTING, WRITE)) {
+      try (FileChannel out = OwnerOnly.open(partial, CREATE, TRUNCATE_EXISTING, WRITE)) {
         summary = backup.writeTo(out);
         out.force(true);
       }

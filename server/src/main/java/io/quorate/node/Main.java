@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.logging.StandardError;
 import io.quorate.replication.api.Fatal;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +27,7 @@ public final class Main {
       Fatal.check(bug);
       LoggerFactory.getLogger(Main.class).error("the node failed", bug);
     }
+    StandardError.INSTANCE.drain();
     System.exit(status);
   }
 }

@@ -1,5 +1,7 @@
 package io.quorate.node;
 
+import io.quorate.logging.StandardError;
+import io.quorate.node.config.DescriptorBudget;
 import io.quorate.node.config.DiskVariables;
 import io.quorate.node.config.Environment;
 import io.quorate.node.config.HeapBudget;
@@ -19,6 +21,8 @@ final class NodeLauncher {
   /** The input was valid, but the request failed. */
   static final int EXIT_FAILED = 1;
 
+  private static final long ANNOUNCE_MILLIS = 1_000;
+
   private NodeLauncher() {}
 
   /**
@@ -28,6 +32,7 @@ final class NodeLauncher {
     // A host name may get another address, so resolved names are not cached.
     Security.setProperty("networkaddress.cache.ttl", "0");
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
+    StandardError.INSTANCE.startQueueing();
     ShutdownHandler stop = new ShutdownHandler();
     try {
       Environment environment = new Environment(System.getenv());
@@ -35,25 +40,45 @@ final class NodeLauncher {
       HeapBudget.ofThisNode()
           .warning(DiskVariables.valueBytes(environment), config.limits())
           .ifPresent(LOG::warn);
+      DescriptorBudget.ofThisNode().warning(environment).ifPresent(LOG::warn);
       stop.install(config.exitOnStdinClose());
       NodeRuntime node = NodeRuntime.start(config);
       stop.markRunning();
-      String clusterId = node.clusterId();
-      System.out.println(config.role().label() + " listening on " + node.url());
-      System.out.println(
-          describePersistence(config) + (clusterId == null ? "" : "; cluster " + clusterId));
-      System.out.flush();
+      announce(config, node);
       stop.awaitAndStop(node);
       return 0;
     } catch (InvalidVariableException invalid) {
+      StandardError.INSTANCE.drain();
       System.err.println(invalid.getMessage());
       return EXIT_BAD_INPUT;
     } catch (CannotStartException failure) {
+      StandardError.INSTANCE.drain();
       System.err.println(failure.getMessage());
       return EXIT_FAILED;
     } finally {
       stop.uninstall();
     }
+  }
+
+  /**
+   * Prints where the node listens. Does not wait for a reader that stalls, or the node could not be
+   * stopped.
+   */
+  private static void announce(NodeConfig config, NodeRuntime node) throws InterruptedException {
+    String clusterId = node.clusterId();
+    Thread printer =
+        new Thread(
+            () -> {
+              System.out.println(config.role().label() + " listening on " + node.url());
+              System.out.println(
+                  describePersistence(config)
+                      + (clusterId == null ? "" : "; cluster " + clusterId));
+              System.out.flush();
+            },
+            "stdout");
+    printer.setDaemon(true);
+    printer.start();
+    printer.join(ANNOUNCE_MILLIS);
   }
 
   /** Describes in one line where the node stores its data, and what a crash may lose. */

@@ -6,18 +6,23 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
 import io.quorate.access.Credentials;
+import io.quorate.access.OwnName;
 import io.quorate.access.UnusableFileException;
 import io.quorate.core.data.Membership;
 import io.quorate.core.state.NodeState;
 import io.quorate.http.HttpServer;
+import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.forward.LeaderConnections;
+import io.quorate.log.Log;
 import io.quorate.log.recovery.ReadProgress;
+import io.quorate.node.config.DescriptorBudget;
 import io.quorate.node.config.HeapBudget;
 import io.quorate.node.config.InvalidVariableException;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.StoredMembers;
 import io.quorate.node.config.Variable;
 import io.quorate.node.control.CloneCheck;
+import io.quorate.node.control.DataDirectoryMonitor;
 import io.quorate.node.control.SettingsPusher;
 import io.quorate.node.control.SpareController;
 import io.quorate.node.logs.NodeLogContext;
@@ -62,6 +67,7 @@ final class NodeRuntime {
   private final HttpServer http;
   private final NodeDriver driver;
   private final @Nullable NodeStorage disk;
+  private final @Nullable DataDirectoryMonitor monitor;
   private final AtomicBoolean stopping;
   private final String url;
 
@@ -78,6 +84,9 @@ final class NodeRuntime {
     this.http = http;
     this.driver = driver;
     this.disk = disk;
+    Log log = disk == null ? null : disk.persistence().log();
+    this.monitor =
+        log == null ? null : new DataDirectoryMonitor(log, config.dataDirectory().orElseThrow());
     this.stopping = stopping;
     this.url = url;
   }
@@ -99,13 +108,17 @@ final class NodeRuntime {
                         "TRANSPORT: "
                             + config.transport()
                             + " is not available on this machine; takes auto or nio"));
-    Credentials credentials = credentials(config);
+    Addresses configured = Addresses.of(config, config.port());
+    Credentials credentials = credentials(config, configured);
     EventLoopGroup loops = transport.newGroup(config.eventLoops());
     LeaderConnections toLeader =
         new LeaderConnections(
-            transport.clientChannel(), credentials, config.limits().linkTimeoutNanos());
-    HttpServer http =
-        new HttpServer(config.http(), credentials, toLeader, config.forwardsToLeader());
+            transport.clientChannel(),
+            credentials,
+            config.limits().linkTimeoutNanos(),
+            DescriptorBudget.ofThisNode().forwardingConnections(config.eventLoops()));
+    HttpOptions options = config.http().with(config.http().origins().withOwn(configured.urls()));
+    HttpServer http = new HttpServer(options, credentials, toLeader, config.forwardsToLeader());
     Channel listening = listen(config, transport, loops, http);
     try {
       NodeRuntime node =
@@ -123,9 +136,15 @@ final class NodeRuntime {
     }
   }
 
-  private static Credentials credentials(NodeConfig config) throws CannotStartException {
+  private static Credentials credentials(NodeConfig config, Addresses addresses)
+      throws CannotStartException {
+    boolean listed = config.nodeUrl().filter(config.clusterUrls()::contains).isPresent();
+    OwnName name =
+        HttpUrl.parse(addresses.forNodes())
+            .map(url -> new OwnName(url.host(), listed))
+            .orElse(null);
     try {
-      return Credentials.read(config.credentials());
+      return Credentials.read(config.credentials(), name);
     } catch (UnusableFileException unusable) {
       throw new CannotStartException(String.valueOf(unusable.getMessage()));
     }
@@ -241,7 +260,12 @@ final class NodeRuntime {
               owner)
           .schedulePoll();
     }
-    return new NodeRuntime(config, loops, http, driver, disk, stopping, addresses.listening());
+    NodeRuntime node =
+        new NodeRuntime(config, loops, http, driver, disk, stopping, addresses.listening());
+    if (node.monitor != null) {
+      node.monitor.start();
+    }
+    return node;
   }
 
   private static void checkNotOwnFollower(NodeConfig config, Addresses addresses)
@@ -308,6 +332,9 @@ final class NodeRuntime {
    */
   void stop() {
     stopping.set(true);
+    if (monitor != null) {
+      monitor.stop();
+    }
     if (config.transfersLeadershipOnStop()) {
       awaitCompletion(
           driver.transferLeadership().toCompletableFuture(), config.stopTimeout().toMillis());

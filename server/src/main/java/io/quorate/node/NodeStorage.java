@@ -48,9 +48,13 @@ record NodeStorage(
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeStorage.class);
 
-  /** Relays persisted positions on the log's thread. A disk failure exits the process. */
+  /**
+   * Relays persisted positions on the log's thread. A disk failure exits the process, but deleted
+   * files are none.
+   */
   static final class Events implements Log.Listener {
     private volatile @Nullable LongConsumer listener;
+    private volatile @Nullable Log log;
 
     @Override
     public void persisted(long position) {
@@ -62,7 +66,10 @@ record NodeStorage(
 
     @Override
     public void failed(IOException cause) {
-      Fatal.diskFailed(String.valueOf(cause.getMessage()));
+      Log failed = log;
+      if (failed == null || failed.checkFiles() == null) {
+        Fatal.diskFailed(String.valueOf(cause.getMessage()));
+      }
     }
   }
 
@@ -188,6 +195,7 @@ record NodeStorage(
   /** Starts the log's threads, which report persisted positions to the listener. */
   void start(LongConsumer persisted) {
     events.listener = persisted;
+    events.log = persistence.log();
     LogThreads threads = persistence.threads();
     if (threads != null) {
       threads.start();

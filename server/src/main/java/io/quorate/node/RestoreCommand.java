@@ -61,6 +61,10 @@ final class RestoreCommand implements Callable<Integer> {
       line.getErr().println("--data-dir: got nothing, and DATA_DIR is not set; takes a directory");
       return NodeLauncher.EXIT_BAD_INPUT;
     }
+    if (Environment.isUnexpanded(to)) {
+      line.getErr().println("--data-dir: got \"" + to + "\"; takes " + Environment.EXPANDED_PATH);
+      return NodeLauncher.EXIT_BAD_INPUT;
+    }
     try {
       SnapshotFile.Summary summary = restore(to, new SecureRandom().nextLong());
       line.getOut().println("restored " + describe(summary) + " to " + to);

@@ -1,14 +1,24 @@
 package io.quorate.node;
 
+import io.quorate.logging.StandardError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.CountDownLatch;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Waits for the request to stop this process: SIGTERM, SIGINT or, if configured, the end of
+ * Waits for the request to stop this process: SIGTERM, SIGINT, SIGHUP or, if configured, the end of
  * standard input. During startup, the process exits immediately.
  */
 final class ShutdownHandler {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ShutdownHandler.class);
+
+  /** Java has no supported API for signals, but names the thread that handles one after it. */
+  private static final Pattern SIGNAL_THREAD = Pattern.compile("(SIG[A-Z]+) handler");
 
   private final CountDownLatch requested = new CountDownLatch(1);
   private final CountDownLatch stopped = new CountDownLatch(1);
@@ -25,7 +35,22 @@ final class ShutdownHandler {
     }
   }
 
+  private static String signal() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .map(thread -> SIGNAL_THREAD.matcher(thread.getName()))
+        .filter(Matcher::matches)
+        .map(name -> name.group(1))
+        .findFirst()
+        .orElse("a signal");
+  }
+
   private void onSignal() {
+    String signal = signal();
+    if (signal.equals("SIGHUP")) {
+      LOG.warn("stopping on SIGHUP; certificates and tokens are reloaded without a signal");
+    } else {
+      LOG.info("stopping on {}", signal);
+    }
     requestStop();
     try {
       stopped.await();
@@ -44,6 +69,7 @@ final class ShutdownHandler {
 
   /** Exits with 0, because the JVM itself would exit with the signal's status. */
   private static void halt() {
+    StandardError.INSTANCE.drain();
     Runtime.getRuntime().halt(0);
   }
 
@@ -55,6 +81,7 @@ final class ShutdownHandler {
     } catch (IOException closed) {
       // treated as end of input
     }
+    LOG.info("stopping, because standard input was closed");
     requestStop();
   }
 

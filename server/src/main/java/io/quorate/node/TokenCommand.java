@@ -1,14 +1,12 @@
 package io.quorate.node;
 
 import io.quorate.access.Accounts;
+import io.quorate.access.FileText;
 import io.quorate.access.Role;
 import io.quorate.access.Secrets;
 import io.quorate.access.UnusableFileException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -74,7 +72,7 @@ final class TokenCommand implements Callable<Integer> {
         line.getOut().println("token, for the client only:  " + token);
         line.getOut().println("line for AUTH_FILE:          " + account);
       } else {
-        append(file, account);
+        FileText.appendLine(file, account);
         line.getOut().println(token);
       }
       return 0;
@@ -92,17 +90,5 @@ final class TokenCommand implements Callable<Integer> {
         .filter(role -> role != Role.NONE)
         .map(Role::label)
         .collect(Collectors.joining(", "));
-  }
-
-  /** Appends on a new line, even if the file lacks a trailing newline. */
-  private static void append(Path to, String account) throws IOException {
-    String before = Files.exists(to) ? Files.readString(to) : "";
-    String separator = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
-    Files.writeString(
-        to,
-        separator + account + "\n",
-        StandardCharsets.UTF_8,
-        StandardOpenOption.CREATE,
-        StandardOpenOption.APPEND);
   }
 }

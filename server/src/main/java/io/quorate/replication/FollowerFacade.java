@@ -86,7 +86,8 @@ final class FollowerFacade implements FollowerReplica, PublishedRole {
 
   @Override
   public Optional<String> notReadyReason() {
-    String reason = noLeaderReason;
+    String diskProblem = driver.persistence().problem();
+    String reason = diskProblem == null ? noLeaderReason : diskProblem;
     if (reason != null) {
       return Optional.of(reason);
     }

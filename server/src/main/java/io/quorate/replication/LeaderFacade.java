@@ -287,6 +287,10 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   /** The node is ready only when it serves and could confirm a write with the default quorum. */
   @Override
   public Optional<String> notReadyReason() {
+    String diskProblem = driver.persistence().problem();
+    if (diskProblem != null) {
+      return Optional.of(diskProblem);
+    }
     ServingState state = servingState;
     if (!state.isServing()) {
       return Optional.of(state.describe());

@@ -97,6 +97,10 @@ final class PeerRequestDispatcher {
       if (conflict != null) {
         return misdirected(conflict, now);
       }
+      if (core.state().disk().isLost()) {
+        // Its replies would wait for the disk forever.
+        return misdirected("has lost files of its DATA_DIR: rebuild it", now);
+      }
       Responder responder =
           new Responder(responseFormat(formats, body), ReplicationFormat.isElectionRequest(path));
       if (responder.isElectionRequest

@@ -30,13 +30,24 @@ public record Persistence(@Nullable Log log, @Nullable LogThreads threads, @Null
     }
   }
 
+  /** Why nothing is durable any more; null if all is well. Any thread may call. */
+  @Nullable String problem() {
+    String file = log == null ? null : log.deletedFile();
+    return file == null ? null : file + " was deleted from this node's DATA_DIR";
+  }
+
   NodeStatus.Durability status() {
     if (log == null || fsync == null) {
       return NodeStatus.Durability.NONE;
     }
     LogCounts counts = log.counts();
+    String problem = problem();
     return new NodeStatus.Durability(
-        true, fsync.toString(), fsync.mayLose(), counts.logBytes(), counts.snapshotVersion());
+        problem == null,
+        fsync.toString(),
+        problem == null ? fsync.mayLose() : "everything: " + problem,
+        counts.logBytes(),
+        counts.snapshotVersion());
   }
 
   /** Null where everything is in memory. Runs on the node's loop. */

@@ -105,7 +105,7 @@ final class LoopbackTest {
       assertThat(first.getInputStream().read()).isEqualTo('H');
       assertThat(second.getInputStream().read()).isEqualTo('H');
       try (Socket third = Loopback.connect(port)) {
-        Loopback.send(third, Wire.request("GET", "/livez", ""));
+        Loopback.send(third, Wire.request("GET", "/v1/kv/k", ""));
         ReceivedResponse refused = Loopback.untilClosed(third).get(0);
         assertThat(refused.status()).isEqualTo(503);
         assertThat(refused.header("Retry-After")).isEqualTo("1");
@@ -116,7 +116,7 @@ final class LoopbackTest {
         .untilAsserted(
             () -> {
               try (Socket again = Loopback.connect(port)) {
-                Loopback.send(again, Wire.request("GET", "/livez", "", "Connection: close"));
+                Loopback.send(again, Wire.request("PUT", "/v1/kv/k", "v", "Connection: close"));
                 assertThat(Loopback.untilClosed(again).get(0).status()).isEqualTo(200);
               }
             });

@@ -48,4 +48,15 @@ final class StartingNodeTest {
     assertThat(wire.received()).isEmpty();
     assertThat(wire.isOpen()).isFalse();
   }
+
+  @Test
+  void browserIsToldToReconnectItsWatch() {
+    String accept = "Accept: text/event-stream";
+    assertThat(wire.call("GET", "/v1/watch", accept).status()).isEqualTo(503);
+    ReceivedResponse response =
+        wire.call("GET", "/v1/watch", accept, "Sec-Fetch-Site: same-origin");
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.header("Content-Type")).startsWith("text/event-stream");
+    assertThat(response.text()).contains("retry: 1000\n\n").doesNotContain("id:");
+  }
 }

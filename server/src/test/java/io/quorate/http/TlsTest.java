@@ -153,7 +153,7 @@ final class TlsTest {
         Socket second = connect(port)) {
       Loopback.send(first, Wire.request("GET", "/livez", ""));
       assertThat(first.getInputStream().read()).isEqualTo('H');
-      Loopback.send(second, Wire.request("GET", "/livez", ""));
+      Loopback.send(second, Wire.request("GET", "/v1/kv/k", ""));
       assertThat(Loopback.untilClosed(second).get(0).status()).isEqualTo(503);
     }
   }

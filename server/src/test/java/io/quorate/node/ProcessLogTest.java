@@ -17,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node's process writes to standard error. */
@@ -110,5 +112,22 @@ final class ProcessLogTest {
       json.skipChildren();
       return json.currentToken() == JsonToken.END_OBJECT && json.nextToken() == null;
     }
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void logNamesTheSignalThatStopsTheNode(@TempDir Path directory) throws Exception {
+    Path err = directory.resolve("err");
+    Process node = start(err, Map.of());
+    try {
+      await()
+          .atMost(LIMIT)
+          .until(() -> Files.readString(err, UTF_8).contains("leading with epoch"));
+      node.toHandle().destroy();
+      assertThat(node.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    } finally {
+      node.destroyForcibly();
+    }
+    assertThat(Files.readString(err, UTF_8)).contains("stopping on SIGTERM");
   }
 }

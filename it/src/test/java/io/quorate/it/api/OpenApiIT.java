@@ -56,7 +56,7 @@ final class OpenApiIT {
           "HEAD /v1/watch 503",
           "GET /openapi.yaml 503",
           "HEAD /openapi.yaml 503",
-          // more connections than MAX_CONNECTIONS
+          // a request that comes too late on a connection beyond MAX_CONNECTIONS
           "GET /livez 503",
           "HEAD /livez 503",
           // a promotion that times out at just that moment

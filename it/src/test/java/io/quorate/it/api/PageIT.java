@@ -74,6 +74,26 @@ final class PageIT {
     assertThat(browser.consoleErrors()).isEmpty();
   }
 
+  @Test
+  @Timeout(180)
+  void watchOfABrowserSurvivesARestartOfItsNode() {
+    Cluster cluster = nodes.processes(ClusterPlan.withDisks(2));
+    cluster.awaitStreaming();
+    NodeHandle watched = cluster.follower(1);
+    String events = "#keys ul[aria-label='Confirmed writes']";
+    browser.open(watched.client().url() + "/");
+    browser.click("#keys label input[type=checkbox]");
+    Eventually.asserted(
+        () -> assertThat(watched.client().status().path("watches").asInt()).isPositive());
+    cluster.leader().client().put("before", "v", "w=all");
+    awaitText(events, "before");
+
+    watched.kill();
+    cluster.leader().client().put("meanwhile", "v", "w=1");
+    watched.start();
+    awaitText(events, "meanwhile");
+  }
+
   private void awaitText(String selector, String text) {
     Eventually.asserted(() -> assertThat(browser.text(selector)).contains(text));
   }

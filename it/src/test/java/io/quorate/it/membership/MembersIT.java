@@ -92,6 +92,7 @@ final class MembersIT {
     NodeClient client = node.client();
     Eventually.asserted(() -> assertThat(client.readiness().detail()).contains(REMOVED));
     assertThat(client.readiness().status()).isEqualTo(503);
+    assertThat(client.readiness().json().path("removed").asBoolean()).isTrue();
     for (String consistency : List.of("local", "confirmed")) {
       Response read = client.read("key-1", "consistency=" + consistency);
       assertThat(read.status()).as("%s", read).isEqualTo(503);

@@ -20,6 +20,17 @@ public interface Disk extends Journal {
   /** How many more bytes of mutations are guaranteed to fit. */
   long freeBytes();
 
+  /**
+   * Whether the stored data has disappeared under the running node. Then no bytes are free, for
+   * good.
+   */
+  boolean isLost();
+
+  /** Why there are too few {@link #freeBytes}, worded to follow "the disk". */
+  static String problem(Disk disk) {
+    return disk.isLost() ? "has lost files of DATA_DIR" : "is full";
+  }
+
   /** For a node that keeps everything in memory: each record counts as persisted at once. */
   Disk NONE = new None();
 
@@ -39,6 +50,11 @@ public interface Disk extends Journal {
     @Override
     public long freeBytes() {
       return Long.MAX_VALUE;
+    }
+
+    @Override
+    public boolean isLost() {
+      return false;
     }
 
     @Override

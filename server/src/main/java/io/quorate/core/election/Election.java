@@ -1,5 +1,6 @@
 package io.quorate.core.election;
 
+import io.quorate.core.data.Disk;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
@@ -127,7 +128,9 @@ public final class Election {
 
   /** Why the election is lost, or not won yet. */
   public String reason() {
-    return awaitsDisk() && state.disk().freeBytes() <= 0 ? "this node's disk is full" : reason;
+    return awaitsDisk() && state.disk().freeBytes() <= 0
+        ? "this node's disk " + Disk.problem(state.disk())
+        : reason;
   }
 
   /** Whether the election is waiting for this node's log to persist a record. */

@@ -117,8 +117,8 @@ final class Admission {
             + " followers return or are removed";
   }
 
-  private static Refusal fullDisk() {
-    return new Refusal(Refusal.Kind.DISK_FULL, "this node's disk is full");
+  private Refusal fullDisk() {
+    return new Refusal(Refusal.Kind.DISK_FULL, "this node's disk " + Disk.problem(disk));
   }
 
   private @Nullable Refusal checkReceiptLimit(WriteRequest request) {

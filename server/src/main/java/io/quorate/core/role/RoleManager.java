@@ -166,14 +166,15 @@ public final class RoleManager {
   }
 
   /**
-   * Whether another node should lead because this node's disk has stalled. Followers do not notice,
-   * because heartbeats do not need the disk. A full disk is no reason: the others may be full, too,
-   * and reads continue.
+   * Whether another node should lead because this node's disk has stalled or lost its data.
+   * Followers do not notice, because heartbeats do not need the disk. A full disk is no reason: the
+   * others may be full, too, and reads continue.
    */
   private boolean isDiskStalled(Leader leader, long nowNanos) {
-    return persistence.isStuck(STALL_TIMEOUTS * settings.limits().linkTimeoutNanos(), nowNanos)
-        && state.disk().freeBytes() > 0
-        && leader.followers().failuresTolerated(nowNanos) > 0;
+    boolean stuck =
+        persistence.isStuck(STALL_TIMEOUTS * settings.limits().linkTimeoutNanos(), nowNanos)
+            && state.disk().freeBytes() > 0;
+    return (stuck || state.disk().isLost()) && leader.followers().failuresTolerated(nowNanos) > 0;
   }
 
   /**

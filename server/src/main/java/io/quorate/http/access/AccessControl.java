@@ -15,7 +15,6 @@ import io.quorate.http.exchange.Response;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.ValidationErrors;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -31,12 +30,14 @@ public final class AccessControl {
           .concat(Response.field(HttpHeaderNames.WWW_AUTHENTICATE, "Bearer realm=\"quorate\""));
 
   private final boolean unauthenticated;
-  private final AllowedOrigins origins;
+  private final boolean hasClientTokens;
+  private final BrowserPolicy browsers;
   private final AuthFailureThrottle throttle = new AuthFailureThrottle();
 
   public AccessControl(Credentials credentials, AllowedOrigins origins) {
     this.unauthenticated = credentials.isUnsecured();
-    this.origins = origins;
+    this.hasClientTokens = credentials.authenticatesClients();
+    this.browsers = new BrowserPolicy(origins);
   }
 
   /**
@@ -46,6 +47,12 @@ public final class AccessControl {
    * @return whether the request was rejected
    */
   public boolean refuses(Exchange exchange, boolean bodyFollows) {
+    String foreignPage = hasClientTokens ? null : browsers.refusalWithoutTokens(exchange);
+    if (foreignPage != null) {
+      Response forbidden = forbidden(exchange, foreignPage);
+      exchange.respond(bodyFollows ? forbidden.closing() : forbidden);
+      return true;
+    }
     if (unauthenticated) {
       return false;
     }
@@ -93,9 +100,8 @@ public final class AccessControl {
     if (login.isRestrictedToPrefix() && !isCovered(exchange, needs, login)) {
       return outsidePrefix(exchange);
     }
-    return isCrossOriginWrite(exchange)
-        ? forbidden(exchange, "the origin of this page is not in this node's ALLOWED_ORIGINS")
-        : null;
+    String foreignPage = hasClientTokens ? browsers.refusalWithTokens(exchange) : null;
+    return foreignPage == null ? null : forbidden(exchange, foreignPage);
   }
 
   /** Whether this is the container image's health check, which does not use TLS. */
@@ -146,26 +152,6 @@ public final class AccessControl {
       case IN_QUERY ->
           login.covers(Parameters.keyOrPrefix(exchange.query(), "prefix", new ValidationErrors()));
     };
-  }
-
-  /**
-   * Whether this is a write from a disallowed origin. This is the CSRF check: a browser attaches
-   * its user's Basic credentials to a request regardless of which page sends it.
-   */
-  private boolean isCrossOriginWrite(Exchange exchange) {
-    String origin = exchange.isWrite() ? exchange.headers().get(HttpHeaderNames.ORIGIN) : null;
-    if (origin == null
-        || (origins.allows(exchange)
-            && (origins.allowsCredentials(exchange) || !hasBasicAuth(exchange)))) {
-      return false;
-    }
-    String host = exchange.headers().get(HttpHeaderNames.HOST, "").toLowerCase(Locale.ROOT);
-    return !origin.toLowerCase(Locale.ROOT).endsWith("://" + host);
-  }
-
-  private static boolean hasBasicAuth(Exchange exchange) {
-    return exchange.authorizations().stream()
-        .anyMatch(value -> value.regionMatches(true, 0, "Basic", 0, "Basic".length()));
   }
 
   /** Whether the caller may see the status of the node and its cluster. */

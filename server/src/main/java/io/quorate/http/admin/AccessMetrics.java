@@ -16,7 +16,7 @@ final class AccessMetrics {
     Long days = access.daysLeft();
     families.gauge(
         "quorate_certificate_days_left",
-        "Full days until this node's certificate expires; absent without TLS.",
+        "Full days until this node's certificate or one of its issuers expires; absent without TLS.",
         days == null ? List.of() : List.of(Sample.of(days)));
     families.gauge(
         "quorate_credentials_stale",

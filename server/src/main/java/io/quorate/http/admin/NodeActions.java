@@ -11,6 +11,7 @@ import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.ValidationErrors;
+import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.NodeServices.Alteration;
 import io.quorate.replication.api.NodeStatus;
@@ -70,8 +71,10 @@ public final class NodeActions {
     if (errors.any()) {
       exchange.refuse(errors);
     } else if (reason.isPresent()) {
-      exchange.refuse(
-          Problem.unavailable(AccessControl.maySeeStatus(exchange) ? reason.get() : NOT_READY));
+      Problem problem =
+          Problem.unavailable(AccessControl.maySeeStatus(exchange) ? reason.get() : NOT_READY);
+      boolean removed = replica instanceof FollowerReplica follower && follower.isRemoved();
+      exchange.refuse(removed ? problem.flag("removed") : problem);
     } else {
       AsyncResponse.respond(
           exchange,

@@ -11,6 +11,7 @@ import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.quorate.http.admin.MetricFamilies.Sample;
+import io.quorate.logging.StandardError;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,17 +37,21 @@ final class RuntimeMetrics {
 
   static List<MetricSnapshot> now() {
     List<MetricSnapshot> all = new ArrayList<>(JAVA.scrape().stream().toList());
+    MetricFamilies families = new MetricFamilies();
+    families.counter(
+        "quorate_log_lines_dropped",
+        "Log lines that were dropped because standard error was not read in time.",
+        List.of(Sample.of(StandardError.INSTANCE.droppedLines())));
     if (ByteBufAllocator.DEFAULT instanceof ByteBufAllocatorMetricProvider provider) {
       ByteBufAllocatorMetric netty = provider.metric();
-      MetricFamilies families = new MetricFamilies();
       families.gauge(
           "quorate_netty_memory_bytes",
           "Memory that Netty's allocator holds, in use or kept for reuse.",
           List.of(
               Sample.of(netty.usedHeapMemory(), "area", "heap"),
               Sample.of(netty.usedDirectMemory(), "area", "direct")));
-      all.addAll(families.all());
     }
+    all.addAll(families.all());
     return all;
   }
 }

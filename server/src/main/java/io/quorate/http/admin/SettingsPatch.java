@@ -52,6 +52,7 @@ final class SettingsPatch {
   /** The patch's write quorum as it was sent; null if it has none, or makes it automatic. */
   private @Nullable String sentQuorum;
 
+  private String sentQuorumHint = "";
   private @Nullable Boolean automaticQuorum;
   private @Nullable Integer minimum;
   private long minDelayNanos;
@@ -114,7 +115,10 @@ final class SettingsPatch {
       return;
     }
     if (sentQuorum != null) {
-      invalid("write_quorum", sentQuorum, range.describe() + ", \"majority\", \"all\" or \"auto\"");
+      invalid(
+          "write_quorum",
+          sentQuorum,
+          range.describe() + ", \"majority\", \"all\" or \"auto\"" + sentQuorumHint);
     } else if (minimum != null) {
       errors.badRequest(
           "min_write_quorum="
@@ -238,6 +242,7 @@ final class SettingsPatch {
     automaticQuorum = name.equals(AUTO);
     if (!name.equals(AUTO)) {
       sentQuorum = text;
+      sentQuorumHint = quotesHint(parser);
       writeQuorum =
           switch (name) {
             case "majority" -> Membership.majority(followers);
@@ -284,7 +289,13 @@ final class SettingsPatch {
   }
 
   private void invalid(JsonParser parser, String name, String expected) throws IOException {
-    invalid(name, parser.getText(), expected);
+    invalid(name, parser.getText(), expected + quotesHint(parser));
+  }
+
+  private static String quotesHint(JsonParser parser) throws IOException {
+    return parser.currentToken() == JsonToken.VALUE_STRING && parser.getText().matches("[0-9.]+")
+        ? "; write a number without quotes"
+        : "";
   }
 
   private void invalid(String name, String value, String expected) {

@@ -4,9 +4,13 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
 import io.quorate.replication.api.HttpUrl;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The CORS policy (WHATWG Fetch, section 3.3): the allowed origins and their response headers.
@@ -16,7 +20,7 @@ import java.util.Optional;
 public final class AllowedOrigins {
 
   /** Allows no cross-origin requests. */
-  public static final AllowedOrigins NONE = new AllowedOrigins(false, Map.of());
+  public static final AllowedOrigins NONE = new AllowedOrigins(false, Map.of(), List.of());
 
   private static final int MAX_ORIGINS = 64;
 
@@ -37,15 +41,45 @@ public final class AllowedOrigins {
   /** Response headers for each listed origin, keyed by the serialized origin. */
   private final Map<String, AsciiString> named;
 
-  private AllowedOrigins(boolean any, Map<String, AsciiString> named) {
+  /** The URLs of this node itself. */
+  private final List<HttpUrl> own;
+
+  /** The hosts of the own URLs and of the listed origins, in lower case. */
+  private final Set<String> hosts;
+
+  private AllowedOrigins(boolean any, Map<String, AsciiString> named, List<HttpUrl> own) {
     this.any = any;
     this.named = named;
+    this.own = own;
+    this.hosts =
+        Stream.concat(
+                own.stream(),
+                named.keySet().stream().flatMap(origin -> HttpUrl.parse(origin).stream()))
+            .map(url -> url.host().toLowerCase(Locale.ROOT).replaceFirst("\\.$", ""))
+            .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Returns a copy that knows under which URLs this node is reached. */
+  public AllowedOrigins withOwn(List<HttpUrl> urls) {
+    return new AllowedOrigins(any, named, List.copyOf(urls));
+  }
+
+  /** Whether this is the origin of one of this node's URLs. */
+  public boolean isOwn(String origin) {
+    return own.stream().anyMatch(url -> serialize(url).equals(origin));
+  }
+
+  /**
+   * Whether this node was told of a host name, which must be in lower case and have no final dot.
+   */
+  public boolean knowsHost(String host) {
+    return any || hosts.contains(host);
   }
 
   /** Parses {@code *} or a comma-separated list of origins. Empty if the text is neither. */
   public static Optional<AllowedOrigins> parse(String text) {
     if (text.equals("*")) {
-      return Optional.of(new AllowedOrigins(true, Map.of()));
+      return Optional.of(new AllowedOrigins(true, Map.of(), List.of()));
     }
     Map<String, AsciiString> named = new LinkedHashMap<>();
     for (String part : text.split(",", -1)) {
@@ -60,7 +94,7 @@ public final class AllowedOrigins {
     }
     return named.size() > MAX_ORIGINS
         ? Optional.empty()
-        : Optional.of(new AllowedOrigins(false, named));
+        : Optional.of(new AllowedOrigins(false, named, List.of()));
   }
 
   /** Serializes an origin as browsers do: in lower case and without the default port. */
@@ -98,6 +132,11 @@ public final class AllowedOrigins {
   /** Whether the request's origin is allowed. */
   public boolean allows(Exchange exchange) {
     String origin = exchange.headers().get(HttpHeaderNames.ORIGIN);
-    return origin != null && (any || named.containsKey(origin));
+    return origin != null && allows(origin);
+  }
+
+  /** Whether this origin is allowed. */
+  public boolean allows(String origin) {
+    return any || named.containsKey(origin);
   }
 }

@@ -26,6 +26,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class Exchange {
 
+  /**
+   * The header that marks a forwarded request. {@code Via} cannot, because a proxy may have any
+   * name.
+   */
+  public static final String FORWARDED = "quorate-forwarded";
+
   private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
   private static final byte[] NO_BODY = {};
 

@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
  *     budget of the same size, which fits at least two of their largest bodies
  * @param maxInitialLineBytes maximum length of the request line, beyond which the response is 414
  * @param maxHeaderBytes maximum total size of the headers, beyond which the response is 431
- * @param maxConnections maximum open connections; further ones get 503 and are closed
+ * @param maxConnections maximum open connections; further ones serve only peers, health checks and
+ *     administrators
  * @param maxPipelinedRequests maximum pending requests per connection, at which reading pauses
  * @param timeouts client timeouts
  * @param maxRequests maximum pending requests on all connections, beyond which key-value requests

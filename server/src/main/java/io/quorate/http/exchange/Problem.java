@@ -6,7 +6,9 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.quorate.core.data.Revision;
 import io.quorate.http.text.JsonText;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -33,6 +35,7 @@ public final class Problem {
   private final HttpResponseStatus status;
   private final String detail;
   private final Map<String, Long> numbers = new LinkedHashMap<>();
+  private final List<String> flags = new ArrayList<>();
   private final Map<String, String> texts = new LinkedHashMap<>();
   private final Map<AsciiString, String> headers = new LinkedHashMap<>();
   private String outcome = "";
@@ -88,6 +91,12 @@ public final class Problem {
     return this;
   }
 
+  /** Adds a field that is true. */
+  public Problem flag(String name) {
+    flags.add(name);
+    return this;
+  }
+
   public Problem revision(String name, Revision revision) {
     texts.put(name, revision.toString());
     return this;
@@ -116,6 +125,9 @@ public final class Problem {
               }
               for (Map.Entry<String, String> text : texts.entrySet()) {
                 json.writeStringField(text.getKey(), text.getValue());
+              }
+              for (String flag : flags) {
+                json.writeBooleanField(flag, true);
               }
               for (Map.Entry<String, Long> number : numbers.entrySet()) {
                 json.writeNumberField(number.getKey(), number.getValue());

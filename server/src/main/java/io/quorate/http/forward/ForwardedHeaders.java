@@ -27,9 +27,6 @@ final class ForwardedHeaders {
   /** What this node adds to {@code Via}. */
   private static final String VIA = "1.1 quorate";
 
-  /** Marks a forwarded request. {@code Via} cannot, because a proxy may have any name. */
-  private static final String FORWARDED = "quorate-forwarded";
-
   /** Hop-by-hop request headers, and those that this node consumes or sets itself. */
   private static final Set<String> NOT_SENT =
       Set.of(
@@ -65,7 +62,7 @@ final class ForwardedHeaders {
 
   /** Whether another node has already forwarded the request. */
   static boolean isForwarded(HttpHeaders headers) {
-    return headers.contains(FORWARDED);
+    return headers.contains(Exchange.FORWARDED);
   }
 
   /**
@@ -87,7 +84,10 @@ final class ForwardedHeaders {
         headers.add(field.getKey(), field.getValue());
       }
     }
-    headers.set(HttpHeaderNames.HOST, host).add(HttpHeaderNames.VIA, VIA).set(FORWARDED, "true");
+    headers
+        .set(HttpHeaderNames.HOST, host)
+        .add(HttpHeaderNames.VIA, VIA)
+        .set(Exchange.FORWARDED, "true");
     headers.add(HttpHeaderNames.AUTHORIZATION, exchange.authorizations());
     if (body.length > 0 || exchange.announcesBody()) {
       headers.set(HttpHeaderNames.CONTENT_LENGTH, body.length);

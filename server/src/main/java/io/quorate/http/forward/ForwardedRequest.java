@@ -4,10 +4,12 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
+import io.quorate.access.TlsFailure;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Paths;
+import io.quorate.http.exchange.Permission;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
 import io.quorate.http.exchange.Response;
@@ -157,20 +159,30 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
     connections.acquire(
         loop,
         url,
-        exchange.target().path().equals(Paths.FIGURES),
+        lane(),
         (acquired, failure) -> {
           if (done || attempt != thisAttempt) {
             if (acquired != null) {
               acquired.returnToPool();
             }
           } else if (acquired == null) {
-            retryLater("cannot be reached");
+            retryLater(TlsFailure.describe(failure).orElse("cannot be reached"));
           } else {
             connection = acquired;
             acquired.send(
                 ForwardedHeaders.request(exchange, target(), acquired.host(), body), this);
           }
         });
+  }
+
+  private LeaderConnections.Lane lane() {
+    if (exchange.target().path().equals(Paths.FIGURES)) {
+      return LeaderConnections.Lane.STREAM;
+    }
+    Permission permission = exchange.match().permission();
+    return permission == Permission.ADMIN || permission == Permission.METRICS
+        ? LeaderConnections.Lane.CONTROL
+        : LeaderConnections.Lane.DATA;
   }
 
   /** Returns the path and query, with the timeout reduced to the remaining time. */

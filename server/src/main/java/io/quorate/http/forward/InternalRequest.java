@@ -9,6 +9,7 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
+import io.quorate.access.TlsFailure;
 import io.quorate.http.exchange.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
@@ -49,10 +50,10 @@ public final class InternalRequest implements LeaderConnectionHandler.Receiver {
     connections.acquire(
         loop,
         url,
-        false,
+        LeaderConnections.Lane.CONTROL,
         (connection, failure) -> {
           if (connection == null) {
-            onFailure("it cannot be reached");
+            onFailure(TlsFailure.describe(failure).orElse("it cannot be reached"));
           } else {
             loop.schedule(() -> expire(connection), TIMEOUT_SECONDS, TimeUnit.SECONDS);
             connection.send(request(connection.host(), connections.authorization()), this);

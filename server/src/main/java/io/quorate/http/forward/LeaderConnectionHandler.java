@@ -16,6 +16,7 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.quorate.access.TlsFailure;
 import io.quorate.http.exchange.EmptyBodyParts;
 import io.quorate.http.exchange.Response;
 import io.quorate.replication.api.BodyParts;
@@ -240,7 +241,7 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
 
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-    fail(String.valueOf(cause.getMessage()));
+    fail(TlsFailure.describe(cause).orElse(String.valueOf(cause.getMessage())));
     ctx.close();
   }
 }

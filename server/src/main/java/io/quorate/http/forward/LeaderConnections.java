@@ -32,14 +32,22 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderConnections {
 
   /** Maximum connections per pool. Further requests wait for a free one. */
-  private static final int MAX_POOL_SIZE = 256;
+  public static final int MAX_POOL_SIZE = 256;
 
   private static final int MAX_CHUNK_BYTES = 64 << 10;
 
-  /**
-   * @param endless whether the pool is for unbounded streams, which must not block other requests
-   */
-  private record PoolKey(EventLoop loop, String url, boolean endless, boolean encrypted) {}
+  private static final int MAX_CONTROL_POOL_SIZE = 8;
+
+  /** Each kind of request has its own pools, so that it cannot block the others. */
+  enum Lane {
+    DATA,
+    /** Unbounded streams. */
+    STREAM,
+    /** The requests of administrators and of this node itself. */
+    CONTROL
+  }
+
+  private record PoolKey(EventLoop loop, String url, Lane lane, boolean encrypted) {}
 
   /** How long to use plaintext with a peer that does not support TLS yet. */
   private static final long PLAINTEXT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -48,6 +56,7 @@ public final class LeaderConnections {
   private final Credentials credentials;
   private final PlatformResolverGroup resolver;
   private final long timeoutNanos;
+  private final int poolSize;
 
   /** When to retry TLS with each plaintext peer, by URL. */
   private final Map<String, Long> plainUntilNanos = new ConcurrentHashMap<>();
@@ -63,9 +72,14 @@ public final class LeaderConnections {
   /**
    * @param credentials presented to the leader
    * @param timeoutNanos the connect timeout
+   * @param poolSize at most {@link #MAX_POOL_SIZE}
    */
   public LeaderConnections(
-      Class<? extends Channel> channelType, Credentials credentials, long timeoutNanos) {
+      Class<? extends Channel> channelType,
+      Credentials credentials,
+      long timeoutNanos,
+      int poolSize) {
+    this.poolSize = poolSize;
     this.channelType = channelType;
     this.credentials = credentials;
     this.resolver = new PlatformResolverGroup(timeoutNanos);
@@ -75,19 +89,17 @@ public final class LeaderConnections {
   /**
    * Acquires an idle connection to the node at this URL, or opens one.
    *
-   * @param endless whether the response is an unbounded stream
    * @param callback receives the connection or the failure, on {@code loop}
    */
   void acquire(
       EventLoop loop,
       String url,
-      boolean endless,
+      Lane lane,
       BiConsumer<@Nullable LeaderConnectionHandler, @Nullable Throwable> callback) {
     Long plainUntil = plainUntilNanos.get(url);
     boolean plain = plainUntil != null && plainUntil - System.nanoTime() > 0;
     acquire(
-        new PoolKey(
-            loop, url, endless, mustEncrypt(url) || (credentials.triesToEncrypt() && !plain)),
+        new PoolKey(loop, url, lane, mustEncrypt(url) || (credentials.triesToEncrypt() && !plain)),
         callback);
   }
 
@@ -130,7 +142,7 @@ public final class LeaderConnections {
                 handlerOf(opened).returnToPool();
                 if (handshake.cause() instanceof NotSslRecordException && !mustEncrypt(key.url())) {
                   plainUntilNanos.put(key.url(), System.nanoTime() + PLAINTEXT_NANOS);
-                  acquire(new PoolKey(key.loop(), key.url(), key.endless(), false), callback);
+                  acquire(new PoolKey(key.loop(), key.url(), key.lane(), false), callback);
                 } else {
                   callback.accept(null, TlsFailure.of(handshake.cause()));
                 }
@@ -190,7 +202,7 @@ public final class LeaderConnections {
         },
         null, // each request has its own timeout
         -1,
-        MAX_POOL_SIZE,
+        key.lane() == Lane.CONTROL ? MAX_CONTROL_POOL_SIZE : poolSize,
         Integer.MAX_VALUE, // MAX_REQUESTS limits them
         false,
         true);

@@ -53,6 +53,10 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   private final ResponseWriter writer;
 
   private final Runnable drain = this::drain;
+
+  /** Null unless the connection was accepted beyond the limit. */
+  private @Nullable ExcessConnectionHandler excess;
+
   private boolean readingBatch;
   private boolean drainScheduled;
 
@@ -121,8 +125,12 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
     pauseIfDue(ctx);
   }
 
+  void checkFastPathWith(ExcessConnectionHandler handler) {
+    excess = handler;
+  }
+
   private void dispatchFastPath(Exchange request) {
-    if (!guard.refuses(request, false)) {
+    if (!guard.refuses(request, false) && (excess == null || excess.admits(request))) {
       Problem refusal = nodeLoad.refusal(request);
       if (refusal == null) {
         DispatchHandler.dispatchReceived(request);
@@ -204,7 +212,7 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   }
 
   /** Stops accepting requests, and closes the connection after the last pending response. */
-  private void closeAfterLast() {
+  void closeAfterLast() {
     closing = true;
     ChannelHandlerContext ctx = context;
     if (ctx != null && pending.isEmpty() && !writer.isSendingParts()) {

@@ -6,12 +6,17 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileStore;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +25,33 @@ public final class FileSystemStorage implements Storage {
 
   private static final String LOCK_FILE = "lock";
 
-  /** Some file systems have this in their root directory. */
-  private static final String LOST_AND_FOUND = "lost+found";
+  /**
+   * What file systems and desktops put into a directory, besides names that begin with a dot. In
+   * lower case.
+   */
+  private static final Set<String> FOREIGN =
+      Set.of(
+          "lost+found",
+          "system volume information",
+          "$recycle.bin",
+          "thumbs.db",
+          "desktop.ini",
+          "@eadir",
+          "#recycle",
+          "#snapshot",
+          "~snapshot",
+          "aquota.user",
+          "aquota.group");
 
   /** A file system with less free space than this cannot hold another file. */
   private static final long MIN_FREE_BYTES = 4096;
 
   private final Path directory;
+  private final ExpectedFiles expected = new ExpectedFiles();
   private @Nullable FileLock lock;
+
+  /** Kept, because finding it takes a file descriptor. */
+  private volatile @Nullable FileStore fileStore;
 
   private FileSystemStorage(Path directory) {
     this.directory = directory;
@@ -35,7 +59,7 @@ public final class FileSystemStorage implements Storage {
 
   /** Opens the directory, and creates it and its parents if necessary. */
   public static FileSystemStorage createDirectory(Path directory) throws IOException {
-    createDurably(directory.toAbsolutePath());
+    createDurably(directory.toAbsolutePath(), true);
     return new FileSystemStorage(directory);
   }
 
@@ -43,15 +67,19 @@ public final class FileSystemStorage implements Storage {
    * Creates missing directories from the top down, and fsyncs each parent before creating the next
    * level.
    */
-  private static void createDurably(Path directory) throws IOException {
+  private static void createDurably(Path directory, boolean ownerOnly) throws IOException {
     Path parent = directory.getParent();
     if (parent == null) {
       return;
     }
     boolean exists = Files.isDirectory(directory);
     if (!exists) {
-      createDurably(parent);
-      Files.createDirectories(directory);
+      createDurably(parent, false);
+      if (ownerOnly) {
+        OwnerOnly.createDirectory(directory);
+      } else {
+        Files.createDirectories(directory);
+      }
     }
     // The process that created the directory may have exited before it fsynced the parent.
     if (!exists || Files.isReadable(parent)) {
@@ -74,11 +102,22 @@ public final class FileSystemStorage implements Storage {
     try (Stream<Path> files = Files.list(directory)) {
       return files
           .map(UnicodeName::of)
-          .filter(file -> !file.equals(LOCK_FILE) && !file.equals(LOST_AND_FOUND))
+          .filter(file -> !file.equals(LOCK_FILE) && !isForeign(file))
           .toList();
     } catch (UncheckedIOException error) {
       throw error.getCause();
+    } catch (FileSystemException error) {
+      throw translateOpen(error, 0);
     }
+  }
+
+  private static boolean isForeign(String file) {
+    return file.startsWith(".") || FOREIGN.contains(file.toLowerCase(Locale.ROOT));
+  }
+
+  @Override
+  public @Nullable String missingFile(Set<String> dispensable) {
+    return expected.missing(dispensable);
   }
 
   /** The path of a file. A name that is not ASCII has to be that of an existing file. */
@@ -137,33 +176,38 @@ public final class FileSystemStorage implements Storage {
 
   private StorageFile open(String file, StandardOpenOption... options) throws IOException {
     try {
-      return new Opened(FileChannel.open(path(file), options), directory);
-    } catch (NoSuchFileException | java.nio.file.AccessDeniedException known) {
-      throw known;
-    } catch (IOException error) {
-      throw translate(error, directory, MIN_FREE_BYTES);
+      Path path = path(file);
+      FileChannel channel = OwnerOnly.open(path, options);
+      boolean written = List.of(options).contains(StandardOpenOption.WRITE);
+      return new Opened(channel, this, expected.expect(path, written));
+    } catch (FileSystemException error) {
+      throw translateOpen(error, MIN_FREE_BYTES);
     }
   }
 
   @Override
   public void rename(String from, String to) throws IOException {
     try {
+      Path source = path(from);
+      Path target = path(to);
+      expected.forget(source);
+      expected.forget(target);
       Files.move(
-          path(from),
-          path(to),
-          StandardCopyOption.ATOMIC_MOVE,
-          StandardCopyOption.REPLACE_EXISTING);
+          source, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      expected.expect(target, false);
     } catch (IOException error) {
-      throw translate(error, directory, 0);
+      throw translate(error, 0);
     }
   }
 
   @Override
   public void delete(String file) throws IOException {
     try {
-      Files.deleteIfExists(path(file));
+      Path path = path(file);
+      expected.forget(path);
+      Files.deleteIfExists(path);
     } catch (IOException error) {
-      throw translate(error, directory, 0);
+      throw translate(error, 0);
     }
   }
 
@@ -171,14 +215,21 @@ public final class FileSystemStorage implements Storage {
   public void fsyncDirectory() throws IOException {
     try {
       DirectoryFsync.fsync(directory);
+    } catch (FileSystemException error) {
+      throw translateOpen(error, 0);
     } catch (IOException error) {
-      throw translate(error, directory, 0);
+      throw translate(error, 0);
     }
   }
 
   @Override
   public long usableBytes() throws IOException {
-    return usableBytes(directory);
+    FileStore store = fileStore;
+    if (store == null) {
+      store = Files.getFileStore(directory);
+      fileStore = store;
+    }
+    return store.getUsableSpace();
   }
 
   @Override
@@ -193,26 +244,37 @@ public final class FileSystemStorage implements Storage {
    * Converts the failure to a {@link NoSpaceException} if its message indicates a full disk, or if
    * fewer than {@code wantedBytes} are free.
    */
-  private static IOException translate(IOException error, Path directory, long wantedBytes) {
+  private IOException translate(IOException error, long wantedBytes) {
     String text = String.valueOf(error.getMessage());
-    return NoSpaceDetector.matches(text) || lacksSpace(directory, wantedBytes)
+    return NoSpaceDetector.matches(text) || lacksSpace(wantedBytes)
         ? new NoSpaceException(text, error)
         : error;
   }
 
-  private static long usableBytes(Path directory) throws IOException {
-    return Files.getFileStore(directory).getUsableSpace();
+  /**
+   * Translates a failure to open a file. A lack of file descriptors passes like a lack of space,
+   * and says nothing about the disk.
+   */
+  private IOException translateOpen(FileSystemException error, long wantedBytes) {
+    if (error instanceof NoSuchFileException || error instanceof AccessDeniedException) {
+      return error;
+    }
+    return NoSpaceDetector.lacksDescriptors(error)
+        ? new NoSpaceException(String.valueOf(error.getMessage()), error)
+        : translate(error, wantedBytes);
   }
 
-  private static boolean lacksSpace(Path directory, long wantedBytes) {
+  private boolean lacksSpace(long wantedBytes) {
     try {
-      return usableBytes(directory) < wantedBytes;
+      return usableBytes() < wantedBytes;
     } catch (IOException unknown) {
       return false;
     }
   }
 
-  private record Opened(FileChannel channel, Path directory) implements StorageFile {
+  private record Opened(
+      FileChannel channel, FileSystemStorage storage, ExpectedFiles.Expectation expectation)
+      implements StorageFile {
 
     @Override
     public int read(ByteBuffer into, long offset) throws IOException {
@@ -233,7 +295,7 @@ public final class FileSystemStorage implements Storage {
           writeOffset += channel.write(bytes, writeOffset);
         }
       } catch (IOException error) {
-        throw translate(error, directory, bytes.remaining());
+        throw storage.translate(error, bytes.remaining());
       }
     }
 
@@ -242,7 +304,7 @@ public final class FileSystemStorage implements Storage {
       try {
         channel.force(false);
       } catch (IOException error) {
-        throw translate(error, directory, 0);
+        throw storage.translate(error, 0);
       }
     }
 
@@ -253,6 +315,7 @@ public final class FileSystemStorage implements Storage {
 
     @Override
     public void close() throws IOException {
+      expectation.closed();
       channel.close();
     }
   }

@@ -3,6 +3,7 @@ package io.quorate.log.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.Pipe;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -28,6 +29,24 @@ final class NoSpaceDetector {
     return text.contains(ENGLISH)
         || text.contains(LOCALIZED)
         || text.toLowerCase(Locale.ROOT).contains(QUOTA);
+  }
+
+  /**
+   * Whether a file could not be opened because too many are. For a localized message, tries to open
+   * a pipe.
+   */
+  static boolean lacksDescriptors(IOException error) {
+    if (String.valueOf(error.getMessage()).contains("Too many open files")) {
+      return true;
+    }
+    try {
+      Pipe probe = Pipe.open();
+      probe.sink().close();
+      probe.source().close();
+      return false;
+    } catch (IOException none) {
+      return true;
+    }
   }
 
   /** The localized message for ENOSPC, obtained by writing to Linux's {@code /dev/full}. */

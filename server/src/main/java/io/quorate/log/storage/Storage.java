@@ -1,6 +1,8 @@
 package io.quorate.log.storage;
 
 import java.io.IOException;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One directory of a file system, with the operations that the log needs. A file's content survives
@@ -40,6 +42,16 @@ public interface Storage extends StoredFiles, AutoCloseable {
 
   /** The approximate free space of the file system. */
   long usableBytes() throws IOException;
+
+  /**
+   * The name of a file that was in use, and that something else has deleted or replaced; null if
+   * there is none. Any thread.
+   *
+   * @param dispensable the names of files that do not count
+   */
+  default @Nullable String missingFile(Set<String> dispensable) {
+    return null;
+  }
 
   /** Unlocks the directory. */
   @Override

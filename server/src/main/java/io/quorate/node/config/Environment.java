@@ -2,6 +2,7 @@ package io.quorate.node.config;
 
 import io.quorate.replication.api.HttpUrl;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +13,10 @@ import java.util.Optional;
 
 /** Parses environment variables. An unset or empty variable has its default value. */
 public final class Environment {
+
+  /** What to give instead of a path that {@link #isUnexpanded}. */
+  public static final String EXPANDED_PATH =
+      "a path without quotes or a leading ~, which only a shell removes";
 
   private static final BigDecimal NANOS_PER_MILLI = BigDecimal.valueOf(1_000_000);
 
@@ -34,10 +39,22 @@ public final class Environment {
   Optional<Path> path(Variable variable) throws InvalidVariableException {
     Optional<String> given = get(variable);
     try {
-      return given.map(Path::of);
+      Optional<Path> path = given.map(Path::of);
+      if (path.filter(Environment::isUnexpanded).isPresent()) {
+        throw new InvalidVariableException(variable, given.orElseThrow(), EXPANDED_PATH);
+      }
+      return path;
     } catch (InvalidPathException invalidPath) {
       throw new InvalidVariableException(variable, given.orElse(""));
     }
+  }
+
+  /**
+   * Whether a path was meant for a shell. One that exists is taken literally, because it may have
+   * data.
+   */
+  public static boolean isUnexpanded(Path path) {
+    return path.toString().matches("(?s)[~\"'].*|.*[\"']") && !Files.exists(path);
   }
 
   String text(Variable variable) {

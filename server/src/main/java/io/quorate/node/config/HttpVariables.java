@@ -26,7 +26,7 @@ public final class HttpVariables {
                 defaults.maxReplicationBytes() + DiskVariables.VALUE_BYTES_LIMIT),
             defaults.maxInitialLineBytes(),
             defaults.maxHeaderBytes(),
-            (int) environment.number(Variable.MAX_CONNECTIONS, 1, 1_000_000),
+            DescriptorBudget.ofThisNode().clientConnections(configuredConnections(environment)),
             defaults.maxPipelinedRequests(),
             environment.flag(Variable.TEST_DOOR))
         .with(
@@ -38,6 +38,10 @@ public final class HttpVariables {
                 (int) environment.number(Variable.MAX_WATCHES, 0, 1_000_000),
                 nanos(environment, Variable.WATCH_HEARTBEAT_MS, MIN_HEARTBEAT_MILLIS)))
         .with(origins(environment));
+  }
+
+  static int configuredConnections(Environment environment) throws InvalidVariableException {
+    return (int) environment.number(Variable.MAX_CONNECTIONS, 1, 1_000_000);
   }
 
   private static AllowedOrigins origins(Environment environment) throws InvalidVariableException {

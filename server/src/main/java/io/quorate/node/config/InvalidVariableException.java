@@ -9,6 +9,10 @@ public final class InvalidVariableException extends Exception {
   private static final long serialVersionUID = 1;
 
   public InvalidVariableException(Variable variable, String got) {
-    super(variable.name() + ": got \"" + OneLine.of(got) + "\"; takes " + variable.accepts);
+    this(variable, got, variable.accepts);
+  }
+
+  InvalidVariableException(Variable variable, String got, String accepts) {
+    super(variable.name() + ": got \"" + OneLine.of(got) + "\"; takes " + accepts);
   }
 }

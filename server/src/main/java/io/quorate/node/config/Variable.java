@@ -119,7 +119,8 @@ public enum Variable {
       "0 to 16777216",
       "idempotency keys remembered; beyond it, writes with a new key are refused"),
   IDEMPOTENCY_MS("600000", "1 to 604800000", "minimum time that an idempotency key is remembered"),
-  MAX_CONNECTIONS("10000", "1 to 1000000", "client connections"),
+  MAX_CONNECTIONS(
+      "10000", "1 to 1000000", "client connections; fewer if the limit of open files requires it"),
   MAX_REQUESTS(
       "100000",
       "1 to 16777216",
@@ -133,7 +134,7 @@ public enum Variable {
   ALLOWED_ORIGINS(
       "none",
       "up to 64 origins such as https://example.org, comma-separated, or * for any",
-      "origins whose web pages may use this node (CORS)"),
+      "origins whose web pages may use this node (CORS), and under whose host names browsers may reach it"),
   TLS(
       "required if TLS_CERT is set, otherwise off",
       "off, or with TLS_CERT and TLS_KEY: optional or required",

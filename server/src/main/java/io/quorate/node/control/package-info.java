@@ -1,4 +1,4 @@
-/** Background controllers that act through the HTTP API of other nodes. */
+/** Background controllers, which watch other nodes or the data directory. */
 @NullMarked
 package io.quorate.node.control;
 

@@ -1,6 +1,7 @@
 package io.quorate.replication.api;
 
 import io.netty.util.internal.OutOfDirectMemoryError;
+import io.quorate.logging.StandardError;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +50,9 @@ public final class Fatal {
 
   private static void halt(String reason, int status) {
     try {
+      StandardError.INSTANCE.keepAll();
       LOG.error("halting this node: {}", reason);
+      StandardError.INSTANCE.drain();
     } finally {
       Runtime.getRuntime().halt(status);
     }

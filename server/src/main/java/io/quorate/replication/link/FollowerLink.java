@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.CorruptedFrameException;
+import io.quorate.access.TlsFailure;
 import io.quorate.core.Node;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Mutation;
@@ -71,7 +72,7 @@ public final class FollowerLink {
   /** Why the follower is unreachable; null when it is not. */
   private @Nullable String loss;
 
-  /** Whether {@link #loss} is a conflict of cluster or node identity. */
+  /** Whether {@link #loss} is a conflict of cluster or node identity, or of certificates. */
   private boolean foreign;
 
   FollowerLink(
@@ -123,7 +124,9 @@ public final class FollowerLink {
     return loss;
   }
 
-  /** The node's identity conflict, beginning with its address; null if there is none. */
+  /**
+   * The node's identity conflict or TLS failure, beginning with its address; null if there is none.
+   */
   public @Nullable String conflict() {
     return foreign && loss != null ? url.authority() + " " + loss : null;
   }
@@ -266,8 +269,9 @@ public final class FollowerLink {
     if (requestSession != session || session == CLOSED) {
       return;
     }
-    String message = String.valueOf(cause.getMessage());
-    foreign = cause instanceof ForeignNodeException;
+    Optional<String> tls = TlsFailure.describe(cause).map(failure -> "is unreachable: " + failure);
+    String message = tls.orElse(String.valueOf(cause.getMessage()));
+    foreign = cause instanceof ForeignNodeException || tls.isPresent();
     boolean incompatible = foreign || cause instanceof Formats.NoCommonFormatException;
     String problem = incompatible ? message : "is unreachable: " + message;
     if (incompatible && !problem.equals(loss)) {

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.access.TlsFailure;
 import io.quorate.core.message.Reply;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.format.ReplicationFormat;
@@ -105,7 +106,10 @@ final class JoinProbe implements LinkConnectionHandler.Exchange {
     if (cause instanceof ForeignNodeException) {
       retry(String.valueOf(cause.getMessage()));
     } else {
-      retry("does not respond");
+      retry(
+          TlsFailure.describe(cause)
+              .map(tls -> "cannot be reached: " + tls)
+              .orElse("does not respond"));
     }
   }
 

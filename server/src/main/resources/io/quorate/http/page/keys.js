@@ -5,6 +5,7 @@ import { element } from './dom.js';
 
 const SHOWN = 6;
 const SHOWN_VALUE = 60;
+const RETRY_MS = 1000;
 
 export class Keys {
   constructor(container) {
@@ -86,7 +87,12 @@ export class Keys {
   watch() {
     this.source?.close();
     this.watched.replaceChildren();
-    if (!this.watching.checked) return;
+    clearTimeout(this.retry);
+    if (this.watching.checked) this.openWatch();
+  }
+
+  /** The browser resumes a broken stream itself, but gives up after an error status, as from a proxy. */
+  openWatch(interrupted) {
     this.source = new EventSource(`v1/watch?prefix=${encodeURIComponent(this.prefix.value)}`);
     const add = (event, what) => {
       const { key, value } = JSON.parse(event.data);
@@ -96,5 +102,12 @@ export class Keys {
     };
     this.source.addEventListener('put', event => add(event));
     this.source.addEventListener('delete', event => add(event, 'deleted'));
+    this.source.onopen = () => {
+      if (interrupted) this.watched.prepend(element('li', { class: 'quiet' }, 'Watching again. Writes in between are not shown.'));
+      interrupted = false;
+    };
+    this.source.onerror = () => {
+      if (this.source.readyState === EventSource.CLOSED) this.retry = setTimeout(() => this.openWatch(true), RETRY_MS);
+    };
   }
 }

@@ -77,6 +77,11 @@ final class SimDisk implements Disk {
   }
 
   @Override
+  public boolean isLost() {
+    return false;
+  }
+
+  @Override
   public long freeBytes() {
     return freeBytes;
   }

@@ -31,6 +31,9 @@ final class StoryDisk {
   /** Whether the disk currently persists nothing. */
   boolean stalled;
 
+  /** Whether the files were deleted under the running node. */
+  boolean lost;
+
   /** Whether the disk is too full for the cluster identity file. */
   boolean refusesIdentity;
 
@@ -100,7 +103,9 @@ final class StoryDisk {
     return switch (method.getName()) {
       case "position" -> (long) calls.size();
       case "persisted" -> persisted();
-      case "freeBytes" -> Long.MAX_VALUE;
+      case "freeBytes" -> lost ? 0L : Long.MAX_VALUE;
+      case "isLost" -> lost;
+
       default -> {
         calls.add(replay -> method.invoke(replay, arguments));
         yield null;

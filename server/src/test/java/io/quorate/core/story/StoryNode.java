@@ -91,6 +91,11 @@ final class StoryNode implements Waiter {
     run(() -> {});
   }
 
+  void deleteFiles() {
+    disk.lost = true;
+    run(() -> {});
+  }
+
   void beginCheckpoint() {
     checkpointEnd = disk.beginCheckpoint(node().state());
   }

@@ -290,6 +290,8 @@ final class RolesTest {
     String[] own = {admin, "Origin: http://n0"};
     String[] foreign = {admin, "Origin: http://elsewhere.example"};
     assertThat(wire.callWithBody("PATCH", "/v1/config", "{}", own).status()).isEqualTo(200);
+    String[] proxied = {admin, "Origin: https://front.example", "Sec-Fetch-Site: same-origin"};
+    assertThat(wire.callWithBody("PATCH", "/v1/config", "{}", proxied).status()).isEqualTo(200);
     assertThat(wire.call("GET", "/v1/config", foreign).status()).isEqualTo(200);
     assertThat(wire.callWithBody("PATCH", "/v1/config", "{}", foreign).status()).isEqualTo(403);
   }

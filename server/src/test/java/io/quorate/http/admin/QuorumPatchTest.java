@@ -55,6 +55,8 @@ final class QuorumPatchTest {
         "{'min_write_quorum':0} | min_write_quorum takes 1 to 5",
         "{'min_write_quorum':6} | min_write_quorum takes 1 to 5",
         "{'min_write_quorum':'2'} | min_write_quorum takes 1 to 5",
+        "{'write_quorum':'2'} | write a number without quotes",
+        "{'max_delay_ms':'0.5'} | write a number without quotes",
         "{'min_write_quorum':4} | min_write_quorum=4 is above write_quorum=3",
         "{'min_write_quorum':2,'write_quorum':1} | write_quorum takes 0, 2 to 5",
         "{'min_write_quorum':2,'max_delay_ms':-1} | max_delay_ms takes"

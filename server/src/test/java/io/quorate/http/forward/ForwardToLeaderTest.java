@@ -61,7 +61,10 @@ final class ForwardToLeaderTest {
         HttpOptions.DEFAULT,
         Credentials.UNSECURED,
         new LeaderConnections(
-            NioSocketChannel.class, Credentials.UNSECURED, TimeUnit.SECONDS.toNanos(5)),
+            NioSocketChannel.class,
+            Credentials.UNSECURED,
+            TimeUnit.SECONDS.toNanos(5),
+            LeaderConnections.MAX_POOL_SIZE),
         false);
   }
 
@@ -70,7 +73,10 @@ final class ForwardToLeaderTest {
         options,
         Credentials.UNSECURED,
         new LeaderConnections(
-            NioSocketChannel.class, Credentials.UNSECURED, TimeUnit.SECONDS.toNanos(5)),
+            NioSocketChannel.class,
+            Credentials.UNSECURED,
+            TimeUnit.SECONDS.toNanos(5),
+            LeaderConnections.MAX_POOL_SIZE),
         true);
   }
 

@@ -64,7 +64,11 @@ final class ForwardedLoginTest {
   }
 
   private static LeaderConnections connections(Credentials credentials) {
-    return new LeaderConnections(NioSocketChannel.class, credentials, TimeUnit.SECONDS.toNanos(5));
+    return new LeaderConnections(
+        NioSocketChannel.class,
+        credentials,
+        TimeUnit.SECONDS.toNanos(5),
+        LeaderConnections.MAX_POOL_SIZE);
   }
 
   @AfterEach

@@ -1,0 +1,92 @@
+package io.quorate.http.wire;
+
+import io.netty.channel.Channel;
+import io.quorate.http.exchange.HttpCounts;
+import io.quorate.http.exchange.Problem;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the connections of a server. Those beyond the limit are not refused at once, because only
+ * a request tells a client from a peer: each gets an {@link ExcessConnectionHandler}. Thread-safe.
+ */
+public final class ConnectionLimit {
+  private static final int MIN_WAITING = 32;
+  private static final int MAX_WAITING = 256;
+  private static final int MAX_OPERATORS = 16;
+
+  private final int maxConnections;
+  private final int maxWaiting;
+  private final Semaphore clients;
+  private final Semaphore operators = new Semaphore(MAX_OPERATORS);
+  private final HttpCounts counts;
+
+  /** The excess connections that may be closed to make room for others, in that order. */
+  private final Deque<Channel> waiting = new ArrayDeque<>();
+
+  public ConnectionLimit(int maxConnections, HttpCounts counts) {
+    this.maxConnections = maxConnections;
+    this.maxWaiting = Math.min(Math.max(maxConnections / 4, MIN_WAITING), MAX_WAITING);
+    this.clients = new Semaphore(maxConnections);
+    this.counts = counts;
+  }
+
+  /** Counts a new connection, and returns whether it is within the limit. */
+  public boolean accept(Channel channel) {
+    counts.connections.incrementAndGet();
+    channel.closeFuture().addListener(closed -> counts.connections.decrementAndGet());
+    if (acquire(clients, channel)) {
+      return true;
+    }
+    Channel oldest = enqueue(channel);
+    channel.closeFuture().addListener(closed -> keep(channel));
+    if (oldest != null) {
+      oldest.eventLoop().execute(() -> ExcessConnectionHandler.evict(oldest));
+    }
+    return false;
+  }
+
+  private static boolean acquire(Semaphore permits, Channel channel) {
+    boolean acquired = permits.tryAcquire();
+    if (acquired) {
+      channel.closeFuture().addListener(closed -> permits.release());
+    }
+    return acquired;
+  }
+
+  /** Returns the connection that has to make room, or null. */
+  private synchronized @Nullable Channel enqueue(Channel channel) {
+    waiting.add(channel);
+    return waiting.size() > maxWaiting ? waiting.remove() : null;
+  }
+
+  /** Marks an excess connection that only lingers after its refusal. */
+  synchronized void evictFirst(Channel channel) {
+    if (waiting.remove(channel)) {
+      waiting.addFirst(channel);
+    }
+  }
+
+  /** Protects an excess connection from being closed for others; false if it is too late. */
+  synchronized boolean keep(Channel channel) {
+    return waiting.remove(channel);
+  }
+
+  /** Admits an excess connection if a client has left meanwhile. */
+  boolean admitClient(Channel channel) {
+    return acquire(clients, channel) && keep(channel);
+  }
+
+  /** Admits an excess connection for an administrative request, unless too many are in progress. */
+  boolean admitOperator(Channel channel) {
+    return acquire(operators, channel) && keep(channel);
+  }
+
+  /** Counts a refused connection, and returns the reason. */
+  Problem refuse() {
+    counts.refusedConnections.increment();
+    return Problem.unavailable(maxConnections + " connections are open, which is the limit");
+  }
+}

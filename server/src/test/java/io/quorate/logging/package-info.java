@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorate.logging;
+
+import org.jspecify.annotations.NullMarked;
