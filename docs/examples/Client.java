@@ -34,10 +34,8 @@ class Client {
     String tokenFile = setting(args, "--token-file", "QUORATE_TOKEN_FILE");
     token =
         tokenFile == null ? System.getenv("QUORATE_TOKEN") : Files.readString(Path.of(tokenFile));
-    // A follower redirects (307) whatever only the leader can serve.
     http =
         HttpClient.newBuilder()
-            .followRedirects(HttpClient.Redirect.NORMAL)
             .sslContext(
                 tls(
                     setting(args, "--ca", "QUORATE_CA"),
@@ -81,8 +79,20 @@ class Client {
     return token == null ? request : request.header("Authorization", "Bearer " + token.strip());
   }
 
+  /**
+   * A follower redirects (307) whatever only the leader can serve. HttpClient could follow by
+   * itself, but would drop the token.
+   */
   static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
-    return http.send(request.build(), BodyHandlers.ofString());
+    HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
+    for (int redirects = 0; response.statusCode() == 307 && redirects < 5; redirects++) {
+      URI leader = URI.create(response.headers().firstValue("Location").orElseThrow());
+      if (response.uri().getScheme().equals("https") && !leader.getScheme().equals("https")) {
+        break; // the token would travel unencrypted
+      }
+      response = http.send(request.uri(leader).build(), BodyHandlers.ofString());
+    }
+    return response;
   }
 
   /** The flag's value, or else the variable's; null if neither is set. */
