@@ -23,6 +23,7 @@ x-node: &node
   image: "quorate:${QUORATE_TAG:-latest}"
   pull_policy: never # it is built here
   restart: unless-stopped
+  stop_grace_period: 30s # for a leadership transfer and for requests in progress
   read_only: true
   tmpfs: [/tmp] # the only writable path besides the volume
   cap_drop: [ALL]

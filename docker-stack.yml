@@ -39,7 +39,7 @@ services:
     healthcheck:
       test: >-
         if [ -e /tmp/was-ready ];
-        then /opt/quorate/livez && ! /opt/quorate/livez /readyz | grep 'was removed';
+        then /opt/quorate/livez && ! /opt/quorate/livez /readyz | grep '"removed":true';
         else /opt/quorate/livez /readyz && : >/tmp/was-ready; fi
       interval: 3s
       timeout: 3s
@@ -58,6 +58,9 @@ services:
       update_config: &one-by-one
         parallelism: 1
         order: stop-first
+        # Swarm notices a failed task a moment after it could move on. Without a delay, it would stop a second node.
+        delay: 10s
+        monitor: 60s
         failure_action: pause
       rollback_config: *one-by-one
       resources:

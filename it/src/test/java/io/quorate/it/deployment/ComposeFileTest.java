@@ -64,4 +64,11 @@ final class ComposeFileTest {
       assertThat(mounts).isNotEmpty().allSatisfy(mount -> assertThat(mount).endsWith("z"));
     }
   }
+
+  /** An engine's default of 10 s is less than a node may need. */
+  @Test
+  void nodesGetTimeToStop() throws Exception {
+    assertThat(read("docker-compose.yml")).contains("stop_grace_period: 30s");
+    assertThat(read("docker-stack.yml")).contains("stop_grace_period: 30s");
+  }
 }

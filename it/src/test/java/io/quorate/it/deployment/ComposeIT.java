@@ -15,6 +15,7 @@ import io.quorate.it.support.container.EngineCondition;
 import io.quorate.it.support.container.Hardening;
 import io.quorate.it.support.util.Eventually;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -348,10 +349,9 @@ final class ComposeIT {
     project().compose("down", "--volumes");
     for (int number = 0; number <= FOLLOWERS; number++) {
       String node = number == 0 ? "leader" : "follower-" + number;
-      String volume = backup + ":/backup:ro";
+      Redirect input = Redirect.from(backup.toFile());
       String printed =
-          project()
-              .compose("run", "--rm", "--no-deps", "--volume", volume, node, "restore", "/backup");
+          project().compose(input, "run", "--rm", "--no-deps", "-T", node, "restore", "-");
       assertThat(printed).contains("restored", " to /var/lib/quorate");
     }
     project().compose("up", "--detach");

@@ -13,6 +13,7 @@ import io.quorate.it.support.util.FreePorts;
 import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,14 +131,19 @@ final class ComposeProject implements AutoCloseable {
 
   /** Runs {@code docker compose ARGUMENTS}, which must exit with status 0. Returns its output. */
   String compose(String... arguments) {
-    Result result = run(arguments);
+    return compose(Redirect.PIPE, arguments);
+  }
+
+  /** As {@link #compose(String...)}, with this standard input. */
+  String compose(Redirect input, String... arguments) {
+    Result result = run(input, arguments);
     assertThat(result.status())
         .as("%s %s%n%s", String.join(" ", compose), List.of(arguments), result.printed())
         .isZero();
     return result.printed();
   }
 
-  private Result run(String... arguments) {
+  private Result run(Redirect input, String... arguments) {
     List<String> command = new ArrayList<>(compose);
     if (Access.isSecured()) {
       command.addAll(List.of("-f", "docker-compose.yml", "-f", "docker-compose.closed.yml"));
@@ -148,6 +154,7 @@ final class ComposeProject implements AutoCloseable {
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .directory(directory.toFile())
+            .redirectInput(input)
             .redirectErrorStream(true)
             .redirectOutput(printed.toFile());
     Map<String, String> environment = builder.environment();

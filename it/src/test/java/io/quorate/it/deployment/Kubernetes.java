@@ -158,6 +158,26 @@ final class Kubernetes implements AutoCloseable {
     await("poddisruptionbudget/quorate", ".status.disruptionsAllowed", Integer.toString(pods));
   }
 
+  /** Keeps the pods below this number from being updated. */
+  void partition(int first) {
+    run(
+        "patch",
+        "statefulset",
+        "quorate",
+        "--patch",
+        "{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":" + first + "}}}}");
+  }
+
+  /** Waits until this many pods have the newest version, ready or not. */
+  void awaitUpdated(int pods) {
+    await("statefulset/quorate", ".status.updatedReplicas", Integer.toString(pods));
+  }
+
+  /** The pod's UID, which changes when it is replaced. */
+  String idOf(Pod pod) {
+    return field("pod/" + pod.name(), ".metadata.uid");
+  }
+
   void awaitGone(Pod pod) {
     await("pod/" + pod.name(), ".metadata.name", "");
   }

@@ -78,6 +78,7 @@ final class KubernetesIT {
       steps.run("the leader's pod killed", () -> kill(kubernetes, awaitSettled(first)));
       steps.run("the leader's machine drained", () -> drain(kubernetes, awaitSettled(first)));
       steps.run("image rolled", () -> update(kubernetes));
+      steps.run("stuck update undone", () -> undoStuckUpdate(kubernetes, first));
       // The first node would bootstrap a new cluster unless its peers reported the existing one.
       steps.run("the first node's volume lost", () -> loseVolume(kubernetes, first.get(0)));
       steps.run("the leader's volume lost", () -> loseVolume(kubernetes, awaitSettled(first)));
@@ -176,6 +177,26 @@ final class KubernetesIT {
     } else {
       kubernetes.run("set", "image", "statefulset/quorate", "node=" + NEXT_IMAGE);
     }
+    kubernetes.awaitReady();
+  }
+
+  /** The new version works in the last pod only. Then follows the steps of the manual. */
+  private static void undoStuckUpdate(Kubernetes kubernetes, List<Pod> pods) {
+    String failing =
+        """
+        {"spec":{"template":{"spec":{"initContainers":[{"name":"fail","image":"%s",
+        "imagePullPolicy":"IfNotPresent","command":["bash","-c","[ $HOSTNAME = quorate-2 ]"]}]}}}}
+        """;
+    kubernetes.run("patch", "statefulset", "quorate", "--patch", failing.formatted(NEXT_IMAGE));
+    kubernetes.awaitUpdated(2);
+    String healthy = kubernetes.idOf(pods.get(2));
+
+    kubernetes.partition(INITIAL_NODES);
+    kubernetes.run("rollout", "undo", "statefulset/quorate");
+    delete(kubernetes, pods.get(1));
+    assertThat(kubernetes.idOf(pods.get(2))).isEqualTo(healthy);
+    kubernetes.partition(0);
+    kubernetes.awaitUpdated(INITIAL_NODES);
     kubernetes.awaitReady();
   }
 

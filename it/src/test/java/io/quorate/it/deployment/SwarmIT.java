@@ -103,10 +103,13 @@ final class SwarmIT {
             });
         steps.run(lost.name() + " back as the spare", () -> swarm.reconnect(lost));
       }
+      steps.run(
+          "missing image rolled, and taken back", () -> updateToMissingImage(swarm, all, first));
       Map<Machine, String> containers = new LinkedHashMap<>();
       for (Machine node : running(all, NodeImage.name())) {
         containers.put(node, node.docker("ps", "--quiet", "--filter=health=healthy"));
       }
+
       steps.run("image rolled", () -> update(swarm, all, first));
       assertThat(containers).hasSize(3).allSatisfy(SwarmIT::assertStoppedAsFollower);
       load.stop();
@@ -153,6 +156,33 @@ final class SwarmIT {
     all.forEach(machine -> machine.docker("tag", NodeImage.name(), NEXT_IMAGE));
     swarm.deploy(NEXT_IMAGE, first);
     awaitNodes(all, NEXT_IMAGE);
+  }
+
+  private static void updateToMissingImage(Swarm swarm, List<Machine> all, List<Machine> first) {
+    swarm.deploy("quorate:missing", first);
+    Eventually.asserted(
+        Swarm.WAIT_LIMIT,
+        () ->
+            assertThat(
+                    all.get(0)
+                        .docker(
+                            "service",
+                            "inspect",
+                            "--format={{.UpdateStatus.State}}",
+                            "quorate_node"))
+                .isEqualTo("paused"));
+    String wanted =
+        all.get(0)
+            .docker(
+                "service",
+                "ps",
+                "--filter=desired-state=running",
+                "--format={{.Image}}",
+                "quorate_node");
+    assertThat(wanted.lines()).filteredOn(image -> !image.contains("missing")).hasSize(2);
+    assertThat(running(all, NodeImage.name())).hasSize(2);
+    swarm.deploy(NodeImage.name(), first);
+    awaitNodes(all, NodeImage.name());
   }
 
   /** A client in the swarm finds three nodes under one name, and each accepts its write. */
