@@ -132,7 +132,7 @@ final class SwarmIT {
     Command logs = Command.run(machine.command("logs", container).redirectErrorStream(true));
     assertThat(logs.printed())
         .as("log of %s", machine.name())
-        .contains("Node stopped")
+        .contains("NodeRuntime stopped")
         .doesNotContain("not leading: this node is stopping");
   }
 
@@ -180,7 +180,9 @@ final class SwarmIT {
                 "--format={{.Image}}",
                 "quorate_node");
     assertThat(wanted.lines()).filteredOn(image -> !image.contains("missing")).hasSize(2);
-    assertThat(running(all, NodeImage.name())).hasSize(2);
+    // The update pauses as soon as the pull fails, while the replaced node is still stopping.
+    Eventually.asserted(
+        Swarm.WAIT_LIMIT, () -> assertThat(running(all, NodeImage.name())).hasSize(2));
     swarm.deploy(NodeImage.name(), first);
     awaitNodes(all, NodeImage.name());
   }
