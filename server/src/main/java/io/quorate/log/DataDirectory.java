@@ -264,14 +264,14 @@ public final class DataDirectory implements AutoCloseable {
       throws RefusedException, CorruptionException, IOException {
     List<String> files = storage.list();
     if (!files.contains(IDENTITY)) {
-      String obstacle = firstFinished(files);
-      if (obstacle == null) {
+      String existing = firstFinished(files);
+      if (existing == null) {
         return null;
       }
       throw new RefusedException(
           storage.name()
               + " is neither empty nor a data directory: it has "
-              + obstacle
+              + existing
               + ", but no file named "
               + IDENTITY
               + "; move that away, or choose another directory");

@@ -120,9 +120,9 @@ public final class Restore {
   private static void checkEmpty(Storage storage) throws RefusedException, IOException {
     List<String> files = storage.list();
     boolean wasInterrupted = files.contains(ATTEMPT) && !files.contains(DataDirectory.IDENTITY);
-    String obstacle = DataDirectory.firstFinished(files);
-    if (!wasInterrupted && obstacle != null) {
-      throw new RefusedException(storage.name() + " is not empty: it has " + obstacle);
+    String existing = DataDirectory.firstFinished(files);
+    if (!wasInterrupted && existing != null) {
+      throw new RefusedException(storage.name() + " is not empty: it has " + existing);
     }
   }
 

@@ -84,7 +84,7 @@ final class PageIT {
     browser.open(watched.client().url() + "/");
     browser.click("#keys label input[type=checkbox]");
     Eventually.asserted(
-        () -> assertThat(watched.client().status().path("watches").asInt()).isPositive());
+        () -> assertThat(watched.client().status().path("watchers").asInt()).isPositive());
     cluster.leader().client().put("before", "v", "w=all");
     awaitText(events, "before");
 

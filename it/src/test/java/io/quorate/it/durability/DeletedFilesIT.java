@@ -58,7 +58,7 @@ final class DeletedFilesIT {
         () -> {
           Response readiness = node.client().readiness();
           assertThat(readiness.status()).isEqualTo(503);
-          assertThat(node.client().status().path("durability").path("durable").asBoolean(true))
+          assertThat(node.client().status().path("durability").path("data_dir").asBoolean(true))
               .isFalse();
           assertThat(node.printed()).contains("was deleted from");
         });
