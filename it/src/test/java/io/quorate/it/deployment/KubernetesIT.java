@@ -184,10 +184,11 @@ final class KubernetesIT {
   private static void undoStuckUpdate(Kubernetes kubernetes, List<Pod> pods) {
     String failing =
         """
-        {"spec":{"template":{"spec":{"initContainers":[{"name":"fail","image":"%s",
+        {"spec":{"template":{"spec":{"initContainers":[{"name":"fail","image":"IMAGE",
         "imagePullPolicy":"IfNotPresent","command":["bash","-c","[ $HOSTNAME = quorate-2 ]"]}]}}}}
         """;
-    kubernetes.run("patch", "statefulset", "quorate", "--patch", failing.formatted(NEXT_IMAGE));
+    kubernetes.run(
+        "patch", "statefulset", "quorate", "--patch", failing.replace("IMAGE", NEXT_IMAGE));
     kubernetes.awaitUpdated(2);
     String healthy = kubernetes.idOf(pods.get(2));
 
