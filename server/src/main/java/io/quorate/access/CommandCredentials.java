@@ -6,6 +6,7 @@ import io.netty.handler.ssl.SslProvider;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -13,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The credentials that a command presents to a node, and the CAs that it trusts.
  *
- * @param sockets for https
- * @param authorization the Authorization header; empty if there is none
+ * @param tls null for the JVM's default
+ * @param token the bearer token; empty if there is none
  */
-public record CommandCredentials(SSLSocketFactory sockets, String authorization) {
+public record CommandCredentials(@Nullable SSLContext tls, String token) {
 
   /** This variable and the following ones are optional fallbacks for the corresponding flags. */
   private static final String CA = "QUORATE_CA";
@@ -38,17 +39,30 @@ public record CommandCredentials(SSLSocketFactory sockets, String authorization)
       @Nullable Path tokenFile,
       Map<String, String> variables)
       throws UnusableFileException {
+    Optional<Path> trusted = file(ca, CA, variables);
+    Optional<Path> own = file(certificate, CERTIFICATE, variables);
+    SSLContext tls =
+        trusted.isEmpty() && own.isEmpty()
+            ? null
+            : context(trusted, own, file(key, KEY, variables));
+    return new CommandCredentials(tls, token(tokenFile, variables));
+  }
+
+  public SSLSocketFactory sockets() {
+    return tls == null ? (SSLSocketFactory) SSLSocketFactory.getDefault() : tls.getSocketFactory();
+  }
+
+  private static SSLContext context(Optional<Path> trusted, Optional<Path> own, Optional<Path> key)
+      throws UnusableFileException {
     SslContextBuilder builder =
         SslContextBuilder.forClient()
             .sslProvider(SslProvider.JDK)
             .endpointIdentificationAlgorithm("HTTPS");
-    Optional<Path> trusted = file(ca, CA, variables);
     if (trusted.isPresent()) {
       builder.trustManager(CertifiedKey.certificates("--ca", FileText.read("--ca", trusted.get())));
     }
-    Optional<Path> own = file(certificate, CERTIFICATE, variables);
     if (own.isPresent()) {
-      Path ownKey = file(key, KEY, variables).orElse(own.get()); // one file may have both
+      Path ownKey = key.orElse(own.get()); // one file may have both
       CertifiedKey pair =
           CertifiedKey.read(
               "--cert",
@@ -58,9 +72,7 @@ public record CommandCredentials(SSLSocketFactory sockets, String authorization)
       builder.keyManager(pair.key(), pair.chain());
     }
     try {
-      return new CommandCredentials(
-          ((JdkSslContext) builder.build()).context().getSocketFactory(),
-          authorization(tokenFile, variables));
+      return ((JdkSslContext) builder.build()).context();
     } catch (SSLException refused) {
       throw new UnusableFileException("--cert: cannot be used: " + refused.getMessage());
     }
@@ -75,7 +87,7 @@ public record CommandCredentials(SSLSocketFactory sockets, String authorization)
             .map(Path::of);
   }
 
-  private static String authorization(@Nullable Path tokenFile, Map<String, String> variables)
+  private static String token(@Nullable Path tokenFile, Map<String, String> variables)
       throws UnusableFileException {
     String direct = variables.getOrDefault(TOKEN, "").strip();
     Optional<Path> file = file(tokenFile, TOKEN_FILE, variables);
@@ -88,6 +100,6 @@ public record CommandCredentials(SSLSocketFactory sockets, String authorization)
           "--token-file: got something other than a token; takes one line of visible ASCII"
               + " characters");
     }
-    return token.isEmpty() ? "" : "Bearer " + token;
+    return token;
   }
 }

@@ -28,6 +28,7 @@ import io.quorate.http.keys.FollowerRead;
 import io.quorate.http.keys.LeaderKeyList;
 import io.quorate.http.keys.LeaderRead;
 import io.quorate.http.keys.LeaderWrite;
+import io.quorate.http.keys.PrefixDelete;
 import io.quorate.http.keys.RedirectToLeader;
 import io.quorate.http.keys.WriteReports;
 import io.quorate.http.page.FiguresAction;
@@ -73,6 +74,12 @@ final class RouteTable {
             options.maxValueBytes(),
             bodies)
         .on(HttpMethod.DELETE, Paths.KEYS, Permission.WRITE_KEY, write)
+        .on(HttpMethod.PATCH, Paths.KEYS, Permission.WRITE_KEY, write)
+        .on(
+            HttpMethod.DELETE,
+            Paths.KEY_LIST,
+            Permission.WRITE_KEYS,
+            new PrefixDelete(leader, budgets.counts(), options.maxValueBytes(), currentRole))
         .withBody(
             HttpMethod.POST,
             Paths.BATCH,
@@ -139,6 +146,8 @@ final class RouteTable {
             reconfiguring ? toLeader : new FollowerKeyList(follower, toLeader))
         .withBody(HttpMethod.PUT, Paths.KEYS, Permission.WRITE_KEY, toLeader, maxBodyBytes, bodies)
         .on(HttpMethod.DELETE, Paths.KEYS, Permission.WRITE_KEY, toLeader)
+        .on(HttpMethod.PATCH, Paths.KEYS, Permission.WRITE_KEY, toLeader)
+        .on(HttpMethod.DELETE, Paths.KEY_LIST, Permission.WRITE_KEYS, toLeader)
         .withBody(
             HttpMethod.POST,
             Paths.BATCH,
@@ -190,7 +199,7 @@ final class RouteTable {
             .get(Paths.SNAPSHOT, Permission.ADMIN, new SnapshotAction(replica, budgets.snapshots()))
             .get(
                 Paths.WATCH,
-                Permission.READ_KEYS,
+                Permission.READ_FOUND_KEY,
                 new WatchAction(
                     replica, options.watching(), credentials, budgets.watches(), budgets.events()));
     return options.faultInjection()

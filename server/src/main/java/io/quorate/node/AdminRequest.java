@@ -148,8 +148,8 @@ final class AdminRequest {
     if (connection instanceof HttpsURLConnection encrypted) {
       encrypted.setSSLSocketFactory(credentials.sockets());
     }
-    if (!credentials.authorization().isEmpty()) {
-      connection.setRequestProperty("Authorization", credentials.authorization());
+    if (!credentials.token().isEmpty()) {
+      connection.setRequestProperty("Authorization", "Bearer " + credentials.token());
     }
     connection.setRequestMethod(method);
     connection.setInstanceFollowRedirects(false);

@@ -6,6 +6,7 @@ import io.quorate.core.Node;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.VersionWaitOutcome;
+import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.EventTexts;
@@ -126,8 +127,8 @@ final class LocalServices implements NodeServices {
 
   @Override
   public CompletionStage<WatchStart> watch(
-      @Nullable Revision after, Key prefix, long heartbeatNanos, EventTexts texts) {
-    return driver.watches().begin(after, prefix, heartbeatNanos, texts);
+      @Nullable Revision after, WatchedKeys keys, long heartbeatNanos, EventTexts texts) {
+    return driver.watches().begin(after, keys, heartbeatNanos, texts);
   }
 
   @Override

@@ -3,11 +3,11 @@ package io.quorate.replication;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
-import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.Feed;
 import io.quorate.core.feed.FeedBatch;
 import io.quorate.core.feed.FeedWaits;
+import io.quorate.core.feed.WatchedKeys;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.StreamAbortedException;
 import io.quorate.replication.api.WatchPart;
@@ -38,7 +38,7 @@ final class Watch implements WatchStream {
   private final Watches watches;
   private final Feed feed;
   private final EventTexts texts;
-  private final Key prefix;
+  private final WatchedKeys keys;
   private final long heartbeatNanos;
   private final long openedNanos = System.nanoTime();
 
@@ -82,14 +82,14 @@ final class Watch implements WatchStream {
       Feed feed,
       EventTexts texts,
       Revision after,
-      Key prefix,
+      WatchedKeys keys,
       long heartbeatNanos) {
     this.loop = loop;
     this.watches = watches;
     this.feed = feed;
     this.texts = texts;
     this.after = after;
-    this.prefix = prefix;
+    this.keys = keys;
     this.heartbeatNanos = heartbeatNanos;
   }
 
@@ -161,7 +161,10 @@ final class Watch implements WatchStream {
   }
 
   private void poll() {
-    FeedBatch found = feed.next(after, prefix, EventTexts.PART_BYTES);
+    FeedBatch found = feed.next(after, keys.prefix(), EventTexts.PART_BYTES);
+    if (keys.exact()) {
+      found = feed.onlyOf(keys.prefix(), found);
+    }
     if (!found.events().isEmpty()) {
       sendFound(found);
       return;
@@ -169,7 +172,7 @@ final class Watch implements WatchStream {
     moveTo(found.reached());
     switch (found.kind()) {
       case LOST -> send(new WatchPart.Cut(after, "this node no longer has all of the next writes"));
-      case CAUGHT_UP -> waiting = feed.await(after, prefix, this::onNewEvent);
+      case CAUGHT_UP -> waiting = feed.await(after, keys.prefix(), this::onNewEvent);
       case MORE -> watches.ready(this);
     }
   }
@@ -180,7 +183,8 @@ final class Watch implements WatchStream {
     int freeBytes = EventTexts.PART_BYTES;
     Revision last = after;
     for (Revision event : found.events()) {
-      EventTexts.Text text = texts.of(event, feed);
+      boolean more = !keys.exact() && feed.batchContinues(event, keys.prefix());
+      EventTexts.Text text = texts.of(event, more, feed);
       byte[] bytes = text.bytes();
       if (bytes == null || bytes.length > freeBytes) {
         if (part.isEmpty()) {

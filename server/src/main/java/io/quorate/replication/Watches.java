@@ -2,9 +2,9 @@ package io.quorate.replication;
 
 import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
-import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.Feed;
+import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.view.LeaderStatus;
 import io.quorate.replication.api.EventTexts;
@@ -64,25 +64,24 @@ final class Watches {
    * Opens a watch.
    *
    * @param after newer events are sent; null starts at the current end of the feed
-   * @param prefix of the keys
+   * @param keys whose writes are sent
    * @param heartbeatNanos how long to be silent before a heartbeat is sent
    * @param shared the encoded events, shared by all watches of this node
    */
   CompletionStage<WatchStart> begin(
-      @Nullable Revision after, Key prefix, long heartbeatNanos, EventTexts shared) {
-    return CompletableFuture.supplyAsync(
-        () -> beginNow(after, prefix, heartbeatNanos, shared), loop);
+      @Nullable Revision after, WatchedKeys keys, long heartbeatNanos, EventTexts shared) {
+    return CompletableFuture.supplyAsync(() -> beginNow(after, keys, heartbeatNanos, shared), loop);
   }
 
   private WatchStart beginNow(
-      @Nullable Revision requested, Key prefix, long heartbeatNanos, EventTexts shared) {
+      @Nullable Revision requested, WatchedKeys keys, long heartbeatNanos, EventTexts shared) {
     Feed feed = core.feed();
     Revision after = requested == null ? feed.latest() : requested;
     if (!feed.reachesBackTo(after) || core.state().clusterIdentity().get().hasLost(after)) {
       return new WatchStart.Gone(feed.oldest());
     }
     texts = shared;
-    Watch watch = new Watch(loop, this, feed, shared, after, prefix, heartbeatNanos);
+    Watch watch = new Watch(loop, this, feed, shared, after, keys, heartbeatNanos);
     open.add(watch);
     if (stopped) {
       watch.end("this node is stopping");

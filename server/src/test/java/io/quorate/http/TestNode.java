@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.VersionWaitOutcome;
+import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.store.FaultInjector;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.EventTexts;
@@ -116,8 +117,8 @@ public class TestNode implements NodeServices {
 
   @Override
   public CompletionStage<WatchStart> watch(
-      @Nullable Revision after, Key prefix, long heartbeatNanos, EventTexts texts) {
-    watches.add(after + " " + prefix + " " + heartbeatNanos);
+      @Nullable Revision after, WatchedKeys keys, long heartbeatNanos, EventTexts texts) {
+    watches.add(after + " " + keys.prefix() + " " + heartbeatNanos);
     return CompletableFuture.completedFuture(watchStart);
   }
 

@@ -216,7 +216,7 @@ final class CommandsTest {
         "members n0:80 | URL: got \"n0:80\"; takes a URL such as http://host:8080",
         "members http://a:1 --add | --add",
         "members http://a:1 --add b --add c | --add",
-        "members http://a:1 --remove b --timeout 5m | --timeout: got \"5m\"; takes a number with"
+        "members http://a:1 --remove b --timeout 5w | --timeout: got \"5w\"; takes a number with"
             + " its",
         "members http://a:1 n1 | n1",
         "verify | PATH",

@@ -191,9 +191,13 @@ final class WatchTest {
       for (EventStream watch : List.of(atLeader, atFollower)) {
         assertThat(watch.nextEvent())
             .isEqualTo(
-                event("1.2", "put", "{\"key\":\"z\",\"value\":\"1\",\"version\":2,\"epoch\":1}"));
+                event(
+                    "1.2",
+                    "put",
+                    "{\"key\":\"z\",\"value\":\"1\",\"version\":2,\"epoch\":1,\"more\":true}"));
         assertThat(watch.nextEvent())
-            .isEqualTo(event("1.3", "delete", "{\"key\":\"k\",\"version\":3,\"epoch\":1}"));
+            .isEqualTo(
+                event("1.3", "delete", "{\"key\":\"k\",\"version\":3,\"epoch\":1,\"more\":true}"));
         assertThat(revision(watch.nextEvent())).isEqualTo("1.4");
         assertThat(revision(watch.nextEvent())).isEqualTo("1.5");
       }

@@ -12,6 +12,8 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
+import io.quorate.core.feed.WatchedKeys;
+import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.Write;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,7 +100,7 @@ final class WatchesTest {
     WatchStart start =
         node.driver()
             .watches()
-            .begin(Revision.NONE, prefix, HEARTBEAT_NANOS, texts)
+            .begin(Revision.NONE, WatchedKeys.withPrefix(prefix), HEARTBEAT_NANOS, texts)
             .toCompletableFuture()
             .join();
     return ((WatchStart.Started) start).stream();
@@ -249,5 +252,36 @@ final class WatchesTest {
             .getNow();
     assertThat(sentByThen).isLessThan(100);
     parts.forEach(part -> assertThat(read(part.join())).isEqualTo("v"));
+  }
+
+  private WatchStream watchEvents(String prefix, boolean exact, EventTexts texts) {
+    var keys = new WatchedKeys(Key.of(prefix), exact);
+    return ((WatchStart.Started)
+            node.driver()
+                .watches()
+                .begin(Revision.NONE, keys, HEARTBEAT_NANOS, texts)
+                .toCompletableFuture()
+                .join())
+        .stream();
+  }
+
+  @Test
+  void batchEndsWithTheLastEventThatEachWatchGets() {
+    EventTexts texts =
+        new EventTexts(
+            event ->
+                (event.key() + (event.attributes().mutationsAfter() > 0 ? "+" : ";"))
+                    .getBytes(StandardCharsets.US_ASCII),
+            1 << 20);
+    List<Change> batch =
+        Stream.of("a", "b", "ab", "c")
+            .map(key -> new Change(Key.of(key), new byte[0], Condition.NONE, 0))
+            .toList();
+    node.leader().write(new WriteRequest(batch, null, 0, Long.MAX_VALUE, NO_OP_WAITER));
+    write("a", "again");
+
+    assertThat(read(watchEvents("", false, texts), 11)).isEqualTo("a+b+ab+c;a;");
+    assertThat(read(watchEvents("a", false, texts), 7)).isEqualTo("a+ab;a;");
+    assertThat(read(watchEvents("a", true, texts), 4)).isEqualTo("a;a;");
   }
 }

@@ -89,15 +89,13 @@ final class ApiDescription {
     return MediaTypeRegistry.createDefault()
         .register(
             new DefaultMediaTypeRegistration(
-                MediaTypePredicate.ofExactTypes("application/problem+json"),
+                MediaTypePredicate.ofExactTypes(
+                    "application/problem+json", DescribedExchange.VALUE_AS_JSON),
                 ContentAnalyserFactory.json()))
         .register(
             new DefaultMediaTypeRegistration(
                 MediaTypePredicate.ofExactTypes(
-                    "text/event-stream",
-                    "application/yaml",
-                    "application/openmetrics-text",
-                    DescribedExchange.ANY_TYPE),
+                    "text/event-stream", "application/yaml", "application/openmetrics-text"),
                 ContentAnalyserFactory.noop()));
   }
 
@@ -120,11 +118,8 @@ final class ApiDescription {
           .getHeaders()
           .forEach(
               header ->
-                  exchange
-                      .response()
-                      .raw()
-                      .headers()
-                      .firstValue(header.getName())
+                  Optional.of(exchange.response().header(header.getName()))
+                      .filter(value -> !value.isEmpty())
                       .ifPresent(value -> headers.put(header.getName(), value)));
     }
     ValidatableResponse response = exchange.validatableResponse(headers);

@@ -34,7 +34,10 @@ record DescribedExchange(
     String method, String target, Map<String, String> headers, Buffer body, Response response) {
 
   /** The media type that the description gives for values. */
-  static final String ANY_TYPE = "*/*";
+  private static final String VALUE_TYPE = "application/octet-stream";
+
+  /** The media range of a value as JSON. The validator does not resolve ranges. */
+  static final String VALUE_AS_JSON = "application/*";
 
   private static final String KEYS = "/v1/kv/";
   private static final String WRITES = "/v1/writes/";
@@ -117,12 +120,9 @@ record DescribedExchange(
             parameter(URLDecoder.decode(path().substring(at), StandardCharsets.UTF_8)));
   }
 
-  /**
-   * A value may have any type. The validator does not resolve media ranges, so it is given the
-   * range itself.
-   */
+  /** A node accepts a value of any type, but the validator only the described one. */
   private @Nullable String bodyType() {
-    return method.equals("PUT") ? ANY_TYPE : headers.get("Content-Type");
+    return method.equals("PUT") ? VALUE_TYPE : headers.get("Content-Type");
   }
 
   private static RequestParameter parameter(Object value) {
@@ -134,6 +134,9 @@ record DescribedExchange(
    */
   ValidatableResponse validatableResponse(Map<String, String> described) {
     String type = response.header("Content-Type").split(";", 2)[0];
+    if (method.equals("GET") && target.startsWith(KEYS) && type.equals("application/json")) {
+      type = VALUE_AS_JSON;
+    }
     return ValidatableResponse.create(
         response.status(), described, Buffer.buffer(response.bytes()), type);
   }

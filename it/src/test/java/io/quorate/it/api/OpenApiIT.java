@@ -307,6 +307,20 @@ final class OpenApiIT {
   }
 
   @Test
+  void descriptionAvoidsWhatBreaksGeneratedClients() {
+    String yaml = nodes.processes(ClusterPlan.of(0)).leader().client().request(DESCRIPTION).text();
+    assertThat(yaml)
+        .as("a body without a schema is left out")
+        .doesNotContainPattern("(\\*'|octet-stream): \\{}");
+    assertThat(yaml).as("a Java client does not compile").doesNotContain("const: true");
+    assertThat(
+            yaml.substring(
+                yaml.indexOf("operationId: getKey"), yaml.indexOf("operationId: headKey")))
+        .as("the client would take JSON for the bytes of the value")
+        .doesNotContain("application/json:");
+  }
+
+  @Test
   void validatorFindsWrongDescriptions() {
     NodeHandle leader = nodes.processes(ClusterPlan.of(0)).leader();
     String right = leader.client().request(DESCRIPTION).text();

@@ -39,6 +39,10 @@ public record Attributes(
     return new Attributes(required, expiresAtMillis, false, 0, receipt, true);
   }
 
+  Attributes asEndOfBatch() {
+    return new Attributes(required, expiresAtMillis, expiry, 0, receipt, receiptOnly);
+  }
+
   public boolean isNone() {
     return expiresAtMillis == 0 && !expiry && mutationsAfter == 0 && receipt == null;
   }

@@ -84,4 +84,11 @@ public final class Mutation {
         + "."
         + version;
   }
+
+  /** A copy that ends its batch; this mutation itself if it does already. */
+  public Mutation asEndOfBatch() {
+    return attributes.mutationsAfter() == 0
+        ? this
+        : new Mutation(key, value, epoch, version, attributes.asEndOfBatch());
+  }
 }

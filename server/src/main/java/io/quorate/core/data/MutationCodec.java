@@ -121,11 +121,16 @@ public final class MutationCodec {
     if (value != null) {
       in.get(at + HEADER_BYTES + key.bytes().length, value);
     }
-    Attributes attributes = Attributes.NONE;
-    if (hasAttributes(in, at)) {
-      int attributesAt = at + plainBytes(in, at);
-      attributes = AttributeCodec.read(in, attributesAt + Short.BYTES, in.getShort(attributesAt));
+    return new Mutation(
+        key, value, in.getLong(at), in.getLong(at + Long.BYTES), readAttributes(in, at));
+  }
+
+  /** The attributes of the mutation at this index. */
+  public static Attributes readAttributes(ByteBuffer in, int at) {
+    if (!hasAttributes(in, at)) {
+      return Attributes.NONE;
     }
-    return new Mutation(key, value, in.getLong(at), in.getLong(at + Long.BYTES), attributes);
+    int attributesAt = at + plainBytes(in, at);
+    return AttributeCodec.read(in, attributesAt + Short.BYTES, in.getShort(attributesAt));
   }
 }

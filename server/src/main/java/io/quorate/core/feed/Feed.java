@@ -8,6 +8,7 @@ import io.quorate.core.state.History;
 import io.quorate.core.store.Store;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ public final class Feed {
    */
   private long published;
 
-  private Revision publishedRevision;
+  private Revision publishedRevision = Revision.NONE;
 
   /** The value of {@code History#restarts} for which {@link #published} is valid. */
   private long restarts;
@@ -50,8 +51,7 @@ public final class Feed {
     this.history = history;
     this.store = store;
     this.restarts = history.restarts();
-    this.published = history.backlog().first() - 1;
-    this.publishedRevision = history.revisionAt(published);
+    moveTo(history.backlog().first() - 1);
   }
 
   /** Publishes all writes through this version, which must be applied and confirmed. */
@@ -60,12 +60,17 @@ public final class Feed {
     if (version > published) {
       long before = published;
       Revision beforeRevision = publishedRevision;
-      published = version;
-      publishedRevision = history.revisionAt(version);
+      moveTo(version);
       if (!waits.isEmpty()) {
         wake(before, beforeRevision);
       }
     }
+  }
+
+  private void moveTo(long version) {
+    published = version;
+    publishedRevision = history.revisionAt(version);
+    store.setConfirmedThrough(publishedRevision);
   }
 
   /** After a restart of the history, every waiting watch may have missed something. */
@@ -73,8 +78,7 @@ public final class Feed {
     if (restarts != history.restarts()) {
       restarts = history.restarts();
       waits.wakeAll(publishedRevision);
-      published = history.backlog().first() - 1;
-      publishedRevision = history.revisionAt(published);
+      moveTo(history.backlog().first() - 1);
     }
   }
 
@@ -151,6 +155,27 @@ public final class Feed {
         caughtUp ? FeedBatch.Kind.CAUGHT_UP : FeedBatch.Kind.MORE,
         events,
         later(after, history.revisionAt(version)));
+  }
+
+  /** Keeps the events of exactly this key, which must be the prefix that they were found with. */
+  public FeedBatch onlyOf(Key key, FeedBatch found) {
+    List<Revision> events =
+        found.events().stream()
+            .filter(event -> Objects.equals(key, history.backlog().key(event.version())))
+            .toList();
+    return new FeedBatch(found.kind(), events, found.reached());
+  }
+
+  /** Whether this event belongs to a batch that also has a later write with this prefix. */
+  public boolean batchContinues(Revision event, Key prefix) {
+    Backlog writes = history.backlog();
+    long end = event.version() + writes.mutationsAfter(event.version());
+    for (long version = event.version() + 1; version <= end; version++) {
+      if (writes.keyStartsWith(version, prefix)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

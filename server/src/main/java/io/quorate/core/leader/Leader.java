@@ -182,14 +182,16 @@ public final class Leader {
     if (writes.handleDuplicate(request, followers)) {
       return;
     }
-    Refusal refusal = admission.refusal(request, nowNanos);
+    long timeMillis = clock.millis(nowNanos);
+    WriteRequest resolved = request.resolve(store(), timeMillis);
+    Refusal refusal = admission.refusal(resolved, nowNanos);
     if (refusal == null) {
-      refusal = expirer.deleteBeforeConditions(request, nowNanos);
+      refusal = expirer.deleteBeforeConditions(resolved, nowNanos);
     }
     if (refusal != null) {
       request.waiter().refused(refusal);
-    } else if (writes.checkConditions(request)) {
-      replicate(writes.append(request, clock.millis(nowNanos)));
+    } else if (writes.checkConditions(resolved)) {
+      replicate(writes.append(resolved, timeMillis));
     }
   }
 

@@ -2,6 +2,7 @@ package io.quorate.core.leader;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Receipt;
+import io.quorate.core.store.Store;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,5 +50,19 @@ public record WriteRequest(
       bytes += change.sizeBytes();
     }
     return bytes;
+  }
+
+  /** The same request with plain puts and deletes only, see {@link Change#resolve}. */
+  WriteRequest resolve(Store store, long timeMillis) {
+    for (int i = 0; i < changes.size(); i++) {
+      if (changes.get(i).isRelative()) {
+        List<Change> resolved =
+            changes.stream()
+                .map(each -> each.resolve(store.newest(each.key()), timeMillis))
+                .toList();
+        return new WriteRequest(resolved, idempotency, writeQuorum, deadlineNanos, waiter);
+      }
+    }
+    return this;
   }
 }

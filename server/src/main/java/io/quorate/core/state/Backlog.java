@@ -258,6 +258,16 @@ public final class Backlog {
         && MutationCodec.keyStartsWith(owner.bytes, offsets[slot(version)], prefix.bytes());
   }
 
+  /**
+   * As {@code Attributes#mutationsAfter}, without decoding the value; 0 if the version is not held.
+   */
+  public int mutationsAfter(long version) {
+    Chunk owner = contains(version) ? chunks[slot(version)] : null;
+    return owner == null
+        ? 0
+        : MutationCodec.readAttributes(owner.bytes, offsets[slot(version)]).mutationsAfter();
+  }
+
   /** This mutation and the ones after it in the same write. All of them must be held. */
   public List<Mutation> write(Mutation first) {
     int rest = first.attributes().mutationsAfter();

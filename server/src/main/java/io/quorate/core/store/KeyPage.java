@@ -1,10 +1,12 @@
 package io.quorate.core.store;
 
 import io.quorate.core.data.Key;
+import io.quorate.core.data.Revision;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * throughout exactly once, in order, and no key that never has one.
  *
  * @param next the last key examined, which need not have a value; null if this is the last page
+ * @param revision the page reflects at least every confirmed write through this one
  */
-public record KeyPage(List<Item> items, @Nullable Key next) {
+public record KeyPage(List<Item> items, @Nullable Key next, Revision revision) {
 
   /**
    * The maximum number of keys examined for one page. Deleted and unconfirmed keys are examined but
@@ -61,10 +64,23 @@ public record KeyPage(List<Item> items, @Nullable Key next) {
 
   /** Reads a page on any thread. Batches are atomic only if the store's owner calls this method. */
   public static KeyPage of(Store store, Key prefix, Key after, int limit, Visibility visibility) {
+    Revision revision = store.confirmedThrough();
     PageReader reader = new PageReader(store, prefix, limit, visibility);
     Key from = after.bytes().length == 0 ? after : new Key(successor(after.bytes()));
     store.walk(prefix.compareTo(from) > 0 ? prefix : from, reader);
-    return new KeyPage(List.copyOf(reader.items), reader.next);
+    return new KeyPage(List.copyOf(reader.items), reader.next, revision);
+  }
+
+  /** Shortens the page until its items fit, but keeps the first. */
+  public KeyPage limitedTo(long maxBytes, ToLongFunction<Item> sizeBytes) {
+    long bytes = 0;
+    for (int i = 0; i < items.size(); i++) {
+      bytes += sizeBytes.applyAsLong(items.get(i));
+      if (i > 0 && bytes > maxBytes) {
+        return new KeyPage(items.subList(0, i), items.get(i - 1).key(), revision);
+      }
+    }
+    return this;
   }
 
   /** The first key in byte order after this one. */

@@ -3,6 +3,7 @@ package io.quorate.core.store;
 import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
+import io.quorate.core.data.Revision;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -84,6 +85,9 @@ public final class Store {
    * by the owner.
    */
   private volatile long clockOffsetMillis;
+
+  /** The store reflects every confirmed write through this one. Written by the owner. */
+  private volatile Revision confirmedThrough = Revision.NONE;
 
   /** Number of entries with a value. Written by the owner. */
   private volatile long keys;
@@ -220,6 +224,15 @@ public final class Store {
 
   public void setClockOffset(long millis) {
     clockOffsetMillis = millis;
+  }
+
+  /** A revision from which a watch continues without a gap. Call it before reading the keys. */
+  public Revision confirmedThrough() {
+    return confirmedThrough;
+  }
+
+  public void setConfirmedThrough(Revision revision) {
+    confirmedThrough = revision;
   }
 
   /** How many keys have a value. */

@@ -5,17 +5,23 @@ import io.netty.util.AsciiString;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.Query;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the query parameters that a write ignored, such as misspelled ones. Uses a header, so
- * that the body has no fields that a client might not expect.
+ * Reports the query parameters that a write, read, listing or watch ignored, such as misspelled
+ * ones. Uses a header, so that the body has no fields that a client might not expect.
  */
 public final class IgnoredParameters {
 
   static final AsciiString NAME = AsciiString.cached("ignored-parameters");
 
-  private static final List<String> KEY_PARAMETERS = List.of("w", "timeout", "ttl");
-  private static final List<String> BATCH_PARAMETERS = List.of("w", "timeout");
+  private static final List<String> WRITE = List.of("w", "timeout", "ttl");
+  private static final List<String> BATCH = List.of("w", "timeout");
+  private static final List<String> PREFIX_DELETE = List.of("w", "timeout", "prefix", "after");
+  private static final List<String> READ = List.of("consistency", "min_version", "timeout");
+  private static final List<String> LIST =
+      List.of("prefix", "after", "limit", "values", "consistency", "timeout");
+  private static final List<String> WATCH = List.of("prefix", "key", "from", "after", "heartbeat");
 
   /** The list of names is truncated at this length. */
   private static final int MAX_CHARACTERS = 200;
@@ -25,12 +31,28 @@ public final class IgnoredParameters {
   /** Returns the header line with its CRLF, or an empty string if no parameter was ignored. */
   public static AsciiString field(Exchange exchange) {
     Query query = exchange.query();
-    if (exchange.kind() != RequestKind.WRITE || query.isEmpty()) {
-      return AsciiString.EMPTY_STRING;
-    }
-    boolean isBatch = exchange.method().equals(HttpMethod.POST);
-    List<String> ignored = query.namesExcept(isBatch ? BATCH_PARAMETERS : KEY_PARAMETERS);
+    List<String> known = query.isEmpty() ? null : knownParameters(exchange);
+    List<String> ignored = known == null ? List.of() : query.namesExcept(known);
     return ignored.isEmpty() ? AsciiString.EMPTY_STRING : Response.field(NAME, join(ignored));
+  }
+
+  /** Null for a route that reports nothing. */
+  private static @Nullable List<String> knownParameters(Exchange exchange) {
+    if (exchange.kind() == RequestKind.READ) {
+      return READ;
+    }
+    if (exchange.kind() == RequestKind.WRITE) {
+      if (exchange.method().equals(HttpMethod.DELETE)
+          && exchange.target().path().equals(Paths.KEY_LIST)) {
+        return PREFIX_DELETE;
+      }
+      return exchange.method().equals(HttpMethod.POST) ? BATCH : WRITE;
+    }
+    return switch (exchange.isWrite() ? "" : exchange.target().path()) {
+      case Paths.KEY_LIST -> LIST;
+      case Paths.WATCH -> WATCH;
+      default -> null;
+    };
   }
 
   private static String join(List<String> names) {

@@ -18,6 +18,8 @@ public enum Permission {
   READ_FOUND_KEY(Role.READ, Keys.FOUND),
   READ_ALL(Role.READ, Keys.ALL),
   WRITE_KEY(Role.WRITE, Keys.IN_PATH),
+  /** For the keys that begin with the parameter {@code prefix}. */
+  WRITE_KEYS(Role.WRITE, Keys.IN_QUERY),
   /** For keys that the action itself resolves and checks against the caller's prefix. */
   WRITE_FOUND_KEYS(Role.WRITE, Keys.FOUND),
   ADMIN(Role.ADMIN, Keys.ALL),

@@ -10,7 +10,8 @@ public enum RequestKind {
   OTHER;
 
   static RequestKind of(HttpMethod method, String path) {
-    if (path.equals(Paths.BATCH)) {
+    if (path.equals(Paths.BATCH)
+        || (path.equals(Paths.KEY_LIST) && method.equals(HttpMethod.DELETE))) {
       return WRITE;
     }
     if (!path.equals(Paths.KEYS)) {

@@ -84,7 +84,7 @@ final class BatchItemParser {
       errors.badRequest("a put takes value or value_base64");
     } else if (op.equals("delete") && value != null) {
       errors.badRequest("a delete takes no value");
-    } else if (op.equals("delete") && ttlMillis > 0) {
+    } else if (op.equals("delete") && ttlMillis != 0) {
       errors.badRequest("a delete takes no ttl");
     }
   }

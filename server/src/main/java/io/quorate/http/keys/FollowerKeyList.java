@@ -28,12 +28,15 @@ public final class FollowerKeyList implements Action {
     } else if (read.consistency() == Consistency.CONFIRMED) {
       toLeader.handle(exchange);
     } else {
-      KeyListResponse.read(exchange, follower, read, page -> exchange.respond(toResponse(page)));
+      KeyListResponse.read(
+          exchange, follower, read, page -> exchange.respond(toResponse(page, read)));
     }
   }
 
-  private Response toResponse(KeyPage page) {
+  private Response toResponse(KeyPage page, KeyListRequest read) {
     // Checked after the page is read: keys may be missing if a snapshot began to arrive meanwhile.
-    return follower.isCaughtUp() ? KeyListResponse.of(page) : FollowerRead.notCaughtUp(follower);
+    return follower.isCaughtUp()
+        ? KeyListResponse.of(page, read, follower.store())
+        : FollowerRead.notCaughtUp(follower).toResponse();
   }
 }

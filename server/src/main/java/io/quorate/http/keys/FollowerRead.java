@@ -42,15 +42,14 @@ public final class FollowerRead implements Action {
     @Nullable Entry newest = follower.store().newest(read.key());
     return follower.isCaughtUp()
         ? KeyResponses.of(exchange, read, newest, follower.store())
-        : notCaughtUp(follower);
+        : notCaughtUp(follower).toResponse();
   }
 
-  static Response notCaughtUp(Replica replica) {
+  static Problem notCaughtUp(Replica replica) {
     return Problem.unavailable(
             replica instanceof FollowerReplica follower && follower.isRemoved()
                 ? "this node was removed from its cluster"
                 : "this follower has not caught up with its leader since its start or its last full resync")
-        .countedAs(RequestOutcome.NOT_LEVEL)
-        .toResponse();
+        .countedAs(RequestOutcome.NOT_LEVEL);
   }
 }

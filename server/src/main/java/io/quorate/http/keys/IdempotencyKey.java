@@ -1,6 +1,7 @@
 package io.quorate.http.keys;
 
 import io.netty.util.AsciiString;
+import io.quorate.core.data.Key;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Change;
@@ -54,6 +55,21 @@ final class IdempotencyKey {
     return id.isEmpty() ? null : new WriteRequest.Idempotency(id.get(), fingerprint(changes));
   }
 
+  /**
+   * Returns the key with the digest of a delete by prefix, whichever keys that finds; null if there
+   * is no key.
+   */
+  static WriteRequest.@Nullable Idempotency withDigest(Optional<String> id, Key prefix, Key after) {
+    if (id.isEmpty()) {
+      return null;
+    }
+    MessageDigest digest = sha256();
+    add(digest, new byte[0]); // no change has an empty key
+    add(digest, prefix.bytes());
+    add(digest, after.bytes());
+    return new WriteRequest.Idempotency(id.get(), fingerprint(digest));
+  }
+
   private static Receipt.Fingerprint fingerprint(List<Change> changes) {
     MessageDigest digest = sha256();
     for (Change change : changes) {
@@ -64,6 +80,10 @@ final class IdempotencyKey {
       digest.update(ByteBuffer.allocate(Long.BYTES).putLong(0, change.ttlMillis()));
       add(digest, text(change.condition()).getBytes(StandardCharsets.UTF_8));
     }
+    return fingerprint(digest);
+  }
+
+  private static Receipt.Fingerprint fingerprint(MessageDigest digest) {
     ByteBuffer bytes = ByteBuffer.wrap(digest.digest());
     return new Receipt.Fingerprint(bytes.getLong(), bytes.getLong());
   }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param prefix empty if omitted
  * @param after empty if omitted
  */
-record KeyListRequest(Key prefix, Key after, int limit, Consistency consistency) {
+record KeyListRequest(Key prefix, Key after, int limit, boolean values, Consistency consistency) {
 
   static final int MAX_LIMIT = 1000;
   private static final int DEFAULT_LIMIT = 100;
@@ -26,6 +26,7 @@ record KeyListRequest(Key prefix, Key after, int limit, Consistency consistency)
         Parameters.keyOrPrefix(query, "prefix", errors),
         Parameters.keyOrPrefix(query, "after", errors),
         limit(query, errors),
+        Parameters.flag(query, "values", errors),
         Parameters.consistency(query, defaultConsistency, errors));
   }
 

@@ -1,12 +1,15 @@
 package io.quorate.http.keys;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.core.data.Key;
 import io.quorate.core.store.KeyPage;
+import io.quorate.core.store.Store;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.replication.api.Replica;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -36,11 +39,14 @@ final class KeyListResponse {
                           : Optional.of(request.page(store))),
           result ->
               result.ifPresentOrElse(
-                  respond, () -> exchange.respond(FollowerRead.notCaughtUp(replica))));
+                  respond, () -> exchange.refuse(FollowerRead.notCaughtUp(replica))));
     }
   }
 
-  static Response of(KeyPage page) {
+  static Response of(KeyPage page, KeyListRequest request, Store store) {
+    if (request.values()) {
+      return ValuePageEncoder.response(page, store);
+    }
     return Response.json(
         JsonText.object(
             json -> {
@@ -53,8 +59,14 @@ final class KeyListResponse {
                 json.writeEndObject();
               }
               json.writeEndArray();
-              Key next = page.next();
-              JsonText.field(json, "next", next == null ? null : next.toString());
+              writePosition(json, page);
             }));
+  }
+
+  /** Writes the fields from which the next page and a watch continue. */
+  static void writePosition(JsonGenerator json, KeyPage page) throws IOException {
+    Key next = page.next();
+    JsonText.field(json, "next", next == null ? null : next.toString());
+    json.writeStringField("revision", page.revision().toString());
   }
 }

@@ -33,7 +33,7 @@ public final class KeyResponses {
   public static final int MAX_UNSTREAMED_BYTES = 64 << 10;
 
   /** JSON produced per event loop task: well under a millisecond, as there may be many readers. */
-  private static final int PIECE_BYTES = 48 << 10;
+  static final int PIECE_BYTES = 48 << 10;
 
   private KeyResponses() {}
 
@@ -80,7 +80,7 @@ public final class KeyResponses {
         Unpooled.wrappedBuffer(json ? json(key, entry, value, store) : value));
   }
 
-  private static byte[] json(Key key, Entry entry, byte[] value, Store store) {
+  static byte[] json(Key key, Entry entry, byte[] value, Store store) {
     return JsonText.object(
         json -> {
           json.writeStringField("key", key.toString());
@@ -89,7 +89,7 @@ public final class KeyResponses {
         });
   }
 
-  private static LargeJsonObject largeJson(Key key, Entry entry, byte[] value, Store store) {
+  static LargeJsonObject largeJson(Key key, Entry entry, byte[] value, Store store) {
     return new LargeJsonObject(
         JsonText.objectPrefix(json -> json.writeStringField("key", key.toString())),
         new JsonValueEncoder(value, PIECE_BYTES),

@@ -7,6 +7,7 @@ import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
+import java.util.function.Consumer;
 
 /**
  * GET and HEAD of a page of keys on the leader, read on the connection's event loop if possible.
@@ -25,32 +26,49 @@ public final class LeaderKeyList implements Action {
     KeyListRequest read = KeyListRequest.of(exchange.query(), Consistency.CONFIRMED, errors);
     if (errors.any()) {
       exchange.refuse(errors);
-    } else if (leader.isBetweenLeaders()) {
-      LeaderRead.whenServing(exchange, leader, () -> read(exchange, read));
     } else {
-      read(exchange, read);
+      read(
+          exchange,
+          leader,
+          read,
+          page -> exchange.respond(KeyListResponse.of(page, read, leader.store())));
     }
   }
 
-  private void read(Exchange exchange, KeyListRequest read) {
-    KeyListResponse.read(exchange, leader, read, page -> respond(exchange, read, page));
-  }
-
-  private void respond(Exchange exchange, KeyListRequest read, KeyPage page) {
-    // Checked after the page is read, as in LeaderRead: what holds now also held when each of the
-    // keys was read.
-    boolean local = read.consistency() == Consistency.LOCAL;
-    ServingState serving = local ? leader.servingState() : leader.confirmedReadState();
-    if (serving.isServing()) {
-      exchange.respond(KeyListResponse.of(local ? page : withoutExpired(page)));
+  /** Passes the page to {@code use}, unless this node cannot serve it and refuses the request. */
+  static void read(
+      Exchange exchange, LeaderReplica leader, KeyListRequest read, Consumer<KeyPage> use) {
+    if (leader.isBetweenLeaders()) {
+      LeaderRead.whenServing(exchange, leader, () -> readAndCheck(exchange, leader, read, use));
     } else {
-      LeaderRead.refuseOrRepeat(exchange, leader, serving, () -> read(exchange, read));
+      readAndCheck(exchange, leader, read, use);
     }
   }
 
-  private KeyPage withoutExpired(KeyPage page) {
+  private static void readAndCheck(
+      Exchange exchange, LeaderReplica leader, KeyListRequest read, Consumer<KeyPage> use) {
+    KeyListResponse.read(
+        exchange,
+        leader,
+        read,
+        page -> {
+          // Checked after the page is read, as in LeaderRead: what holds now also held when each of
+          // the keys was read.
+          boolean local = read.consistency() == Consistency.LOCAL;
+          ServingState serving = local ? leader.servingState() : leader.confirmedReadState();
+          if (serving.isServing()) {
+            use.accept(local ? page : withoutExpired(page, leader));
+          } else {
+            LeaderRead.refuseOrRepeat(
+                exchange, leader, serving, () -> readAndCheck(exchange, leader, read, use));
+          }
+        });
+  }
+
+  private static KeyPage withoutExpired(KeyPage page, LeaderReplica leader) {
     return new KeyPage(
         page.items().stream().filter(item -> !leader.hasExpired(item.entry())).toList(),
-        page.next());
+        page.next(),
+        page.revision());
   }
 }

@@ -8,7 +8,6 @@ import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
 import io.quorate.http.exchange.RequestOutcome;
-import io.quorate.http.exchange.Response;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.http.text.ValidationErrors;
@@ -72,7 +71,7 @@ public final class LeaderRead implements Action {
   static void refuseOrRepeat(
       Exchange exchange, LeaderReplica leader, ServingState serving, Runnable reading) {
     if (serving != ServingState.Basic.LEASE_EXPIRED) {
-      exchange.respond(refused(serving));
+      exchange.refuse(refused(serving));
       return;
     }
     AsyncResponse.then(
@@ -84,7 +83,7 @@ public final class LeaderRead implements Action {
           if (renewed) {
             reading.run();
           } else {
-            exchange.respond(refused(serving));
+            exchange.refuse(refused(serving));
           }
         });
   }
@@ -118,12 +117,11 @@ public final class LeaderRead implements Action {
   }
 
   /** Returns the 503 for a read that this serving state does not allow. */
-  private static Response refused(ServingState serving) {
+  private static Problem refused(ServingState serving) {
     return Problem.unavailable(serving.describe())
         .countedAs(
             serving == ServingState.Basic.LEASE_EXPIRED
                 ? RequestOutcome.NO_LEASE
-                : RequestOutcome.NOT_LEADING)
-        .toResponse();
+                : RequestOutcome.NOT_LEADING);
   }
 }

@@ -5,22 +5,27 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.core.data.Key;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
+import io.quorate.core.store.EntityTags;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Response;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
+import io.quorate.http.text.Query;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** PUT and DELETE of a key on the leader. */
+/** PUT, DELETE and PATCH of a key on the leader. PATCH renews the time to live. */
 public final class LeaderWrite implements Action {
 
   /** The parsed head of a write. */
   private record WriteHead(Key key, Condition condition, long ttlMillis, WriteOptions options) {}
+
+  /** Other stores delete a whole folder with these. Ignoring them would leave its keys in place. */
+  private static final List<String> RECURSION_PARAMETERS = List.of("recurse", "recursive");
 
   private final LeaderReplica leader;
   private final HttpCounts counts;
@@ -52,12 +57,19 @@ public final class LeaderWrite implements Action {
   }
 
   private void write(Exchange exchange, WriteHead head) {
-    boolean delete = exchange.method().equals(HttpMethod.DELETE);
-    byte[] value = delete ? null : exchange.body();
-    Change change = new Change(head.key(), value, head.condition(), head.ttlMillis());
+    byte[] value = exchange.method().equals(HttpMethod.PUT) ? exchange.body() : null;
+    boolean renewal = exchange.method().equals(HttpMethod.PATCH);
+    Condition condition = head.condition();
+    WriteResponder.ResponseFormat keyFormat =
+        condition.matchIsWeak() ? weakTagFormat : defaultFormat;
+    if (renewal && condition.match() == null) {
+      keyFormat =
+          condition.noneMatch() == null ? WriteResponses.absentIsNotFound(keyFormat) : keyFormat;
+      condition = new Condition(EntityTags.ANY, condition.noneMatch());
+    }
+    Change change = new Change(head.key(), value, condition, head.ttlMillis());
     long now = exchange.startNanos(System.nanoTime());
-    WriteResponder.ResponseFormat format =
-        head.options().responses(head.condition().matchIsWeak() ? weakTagFormat : defaultFormat);
+    WriteResponder.ResponseFormat format = head.options().responses(keyFormat);
     WriteResponder responder = new WriteResponder(exchange, format, counts, now, redispatch);
     leader.write(head.options().request(List.of(change), now, responder));
   }
@@ -82,9 +94,25 @@ public final class LeaderWrite implements Action {
     WriteOptions options = WriteOptions.of(exchange, leader, errors);
     Condition condition = Conditions.of(exchange, errors);
     long ttlMillis = Parameters.ttlMillis(exchange.query(), errors);
-    if (ttlMillis > 0 && !put) {
-      errors.badRequest("a delete takes no ttl");
+    if (exchange.method().equals(HttpMethod.DELETE)) {
+      validateDelete(exchange.query(), ttlMillis, errors);
+    } else if (!put && (ttlMillis <= 0 || exchange.announcesBody())) {
+      errors.badRequest(
+          "a PATCH of a key renews its time to live, and takes a ttl such as 30s and no body");
     }
     return new WriteHead(key, condition, ttlMillis, options);
+  }
+
+  private static void validateDelete(Query query, long ttlMillis, ValidationErrors errors) {
+    if (ttlMillis != 0) {
+      errors.badRequest("a delete takes no ttl");
+    }
+    for (String name : RECURSION_PARAMETERS) {
+      if (query.has(name) && !query.encodedParameter(name).equalsIgnoreCase("false")) {
+        errors.badRequest(
+            name
+                + ": this path deletes one key; to delete all keys with a prefix, send DELETE /v1/kv?prefix=");
+      }
+    }
   }
 }

@@ -30,7 +30,7 @@ record WriteOptions(
     int required, long timeoutNanos, Optional<String> idempotencyKey, @Nullable String badQuorum) {
 
   /** No cluster has this quorum, so the leader accepts the write only as a retry. */
-  private static final int IMPOSSIBLE = -1;
+  static final int IMPOSSIBLE = -1;
 
   static WriteOptions of(Exchange exchange, LeaderReplica leader, ValidationErrors errors) {
     Settings settings = leader.settings();

@@ -60,6 +60,23 @@ final class WriteResponses {
     };
   }
 
+  /** Wraps a format for a write whose only condition is that its key exists. */
+  static WriteResponder.ResponseFormat absentIsNotFound(WriteResponder.ResponseFormat delegate) {
+    return new WriteResponder.ResponseFormat() {
+      @Override
+      public byte[] confirmed(Write write) {
+        return delegate.confirmed(write);
+      }
+
+      @Override
+      public Problem refused(Refusal refusal, Exchange exchange) {
+        return refusal.kind() == Refusal.Kind.CONDITION_UNMET
+            ? Problem.notFound("there is no such key")
+            : delegate.refused(refusal, exchange);
+      }
+    };
+  }
+
   /**
    * Returns the response to a write that was assigned a version. Call on the leader's event loop,
    * which owns the write.
@@ -100,6 +117,9 @@ final class WriteResponses {
     Problem problem =
         Problem.of(status, namesWeakTag ? refusal.reason() + WEAK_TAG : refusal.reason())
             .countedAs(outcomeOf(refusal));
+    if (refusal.kind() == Refusal.Kind.TOO_MANY_RECEIPTS) {
+      problem.flag("too_many_idempotency_keys");
+    }
     String location = refusal.location();
     if (location != null) {
       problem.header(HttpHeaderNames.LOCATION, exchange.locationAt(location));

@@ -1,9 +1,10 @@
 package io.quorate.http.text;
 
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/** Parses durations in requests: an integer with the unit ms or s. */
+/** Parses durations in requests: an integer with the unit ms, s, m, h or d. */
 public final class DurationParser {
 
   /** Describes valid timeouts for an error message. */
@@ -11,6 +12,9 @@ public final class DurationParser {
       "a number with its unit, such as 250ms or 2s, above 0 and up to 3600s";
 
   private static final long MAX_TIMEOUT_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+  private static final Map<String, TimeUnit> UNITS =
+      Map.of("s", TimeUnit.SECONDS, "m", TimeUnit.MINUTES, "h", TimeUnit.HOURS, "d", TimeUnit.DAYS);
 
   private DurationParser() {}
 
@@ -27,8 +31,9 @@ public final class DurationParser {
     if (text.endsWith("ms")) {
       return Parameters.number(text.substring(0, text.length() - 2));
     }
-    long seconds =
-        text.endsWith("s") ? Parameters.number(text.substring(0, text.length() - 1)) : -1;
-    return seconds < 0 ? -1 : TimeUnit.SECONDS.toMillis(seconds);
+    int last = Math.max(0, text.length() - 1);
+    TimeUnit unit = UNITS.get(text.substring(last));
+    long amount = Parameters.number(text.substring(0, last));
+    return unit == null || amount < 0 ? -1 : unit.toMillis(amount);
   }
 }

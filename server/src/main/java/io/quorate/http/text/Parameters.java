@@ -2,6 +2,7 @@ package io.quorate.http.text;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
+import io.quorate.core.leader.Change;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -74,7 +75,7 @@ public final class Parameters {
             defaultNanos);
   }
 
-  /** {@code ttl}: after how many milliseconds a value expires; 0 if omitted. */
+  /** {@code ttl}, as {@link Change#ttlMillis}; 0 if omitted. */
   public static long ttlMillis(Query query, ValidationErrors errors) {
     String text = query.parameter("ttl", errors);
     return text.isEmpty() ? 0 : ttlMillis(text, errors);
@@ -82,15 +83,18 @@ public final class Parameters {
 
   /** The milliseconds in the text of a {@code ttl}. */
   public static long ttlMillis(String text, ValidationErrors errors) {
+    if (text.equals("keep")) {
+      return Change.KEEP_TTL;
+    }
     long millis = DurationParser.millis(text);
     return millis > 0 && millis <= MAX_TTL_MILLIS
         ? millis
         : errors.badRequest(
             "ttl="
                 + PercentEncoding.excerpt(text)
-                + ": ttl takes a number with its unit, such as 500ms or 30s, above 0 and up to "
-                + MAX_TTL_MILLIS / 1000
-                + "s",
+                + ": ttl takes keep, or a number with its unit (ms, s, m, h or d), above 0 and up to "
+                + TimeUnit.MILLISECONDS.toDays(MAX_TTL_MILLIS)
+                + "d",
             0L);
   }
 

@@ -63,6 +63,16 @@ public record Query(String text) {
     return "";
   }
 
+  /** Whether the parameter occurs, with or without a value. */
+  public boolean has(String name) {
+    for (int start = 0; start < text.length(); start = endOfPair(start) + 1) {
+      if (nameEquals(name, start, endOfName(start, endOfPair(start)))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Returns all parameter names except the known ones, undecoded. */
   public List<String> namesExcept(List<String> known) {
     List<String> others = List.of();

@@ -122,6 +122,9 @@ public final class EventEncoder {
     if (event.attributes().expiresAtMillis() != 0) {
       json.writeNumberField("expires_at_ms", event.attributes().expiresAtMillis());
     }
+    if (event.attributes().mutationsAfter() > 0) {
+      json.writeBooleanField("more", true);
+    }
     if (event.attributes().expiry()) {
       json.writeBooleanField("expired", true);
     }

@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.quorate.access.Credentials;
 import io.quorate.core.data.Revision;
+import io.quorate.http.access.AccessControl;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.EmptyBodyParts;
@@ -53,6 +54,8 @@ public final class WatchAction implements Action {
     WatchRequest request = WatchRequest.of(exchange, errors);
     if (errors.any()) {
       exchange.refuse(errors);
+    } else if (!exchange.login().covers(request.keys().prefix())) {
+      exchange.respond(AccessControl.outsidePrefix(exchange));
     } else if (exchange.isHead()) {
       exchange.respond(events(EmptyBodyParts.INSTANCE));
     } else {
@@ -71,10 +74,9 @@ public final class WatchAction implements Action {
   }
 
   private void begin(Exchange exchange, WatchRequest request, WatchLimiter.Permit permit) {
+    long heartbeatNanos = Math.min(request.heartbeatNanos(), options.heartbeatNanos());
     CompletionStage<WatchStart> starting =
-        replica
-            .node()
-            .watch(request.after().orElse(null), request.prefix(), options.heartbeatNanos(), texts);
+        replica.node().watch(request.after().orElse(null), request.keys(), heartbeatNanos, texts);
     starting.whenComplete(
         (start, failure) -> {
           if (!(start instanceof WatchStart.Started)) {

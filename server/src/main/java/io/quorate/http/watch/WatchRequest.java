@@ -2,27 +2,60 @@ package io.quorate.http.watch;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
+import io.quorate.core.feed.WatchedKeys;
 import io.quorate.http.exchange.Exchange;
+import io.quorate.http.text.DurationParser;
 import io.quorate.http.text.Parameters;
+import io.quorate.http.text.PercentEncoding;
+import io.quorate.http.text.Query;
 import io.quorate.http.text.ValidationErrors;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The parameters of a watch.
  *
- * @param prefix the key prefix; empty if omitted
  * @param after the watch starts after this revision; empty for new writes only
+ * @param heartbeatNanos the longest silence that the client accepts
  */
-record WatchRequest(Key prefix, Optional<Revision> after) {
+record WatchRequest(WatchedKeys keys, Optional<Revision> after, long heartbeatNanos) {
 
   private static final String LAST_EVENT_ID = "Last-Event-ID";
 
+  private static final long MIN_HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
   static WatchRequest of(Exchange exchange, ValidationErrors errors) {
-    Key prefix = Parameters.keyOrPrefix(exchange.query(), "prefix", errors);
-    Optional<Revision> from = Parameters.revision(exchange.query(), "from", errors);
-    Optional<Revision> last = lastEventId(exchange, errors);
-    return new WatchRequest(prefix, last.or(() -> from.map(WatchRequest::before)));
+    Query query = exchange.query();
+    WatchedKeys keys = keys(query, errors);
+    Optional<Revision> from = Parameters.revision(query, "from", errors);
+    Optional<Revision> after = Parameters.revision(query, "after", errors);
+    if (from.isPresent() && after.isPresent()) {
+      errors.badRequest("from and after both say where the watch starts; send one of them");
+    }
+    Optional<Revision> start =
+        lastEventId(exchange, errors).or(() -> after).or(() -> from.map(WatchRequest::before));
+    return new WatchRequest(keys, start, heartbeatNanos(query, errors));
+  }
+
+  private static WatchedKeys keys(Query query, ValidationErrors errors) {
+    if (!query.has("key")) {
+      return WatchedKeys.withPrefix(Parameters.keyOrPrefix(query, "prefix", errors));
+    }
+    Key key = Parameters.keyOrPrefix(query, "key", errors);
+    if (key.bytes().length == 0 || query.has("prefix")) {
+      errors.badRequest("key takes one key, which is not empty, and excludes prefix");
+    }
+    return new WatchedKeys(key, true);
+  }
+
+  private static long heartbeatNanos(Query query, ValidationErrors errors) {
+    String text = query.parameter("heartbeat", errors);
+    long nanos = text.isEmpty() ? Long.MAX_VALUE : DurationParser.timeoutNanos(text).orElse(0);
+    return nanos >= MIN_HEARTBEAT_NANOS
+        ? nanos
+        : errors.badRequest(
+            "heartbeat=" + PercentEncoding.excerpt(text) + ": heartbeat takes 100ms to 1h", 0L);
   }
 
   /** The header overrides {@code from}, because the URL stays the same on every reconnect. */

@@ -43,10 +43,13 @@ public final class EventTexts {
     }
   }
 
+  /** A write has two texts if its batch ends with it for some watches only. */
+  private record Id(Revision event, boolean more) {}
+
   /** The text of one event. Callers may keep it, but not its bytes. */
   public static final class Text {
 
-    private final Revision event;
+    private final Id id;
 
     /** Null once evicted, and for a large event. */
     private byte @Nullable [] bytes;
@@ -60,20 +63,20 @@ public final class EventTexts {
     /** The number of watches that have sent a part of this text. */
     private int readers;
 
-    private Text(Revision event, byte[] bytes) {
-      this.event = event;
+    private Text(Id id, byte[] bytes) {
+      this.id = id;
       this.bytes = bytes;
       this.cost = OVERHEAD_BYTES + bytes.length;
     }
 
-    private Text(Mutation large) {
-      this.event = large.revision();
+    private Text(Id id, Mutation large) {
+      this.id = id;
       this.large = large;
       this.cost = OVERHEAD_BYTES + large.sizeBytes();
     }
 
     public Revision event() {
-      return event;
+      return id.event();
     }
 
     /** Not to be modified; null once evicted, and for a large event. */
@@ -91,8 +94,8 @@ public final class EventTexts {
 
   private final Format format;
   private final long limitBytes;
-  private final Map<Revision, Text> idle = new LinkedHashMap<>();
-  private final Map<Revision, Text> inUse = new LinkedHashMap<>();
+  private final Map<Id, Text> idle = new LinkedHashMap<>();
+  private final Map<Id, Text> inUse = new LinkedHashMap<>();
 
   /**
    * Cost of all texts in both maps. Invariant: at most the limit, unless there is only one text.
@@ -113,11 +116,16 @@ public final class EventTexts {
     return heldBytes;
   }
 
-  /** The text of a write that the feed holds. It stays cached at least until the next call. */
-  public Text of(Revision event, Feed feed) {
-    Text cached = idle.get(event);
+  /**
+   * The text of a write that the feed holds. It stays cached at least until the next call.
+   *
+   * @param more whether the watch gets another event of the same batch
+   */
+  public Text of(Revision event, boolean more, Feed feed) {
+    Id id = new Id(event, more);
+    Text cached = idle.get(id);
     if (cached == null) {
-      cached = inUse.get(event);
+      cached = inUse.get(id);
     }
     if (cached != null) {
       return cached;
@@ -126,10 +134,11 @@ public final class EventTexts {
     if (write == null) {
       throw new IllegalStateException(event + " is not in the feed");
     }
+    write = more ? write : write.asEndOfBatch();
     return add(
         format.pieces(write, PART_BYTES) == null
-            ? new Text(event, format.text(write))
-            : new Text(write));
+            ? new Text(id, format.text(write))
+            : new Text(id, write));
   }
 
   /** Pieces of a large text, for one watch; null for any other text. */
@@ -143,13 +152,13 @@ public final class EventTexts {
     while (heldBytes > limitBytes && !(idle.isEmpty() && inUse.isEmpty())) {
       evictOldest(idle.isEmpty() ? inUse : idle);
     }
-    idle.put(text.event, text);
+    idle.put(text.id, text);
     return text;
   }
 
-  private void evictOldest(Map<Revision, Text> from) {
+  private void evictOldest(Map<Id, Text> from) {
     Text oldest = from.values().iterator().next();
-    from.remove(oldest.event);
+    from.remove(oldest.id);
     heldBytes -= oldest.cost;
     oldest.bytes = null;
     oldest.large = null;
@@ -158,16 +167,16 @@ public final class EventTexts {
   /** A watch has begun to send the text in pieces. */
   public void begin(Text text) {
     text.readers++;
-    if (idle.remove(text.event, text)) {
-      inUse.put(text.event, text);
+    if (idle.remove(text.id, text)) {
+      inUse.put(text.id, text);
     }
   }
 
   /** A watch no longer sends the text in pieces. */
   public void end(Text text) {
     text.readers--;
-    if (text.readers == 0 && inUse.remove(text.event, text)) {
-      idle.put(text.event, text);
+    if (text.readers == 0 && inUse.remove(text.id, text)) {
+      idle.put(text.id, text);
     }
   }
 

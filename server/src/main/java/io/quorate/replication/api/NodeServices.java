@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.VersionWaitOutcome;
+import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.store.Store;
 import io.quorate.replication.format.Formats;
@@ -49,12 +50,12 @@ public interface NodeServices {
    * Sends a client the confirmed writes as they are confirmed.
    *
    * @param after newer writes are sent; null starts with the next one to be confirmed
-   * @param prefix of the keys
+   * @param keys whose writes are sent
    * @param heartbeatNanos how long to be silent before a heartbeat is sent
    * @param texts the encoded events, shared by all watches of a node
    */
   CompletionStage<WatchStart> watch(
-      @Nullable Revision after, Key prefix, long heartbeatNanos, EventTexts texts);
+      @Nullable Revision after, WatchedKeys keys, long heartbeatNanos, EventTexts texts);
 
   /**
    * Handles a request from another node.

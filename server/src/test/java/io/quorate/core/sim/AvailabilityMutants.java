@@ -176,7 +176,7 @@ final class AvailabilityMutants {
             "a condition sees an expired value",
             Invariant.EXPIRY,
             "Leader.java",
-            "refusal = expirer.deleteBeforeConditions(request, nowNanos);",
+            "refusal = expirer.deleteBeforeConditions(resolved, nowNanos);",
             ""),
         Mutant.of(
             "a leader that is cut off does not notice",

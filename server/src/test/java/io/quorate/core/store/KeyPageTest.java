@@ -80,7 +80,8 @@ final class KeyPageTest {
     put("a1", "a2", "a3", "b");
     assertThat(page("a", 3).next()).isNull();
     assertThat(page("a", 2).next()).isEqualTo(Key.of("a2"));
-    assertThat(page("c", 2)).isEqualTo(new KeyPage(List.of(), null));
+    assertThat(page("c", 2).items()).isEmpty();
+    assertThat(page("c", 2).next()).isNull();
   }
 
   @Test

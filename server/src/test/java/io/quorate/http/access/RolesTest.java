@@ -107,7 +107,7 @@ final class RolesTest {
       for (Map.Entry<String, Permission> route : path.getValue().entrySet()) {
         for (String caller : callers) {
           String method = route.getKey().equals("*") ? "GET" : route.getKey();
-          String target = path.getKey().endsWith("/v1/kv/") ? "/v1/kv/key" : path.getKey();
+          String target = target(path.getKey());
           int refusal = refusal(route.getValue(), caller);
           Wire wire = new Wire(routes, TestOptions.withTestRoutes(), credentials);
           wire.send(Wire.request(method, target, "", authorization(caller)));
@@ -129,6 +129,13 @@ final class RolesTest {
       }
     }
     assertThat(checked).isGreaterThan(200);
+  }
+
+  private static String target(String route) {
+    if (route.equals("/v1/watch")) {
+      return route + "?prefix=some/";
+    }
+    return route.endsWith("/v1/kv/") ? "/v1/kv/key" : route;
   }
 
   private String[] authorization(String caller) {
@@ -196,7 +203,14 @@ final class RolesTest {
       case NOTHING -> "anybody";
       case NODE -> "another node";
       case READ_ALL -> "`read`, all keys";
-      case METRICS, READ_KEY, READ_KEYS, READ_FOUND_KEY, WRITE_KEY, WRITE_FOUND_KEYS, ADMIN ->
+      case METRICS,
+          READ_KEY,
+          READ_KEYS,
+          READ_FOUND_KEY,
+          WRITE_KEY,
+          WRITE_KEYS,
+          WRITE_FOUND_KEYS,
+          ADMIN ->
           "`" + needs.role().label() + "`";
     };
   }
@@ -281,6 +295,21 @@ final class RolesTest {
     Wire wire = secured();
     assertThat(call(wire, "nobody", "GET", "/readyz", "").text()).isEqualTo("{\"status\":\"ok\"}");
     assertThat(call(wire, "metrics", "GET", "/readyz", "").text()).contains("problems");
+  }
+
+  @Test
+  void prefixOfATokenCoversWatchedAndDeletedKeys() {
+    for (String target :
+        List.of("HEAD /v1/watch?key=", "HEAD /v1/watch?prefix=", "DELETE /v1/kv?prefix=")) {
+      String[] parts = target.split(" ", 2);
+      String token = "Authorization: Bearer " + tokens.get("writes-some");
+      assertThat(secured().call(parts[0], parts[1] + "some/a", token).status())
+          .as(target)
+          .isEqualTo(200);
+      assertThat(secured().call(parts[0], parts[1] + "other", token).status())
+          .as(target)
+          .isEqualTo(403);
+    }
   }
 
   @Test

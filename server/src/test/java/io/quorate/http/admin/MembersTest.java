@@ -136,7 +136,7 @@ final class MembersTest {
     "?add=http://n3%3Fa=b, add=http://n3?a=b: add takes",
     "?add=http://n3%0d%0ax&remove=n1, add=http://n3??x: add takes",
     "?add=%20http://n3, add= http://n3: add takes",
-    "?remove=n1&timeout=1m, timeout=1m: ",
+    "?remove=n1&timeout=1w, timeout=1w: ",
     "?remove=n1&timeout=0s, timeout=0s: ",
     "?remove=n1&timeout=1s&timeout=1s, timeout occurs more than once",
   })

@@ -239,8 +239,8 @@ final class NodeResourcesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "POST | /v1/kv/k | GET, HEAD, PUT, DELETE",
-        "OPTIONS | /v1/kv/k | GET, HEAD, PUT, DELETE",
+        "POST | /v1/kv/k | GET, HEAD, PUT, DELETE, PATCH",
+        "OPTIONS | /v1/kv/k | GET, HEAD, PUT, DELETE, PATCH",
         "DELETE | /v1/status | GET, HEAD",
         "PUT | /v1/config | GET, HEAD, PATCH",
         "BREW | /livez | GET, HEAD",

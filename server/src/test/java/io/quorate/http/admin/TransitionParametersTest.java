@@ -36,7 +36,7 @@ final class TransitionParametersTest {
         "timeout=0s",
         "timeout=-1s",
         "timeout=1.5s",
-        "timeout=1m",
+        "timeout=1w",
         "timeout=3601s",
         "timeout=99999999999999999999s",
         "timeout=",

@@ -123,7 +123,7 @@ final class BatchTest {
         "[OK,{'op':'put','key':'b','value':'\\udc00'}]  | item 2: value has half of a surrogate pair",
         "[OK,{'op':'put','key':'b','value_base64':'?'}] | item 2: value_base64 is not Base64",
         "[OK,{'op':'put','key':'b','value':'','value_base64':''}] | item 2: the item has value and value_base64",
-        "[OK,{'op':'put','key':'b','value':'','ttl':'0s'}] | item 2: ttl=0s: ttl takes a number",
+        "[OK,{'op':'put','key':'b','value':'','ttl':'0s'}] | item 2: ttl=0s: ttl takes keep, or a number",
         "[OK,{'op':'put','key':'b','val':''}]           | item 2: val is not a field of an item",
         "[OK,{'op':'delete','key':'b','if_match':'b'}]  | item 2: if_match: it takes",
         "[OK,{'op':'delete','key':'b','if_match':[]}]   | item 2: if_match: it takes",
@@ -322,7 +322,7 @@ final class BatchTest {
   void confirmedReadersSeeTheWholeBatchOrNothing() {
     leader.holding();
     wire.another().send(Wire.request("POST", BATCH + "?w=1", TWO));
-    assertThat(wire.call("GET", "/v1/kv").text()).isEqualTo("{\"keys\":[],\"next\":null}");
+    assertThat(wire.call("GET", "/v1/kv").text()).startsWith("{\"keys\":[],\"next\":null,");
     assertThat(wire.call("GET", "/v1/kv?consistency=local").text()).contains("\"a\"", "\"b\"");
     leader.deliver(0, 1);
     assertThat(wire.call("GET", "/v1/kv").text()).contains("\"a\"", "\"b\"");

@@ -43,10 +43,12 @@ final class KeyListTest {
     assertThat(all.text())
         .isEqualTo(
             "{\"keys\":[{\"key\":\"a\",\"version\":5,\"epoch\":1},"
-                + "{\"key\":\"b\",\"version\":1,\"epoch\":1}],\"next\":null}");
+                + "{\"key\":\"b\",\"version\":1,\"epoch\":1}],\"next\":null,\"revision\":\"1.5\"}");
     assertThat(wire.call("GET", "/v1/kv?limit=1").text())
-        .isEqualTo("{\"keys\":[{\"key\":\"a\",\"version\":5,\"epoch\":1}],\"next\":\"a\"}");
-    assertThat(wire.call("GET", "/v1/kv?prefix=x").text()).isEqualTo("{\"keys\":[],\"next\":null}");
+        .isEqualTo(
+            "{\"keys\":[{\"key\":\"a\",\"version\":5,\"epoch\":1}],\"next\":\"a\",\"revision\":\"1.5\"}");
+    assertThat(wire.call("GET", "/v1/kv?prefix=x").text())
+        .isEqualTo("{\"keys\":[],\"next\":null,\"revision\":\"1.5\"}");
   }
 
   @Test
@@ -60,10 +62,10 @@ final class KeyListTest {
   }
 
   @Test
-  void methodsOtherThanGetAndHeadAreRefused() {
+  void otherMethodsAreRefused() {
     ReceivedResponse put = wire.put("/v1/kv", "v");
     assertThat(put.status()).isEqualTo(405);
-    assertThat(put.header("Allow")).isEqualTo("GET, HEAD");
+    assertThat(put.header("Allow")).isEqualTo("GET, HEAD, DELETE");
   }
 
   @Test
@@ -178,7 +180,8 @@ final class KeyListTest {
   @Test
   void followerListsItsKeysOnceItHasCaughtUp() {
     assertThat(followerWire.call("GET", "/v1/kv").text())
-        .isEqualTo("{\"keys\":[{\"key\":\"k\",\"version\":1,\"epoch\":1}],\"next\":null}");
+        .isEqualTo(
+            "{\"keys\":[{\"key\":\"k\",\"version\":1,\"epoch\":1}],\"next\":null,\"revision\":\"0.0\"}");
     follower.caughtUp = false;
     ReceivedResponse refused = followerWire.call("GET", "/v1/kv");
     assertThat(refused.status()).isEqualTo(503);
@@ -236,7 +239,7 @@ final class KeyListTest {
       for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
         if (token == JsonToken.VALUE_STRING && "key".equals(json.currentName())) {
           keys.add(json.getText());
-        } else if (token == JsonToken.VALUE_STRING) {
+        } else if (token == JsonToken.VALUE_STRING && "next".equals(json.currentName())) {
           next = json.getText();
         }
       }

@@ -90,8 +90,8 @@ final class QueryTest {
   }
 
   @Test
-  void responseToAReadOmitsIgnoredParameters() {
+  void responseToAReadNamesIgnoredParameters() {
     wire.put("/v1/kv/k", "v");
-    assertThat(wire.call("GET", "/v1/kv/k?x=1").header("Ignored-Parameters")).isEmpty();
+    assertThat(wire.call("GET", "/v1/kv/k?x=1").header("Ignored-Parameters")).isEqualTo("x");
   }
 }

@@ -1,0 +1,80 @@
+package io.quorate.http.keys;
+
+import io.quorate.core.store.KeyPage;
+import io.quorate.core.store.Store;
+import io.quorate.http.exchange.Response;
+import io.quorate.http.text.JsonText;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+
+/**
+ * Encodes a page of keys with their values in pieces, each of which takes well under a millisecond.
+ */
+final class ValuePageEncoder implements Iterator<byte[]> {
+  /** A page ends before its values exceed this, unless it has only one. */
+  private static final int MAX_VALUE_BYTES = 1 << 20;
+
+  private final KeyPage page;
+  private final Store store;
+  private int nextItem;
+
+  /** The rest of a large item. */
+  private Iterator<byte[]> large = Collections.emptyIterator();
+
+  private boolean ended;
+
+  private ValuePageEncoder(KeyPage page, Store store) {
+    this.page = page;
+    this.store = store;
+  }
+
+  static Response response(KeyPage page, Store store) {
+    KeyPage limited = page.limitedTo(MAX_VALUE_BYTES, item -> value(item).length);
+    return Response.ofParts(Response.JSON, new IteratorBody(new ValuePageEncoder(limited, store)));
+  }
+
+  private static byte[] value(KeyPage.Item item) {
+    return Objects.requireNonNull(item.entry().value());
+  }
+
+  @Override
+  public boolean hasNext() {
+    return !ended;
+  }
+
+  @Override
+  public byte[] next() {
+    if (ended) {
+      throw new NoSuchElementException();
+    }
+    if (large.hasNext()) {
+      return large.next();
+    }
+    ByteArrayOutputStream piece = new ByteArrayOutputStream();
+    if (nextItem == 0) {
+      piece.writeBytes("{\"keys\":[".getBytes(StandardCharsets.US_ASCII));
+    }
+    while (nextItem < page.items().size() && piece.size() < KeyResponses.PIECE_BYTES) {
+      if (nextItem > 0) {
+        piece.write(',');
+      }
+      KeyPage.Item item = page.items().get(nextItem++);
+      byte[] value = value(item);
+      if (value.length > KeyResponses.MAX_UNSTREAMED_BYTES) {
+        large = KeyResponses.largeJson(item.key(), item.entry(), value, store);
+        return piece.toByteArray();
+      }
+      piece.writeBytes(KeyResponses.json(item.key(), item.entry(), value, store));
+    }
+    ended = nextItem == page.items().size();
+    if (ended) {
+      piece.write(']');
+      piece.writeBytes(JsonText.objectSuffix(json -> KeyListResponse.writePosition(json, page)));
+    }
+    return piece.toByteArray();
+  }
+}

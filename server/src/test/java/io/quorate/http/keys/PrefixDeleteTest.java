@@ -1,0 +1,85 @@
+package io.quorate.http.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.http.ReceivedResponse;
+import io.quorate.http.TestLeader;
+import io.quorate.http.Wire;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Deleting by prefix. */
+final class PrefixDeleteTest {
+  private final TestLeader leader = new TestLeader(1);
+  private final Wire wire = new Wire(leader);
+
+  private void put(String... keys) {
+    for (String key : keys) {
+      assertThat(wire.put("/v1/kv/" + key, "v").status()).isEqualTo(200);
+    }
+  }
+
+  private ReceivedResponse delete(String query, String... headers) {
+    return wire.call("DELETE", "/v1/kv?" + query, headers);
+  }
+
+  @Test
+  void deletesOnlyTheKeysWithThePrefix() {
+    put("a", "a/1", "a/2", "b");
+    assertThat(delete("prefix=a/&w=1").text())
+        .startsWith("{\"deleted\":2,\"next\":null,\"epoch\":1,\"version\":6,");
+    assertThat(wire.call("GET", "/v1/kv").text()).contains("\"a\"", "\"b\"").doesNotContain("a/");
+    assertThat(delete("prefix=a/").text()).isEqualTo("{\"deleted\":0,\"next\":null}");
+    assertThat(delete("prefix=a/", "Idempotency-Key: new").text())
+        .isEqualTo("{\"deleted\":0,\"next\":null}");
+    assertThat(leader.lastVersion()).isEqualTo(6);
+  }
+
+  @Test
+  void continuesAfterAThousandKeys() {
+    IntStream.range(1000, 2001).forEach(number -> put("k" + number));
+    assertThat(delete("prefix=k").text()).startsWith("{\"deleted\":1000,\"next\":\"k1999\"");
+    assertThat(delete("prefix=k&after=k1999").text()).startsWith("{\"deleted\":1,\"next\":null");
+  }
+
+  @Test
+  void retryReportsTheFirstResultAndDeletesNothingNew() {
+    put("a/1", "a/2");
+    delete("prefix=a/", "Idempotency-Key: once");
+    assertThat(delete("prefix=a/", "Idempotency-Key: once").text())
+        .startsWith("{\"deleted\":2,\"next\":\"a/2\"");
+    put("a/1");
+    assertThat(delete("prefix=a/", "Idempotency-Key: once").header("Idempotency-Replayed"))
+        .isEqualTo("true");
+    assertThat(wire.call("GET", "/v1/kv/a/1").status()).isEqualTo(200);
+    delete("prefix=a", "Idempotency-Key: once").assertNotApplied(422);
+  }
+
+  @Test
+  void leaderWithoutALeaseDoesNotClaimThatNothingIsLeft() {
+    leader.leaseExpired = true;
+    delete("prefix=a").assertNotApplied(503);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/v1/kv",
+        "/v1/kv?prefix=",
+        "/v1/kv?prefix=a&w=9",
+        "/v1/kv/a?recurse",
+        "/v1/kv/a?Recursive=true"
+      })
+  void ambiguousDeleteIsRefused(String target) {
+    put("a");
+    wire.call("DELETE", target).assertNotApplied(400);
+    assertThat(leader.lastVersion()).isEqualTo(1);
+  }
+
+  @Test
+  void deleteThatRulesOutRecursionStillWorks() {
+    assertThat(wire.call("DELETE", "/v1/kv/a?recursive=false").status()).isEqualTo(200);
+  }
+}
