@@ -9,6 +9,8 @@ COPY pom.xml ./
 COPY it/pom.xml it/
 COPY jmh/pom.xml jmh/
 COPY bench/pom.xml bench/
+COPY client/pom.xml client/
+COPY client/src/main/java/io/quorate/client/package-info.java client/src/main/java/io/quorate/client/
 COPY server/pom.xml server/
 COPY server/src/main/java/io/quorate/core/package-info.java server/src/main/java/io/quorate/core/
 COPY charts/pom.xml charts/
@@ -18,6 +20,7 @@ COPY loadgen/src/main/java/io/quorate/loadgen/package-info.java loadgen/src/main
 RUN echo "fetching the libraries: a minute or two" && \
     mvn -B -ntp -Dmaven.test.skip=true -pl loadgen -am package && rm -r */target
 COPY server/src/main server/src/main
+COPY client/src/main client/src/main
 COPY charts/src/main charts/src/main
 COPY loadgen/src/main loadgen/src/main
 RUN mvn -B -ntp --offline -Dmaven.test.skip=true -pl loadgen -am package
@@ -51,7 +54,7 @@ COPY docker/for-host-user /opt/quorate/
 RUN chmod 755 /opt/quorate/for-host-user
 COPY --from=build /build/loadgen/target/loadgen.jar /opt/quorate/
 USER quorate
-ARG VERSION=1.0.0-SNAPSHOT
+ARG VERSION=1.0.0
 ARG REVISION=unknown
 LABEL io.quorate.stage=loadgen \
       org.opencontainers.image.title="Quorate load generator" \
@@ -71,7 +74,7 @@ RUN chmod 755 /opt/quorate/livez /opt/quorate/train /opt/quorate/certificates /o
         -Djava.library.path=/opt/quorate/lib -jar /opt/quorate/server.jar && rm /opt/quorate/train
 USER quorate
 EXPOSE 8080
-ARG VERSION=1.0.0-SNAPSHOT
+ARG VERSION=1.0.0
 ARG REVISION=unknown
 LABEL io.quorate.stage=node \
       org.opencontainers.image.title="Quorate" \

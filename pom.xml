@@ -4,13 +4,14 @@
 
   <groupId>io.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>1.0.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>Quorate</name>
   <description>A replicated key-value store over plain HTTP with a write quorum per write.</description>
 
   <modules>
     <module>server</module>
+    <module>client</module>
     <module>charts</module>
     <module>loadgen</module>
     <module>jmh</module>
@@ -67,6 +68,16 @@
         <groupId>io.quorate</groupId>
         <artifactId>server</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>5.4.4</version>
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>

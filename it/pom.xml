@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.quorate</groupId>
     <artifactId>quorate</artifactId>
-    <version>1.0.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
 
   <artifactId>it</artifactId>
@@ -37,6 +37,11 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>loadgen</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>client</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -198,6 +203,8 @@
           <systemPropertyVariables>
             <quorate.server.jar>${project.basedir}/../server/target/server.jar</quorate.server.jar>
             <quorate.loadgen.jar>${project.basedir}/../loadgen/target/loadgen.jar</quorate.loadgen.jar>
+            <quorate.version>${project.version}</quorate.version>
+            <quorate.repository>${settings.localRepository}</quorate.repository>
             <quorate.bench.jar>${project.basedir}/../bench/target/bench.jar</quorate.bench.jar>
           </systemPropertyVariables>
           <environmentVariables>

@@ -1,6 +1,6 @@
 package io.quorate.loadgen;
 
-import io.quorate.loadgen.client.NodeUrl;
+import io.quorate.client.http.NodeUrl;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.Sweep;
+import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderChangeDetector;
 import io.quorate.loadgen.client.LeaderSearch;
 import io.quorate.loadgen.client.LoweredMinimum;
-import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.load.Flags;
 import io.quorate.loadgen.load.FreeKeys;
 import io.quorate.loadgen.load.KeyChooser;

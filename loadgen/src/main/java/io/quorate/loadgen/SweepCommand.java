@@ -1,12 +1,12 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.Topology;
+import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderSearch;
 import io.quorate.loadgen.client.NodeStatus;
-import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.StatusReader;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LinkDelays;

@@ -1,9 +1,9 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.Topology;
+import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.ClientAccess;
 import io.quorate.loadgen.client.CommandException;
-import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.load.Flags;
 import io.quorate.loadgen.load.Quota;

@@ -2,7 +2,7 @@ package io.quorate.loadgen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.loadgen.client.NodeUrl;
+import io.quorate.client.http.NodeUrl;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

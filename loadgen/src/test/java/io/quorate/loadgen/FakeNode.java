@@ -2,8 +2,8 @@ package io.quorate.loadgen;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.KeyVersion;
-import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.load.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,9 +5,10 @@ import io.quorate.bench.tools.Ports;
 import io.quorate.bench.tools.Tool;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.charts.json.JsonValue;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Request;
 import io.quorate.loadgen.client.CommandException;
-import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Request;
+import io.quorate.loadgen.client.LoadRequest;
 import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
@@ -109,13 +110,13 @@ public final class EtcdCluster implements KillableCluster {
   }
 
   @Override
-  public Request put(int key) {
+  public LoadRequest put(int key) {
     return post("/v3/kv/put", HttpWrites.gatewayPut("key-" + key));
   }
 
-  private static Request post(String path, String json) {
+  private static LoadRequest post(String path, String json) {
     byte[] body = json.getBytes(StandardCharsets.US_ASCII);
-    return new Request(
+    return new LoadRequest(
         "POST " + path + " HTTP/1.1\r\ncontent-length: " + body.length + "\r\n", body);
   }
 
@@ -126,7 +127,10 @@ public final class EtcdCluster implements KillableCluster {
       Response response =
           bench
               .client()
-              .execute(members.get(at), post("/v3/maintenance/status", "{}"), RESPONSE_TIMEOUT);
+              .execute(
+                  members.get(at),
+                  Request.of("POST", "/v3/maintenance/status").withBody(new byte[] {'{', '}'}),
+                  RESPONSE_TIMEOUT);
       JsonValue json =
           response.status() == Response.OK ? JsonValue.parseObject(response.body()) : null;
       JsonValue header = json == null ? null : json.getObject("header");

@@ -1,8 +1,8 @@
 package io.quorate.bench.peers;
 
+import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.CommandException;
-import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Request;
+import io.quorate.loadgen.client.LoadRequest;
 import java.util.List;
 
 /** A cluster of which any server can be killed or frozen. */
@@ -12,7 +12,7 @@ public interface KillableCluster extends AutoCloseable {
   List<NodeUrl> urls();
 
   /** A write of 64 bytes. Any server may reject it. */
-  Request put(int key);
+  LoadRequest put(int key);
 
   /** Which server leads; -1 while none does. */
   int leader() throws CommandException;

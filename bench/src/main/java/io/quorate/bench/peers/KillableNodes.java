@@ -3,9 +3,10 @@ package io.quorate.bench.peers;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Ports;
 import io.quorate.charts.json.JsonValue;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Request;
 import io.quorate.loadgen.client.CommandException;
-import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Request;
+import io.quorate.loadgen.client.LoadRequest;
 import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.nio.charset.StandardCharsets;
@@ -74,9 +75,9 @@ public final class KillableNodes implements KillableCluster {
 
   /** Names no {@code w}: a small one would lower the automatic minimum write quorum. */
   @Override
-  public Request put(int key) {
+  public LoadRequest put(int key) {
     String head = "PUT /v1/kv/key-" + key + " HTTP/1.1\r\ncontent-length: 64\r\n";
-    return new Request(head, VALUE);
+    return new LoadRequest(head, VALUE);
   }
 
   @Override

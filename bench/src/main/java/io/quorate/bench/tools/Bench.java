@@ -1,12 +1,12 @@
 package io.quorate.bench.tools;
 
 import io.quorate.charts.json.JsonValue;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Request;
 import io.quorate.loadgen.NodeCommand;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Request;
 import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.StatusReader;
 import io.quorate.loadgen.client.StopSignal;

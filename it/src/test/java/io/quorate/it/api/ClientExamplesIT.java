@@ -45,7 +45,12 @@ final class ClientExamplesIT {
     String tutorial = Files.readString(EXAMPLES.resolve("../tutorial.md"));
     String section = tutorial.substring(tutorial.indexOf("\n### Java"));
     Set<String> run = new HashSet<>();
-    for (String file : List.of("Client.java", "client.py")) {
+    for (String file :
+        List.of(
+            "Client.java",
+            "client.py",
+            "java-client/src/main/java/Example.java",
+            "java-client/pom.xml")) {
       Files.readString(EXAMPLES.resolve(file)).lines().map(String::strip).forEach(run::add);
     }
     List<String> quoted =

@@ -1,7 +1,11 @@
 package io.quorate.loadgen.client;
 
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.quorate.client.http.Credentials;
+import io.quorate.client.http.Transport;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,17 +24,20 @@ public final class ClientAccess {
   private final @Nullable Path ca;
   private final @Nullable Path certificate;
   private final @Nullable Path key;
-  private final String headers;
+  private final String token;
+
+  private Credentials credentials;
 
   /** Created lazily, for the first TLS connection. */
   private @Nullable SslContext tls;
 
   private ClientAccess(
-      @Nullable Path ca, @Nullable Path certificate, @Nullable Path key, String fields) {
+      @Nullable Path ca, @Nullable Path certificate, @Nullable Path key, String token) {
     this.ca = ca;
     this.certificate = certificate;
     this.key = key;
-    this.headers = fields;
+    this.credentials = Credentials.NONE.withToken(token);
+    this.token = token;
   }
 
   /**
@@ -56,14 +63,16 @@ public final class ClientAccess {
             file.apply("--ca"),
             clientCertificate,
             clientKey == null ? clientCertificate : clientKey,
-            headers(flags, variables, file.apply("--token-file")));
+            token(flags, variables, file.apply("--token-file")));
     if (access.ca != null || clientCertificate != null) {
-      access.tls = access.context();
+      access.tls = access.context(null);
+      access.credentials =
+          access.credentials.withTls(((JdkSslContext) access.context(SslProvider.JDK)).context());
     }
     return access;
   }
 
-  private static String headers(
+  private static String token(
       Map<String, String> flags, Map<String, String> variables, @Nullable Path file)
       throws CommandException {
     String token = variables.getOrDefault("QUORATE_TOKEN", "").strip();
@@ -77,11 +86,12 @@ public final class ClientAccess {
     if (!token.matches("[!-~]*")) {
       throw CommandException.badInput("--token-file: takes one line of visible ASCII characters");
     }
-    return token.isEmpty() ? "" : "authorization: Bearer " + token + "\r\n";
+    return token;
   }
 
-  private SslContext context() throws CommandException {
-    SslContextBuilder builder = SslContextBuilder.forClient();
+  /** Builds a context with this provider, or with the fastest if that is null. */
+  private SslContext context(@Nullable SslProvider provider) throws CommandException {
+    SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(provider);
     try {
       if (ca != null) {
         builder.trustManager(readable("--ca", ca));
@@ -93,7 +103,7 @@ public final class ClientAccess {
     } catch (SSLException | IllegalArgumentException unusable) {
       throw CommandException.badInput(
           "--ca, --cert, --key: "
-              + rootCauseMessage(unusable)
+              + Transport.reason(unusable)
               + "; use PEM files, and a key that begins with -----BEGIN PRIVATE KEY-----");
     }
   }
@@ -105,14 +115,8 @@ public final class ClientAccess {
     return file.toFile();
   }
 
-  /** The message of the root cause, which is the most informative one. */
-  static String rootCauseMessage(Throwable failure) {
-    Throwable cause = failure;
-    while (cause.getCause() != null) {
-      cause = cause.getCause();
-    }
-    String message = cause.getMessage();
-    return message == null ? cause.getClass().getSimpleName() : message;
+  Credentials credentials() {
+    return credentials;
   }
 
   /** The context for TLS connections. */
@@ -120,7 +124,7 @@ public final class ClientAccess {
     SslContext cached = tls;
     if (cached == null) {
       try {
-        cached = context();
+        cached = context(null);
       } catch (CommandException impossible) {
         throw new IllegalStateException(impossible);
       }
@@ -131,6 +135,6 @@ public final class ClientAccess {
 
   /** Header fields of every request, with their line ends. */
   public String headers() {
-    return headers;
+    return token.isEmpty() ? "" : "authorization: Bearer " + token + "\r\n";
   }
 }

@@ -11,7 +11,15 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.quorate.client.http.Credentials;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.NotSentException;
+import io.quorate.client.http.Request;
+import io.quorate.client.http.Threads;
+import io.quorate.client.http.Transport;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -25,6 +33,7 @@ public final class HttpClient implements AutoCloseable {
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
 
   private final ClientAccess access;
+  private final Transport transport;
   private final EventLoopGroup group;
   private final Bootstrap bootstrap;
   private final LongSupplier clock;
@@ -37,6 +46,7 @@ public final class HttpClient implements AutoCloseable {
   /** Starts the event loop; {@link #close} shuts it down. */
   public HttpClient(ClientAccess access) {
     this.access = access;
+    transport = new Transport(access.credentials());
     clock = System::nanoTime;
     boolean epoll = Epoll.isAvailable();
     group =
@@ -55,6 +65,7 @@ public final class HttpClient implements AutoCloseable {
   /** A client on the given loop, transport and clock, so that a test can control time. */
   HttpClient(EventLoop loop, Bootstrap bootstrap, LongSupplier clock) {
     this.access = ClientAccess.NONE;
+    this.transport = new Transport(Credentials.NONE);
     this.group = loop;
     this.bootstrap = bootstrap;
     this.clock = clock;
@@ -81,15 +92,41 @@ public final class HttpClient implements AutoCloseable {
     return new HttpConnection(loop, clock, bootstrap.clone(loop), node, access, responseTimeout);
   }
 
-  /** Sends one request on its own connection, and waits for the response or a timeout. */
+  /** For requests that are not part of a load. */
+  public Transport transport() {
+    return transport;
+  }
+
+  /** Sends a request that is not part of a load, and waits for the response or a timeout. */
   public Response execute(NodeUrl node, Request request, Duration responseTimeout) {
-    try (HttpConnection connection = connection(node, responseTimeout)) {
-      return connection.submit(request).join();
+    long sentNanos = System.nanoTime();
+    try {
+      var response = transport.send(node, request, responseTimeout);
+      return new Response(
+          response.status(),
+          KeyVersion.ofETag(response.header("ETag")),
+          response.body(),
+          sentNanos,
+          System.nanoTime(),
+          null);
+    } catch (NotSentException notSent) {
+      return Response.none("no connection to " + node + ": " + Transport.reason(notSent));
+    } catch (IOException failed) {
+      return Response.none("connection to " + node + " failed: " + Transport.reason(failed));
     }
+  }
+
+  /** As {@link #execute}, on a thread of its own. */
+  public CompletableFuture<Response> executeAsync(
+      NodeUrl node, Request request, Duration responseTimeout) {
+    return CompletableFuture.supplyAsync(
+        () -> execute(node, request, responseTimeout),
+        task -> Threads.daemon("request", task).start());
   }
 
   @Override
   public void close() {
+    transport.close();
     group
         .shutdownGracefully(0, SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .awaitUninterruptibly(SHUTDOWN_TIMEOUT.toMillis());

@@ -8,6 +8,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Transport;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -108,12 +110,12 @@ public final class HttpConnection implements AutoCloseable {
   }
 
   /** Encodes a request and sends it. */
-  public void send(Request request, boolean keepsBody, Consumer<Response> onResponse) {
+  public void send(LoadRequest request, boolean keepsBody, Consumer<Response> onResponse) {
     send(request.encode(node, access.headers()), keepsBody, onResponse);
   }
 
   /** Sends a request and keeps the body of its response. Must not be called on the event loop. */
-  public CompletableFuture<Response> submit(Request request) {
+  public CompletableFuture<Response> submit(LoadRequest request) {
     CompletableFuture<Response> response = new CompletableFuture<>();
     loop.execute(() -> send(request, true, response::complete));
     return response;
@@ -187,7 +189,7 @@ public final class HttpConnection implements AutoCloseable {
     if (cause == null) {
       return "closed";
     }
-    return ClientAccess.rootCauseMessage(cause);
+    return Transport.reason(cause);
   }
 
   /** Closes the connection and fails any request in flight. Thread-safe. */

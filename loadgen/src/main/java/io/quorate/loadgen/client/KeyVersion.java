@@ -1,6 +1,8 @@
 package io.quorate.loadgen.client;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,11 @@ public record KeyVersion(long epoch, long version) implements Comparable<KeyVers
     long epoch = number(line, start + 1, point);
     long version = number(line, point + 1, quote);
     return epoch < 0 || version < 0 ? null : new KeyVersion(epoch, version);
+  }
+
+  /** As above, for the value of a header. */
+  static @Nullable KeyVersion ofETag(String tag) {
+    return ofETag(Unpooled.wrappedBuffer(tag.getBytes(StandardCharsets.US_ASCII)), 0, tag.length());
   }
 
   private static long number(ByteBuf line, int start, int end) {

@@ -1,5 +1,6 @@
 package io.quorate.loadgen.client;
 
+import io.quorate.client.http.NodeUrl;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,7 @@
 package io.quorate.loadgen.client;
 
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Request;
 import java.time.Duration;
 
 /**

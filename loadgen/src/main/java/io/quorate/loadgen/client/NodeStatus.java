@@ -1,6 +1,7 @@
 package io.quorate.loadgen.client;
 
 import io.quorate.charts.json.JsonValue;
+import io.quorate.client.http.NodeUrl;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

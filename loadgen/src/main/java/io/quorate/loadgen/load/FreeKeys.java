@@ -1,11 +1,11 @@
 package io.quorate.loadgen.load;
 
+import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.HttpConnection;
-import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Request;
+import io.quorate.loadgen.client.LoadRequest;
 import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.StopSignal;
 import java.time.Duration;
@@ -63,7 +63,7 @@ public final class FreeKeys {
       }
       Response response =
           leader
-              .submit(Request.get("/v1/kv/" + workload.keyName(key) + "?consistency=local"))
+              .submit(LoadRequest.get("/v1/kv/" + workload.keyName(key) + "?consistency=local"))
               .join();
       if (response.status() == Response.OK) {
         if (!values.add(response.body())) {

@@ -1,7 +1,7 @@
 package io.quorate.loadgen.load;
 
 import io.netty.buffer.ByteBuf;
-import io.quorate.loadgen.client.NodeUrl;
+import io.quorate.client.http.NodeUrl;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

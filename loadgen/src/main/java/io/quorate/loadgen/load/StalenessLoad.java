@@ -1,11 +1,11 @@
 package io.quorate.loadgen.load;
 
 import io.netty.channel.EventLoop;
+import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.HttpConnection;
 import io.quorate.loadgen.client.KeyVersion;
-import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Request;
+import io.quorate.loadgen.client.LoadRequest;
 import io.quorate.loadgen.client.Response;
 import java.time.Duration;
 import java.util.List;
@@ -95,7 +95,8 @@ public final class StalenessLoad implements AutoCloseable {
     long number = log.begin();
     String key = log.workload().keyName(log.workload().key(number));
     byte[] value = log.workload().value(number);
-    Request request = new Request("PUT /v1/kv/" + key + putSuffix + value.length + "\r\n", value);
+    LoadRequest request =
+        new LoadRequest("PUT /v1/kv/" + key + putSuffix + value.length + "\r\n", value);
     recording.writes().sent();
     leader.send(request, false, response -> onWriteResponse(number, key, response));
   }
@@ -117,7 +118,7 @@ public final class StalenessLoad implements AutoCloseable {
   }
 
   private void read(int follower, String key, String query, Consumer<Response> callback) {
-    Request request = Request.get("/v1/kv/" + key + query);
+    LoadRequest request = LoadRequest.get("/v1/kv/" + key + query);
     followers.get(follower).send(request, false, callback);
   }
 

@@ -2,9 +2,9 @@ package io.quorate.loadgen.load;
 
 import io.netty.buffer.ByteBuf;
 import io.quorate.charts.Sweep;
+import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.HttpConnection;
-import io.quorate.loadgen.client.NodeUrl;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

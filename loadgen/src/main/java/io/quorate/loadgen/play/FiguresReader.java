@@ -1,12 +1,14 @@
 package io.quorate.loadgen.play;
 
-import io.quorate.loadgen.client.NodeUrl;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Request;
+import io.quorate.client.http.StreamedResponse;
+import io.quorate.client.http.Transport;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.HttpURLConnection;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class FiguresReader implements Runnable {
 
   private static final long PAUSE_NANOS = 300_000_000;
-  private static final int TIMEOUT_MILLIS = 1_500;
+  private static final Duration TIMEOUT = Duration.ofMillis(1_500);
   private static final String DATA = "data: ";
 
   /**
@@ -28,6 +30,7 @@ final class FiguresReader implements Runnable {
 
   private static final String STREAMING_FOLLOWER = "\"state\":\"streaming\"";
 
+  private final Transport transport;
   private final Supplier<List<NodeUrl>> nodes;
   private final Consumer<String> listener;
   private volatile @Nullable NodeUrl source;
@@ -36,7 +39,8 @@ final class FiguresReader implements Runnable {
   /**
    * @param listener receives each event, as JSON
    */
-  FiguresReader(Supplier<List<NodeUrl>> nodes, Consumer<String> listener) {
+  FiguresReader(Transport transport, Supplier<List<NodeUrl>> nodes, Consumer<String> listener) {
+    this.transport = transport;
     this.nodes = nodes;
     this.listener = listener;
   }
@@ -53,24 +57,18 @@ final class FiguresReader implements Runnable {
   }
 
   private void read(NodeUrl node) {
-    try {
-      HttpURLConnection connection =
-          (HttpURLConnection) URI.create(node + "/v1/figures").toURL().openConnection();
-      connection.setConnectTimeout(TIMEOUT_MILLIS);
-      connection.setReadTimeout(TIMEOUT_MILLIS);
-      try (BufferedReader lines =
-          new BufferedReader(
-              new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8))) {
-        int eventsWithoutFollowers = 0;
-        for (String line = lines.readLine();
-            line != null && !ended && eventsWithoutFollowers < MAX_EVENTS_WITHOUT_FOLLOWERS;
-            line = lines.readLine()) {
-          if (line.startsWith(DATA)) {
-            source = node;
-            eventsWithoutFollowers =
-                line.contains(STREAMING_FOLLOWER) ? 0 : eventsWithoutFollowers + 1;
-            listener.accept(line.substring(DATA.length()));
-          }
+    try (StreamedResponse response = transport.stream(node, Request.get("/v1/figures"), TIMEOUT)) {
+      BufferedReader lines =
+          new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8));
+      int eventsWithoutFollowers = 0;
+      for (String line = lines.readLine();
+          line != null && !ended && eventsWithoutFollowers < MAX_EVENTS_WITHOUT_FOLLOWERS;
+          line = lines.readLine()) {
+        if (line.startsWith(DATA)) {
+          source = node;
+          eventsWithoutFollowers =
+              line.contains(STREAMING_FOLLOWER) ? 0 : eventsWithoutFollowers + 1;
+          listener.accept(line.substring(DATA.length()));
         }
       }
     } catch (IOException noLeader) {

@@ -1,10 +1,10 @@
 package io.quorate.loadgen.play;
 
 import io.quorate.charts.json.JsonValue;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Request;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.KeyVersion;
-import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Request;
 import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.history.Operation.Kind;
 import io.quorate.loadgen.history.Operation.Outcome;
@@ -92,9 +92,8 @@ final class PlayClients implements AutoCloseable {
     String value = "v" + values.incrementAndGet();
     Round.Invocation invocation = current.begin(node.authority(), key, Kind.PUT, value);
     byte[] body = value.getBytes(StandardCharsets.UTF_8);
-    String head =
-        "PUT /v1/kv/" + key + "?timeout=2s HTTP/1.1\r\ncontent-length: " + body.length + "\r\n";
-    Response response = client.execute(node, new Request(head, body), RESPONSE_TIMEOUT);
+    Request put = Request.ofKey("PUT", key).withParameter("timeout", "2s").withBody(body);
+    Response response = client.execute(node, put, RESPONSE_TIMEOUT);
     JsonValue json = JsonValue.parseObject(response.body());
     if (json == null) {
       current.written(invocation, Outcome.UNKNOWN, null, true);
@@ -176,8 +175,7 @@ final class PlayClients implements AutoCloseable {
   private void delete(String key) {
     NodeUrl node = lastResponsiveNode;
     if (node != null) {
-      client.execute(
-          node, new Request("DELETE /v1/kv/" + key + "?w=0 HTTP/1.1\r\n"), RESPONSE_TIMEOUT);
+      client.execute(node, Request.ofKey("DELETE", key).withParameter("w", "0"), RESPONSE_TIMEOUT);
     }
   }
 

@@ -5,8 +5,12 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.client.http.Credentials;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Request;
+import io.quorate.client.http.StreamedResponse;
+import io.quorate.client.http.Transport;
 import io.quorate.loadgen.client.CommandException;
-import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Revision;
 import io.quorate.loadgen.history.Violation;
@@ -18,11 +22,6 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +42,7 @@ import java.util.regex.Pattern;
 final class PlayServer implements AutoCloseable {
 
   private static final JsonFactory JSON = new JsonFactory();
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(40);
   private static final int MAX_BODY_BYTES = 2 << 20;
   private static final int OK = 200;
@@ -76,11 +75,7 @@ final class PlayServer implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
           });
-  private final HttpClient client =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(CONNECT_TIMEOUT)
-          .build();
+  private final Transport transport = new Transport(Credentials.NONE);
   private final HttpServer server;
 
   PlayServer(int port, Playground playground, Supplier<SessionChecker.Verdict> verdict)
@@ -89,6 +84,7 @@ final class PlayServer implements AutoCloseable {
     this.verdict = verdict;
     this.figuresReader =
         new FiguresReader(
+            transport,
             playground::runningNodes,
             json -> {
               Matcher forced = FORCED.matcher(json);
@@ -205,39 +201,25 @@ final class PlayServer implements AutoCloseable {
       respond(exchange, UNAVAILABLE, "text/plain", "no node is running");
       return;
     }
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(node.get() + requested.toString()))
-            .method(
-                exchange.getRequestMethod(),
-                BodyPublishers.ofByteArray(exchange.getRequestBody().readNBytes(MAX_BODY_BYTES)));
-    if (!requested.getPath().equals("/v1/watch")) {
-      request.timeout(RESPONSE_TIMEOUT);
-    }
+    Request request =
+        Request.of(exchange.getRequestMethod(), requested.toASCIIString())
+            .withBody(exchange.getRequestBody().readNBytes(MAX_BODY_BYTES));
     for (String field : List.of("Accept", "Last-Event-ID")) {
-      Optional.ofNullable(exchange.getRequestHeaders().getFirst(field))
-          .ifPresent(value -> request.header(field, value));
+      String value = exchange.getRequestHeaders().getFirst(field);
+      request = value == null ? request : request.withHeader(field, value);
     }
-    try {
-      HttpResponse<InputStream> response =
-          client.send(request.build(), BodyHandlers.ofInputStream());
-      response
-          .headers()
-          .firstValue("content-type")
-          .ifPresent(type -> exchange.getResponseHeaders().set("content-type", type));
-      exchange.sendResponseHeaders(response.statusCode(), 0);
+    try (StreamedResponse response = transport.stream(node.get(), request, RESPONSE_TIMEOUT)) {
+      exchange.getResponseHeaders().set("content-type", response.head().header("content-type"));
+      exchange.sendResponseHeaders(response.head().status(), 0);
       copy(response.body(), exchange.getResponseBody());
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
     }
   }
 
   private static void copy(InputStream from, OutputStream to) throws IOException {
     byte[] bytes = new byte[8 << 10];
-    try (from) {
-      for (int read = from.read(bytes); read >= 0; read = from.read(bytes)) {
-        to.write(bytes, 0, read);
-        to.flush();
-      }
+    for (int read = from.read(bytes); read >= 0; read = from.read(bytes)) {
+      to.write(bytes, 0, read);
+      to.flush();
     }
   }
 

@@ -1,10 +1,10 @@
 package io.quorate.loadgen.play;
 
 import io.quorate.charts.Sweep;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Request;
 import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Request;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.LinkDelays;
@@ -53,8 +53,7 @@ final class PlayWarmUp {
       throw CommandException.failed(StopSignal.STOPPED);
     }
     for (int key = 0; key < KEYS; key++) {
-      client.execute(
-          leader, new Request("DELETE /v1/kv/" + workload.keyName(key) + " HTTP/1.1\r\n"), TIMEOUT);
+      client.execute(leader, Request.ofKey("DELETE", workload.keyName(key)), TIMEOUT);
     }
     setDelay(new LinkDelays(delay, Map.of()), client, leader);
   }

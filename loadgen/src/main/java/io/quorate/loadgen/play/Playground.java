@@ -1,9 +1,9 @@
 package io.quorate.loadgen.play;
 
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Request;
 import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Request;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import io.quorate.loadgen.cluster.ScratchDirectory;
@@ -225,7 +225,7 @@ final class Playground {
   private void sendLinkState(NodeInfo from, NodeInfo to, boolean cut) {
     if (from.state() == State.RUNS) {
       String target = "/v1/test/link?cut=" + cut + "&to=" + to.url();
-      client.execute(from.url(), new Request("POST " + target + " HTTP/1.1\r\n"), RESPONSE_TIMEOUT);
+      client.execute(from.url(), Request.of("POST", target), RESPONSE_TIMEOUT);
     }
   }
 

@@ -1,8 +1,8 @@
 package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Sweep;
+import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.cluster.LinkDelays;
 import java.time.Duration;
 import java.util.Map;

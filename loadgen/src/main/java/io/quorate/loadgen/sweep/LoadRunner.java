@@ -1,11 +1,11 @@
 package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Sweep;
+import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderChangeDetector;
 import io.quorate.loadgen.client.LeaderSearch;
-import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.cluster.LinkDelays;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.load.ArrivalSchedule;

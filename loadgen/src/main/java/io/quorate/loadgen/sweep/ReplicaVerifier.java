@@ -2,11 +2,12 @@ package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Sweep;
 import io.quorate.charts.json.JsonValue;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Request;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.HttpConnection;
+import io.quorate.loadgen.client.LoadRequest;
 import io.quorate.loadgen.client.NodeStatus;
-import io.quorate.loadgen.client.NodeUrl;
-import io.quorate.loadgen.client.Request;
 import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.load.WriteLog;
@@ -67,7 +68,7 @@ public final class ReplicaVerifier {
     nodes.addAll(followers);
     List<HttpConnection> connections =
         nodes.stream().map(node -> client.connection(node, RESPONSE_SLACK)).toList();
-    requireDistinct(nodes, connections);
+    requireDistinct(nodes);
     int compared = readAll(nodes, connections, keys, stop);
     connections.forEach(HttpConnection::close);
     if (compared < keys.size()) {
@@ -111,22 +112,22 @@ public final class ReplicaVerifier {
   /** Waits for the leader's response, or for the user's stop. */
   private Response convergence(NodeUrl leader, StopSignal stop) {
     String target = "/v1/convergence?timeout=" + convergenceTimeout.toMillis() + "ms";
-    try (HttpConnection connection =
-        client.connection(leader, convergenceTimeout.plus(RESPONSE_SLACK))) {
-      CompletableFuture<Response> response = connection.submit(Request.get(target));
-      while (!response.isDone()) {
-        if (stop.await(STOP_POLL)) {
-          return response.getNow(Response.none(StopSignal.STOPPED));
-        }
+    CompletableFuture<Response> response =
+        client.executeAsync(leader, Request.get(target), convergenceTimeout.plus(RESPONSE_SLACK));
+    while (!response.isDone()) {
+      if (stop.await(STOP_POLL)) {
+        return response.getNow(Response.none(StopSignal.STOPPED));
       }
-      return response.join();
     }
+    return response.join();
   }
 
   /** Reports a node that is reachable under two URLs: it is only one replica. */
-  private void requireDistinct(List<NodeUrl> nodes, List<HttpConnection> connections) {
+  private void requireDistinct(List<NodeUrl> nodes) {
     List<CompletableFuture<Response>> pending =
-        connections.stream().map(each -> each.submit(Request.get("/v1/status"))).toList();
+        nodes.stream()
+            .map(node -> client.executeAsync(node, Request.get("/v1/status"), RESPONSE_SLACK))
+            .toList();
     Map<String, NodeUrl> byIncarnation = new HashMap<>();
     for (int node = 0; node < nodes.size(); node++) {
       NodeUrl url = nodes.get(node);
@@ -158,7 +159,7 @@ public final class ReplicaVerifier {
         pending.add(
             unreadable[node]
                 ? CompletableFuture.completedFuture(Response.none("not read any more"))
-                : connections.get(node).submit(Request.get(target(key))));
+                : connections.get(node).submit(LoadRequest.get(target(key))));
       }
       List<Response> responses = pending.stream().map(CompletableFuture::join).toList();
       compared += compare(key, nodes, responses, unreadable) ? 1 : 0;

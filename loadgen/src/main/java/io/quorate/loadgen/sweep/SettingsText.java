@@ -1,8 +1,8 @@
 package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Sweep;
+import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.NodeStatus;
-import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.load.Pass;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.load.Workload;

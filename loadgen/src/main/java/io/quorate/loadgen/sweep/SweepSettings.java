@@ -2,7 +2,7 @@ package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Sweep;
 import io.quorate.charts.Topology;
-import io.quorate.loadgen.client.NodeUrl;
+import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.load.Flags;
 import io.quorate.loadgen.load.Mix;
 import io.quorate.loadgen.load.Quota;

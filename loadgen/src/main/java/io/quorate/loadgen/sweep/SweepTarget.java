@@ -1,8 +1,8 @@
 package io.quorate.loadgen.sweep;
 
+import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.client.LeaderSearch;
 import io.quorate.loadgen.client.NodeStatus;
-import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.cluster.LinkDelays;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.util.List;

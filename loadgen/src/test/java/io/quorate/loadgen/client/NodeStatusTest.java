@@ -2,6 +2,7 @@ package io.quorate.loadgen.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.client.http.NodeUrl;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

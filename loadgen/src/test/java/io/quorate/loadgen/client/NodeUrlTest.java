@@ -2,6 +2,7 @@ package io.quorate.loadgen.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.client.http.NodeUrl;
 import io.quorate.replication.api.HttpUrl;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.charts.Sweep;
+import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.FakeNode;
 import io.quorate.loadgen.client.HttpClient;
-import io.quorate.loadgen.client.NodeUrl;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -3,10 +3,10 @@ package io.quorate.loadgen.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.charts.Sweep;
+import io.quorate.client.http.NodeUrl;
 import io.quorate.loadgen.FakeNode;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.KeyVersion;
-import io.quorate.loadgen.client.NodeUrl;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.load.Mix;
 import io.quorate.loadgen.load.PassRecording;

@@ -1,5 +1,6 @@
 package io.quorate.it.support.client;
 
+import io.quorate.client.http.Credentials;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,6 +23,12 @@ import javax.net.ssl.TrustManagerFactory;
 public record ClientCredentials(String trustedCas, String token) {
 
   public static final ClientCredentials ANONYMOUS = new ClientCredentials("", "");
+
+  /** The same credentials, as the Java client takes them. */
+  public Credentials forClient() {
+    Credentials bearer = Credentials.NONE.withToken(token);
+    return trustedCas.isEmpty() ? bearer : bearer.withTls(sslContext());
+  }
 
   HttpClient.Builder client() {
     HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);

@@ -3,33 +3,28 @@ package io.quorate.it.support.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Request;
+import io.quorate.client.http.Transport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandler;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A client of one node. Throws {@link UncheckedIOException} if the node does not respond. */
 public final class NodeClient implements WriteTarget {
 
-  /** One shared HTTP client per set of credentials. */
-  private static final Map<ClientCredentials, HttpClient> HTTP = new ConcurrentHashMap<>();
+  /** One pool of connections per set of credentials. */
+  private static final Map<ClientCredentials, Transport> TRANSPORTS = new ConcurrentHashMap<>();
 
   private static final Duration LIMIT = Duration.ofSeconds(30);
-
-  /** Matches the nodes' TLS handshake timeout. */
-  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
 
   private final String url;
   private final Duration limit;
@@ -70,27 +65,22 @@ public final class NodeClient implements WriteTarget {
 
   @Override
   public WriteResult put(String key, String value, String query) {
-    return WriteResult.of(send("PUT", keyPath(key, query), BodyPublishers.ofString(value)));
+    return WriteResult.of(send("PUT", keyPath(key, query), utf8(value)));
   }
 
   @Override
   public WriteResult delete(String key, String query) {
-    return WriteResult.of(send("DELETE", keyPath(key, query), BodyPublishers.noBody()));
+    return WriteResult.of(send("DELETE", keyPath(key, query), new byte[0]));
   }
 
   /** A put with an idempotency key, so that it can be retried. */
   public Response put(String key, String value, String query, String idempotencyKey) {
-    return send(
-        "PUT",
-        keyPath(key, query),
-        BodyPublishers.ofString(value),
-        "Idempotency-Key",
-        idempotencyKey);
+    return send("PUT", keyPath(key, query), utf8(value), "Idempotency-Key", idempotencyKey);
   }
 
   /** A put that is applied only if the key still has the version of this entity tag. */
   public Response putIfMatch(String key, String value, String query, String entityTag) {
-    return send("PUT", keyPath(key, query), BodyPublishers.ofString(value), "If-Match", entityTag);
+    return send("PUT", keyPath(key, query), utf8(value), "If-Match", entityTag);
   }
 
   /** Puts these values in one atomic batch. */
@@ -112,7 +102,7 @@ public final class NodeClient implements WriteTarget {
 
   /** Reads a key and returns the raw response, whatever its status. */
   public Response read(String key, String query) {
-    return send("GET", keyPath(key, query), BodyPublishers.noBody());
+    return send("GET", keyPath(key, query), new byte[0]);
   }
 
   private static String keyPath(String key, String query) {
@@ -163,10 +153,14 @@ public final class NodeClient implements WriteTarget {
 
   /** Writes a snapshot of all the node's data to this file. */
   public void snapshot(Path file) {
-    HttpRequest request = credentials.request(url + "/v1/snapshot").build();
-    int status = exchange(request, BodyHandlers.ofFile(file)).statusCode();
-    if (status != 200) {
-      throw new AssertionError("a snapshot of " + url + " failed with status " + status);
+    Response response = request("/v1/snapshot");
+    if (response.status() != 200) {
+      throw new AssertionError("a snapshot of " + url + " failed: " + response);
+    }
+    try {
+      Files.write(file, response.bytes());
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException(unwritable);
     }
   }
 
@@ -184,49 +178,46 @@ public final class NodeClient implements WriteTarget {
   }
 
   public Response request(String path) {
-    return send("GET", path, BodyPublishers.noBody());
+    return send("GET", path, new byte[0]);
   }
 
   public Response post(String path, byte[] body) {
-    return send("POST", path, BodyPublishers.ofByteArray(body));
+    return send("POST", path, body);
   }
 
   /** Changes settings of the leader. */
   public Response patchConfig(String json) {
-    return send("PATCH", "/v1/config", BodyPublishers.ofString(json));
+    return send("PATCH", "/v1/config", utf8(json));
   }
 
   private JsonNode ok(String method, String path) {
-    Response response = send(method, path, BodyPublishers.noBody());
+    Response response = send(method, path, new byte[0]);
     if (response.status() != 200) {
       throw new AssertionError(method + " " + path + " of " + url + ": " + response);
     }
     return response.json();
   }
 
-  private Response send(String method, String path, BodyPublisher body, String... headers) {
-    HttpRequest.Builder request =
-        credentials
-            .request(url + path)
-            .timeout(limit)
-            .header("Accept", "application/json")
-            .method(method, body);
-    if (headers.length > 0) {
-      request.headers(headers);
-    }
-    return new Response(exchange(request.build(), BodyHandlers.ofByteArray()));
+  private static byte[] utf8(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  private <T> HttpResponse<T> exchange(HttpRequest request, BodyHandler<T> body) {
+  private Response send(String method, String path, byte[] body, String... headers) {
+    Request request =
+        Request.of(method, path).withHeader("Accept", "application/json").withBody(body);
+    for (int name = 0; name < headers.length; name += 2) {
+      request = request.withHeader(headers[name], headers[name + 1]);
+    }
+    Transport transport =
+        TRANSPORTS.computeIfAbsent(credentials, one -> new Transport(one.forClient()));
     try {
-      return HTTP.computeIfAbsent(
-              credentials, one -> one.client().connectTimeout(CONNECT_LIMIT).build())
-          .send(request, body);
+      return new Response(
+          transport.send(Objects.requireNonNull(NodeUrl.parse(url), url), request, limit));
     } catch (IOException noResponse) {
-      throw new UncheckedIOException(request + " of " + url, noResponse);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted while waiting for " + url, interrupted);
+      if (Thread.currentThread().isInterrupted()) {
+        throw new AssertionError("interrupted while waiting for " + url, noResponse);
+      }
+      throw new UncheckedIOException(method + " " + url + path, noResponse);
     }
   }
 }

@@ -14,6 +14,9 @@ public final class Jars {
   public static final Path LOADGEN = jar("quorate.loadgen.jar", "../loadgen/target/loadgen.jar");
   public static final Path BENCH = jar("quorate.bench.jar", "../bench/target/bench.jar");
 
+  /** The version of the project. */
+  public static final String VERSION = System.getProperty("quorate.version", "unknown");
+
   private Jars() {}
 
   /** The path in the property, or else where the build puts the jar. */

@@ -1,7 +1,9 @@
-package io.quorate.loadgen.client;
+package io.quorate.client.http;
 
-import io.netty.util.NetUtil;
 import java.net.IDN;
+import java.net.InetAddress;
+import java.net.URL;
+import java.net.UnknownHostException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,9 @@ public record NodeUrl(String host, int port, boolean encrypted) {
           "(?i:http(?<tls>s)?)://(?<host>\\[[^\\]]+]|[\\p{L}\\p{M}\\p{N}._-]+)(:(?<port>[0-9]{1,5})?)?/?");
 
   private static final Pattern ENDS_IN_NUMBER = Pattern.compile("(.*\\.)?[0-9]+\\.?");
+
+  private static final Pattern IPV4 =
+      Pattern.compile("((25[0-5]|2[0-4][0-9]|[01]?[0-9]?[0-9])(\\.(?=.)|$)){4}");
 
   /** Where a node listens without TLS. */
   public NodeUrl(String host, int port) {
@@ -51,18 +56,25 @@ public record NodeUrl(String host, int port, boolean encrypted) {
   }
 
   private static boolean isHost(String text) {
-    return text.startsWith("[")
-        ? NetUtil.isValidIpV6Address(text)
-        : NetUtil.isValidIpV4Address(text) || !ENDS_IN_NUMBER.matcher(text).matches();
+    if (!text.startsWith("[")) {
+      return IPV4.matcher(text).matches() || !ENDS_IN_NUMBER.matcher(text).matches();
+    }
+    try {
+      // An address in brackets is only parsed, never looked up.
+      return text.contains(":")
+          && InetAddress.getAllByName(text.replaceFirst("%.*]", "]")).length > 0;
+    } catch (UnknownHostException malformed) {
+      return false;
+    }
   }
 
   /** The host for a socket address: an IPv6 address has no brackets. */
-  String socketHost() {
+  public String socketHost() {
     return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
   }
 
   /** {@code http://} or {@code https://}. */
-  String scheme() {
+  public String scheme() {
     return encrypted ? "https://" : "http://";
   }
 

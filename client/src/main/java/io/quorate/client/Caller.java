@@ -1,0 +1,198 @@
+package io.quorate.client;
+
+import io.quorate.client.cluster.LeaderSearch;
+import io.quorate.client.cluster.Router;
+import io.quorate.client.cluster.Router.Route;
+import io.quorate.client.http.JsonObject;
+import io.quorate.client.http.Request;
+import io.quorate.client.http.Response;
+import io.quorate.client.http.StreamedResponse;
+import io.quorate.client.http.Transport;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends a request to the right node, and repeats it until it has a final response. Thread-safe.
+ *
+ * <p>A redirect only starts a search for the leader. Its {@code Location} is never used, so no
+ * proxy can divert credentials.
+ */
+final class Caller {
+  /** How long after a node's own timeout its response may arrive. */
+  private static final Duration GRACE = Duration.ofSeconds(1);
+
+  /** Statuses after which another attempt may succeed. */
+  private static final Set<Integer> TRANSIENT = Set.of(307, 408, 429, 500, 502, 503, 504);
+
+  /** Sends one attempt. */
+  interface Sender<T> {
+    /** Returns the result, or else tells the attempt why there is none, and returns null. */
+    @Nullable T send(Attempt attempt) throws IOException;
+  }
+
+  /** One attempt of a call. */
+  final class Attempt {
+    private final Route route;
+    private final Retries retries;
+    private final boolean forward;
+    private @Nullable Response failure;
+
+    private Attempt(Route route, Retries retries, boolean forward) {
+      this.route = route;
+      this.retries = retries;
+      this.forward = forward;
+    }
+
+    /** Sends the request. Returns its response if that is final, or else null. */
+    @Nullable Response send(Request request) throws IOException {
+      return ifFinal(exchange(request, true));
+    }
+
+    /** Sends the request. One that is not repeatable gets all of the remaining time. */
+    Response exchange(Request request, boolean repeatable) throws IOException {
+      Duration timeout = repeatable ? retries.attemptTimeout() : retries.remaining();
+      Request timed = request.withParameter("timeout", timeout.toMillis() + "ms");
+      return transport.send(
+          route.url(),
+          forward ? timed.withHeader("Follower-Writes", "forward") : timed,
+          timeout.plus(GRACE));
+    }
+
+    @Nullable Response ifFinal(Response response) {
+      if (!TRANSIENT.contains(response.status())) {
+        return response;
+      }
+      failure = response;
+      return null;
+    }
+
+    /** Opens a stream. Returns null if another attempt may succeed. */
+    @Nullable StreamedResponse open(Request request, Duration maxSilence) throws IOException {
+      StreamedResponse stream = transport.stream(route.url(), request, maxSilence);
+      if (stream.head().status() == 200) {
+        return stream;
+      }
+      try (stream) {
+        Response refusal = ifFinal(stream.readAll());
+        if (refusal == null) {
+          return null;
+        }
+        throw refusal.status() == 410
+            ? new HistoryGoneException(refusal.describe())
+            : rejected(refusal);
+      }
+    }
+
+    long epoch() {
+      return route.epoch();
+    }
+
+    /** Makes the next call search for a node. */
+    void abandonNode() {
+      router.invalidate(route);
+    }
+  }
+
+  private final Transport transport;
+  private final Router router;
+  private volatile boolean closed;
+
+  Caller(Transport transport, Router router) {
+    this.transport = transport;
+    this.router = router;
+  }
+
+  /** Makes attempts at the leader until one has a result. */
+  <T> T call(Duration timeout, Sender<T> sender) {
+    Retries retries = new Retries(timeout);
+    String problem = "no node has responded in time";
+    boolean redirected = false;
+    do {
+      if (closed) {
+        throw new UnavailableException("the client is closed");
+      }
+      Route route = null;
+      try {
+        route = router.leader(retries.attemptTimeout());
+        if (retries.isOver()) {
+          break;
+        }
+        Attempt attempt = new Attempt(route, retries, redirected || !route.leader());
+        T result = sender.send(attempt);
+        if (result != null) {
+          return result;
+        }
+        Response failure = Objects.requireNonNull(attempt.failure);
+        problem = route.url() + ": " + failure.describe();
+        redirected |= failure.status() == 307;
+        if (failure.status() == 504) {
+          retries.onTimeout();
+        }
+        if (failure.status() != 429) {
+          router.invalidate(route);
+        }
+      } catch (Router.NoRouteException none) {
+        problem = String.valueOf(none.getMessage());
+        if (none.failure() == LeaderSearch.Failure.UNAUTHORIZED) {
+          throw new RejectedException(401, problem);
+        }
+        if (none.failure() == LeaderSearch.Failure.PERMANENT) {
+          break;
+        }
+      } catch (IOException failed) {
+        problem =
+            Objects.requireNonNull(route).url() + " does not respond: " + Transport.reason(failed);
+        router.invalidate(route);
+        if (failed instanceof SocketTimeoutException) {
+          retries.onTimeout();
+        }
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    } while (retries.pause());
+    throw new UnavailableException(
+        Thread.currentThread().isInterrupted() ? "the call was interrupted" : problem);
+  }
+
+  /** Makes one attempt at a follower. Null if it has no result. */
+  <T> @Nullable T tryFollower(Duration timeout, Sender<T> sender) {
+    Route route = null;
+    try {
+      route = closed ? null : router.follower(timeout);
+      T result =
+          route == null ? null : sender.send(new Attempt(route, new Retries(timeout), false));
+      if (result != null) {
+        return result;
+      }
+    } catch (IOException failed) {
+      // The caller turns to the leader.
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    if (route != null) {
+      router.invalidate(route);
+    }
+    return null;
+  }
+
+  /** The JSON of a successful response. */
+  static JsonObject body(Response response) {
+    if (response.status() != 200) {
+      throw rejected(response);
+    }
+    return response.json();
+  }
+
+  static RejectedException rejected(Response response) {
+    return new RejectedException(response.status(), response.describe());
+  }
+
+  void close() {
+    closed = true;
+    transport.close();
+  }
+}

@@ -1,0 +1,87 @@
+package io.quorate.client;
+
+import io.quorate.client.cluster.LeaderSearch;
+import io.quorate.client.cluster.NodeReport;
+import io.quorate.client.http.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/**
+ * The state of a cluster, as its leader sees it. If the client cannot reach a leader, it lists the
+ * nodes that it can.
+ *
+ * @param failuresTolerated how many more nodes may fail before writes stop; empty if no leader has
+ *     said so
+ * @param reason why, in one sentence
+ */
+public record ClusterStatus(
+    List<Node> nodes, long epoch, OptionalInt failuresTolerated, String reason) {
+  /**
+   * One node.
+   *
+   * @param role {@code leader}, {@code follower} or {@code learner}
+   * @param state {@code serving} for the leader; {@code streaming}, {@code catching_up} or {@code
+   *     probing} for others, or {@code unknown}
+   * @param lag how many writes it has not acknowledged; empty if that is not known
+   * @param problem why it is excluded from write quorums; empty if it is not
+   */
+  public record Node(
+      String id, String url, String role, String state, OptionalLong lag, String problem) {}
+
+  public ClusterStatus {
+    nodes = List.copyOf(nodes);
+  }
+
+  /** Whether a leader that accepts writes has responded. */
+  public boolean hasLeader() {
+    return nodes.stream().anyMatch(node -> node.state().equals("serving"));
+  }
+
+  static ClusterStatus of(LeaderSearch.Result found) {
+    NodeReport leader = found.leader();
+    if (leader == null) {
+      List<Node> responding =
+          found.others().stream()
+              .map(
+                  node ->
+                      new Node(
+                          node.id(),
+                          node.url().toString(),
+                          node.status().getString("role", ""),
+                          "unknown",
+                          OptionalLong.empty(),
+                          ""))
+              .toList();
+      long epoch =
+          found.others().stream()
+              .mapToLong(node -> node.status().getLong("epoch", 0))
+              .max()
+              .orElse(0);
+      return new ClusterStatus(responding, epoch, OptionalInt.empty(), found.describe());
+    }
+    JsonObject status = leader.status();
+    List<Node> nodes = new ArrayList<>();
+    nodes.add(
+        new Node(
+            leader.id(), leader.url().toString(), "leader", "serving", OptionalLong.of(0), ""));
+    status.getObjects("followers").forEach(follower -> nodes.add(follower(follower)));
+    int tolerated = (int) status.getLong("failures_tolerated", -1);
+    return new ClusterStatus(
+        nodes,
+        status.getLong("epoch", 0),
+        tolerated < 0 ? OptionalInt.empty() : OptionalInt.of(tolerated),
+        status.getString("failures_tolerated_reason", ""));
+  }
+
+  private static Node follower(JsonObject json) {
+    return new Node(
+        json.getString("id", ""),
+        json.getString("url", ""),
+        json.getBoolean("learner", false) ? "learner" : "follower",
+        json.getString("state", "unknown"),
+        json.has("lag") ? OptionalLong.of(json.getLong("lag", 0)) : OptionalLong.empty(),
+        json.getString("problem", ""));
+  }
+}

@@ -1,0 +1,72 @@
+package io.quorate.client;
+
+import io.quorate.client.http.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.Optional;
+
+/** A key, its value and the revision that wrote it. Immutable. */
+public final class KeyValue {
+  private final String key;
+  private final byte[] value;
+  private final Revision revision;
+  private final long expiresAtMillis;
+
+  KeyValue(JsonObject json) {
+    String text = json.getString("value");
+    this.key = json.getString("key", "");
+    this.value =
+        text == null
+            ? Base64.getDecoder().decode(json.getString("value_base64", ""))
+            : text.getBytes(StandardCharsets.UTF_8);
+    this.revision = Revision.of(json);
+    this.expiresAtMillis = json.getLong("expires_at_ms", 0);
+  }
+
+  public String key() {
+    return key;
+  }
+
+  /** A copy of the value. Empty in a delete event, and in a listing without values. */
+  public byte[] value() {
+    return value.clone();
+  }
+
+  /** The value, decoded as UTF-8. */
+  public String text() {
+    return new String(value, StandardCharsets.UTF_8);
+  }
+
+  public Revision revision() {
+    return revision;
+  }
+
+  /** When the value expires, by the clock of the node that was read. */
+  public Optional<Instant> expiresAt() {
+    return expiresAtMillis == 0
+        ? Optional.empty()
+        : Optional.of(Instant.ofEpochMilli(expiresAtMillis));
+  }
+
+  /** Ignores the expiry, which each node reports by its own clock. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof KeyValue that
+        && key.equals(that.key)
+        && revision.equals(that.revision)
+        && Arrays.equals(value, that.value);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(key, revision);
+  }
+
+  @Override
+  public String toString() {
+    return key + " at " + revision + ", " + value.length + " bytes";
+  }
+}

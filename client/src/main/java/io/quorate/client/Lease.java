@@ -1,0 +1,62 @@
+package io.quorate.client;
+
+import io.quorate.client.http.Threads;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The time during which a lock is certainly held, by this machine's monotonic clock. Thread-safe.
+ */
+final class Lease {
+  /**
+   * The last tenth of the time to live is left for the holder to stop, and for clocks that drift.
+   */
+  private static final int MARGIN_DIVISOR = 10;
+
+  private final long validNanos;
+  private final CompletableFuture<Void> lost = new CompletableFuture<>();
+  private long endNanos;
+
+  /** Begins when the write that took the lock was first sent. */
+  Lease(Duration ttl, long sentNanos) {
+    validNanos = ttl.minus(ttl.dividedBy(MARGIN_DIVISOR)).toNanos();
+    endNanos = sentNanos + validNanos;
+  }
+
+  /** Extends the lease by a write that was first sent at this time, unless the lease has ended. */
+  synchronized void extend(long sentNanos) {
+    if (isValid()) {
+      endNanos = sentNanos + validNanos;
+    }
+  }
+
+  synchronized long remainingNanos() {
+    return endNanos - System.nanoTime();
+  }
+
+  /** Once false, this stays false. */
+  boolean isValid() {
+    return !lost.isDone() && remainingNanos() > 0;
+  }
+
+  void end() {
+    lost.complete(null);
+  }
+
+  /** Completes when the lease ends, once {@link #endWhenDue} has been called. */
+  CompletableFuture<Void> ended() {
+    return lost.copy();
+  }
+
+  /** Ends the lease on time, even while a renewal is blocked. */
+  void endWhenDue() {
+    if (isValid()) {
+      CompletableFuture.delayedExecutor(
+              remainingNanos(), TimeUnit.NANOSECONDS, task -> Threads.daemon("lease", task).start())
+          .execute(this::endWhenDue);
+    } else {
+      end();
+    }
+  }
+}

@@ -1,0 +1,15 @@
+package io.quorate.client;
+
+/** The call has changed nothing, and never will. */
+public abstract sealed class NotAppliedException extends QuorateException
+    permits ConditionFailedException,
+        HistoryGoneException,
+        LockLostException,
+        RejectedException,
+        UnavailableException {
+  private static final long serialVersionUID = 1;
+
+  NotAppliedException(String message) {
+    super(message);
+  }
+}

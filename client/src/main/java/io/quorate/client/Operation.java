@@ -1,0 +1,154 @@
+package io.quorate.client;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.client.http.Request;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A put, delete or renewal of one key, with its options. Immutable.
+ *
+ * <pre>
+ * {@code client.write(Operation.put("key", "value").ttl(Duration.ofMinutes(5)).ifAbsent(), Quorum.ALL);}
+ * </pre>
+ */
+public final class Operation {
+  private static final JsonFactory JSON = new JsonFactory();
+  private static final String ANY = "*";
+
+  private enum Kind {
+    PUT,
+    DELETE,
+    PATCH
+  }
+
+  private final Kind kind;
+  private final String key;
+  private final byte[] value;
+
+  /** As the API takes it; empty for none, like the next field. */
+  private final String ttl;
+
+  /** The revision that the key must have, or {@link #ANY}. */
+  private final String match;
+
+  private final boolean absent;
+
+  private Operation(Kind kind, String key, byte[] value, String ttl, String match, boolean absent) {
+    this.kind = kind;
+    this.key = key;
+    this.value = value;
+    this.ttl = ttl;
+    this.match = match;
+    this.absent = absent;
+  }
+
+  /** Stores a copy of the value. */
+  public static Operation put(String key, byte[] value) {
+    return new Operation(Kind.PUT, key, value.clone(), "", "", false);
+  }
+
+  /** Stores the text as UTF-8. */
+  public static Operation put(String key, String value) {
+    return put(key, value.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Succeeds whether or not the key exists. */
+  public static Operation delete(String key) {
+    return new Operation(Kind.DELETE, key, new byte[0], "", "", false);
+  }
+
+  /**
+   * Gives the current value a new time to live, and a new revision. Its condition fails if there is
+   * no value. Not for batches.
+   */
+  public static Operation renew(String key, Duration ttl) {
+    return new Operation(Kind.PATCH, key, new byte[0], "", ANY, false).ttl(ttl);
+  }
+
+  /** The value is deleted after this time. */
+  public Operation ttl(Duration time) {
+    if (time.toMillis() <= 0) {
+      throw new IllegalArgumentException("a time to live is 1 ms or more, not " + time);
+    }
+    String text = time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
+    return new Operation(kind, key, value, text, match, absent);
+  }
+
+  /** The value expires when the current one would have. */
+  public Operation keepTtl() {
+    return new Operation(kind, key, value, "keep", match, absent);
+  }
+
+  /**
+   * Applies only if the key has this revision. Replaces any other condition, as do the next two.
+   */
+  public Operation ifMatch(Revision revision) {
+    return new Operation(kind, key, value, ttl, revision.toString(), false);
+  }
+
+  public Operation ifPresent() {
+    return new Operation(kind, key, value, ttl, ANY, false);
+  }
+
+  public Operation ifAbsent() {
+    return new Operation(kind, key, value, ttl, "", true);
+  }
+
+  /** Whether the condition can never hold again once it has failed. */
+  boolean failsForGood() {
+    return !match.isEmpty() && !match.equals(ANY);
+  }
+
+  Request toRequest() {
+    Request request = Request.ofKey(kind.name(), key).withBody(value);
+    if (!ttl.isEmpty()) {
+      request = request.withParameter("ttl", ttl);
+    }
+    if (!match.isEmpty()) {
+      request = request.withHeader("If-Match", match.equals(ANY) ? ANY : '"' + match + '"');
+    }
+    return absent ? request.withHeader("If-None-Match", ANY) : request;
+  }
+
+  static Request toRequest(List<Operation> batch) {
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    try (JsonGenerator json = JSON.createGenerator(body)) {
+      json.writeStartArray();
+      for (Operation operation : batch) {
+        operation.writeItem(json);
+      }
+      json.writeEndArray();
+    } catch (IOException unencodable) {
+      throw new IllegalArgumentException(unencodable.getMessage(), unencodable);
+    }
+    return Request.of("POST", "/v1/batch").withBody(body.toByteArray());
+  }
+
+  private void writeItem(JsonGenerator json) throws IOException {
+    if (kind == Kind.PATCH) {
+      throw new IllegalArgumentException("a batch takes no renewal; put the value again instead");
+    }
+    json.writeStartObject();
+    json.writeStringField("op", kind.name().toLowerCase(Locale.ROOT));
+    json.writeStringField("key", key);
+    if (kind == Kind.PUT) {
+      json.writeBinaryField("value_base64", value);
+    }
+    if (!ttl.isEmpty()) {
+      json.writeStringField("ttl", ttl);
+    }
+    if (!match.isEmpty()) {
+      json.writeStringField("if_match", match);
+    }
+    if (absent) {
+      json.writeStringField("if_none_match", ANY);
+    }
+    json.writeEndObject();
+  }
+}

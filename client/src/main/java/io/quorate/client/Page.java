@@ -1,0 +1,24 @@
+package io.quorate.client;
+
+import io.quorate.client.http.JsonObject;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A page of a listing. It can be empty although more follow.
+ *
+ * @param next what to list after for the next page; empty on the last one
+ * @param revision a watch after this revision misses no change to the page
+ */
+public record Page(List<KeyValue> entries, Optional<String> next, Revision revision) {
+  public Page {
+    entries = List.copyOf(entries);
+  }
+
+  static Page of(JsonObject json) {
+    return new Page(
+        json.getObjects("keys").stream().map(KeyValue::new).toList(),
+        Optional.ofNullable(json.getString("next")),
+        Revision.parse(json.getString("revision", "0.0")));
+  }
+}

@@ -1,0 +1,404 @@
+package io.quorate.client;
+
+import io.quorate.client.cluster.LeaderSearch;
+import io.quorate.client.cluster.Router;
+import io.quorate.client.http.Credentials;
+import io.quorate.client.http.JsonObject;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Request;
+import io.quorate.client.http.Response;
+import io.quorate.client.http.StreamedResponse;
+import io.quorate.client.http.Transport;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client of one cluster. Thread-safe: create one, and share it.
+ *
+ * <pre>{@code
+ * try (QuorateClient client = QuorateClient.connect("http://127.0.0.1:8080")) {
+ *   client.put("greeting", "hello");
+ *   String greeting = client.get("greeting").orElseThrow().text();
+ * }
+ * }</pre>
+ *
+ * <p>A call finds the leader, and retries until its timeout. A write is applied at most once. It
+ * fails with a {@link NotAppliedException} or an {@link UnknownOutcomeException}. An interrupt ends
+ * a call in the same way, and the thread stays interrupted.
+ */
+public final class QuorateClient implements AutoCloseable {
+  static final int MAX_PAGE = 1_000;
+
+  private static final Duration FOLLOWER_TIMEOUT = Duration.ofSeconds(1);
+
+  private final Router router;
+  private final Caller caller;
+  private final Duration timeout;
+  private final IdempotencyKeys idempotencyKeys;
+  private final AsyncClient async;
+
+  /** The newest revision that this client has written or read. */
+  private final AtomicReference<Revision> newest = new AtomicReference<>(Revision.NONE);
+
+  /** What {@link #close} has to close. */
+  private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
+
+  private final Set<FencedLock> locks = ConcurrentHashMap.newKeySet();
+
+  QuorateClient(
+      List<NodeUrl> nodes, Credentials credentials, Duration timeout, boolean idempotent) {
+    Transport transport = new Transport(credentials);
+    this.router = new Router(transport, nodes);
+    this.caller = new Caller(transport, router);
+    this.timeout = timeout;
+    this.idempotencyKeys = new IdempotencyKeys(idempotent);
+    this.async = new AsyncClient(this);
+  }
+
+  /** A client with the default settings, see {@link #builder}. */
+  public static QuorateClient connect(String... urls) {
+    return builder(urls).build();
+  }
+
+  /**
+   * Starts with any nodes of the cluster. A string may list several, separated by commas. Nothing
+   * is sent before the first call.
+   */
+  public static ClientBuilder builder(String... urls) {
+    return new ClientBuilder(urls);
+  }
+
+  /** The same calls, returning futures. */
+  public AsyncClient async() {
+    return async;
+  }
+
+  /** How long a call retries. */
+  public Duration timeout() {
+    return timeout;
+  }
+
+  public WriteResult put(String key, String value) {
+    return write(Operation.put(key, value));
+  }
+
+  public WriteResult put(String key, byte[] value) {
+    return write(Operation.put(key, value));
+  }
+
+  public WriteResult delete(String key) {
+    return write(Operation.delete(key));
+  }
+
+  public WriteResult write(Operation operation) {
+    return write(operation, Quorum.DEFAULT);
+  }
+
+  /** Returns once this many followers have the write. */
+  public WriteResult write(Operation operation, Quorum quorum) {
+    return WriteResult.of(send(operation.toRequest(), quorum, index -> operation.failsForGood()));
+  }
+
+  public WriteResult batch(List<Operation> operations) {
+    return batch(operations, Quorum.DEFAULT);
+  }
+
+  /** Applies all operations or none: up to 1,000, each for a different key. */
+  public WriteResult batch(List<Operation> operations, Quorum quorum) {
+    return WriteResult.of(
+        send(
+            Operation.toRequest(operations),
+            quorum,
+            index -> operations.get(index).failsForGood()));
+  }
+
+  public long deletePrefix(String prefix) {
+    return deletePrefix(prefix, Quorum.DEFAULT);
+  }
+
+  /**
+   * Deletes the keys with this prefix, in atomic steps of up to 1,000, and returns their number.
+   *
+   * @throws UnknownOutcomeException also if only some steps have succeeded
+   */
+  public long deletePrefix(String prefix, Quorum quorum) {
+    Request request = Request.of("DELETE", "/v1/kv").withParameter("prefix", prefix);
+    long deleted = 0;
+    for (String after = ""; after != null; ) {
+      try {
+        JsonObject step = send(request.withParameter("after", after), quorum, index -> false);
+        deleted += step.getLong("deleted", 0);
+        after = step.getString("next");
+      } catch (QuorateException failed) {
+        throw deleted == 0
+            ? failed
+            : new UnknownOutcomeException(
+                "stopped after " + deleted + " keys: " + failed.getMessage());
+      }
+    }
+    return deleted;
+  }
+
+  private JsonObject send(Request request, Quorum quorum, IntPredicate failsForGood) {
+    return observe(
+        new WriteCall(quorum.applyTo(request), failsForGood, idempotencyKeys).run(caller, timeout));
+  }
+
+  private JsonObject observe(JsonObject json) {
+    newest.accumulateAndGet(Revision.of(json), (one, other) -> one.isAfter(other) ? one : other);
+    return json;
+  }
+
+  public byte[] update(String key, Function<Optional<KeyValue>, byte[]> function) {
+    return update(key, function, Quorum.DEFAULT);
+  }
+
+  /**
+   * Replaces the value with a function of it, loses no concurrent update, and returns the new
+   * value. The time to live is kept.
+   *
+   * @param function called again whenever another client was faster
+   * @throws ConditionFailedException if others were faster until the timeout
+   */
+  public byte[] update(String key, Function<Optional<KeyValue>, byte[]> function, Quorum quorum) {
+    Retries retries = new Retries(timeout);
+    while (true) {
+      Optional<KeyValue> current = get(key);
+      byte[] next = function.apply(current);
+      Operation put = Operation.put(key, next);
+      try {
+        write(
+            current.isEmpty() ? put.ifAbsent() : put.keepTtl().ifMatch(current.get().revision()),
+            quorum);
+        return next;
+      } catch (ConditionFailedException overtaken) {
+        if (!retries.pause()) {
+          throw overtaken;
+        }
+      }
+    }
+  }
+
+  public long increment(String key, long amount) {
+    return increment(key, amount, Quorum.DEFAULT);
+  }
+
+  /**
+   * Adds to a decimal integer, and returns the sum. An absent key counts as 0.
+   *
+   * @throws NumberFormatException if the value is not a 64-bit integer
+   * @throws ArithmeticException if the sum is not
+   */
+  public long increment(String key, long amount, Quorum quorum) {
+    byte[] sum =
+        update(
+            key,
+            current -> {
+              long number = current.map(entry -> Long.parseLong(entry.text().strip())).orElse(0L);
+              return Long.toString(Math.addExact(number, amount))
+                  .getBytes(StandardCharsets.US_ASCII);
+            },
+            quorum);
+    return Long.parseLong(new String(sum, StandardCharsets.US_ASCII));
+  }
+
+  /** The newest confirmed value. Linearizable. */
+  public Optional<KeyValue> get(String key) {
+    return keyValue(read(getRequest(key).withParameter("consistency", "confirmed")));
+  }
+
+  /**
+   * A follower's value, which is at least as new as every write of this client and every value that
+   * it has got. Reads the leader if no follower has that within a second.
+   */
+  public Optional<KeyValue> getFromFollower(String key) {
+    Request request =
+        getRequest(key)
+            .withParameter("min_version", Objects.requireNonNull(newest.get()).toString());
+    Response response = caller.tryFollower(FOLLOWER_TIMEOUT, attempt -> attempt.send(request));
+    return response != null && (response.status() == 200 || isNotFound(response))
+        ? keyValue(response)
+        : get(key);
+  }
+
+  private static Request getRequest(String key) {
+    return Request.ofKey("GET", key).withHeader("Accept", "application/json");
+  }
+
+  private Response read(Request request) {
+    return caller.call(timeout, attempt -> attempt.send(request));
+  }
+
+  private Optional<KeyValue> keyValue(Response response) {
+    return isNotFound(response)
+        ? Optional.empty()
+        : Optional.of(new KeyValue(observe(Caller.body(response))));
+  }
+
+  private static boolean isNotFound(Response response) {
+    return response.status() == 404 && response.isProblem();
+  }
+
+  /**
+   * The keys with this prefix and their values, in the order of their UTF-8 bytes. Pages are
+   * fetched as they are needed, and show different moments.
+   */
+  public Iterable<KeyValue> list(String prefix) {
+    return () -> new PagingIterator(after -> page(prefix, after, MAX_PAGE, true));
+  }
+
+  /** As {@link #list}, with empty values. */
+  public Iterable<KeyValue> listKeys(String prefix) {
+    return () -> new PagingIterator(after -> page(prefix, after, MAX_PAGE, false));
+  }
+
+  /**
+   * One page of a confirmed listing.
+   *
+   * @param after only keys above this one; empty for the first page
+   * @param limit 1 to 1,000
+   */
+  public Page page(String prefix, String after, int limit, boolean values) {
+    return Page.of(
+        Caller.body(
+            read(
+                Request.get("/v1/kv?consistency=confirmed&limit=" + limit + "&values=" + values)
+                    .withParameter("prefix", prefix)
+                    .withParameter("after", after))));
+  }
+
+  /**
+   * How far a write has been replicated; empty if the leader did not make it, or has forgotten it.
+   */
+  public Optional<WriteStatus> lookUp(Revision write) {
+    Response response = read(Request.get("/v1/writes/" + write));
+    return isNotFound(response)
+        ? Optional.empty()
+        : Optional.of(WriteStatus.of(Caller.body(response)));
+  }
+
+  /** Watches the writes to keys with this prefix that are confirmed from now on. */
+  public Watch watch(String prefix, Consumer<List<Event>> listener) {
+    return startWatch("prefix", prefix, null, listener, null);
+  }
+
+  /** Watches the writes after a revision, such as that of a {@link Page}. */
+  public Watch watch(String prefix, Revision after, Consumer<List<Event>> listener) {
+    return startWatch("prefix", prefix, after, listener, null);
+  }
+
+  /** Watches exactly one key from now on. */
+  public Watch watchKey(String key, Consumer<List<Event>> listener) {
+    return startWatch("key", key, null, listener, null);
+  }
+
+  /** Watches exactly one key after a revision. */
+  public Watch watchKey(String key, Revision after, Consumer<List<Event>> listener) {
+    return startWatch("key", key, after, listener, null);
+  }
+
+  Watch startWatch(
+      String parameter,
+      String keys,
+      @Nullable Revision after,
+      Consumer<List<Event>> listener,
+      @Nullable Supplier<Revision> reload) {
+    Request request = Request.get("/v1/watch").withParameter(parameter, keys);
+    Watch watch = new Watch(caller, request, timeout, listener, reload).start(after);
+    watches.add(watch);
+    watch.done().whenComplete((closed, failure) -> watches.remove(watch));
+    return watch;
+  }
+
+  /** Loads the keys with this prefix, and keeps them current until the cache is closed. */
+  public PrefixCache cache(String prefix) {
+    return new PrefixCache(this, prefix);
+  }
+
+  /**
+   * Waits until it has taken a lock.
+   *
+   * @param name the key that represents the lock
+   * @param ttl how long the lock outlasts a holder that has failed; longer than a failover, such as
+   *     10 s
+   */
+  public FencedLock lock(String name, Duration ttl) throws InterruptedException {
+    return tryLock(name, ttl, Duration.ofDays(Integer.MAX_VALUE), Quorum.DEFAULT).orElseThrow();
+  }
+
+  /**
+   * As {@link #lock}; empty if others hold the lock for all of {@code wait}. The quorum applies to
+   * all writes of the lock, and must be above 0 if there are followers.
+   */
+  public Optional<FencedLock> tryLock(String name, Duration ttl, Duration wait, Quorum quorum)
+      throws InterruptedException {
+    Optional<FencedLock> acquired;
+    try {
+      acquired = LockClaim.of(name, ttl, quorum).acquire(this, wait);
+    } catch (UnavailableException failed) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException("interrupted while waiting for the lock " + name);
+      }
+      throw failed;
+    }
+    acquired.ifPresent(
+        lock -> {
+          locks.add(lock);
+          lock.ended().thenRun(() -> locks.remove(lock));
+        });
+    return acquired;
+  }
+
+  /**
+   * Downloads a snapshot of all data. A download that breaks off is not repeated.
+   *
+   * @return false if the node knew of no leader, so that others may have newer writes
+   * @throws IOException if the download breaks off, or {@code out} fails
+   */
+  public boolean snapshot(OutputStream out) throws IOException {
+    try (StreamedResponse response =
+        caller.call(timeout, attempt -> attempt.open(Request.get("/v1/snapshot"), timeout))) {
+      response.body().transferTo(out);
+      return response.head().header("Snapshot-May-Be-Behind").isEmpty();
+    }
+  }
+
+  /** The nodes of the cluster. Does not wait for a leader. */
+  public ClusterStatus status() {
+    try {
+      LeaderSearch.Result found = router.search(timeout);
+      if (found.best() == null) {
+        throw new UnavailableException(found.describe());
+      }
+      return ClusterStatus.of(found);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new UnavailableException("the call was interrupted");
+    }
+  }
+
+  /**
+   * Releases this client's locks, and closes its watches, caches and connections. Calls that are
+   * running make no further attempt.
+   */
+  @Override
+  public void close() {
+    locks.forEach(FencedLock::close);
+    watches.forEach(Watch::close);
+    caller.close();
+    async.shutDown();
+  }
+}

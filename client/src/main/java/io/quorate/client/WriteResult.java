@@ -1,0 +1,17 @@
+package io.quorate.client;
+
+import io.quorate.client.http.JsonObject;
+
+/**
+ * A confirmed write.
+ *
+ * @param revision of the write; in a batch, of its last operation
+ * @param acks how many followers had the write when it was confirmed
+ * @param required the quorum that applied
+ */
+public record WriteResult(Revision revision, int acks, int required) {
+  static WriteResult of(JsonObject json) {
+    return new WriteResult(
+        Revision.of(json), (int) json.getLong("acks", 0), (int) json.getLong("required", 0));
+  }
+}

@@ -1,0 +1,121 @@
+package io.quorate.client.cluster;
+
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Threads;
+import io.quorate.client.http.Transport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One search for a cluster's leader. Probes all addresses at once, so that a frozen node delays
+ * nothing, and also the leaders that they report.
+ */
+public final class LeaderSearch {
+  /** How long to wait for other nodes once one has responded that does not lead. */
+  private static final Duration AFTER_FIRST_RESPONSE = Duration.ofMillis(750);
+
+  /** Why no node has responded. */
+  public enum Failure {
+    TRANSIENT,
+    /** No address can work with the client's settings. */
+    PERMANENT,
+    /** A node does not accept the token. */
+    UNAUTHORIZED
+  }
+
+  /**
+   * What a search has found.
+   *
+   * @param leader null if no serving leader has responded
+   * @param others the other nodes that had responded by then, the fastest first
+   * @param problems why each address has not led to the leader
+   * @param failure what the problems amount to
+   */
+  public record Result(
+      @Nullable NodeReport leader,
+      List<NodeReport> others,
+      List<String> problems,
+      Failure failure) {
+    /** The leader, or else any node that has responded. */
+    public @Nullable NodeReport best() {
+      return leader != null || others.isEmpty() ? leader : others.get(0);
+    }
+
+    public String describe() {
+      return String.join("; ", problems);
+    }
+  }
+
+  private final Transport transport;
+  private final Duration timeout;
+  private final Set<NodeUrl> probed = new HashSet<>();
+  private final BlockingQueue<Probe> outcomes = new LinkedBlockingQueue<>();
+
+  private LeaderSearch(Transport transport, Duration timeout) {
+    this.transport = transport;
+    this.timeout = timeout;
+  }
+
+  /** Searches through these nodes, and waits up to {@code timeout} for each request. */
+  public static Result run(Transport transport, List<NodeUrl> nodes, Duration timeout)
+      throws InterruptedException {
+    return new LeaderSearch(transport, timeout)
+        .await(nodes.stream().map(Candidate::given).toList(), timeout.multipliedBy(2));
+  }
+
+  /** As {@link #run}, but prefers a follower that has responded to a long wait for the leader. */
+  static Result quick(Transport transport, List<Candidate> candidates, Duration timeout)
+      throws InterruptedException {
+    return new LeaderSearch(transport, timeout).await(candidates, AFTER_FIRST_RESPONSE);
+  }
+
+  private void start(Candidate candidate) {
+    if (probed.add(candidate.url())) {
+      Threads.daemon("search", () -> outcomes.add(Probe.of(candidate, transport, timeout))).start();
+    }
+  }
+
+  private Result await(List<Candidate> candidates, Duration afterFirstResponse)
+      throws InterruptedException {
+    candidates.forEach(this::start);
+    List<NodeReport> others = new ArrayList<>();
+    List<String> problems = new ArrayList<>();
+    boolean permanent = true;
+    boolean unauthorized = false;
+    // Looking up a host name is the only step without a timeout of its own.
+    long deadlineNanos = System.nanoTime() + timeout.plusMillis(100).toNanos();
+    while (problems.size() < probed.size()) {
+      Probe outcome = outcomes.poll(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      if (outcome instanceof Probe.Reached reached) {
+        NodeReport report = reached.report();
+        if (report.isServingLeader()) {
+          return new Result(report, others, problems, Failure.TRANSIENT);
+        }
+        if (others.isEmpty()) {
+          deadlineNanos = System.nanoTime() + afterFirstResponse.toNanos();
+        }
+        others.add(report);
+        problems.add(report.describeNonLeader());
+        report.leaderCandidates().forEach(this::start);
+      } else if (outcome instanceof Probe.Failed failed) {
+        problems.add(failed.problem());
+        permanent &= failed.permanent();
+        unauthorized |= failed.unauthorized();
+      } else {
+        problems.add(
+            "no response in time from " + (probed.size() - problems.size()) + " of " + probed);
+        permanent = false;
+        break;
+      }
+    }
+    Failure failure = permanent && others.isEmpty() ? Failure.PERMANENT : Failure.TRANSIENT;
+    return new Result(null, others, problems, unauthorized ? Failure.UNAUTHORIZED : failure);
+  }
+}

@@ -1,0 +1,65 @@
+package io.quorate.client.cluster;
+
+import io.quorate.client.http.JsonObject;
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Response;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** A node's own status, and the URL at which the client has reached the node. */
+public record NodeReport(NodeUrl url, Response response, JsonObject status) {
+  public String id() {
+    return status.getString("id", "");
+  }
+
+  /** Whether the node leads and accepts writes. */
+  public boolean isServingLeader() {
+    return status.getString("role", "").equals("leader") && status.getBoolean("serving", true);
+  }
+
+  /**
+   * Where this node's leader may be reachable. An id is a host and port unless the operator has
+   * chosen another.
+   */
+  List<Candidate> leaderCandidates() {
+    String leader = status.getString("leader");
+    return leader == null || leader.equals(id())
+        ? List.of()
+        : candidates(leader, Stream.of(status.getString("leader_url", ""), url.scheme() + leader));
+  }
+
+  /** The nodes that a leader reports. */
+  List<Candidate> followerCandidates() {
+    return status.getObjects("followers").stream()
+        .flatMap(
+            follower ->
+                candidates(follower.getString("id", ""), Stream.of(follower.getString("url", "")))
+                    .stream())
+        .toList();
+  }
+
+  private List<Candidate> candidates(String id, Stream<String> urls) {
+    return urls.map(NodeUrl::parse)
+        .filter(Objects::nonNull)
+        // A client that uses TLS never falls back to plain HTTP.
+        .map(other -> new NodeUrl(other.host(), other.port(), other.encrypted() || url.encrypted()))
+        .distinct()
+        .map(other -> new Candidate(other, id, status.getString("cluster_id")))
+        .toList();
+  }
+
+  /** Why this node is of no use as the leader. */
+  String describeNonLeader() {
+    String role = status.getString("role", "");
+    String leader = status.getString("leader");
+    if (role.equals("leader")) {
+      return url + " is a leader, but does not accept writes";
+    }
+    return url
+        + " is a "
+        + role
+        + ", not a leader: "
+        + (leader == null ? "it knows of no leader" : "its leader is " + leader + ", not found");
+  }
+}

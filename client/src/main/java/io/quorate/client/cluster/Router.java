@@ -1,0 +1,186 @@
+package io.quorate.client.cluster;
+
+import io.quorate.client.http.NodeUrl;
+import io.quorate.client.http.Threads;
+import io.quorate.client.http.Transport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Remembers the nodes of a cluster, and where requests should go. Thread-safe. */
+public final class Router {
+  /** After this time, a request triggers a search in the background, which also finds new nodes. */
+  private static final Duration REFRESH = Duration.ofSeconds(10);
+
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+
+  /**
+   * Where requests go.
+   *
+   * @param leader whether the node led when it was found. Any other node has to forward
+   * @param epoch of the cluster when the node was found
+   */
+  public record Route(NodeUrl url, boolean leader, long epoch, long foundNanos) {}
+
+  /** No node of the cluster has responded. */
+  public static final class NoRouteException extends IOException {
+    private static final long serialVersionUID = 1;
+    private final LeaderSearch.Failure failure;
+
+    private NoRouteException(String message, LeaderSearch.Failure failure) {
+      super(message);
+      this.failure = failure;
+    }
+
+    public LeaderSearch.Failure failure() {
+      return failure;
+    }
+  }
+
+  private final Transport transport;
+  private final List<Candidate> given;
+  private final AtomicReference<@Nullable Route> toLeader = new AtomicReference<>();
+  private final AtomicReference<@Nullable Route> toFollower = new AtomicReference<>();
+  private final AtomicBoolean refreshing = new AtomicBoolean();
+
+  /** Lets concurrent calls share one search. */
+  private final ReentrantLock searching = new ReentrantLock();
+
+  /** The nodes that the latest leader has reported, and that leader. */
+  private volatile List<Candidate> reported = List.of();
+
+  public Router(Transport transport, List<NodeUrl> nodes) {
+    this.transport = transport;
+    this.given = nodes.stream().map(Candidate::given).toList();
+  }
+
+  /** The leader if the client can reach it, or else another node. */
+  public Route leader(Duration timeout) throws NoRouteException, InterruptedException {
+    Route route = toLeader.get();
+    if (route != null) {
+      refreshIfOld(route);
+      return route;
+    }
+    if (!searching.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+      throw new NoRouteException("no node has responded in time", LeaderSearch.Failure.TRANSIENT);
+    }
+    try {
+      route = toLeader.get();
+      if (route != null) {
+        return route;
+      }
+      LeaderSearch.Result result = search(timeout);
+      NodeReport best = result.best();
+      if (best == null) {
+        throw new NoRouteException(result.describe(), result.failure());
+      }
+      return remember(best);
+    } finally {
+      searching.unlock();
+    }
+  }
+
+  private Route remember(NodeReport node) {
+    Route route =
+        new Route(
+            node.url(),
+            node.isServingLeader(),
+            node.status().getLong("epoch", 0),
+            System.nanoTime());
+    toLeader.set(route);
+    return route;
+  }
+
+  /** The follower that responds first, or else the leader. */
+  public Route follower(Duration timeout) throws NoRouteException, InterruptedException {
+    Route leader = leader(timeout);
+    Route route = toFollower.get();
+    if (route != null && !isOld(route)) {
+      return route;
+    }
+    CompletableFuture<NodeUrl> first = new CompletableFuture<>();
+    CompletableFuture<?>[] probes =
+        candidates().stream()
+            .map(
+                candidate ->
+                    CompletableFuture.runAsync(
+                        () -> {
+                          if (Probe.of(candidate, transport, PROBE_TIMEOUT)
+                                  instanceof Probe.Reached reached
+                              && !reached.report().isServingLeader()
+                              && reached.report().status().has("leader")) {
+                            first.complete(candidate.url());
+                          }
+                        },
+                        task -> Threads.daemon("search", task).start()))
+            .toArray(CompletableFuture<?>[]::new);
+    CompletableFuture.allOf(probes).thenRun(() -> first.complete(leader.url()));
+    NodeUrl found =
+        first
+            .completeOnTimeout(
+                leader.url(),
+                Math.min(timeout.toNanos(), PROBE_TIMEOUT.toNanos()),
+                TimeUnit.NANOSECONDS)
+            .join();
+    route = new Route(found, false, leader.epoch(), System.nanoTime());
+    toFollower.set(route);
+    return route;
+  }
+
+  /** Makes the next request search again, unless another one has already replaced this route. */
+  public void invalidate(Route failed) {
+    toLeader.compareAndSet(failed, null);
+    toFollower.compareAndSet(failed, null);
+  }
+
+  /** Searches through all known nodes now. */
+  public LeaderSearch.Result search(Duration timeout) throws InterruptedException {
+    LeaderSearch.Result result = LeaderSearch.quick(transport, candidates(), timeout);
+    NodeReport leader = result.leader();
+    if (leader != null) {
+      Candidate itself =
+          new Candidate(leader.url(), leader.id(), leader.status().getString("cluster_id"));
+      reported = Stream.concat(Stream.of(itself), leader.followerCandidates().stream()).toList();
+    }
+    return result;
+  }
+
+  private List<Candidate> candidates() {
+    Set<NodeUrl> seen = new HashSet<>();
+    return Stream.concat(given.stream(), reported.stream())
+        .filter(candidate -> seen.add(candidate.url()))
+        .toList();
+  }
+
+  private static boolean isOld(Route route) {
+    return System.nanoTime() - route.foundNanos() > REFRESH.toNanos();
+  }
+
+  private void refreshIfOld(Route route) {
+    if (isOld(route) && refreshing.compareAndSet(false, true)) {
+      Threads.daemon("search", this::refresh).start();
+    }
+  }
+
+  private void refresh() {
+    try {
+      NodeReport best = search(PROBE_TIMEOUT).best();
+      if (best != null) {
+        remember(best);
+      }
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    } finally {
+      refreshing.set(false);
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package io.quorate.client.http;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A JSON object in a response. A field that is null or of another type counts as missing. */
+public final class JsonObject {
+  private static final JsonFactory FACTORY =
+      JsonFactory.builder()
+          .streamReadConstraints(
+              StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
+          .build();
+
+  private final Map<String, Object> fields = new HashMap<>();
+
+  private JsonObject() {}
+
+  /** The object in this text; one without fields if the text is anything else. */
+  public static JsonObject parse(byte[] json) {
+    try (JsonParser parser = FACTORY.createParser(json)) {
+      return parser.nextToken() == JsonToken.START_OBJECT ? readObject(parser) : new JsonObject();
+    } catch (IOException malformed) {
+      return new JsonObject();
+    }
+  }
+
+  private static JsonObject readObject(JsonParser parser) throws IOException {
+    JsonObject object = new JsonObject();
+    for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+      switch (parser.nextToken()) {
+        case START_OBJECT -> object.fields.put(name, readObject(parser));
+        case START_ARRAY -> object.fields.put(name, readObjects(parser));
+        case VALUE_STRING -> object.fields.put(name, parser.getText());
+        case VALUE_NUMBER_INT -> object.fields.put(name, parser.getLongValue());
+        case VALUE_TRUE, VALUE_FALSE -> object.fields.put(name, parser.getBooleanValue());
+        default -> {}
+      }
+    }
+    return object;
+  }
+
+  private static JsonObject[] readObjects(JsonParser parser) throws IOException {
+    List<JsonObject> objects = new ArrayList<>();
+    while (parser.nextToken() != JsonToken.END_ARRAY) {
+      if (parser.isExpectedStartObjectToken()) {
+        objects.add(readObject(parser));
+      } else {
+        parser.skipChildren();
+      }
+    }
+    return objects.toArray(new JsonObject[0]);
+  }
+
+  public boolean has(String name) {
+    return fields.containsKey(name);
+  }
+
+  public @Nullable String getString(String name) {
+    return fields.get(name) instanceof String text ? text : null;
+  }
+
+  public String getString(String name, String fallback) {
+    return Objects.requireNonNullElse(getString(name), fallback);
+  }
+
+  public long getLong(String name, long fallback) {
+    return fields.get(name) instanceof Long number ? number : fallback;
+  }
+
+  public boolean getBoolean(String name, boolean fallback) {
+    return fields.get(name) instanceof Boolean flag ? flag : fallback;
+  }
+
+  /** The objects in an array; empty if it is missing. */
+  public List<JsonObject> getObjects(String name) {
+    return fields.get(name) instanceof JsonObject[] objects ? List.of(objects) : List.of();
+  }
+}

@@ -1,0 +1,100 @@
+package io.quorate.client;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * A server on loopback that reports a status, and responds to other requests as scripted. JSON may
+ * use single quotes.
+ */
+final class FakeNode implements AutoCloseable {
+  /** The status of a reply that closes the connection instead. */
+  static final int HANG_UP = 0;
+
+  static final String WRITTEN = "{'epoch':1,'version':7,'acks':1,'required':1}";
+
+  record Received(String target, Headers headers) {
+    String header(String name) {
+      return Objects.requireNonNullElse(headers.getFirst(name), "");
+    }
+  }
+
+  private record Reply(int status, String body) {}
+
+  /** Every request, including those for the status. */
+  final List<Received> all = new CopyOnWriteArrayList<>();
+
+  volatile String status = "'role':'leader','id':'a','cluster_id':'c'";
+  volatile int statusCode = 200;
+  volatile String location = "";
+
+  private final Queue<Reply> script = new ConcurrentLinkedQueue<>();
+  private final HttpServer server;
+
+  FakeNode() {
+    try {
+      server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    } catch (IOException noPort) {
+      throw new UncheckedIOException(noPort);
+    }
+    server.createContext("/", this::serve);
+    server.start();
+  }
+
+  String url() {
+    return "http://127.0.0.1:" + server.getAddress().getPort();
+  }
+
+  /** Appends a reply. The last one is repeated. */
+  FakeNode then(int code, String body) {
+    script.add(new Reply(code, body));
+    return this;
+  }
+
+  FakeNode thenProblem(int code, String outcome) {
+    return then(code, "{'detail':'problem " + code + "','outcome':'" + outcome + "'}");
+  }
+
+  List<Received> requests() {
+    return all.stream().filter(request -> !request.target().equals("/v1/status")).toList();
+  }
+
+  private void serve(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      exchange.getRequestBody().readAllBytes();
+      String target = exchange.getRequestURI().toString();
+      all.add(new Received(target, exchange.getRequestHeaders()));
+      Reply reply =
+          target.equals("/v1/status")
+              ? new Reply(statusCode, "{'incarnation':'1'," + status + "}")
+              : Objects.requireNonNull(script.size() > 1 ? script.poll() : script.peek());
+      if (reply.status() != HANG_UP) {
+        byte[] body = reply.body().replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        exchange
+            .getResponseHeaders()
+            .set(
+                "Content-Type",
+                reply.body().contains("'detail'") ? "application/problem+json" : "text/plain");
+        exchange.getResponseHeaders().set("Location", location);
+        exchange.sendResponseHeaders(reply.status(), body.length);
+        exchange.getResponseBody().write(body);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

@@ -1,0 +1,50 @@
+package io.quorate.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A lock whose cluster misbehaves. */
+final class FencedLockTest {
+  private static final String ABSENT = "{'detail':'no such key'}";
+
+  private final FakeNode node = new FakeNode();
+  private final QuorateClient client = QuorateClient.connect(node.url());
+
+  @AfterEach
+  void close() {
+    client.close();
+    node.close();
+  }
+
+  @Test
+  void lockEndsByItselfWhenItCannotBeRenewed() throws InterruptedException {
+    node.then(404, ABSENT).then(200, FakeNode.WRITTEN).thenProblem(503, "not_applied");
+    FencedLock lock = client.lock("name", Duration.ofSeconds(3));
+    assertThat(lock.token()).isEqualTo(7);
+    lock.ended().join();
+    assertThat(lock.isHeld()).isFalse();
+  }
+
+  @Test
+  void fencedWriteFailsOnceAnotherClientHasTheLock() throws InterruptedException {
+    node.then(404, ABSENT)
+        .then(200, FakeNode.WRITTEN)
+        .then(412, "{'detail':'own condition','item':2}")
+        .then(412, "{'detail':'taken','item':1}")
+        .then(200, "{'value':'another'}");
+    FencedLock lock = client.lock("name", Duration.ofHours(1));
+    assertThatThrownBy(() -> lock.write(Operation.delete("k").ifPresent()))
+        .isInstanceOfSatisfying(
+            ConditionFailedException.class, failed -> assertThat(failed.index()).isZero());
+    assertThat(lock.isHeld()).isTrue();
+    assertThatThrownBy(() -> lock.write(Operation.delete("k")))
+        .isInstanceOf(LockLostException.class);
+    assertThat(lock.ended()).isDone();
+    lock.close();
+    assertThat(node.requests()).as("the other client's lock is not deleted").hasSize(5);
+  }
+}

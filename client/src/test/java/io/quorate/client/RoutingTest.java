@@ -1,0 +1,84 @@
+package io.quorate.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.client.http.Credentials;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Where requests and credentials go. */
+final class RoutingTest {
+  private final FakeNode seed = new FakeNode();
+  private final FakeNode other = new FakeNode();
+  private final QuorateClient client =
+      QuorateClient.builder(seed.url()).credentials(Credentials.NONE.withToken("secret")).build();
+
+  @AfterEach
+  void close() {
+    client.close();
+    seed.close();
+    other.close();
+  }
+
+  private void seedFollowsOther() {
+    seed.status =
+        "'role':'follower','id':'b','cluster_id':'c','leader':'a','leader_url':'"
+            + other.url()
+            + "'";
+  }
+
+  @Test
+  void writesGoToTheLeaderThatAFollowerNames() {
+    seedFollowsOther();
+    other.then(200, FakeNode.WRITTEN);
+    client.put("k", "v");
+    assertThat(seed.requests()).isEmpty();
+    assertThat(other.requests().get(0).header("Authorization")).isEqualTo("Bearer secret");
+  }
+
+  @Test
+  void followerForwardsIfAnotherClusterListensAtTheLeadersAddress() {
+    seedFollowsOther();
+    other.status = "'role':'leader','id':'a','cluster_id':'foreign'";
+    seed.then(200, FakeNode.WRITTEN);
+    client.put("k", "v");
+    assertThat(seed.requests().get(0).header("Follower-Writes")).isEqualTo("forward");
+    assertThat(other.requests()).isEmpty();
+    assertThat(other.all)
+        .isNotEmpty()
+        .allMatch(request -> request.header("Authorization").isEmpty());
+  }
+
+  @Test
+  void locationOfARedirectIsNeverUsed() {
+    seed.location = other.url() + "/v1/kv/k";
+    seed.then(307, "elsewhere").then(200, FakeNode.WRITTEN);
+    client.put("k", "v");
+    assertThat(other.all).isEmpty();
+  }
+
+  @Test
+  void clientFailsOverToANodeThatItWasNotGiven() {
+    seed.status =
+        "'role':'leader','id':'a','cluster_id':'c','followers':[{'id':'b','url':'"
+            + other.url()
+            + "'}]";
+    seed.then(200, FakeNode.WRITTEN);
+    other.then(200, FakeNode.WRITTEN);
+    client.put("k", "v");
+    seed.close();
+    client.put("k", "v");
+    assertThat(other.requests()).hasSize(1);
+  }
+
+  @Test
+  void followerReadWaitsForOwnWritesOrTurnsToTheLeader() {
+    seedFollowsOther();
+    other.then(200, FakeNode.WRITTEN).then(200, "{'key':'k','value':'leader'}");
+    seed.then(200, "{'key':'k','value':'follower'}").thenProblem(504, "");
+    client.put("k", "v");
+    assertThat(client.getFromFollower("k").orElseThrow().text()).isEqualTo("follower");
+    assertThat(client.getFromFollower("k").orElseThrow().text()).isEqualTo("leader");
+    assertThat(seed.requests()).allMatch(request -> request.target().contains("min_version=1.7"));
+  }
+}

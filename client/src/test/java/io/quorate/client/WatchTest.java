@@ -1,0 +1,139 @@
+package io.quorate.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Watches, listings and the cache, against scripted streams. */
+final class WatchTest {
+  private final FakeNode node = new FakeNode();
+  private final QuorateClient client = QuorateClient.connect(node.url());
+
+  @AfterEach
+  void close() {
+    client.close();
+    node.close();
+  }
+
+  private static String start(int version) {
+    return ": watching\nid: 1." + version + "\n\n";
+  }
+
+  private static String entry(String key, int version) {
+    return "'key':'" + key + "','value':'v" + version + "','epoch':1,'version':" + version;
+  }
+
+  private static String event(String name, String key, int version, boolean more) {
+    return "id: 1."
+        + version
+        + "\nevent: "
+        + name
+        + "\ndata: {"
+        + entry(key, version)
+        + ",'more':"
+        + more
+        + "}\n\n";
+  }
+
+  private static String page(String key, int version, String next, int revision) {
+    return "{'keys':[{"
+        + entry(key, version)
+        + "}],'next':"
+        + next
+        + ",'revision':'1."
+        + revision
+        + "'}";
+  }
+
+  @Test
+  void batchThatBreaksOffIsDeliveredOnceAndWhole() {
+    node.then(
+            200,
+            start(0)
+                + event("put", "a", 1, false)
+                + event("put", "b", 2, true)
+                + ": nothing new\nid: 1.2\n\n")
+        .then(200, start(1) + event("put", "b", 2, true) + event("delete", "c", 3, false))
+        .then(410, "{'detail':'gone'}");
+    List<List<String>> seen = new CopyOnWriteArrayList<>();
+    Watch watch =
+        client.watch(
+            "",
+            events ->
+                seen.add(
+                    events.stream()
+                        .map(event -> event.type() + " " + event.entry().key())
+                        .toList()));
+
+    assertThatThrownBy(() -> watch.done().join()).hasCauseInstanceOf(HistoryGoneException.class);
+    assertThat(seen).containsExactly(List.of("PUT a"), List.of("PUT b", "DELETE c"));
+    assertThat(node.requests())
+        .extracting(request -> request.header("Last-Event-ID"))
+        .startsWith("", "1.1", "1.3");
+  }
+
+  @Test
+  void failingListenerEndsItsWatchBeforeTheEvent() {
+    node.then(200, start(4) + event("put", "a", 5, false));
+    Watch watch =
+        client.watch(
+            "",
+            events -> {
+              throw new IllegalStateException("listener");
+            });
+    assertThatThrownBy(() -> watch.done().join()).hasRootCauseMessage("listener");
+    assertThat(watch.position()).isEqualTo(new Revision(1, 4));
+  }
+
+  @Test
+  void iteratorSkipsEmptyPages() {
+    node.then(200, page("a", 1, "'a'", 2))
+        .then(200, "{'keys':[],'next':'m'}")
+        .then(200, page("z", 2, "null", 2));
+    List<String> keys = new ArrayList<>();
+    client.list("").forEach(entry -> keys.add(entry.key()));
+    assertThat(keys).containsExactly("a", "z");
+    assertThat(node.requests().get(2).target()).contains("after=m&");
+  }
+
+  @Test
+  void cacheReloadsWhenTheHistoryIsGoneAndNeverGoesBack() {
+    node.then(200, page("old", 1, "null", 1))
+        .then(200, start(1))
+        .then(410, "{'detail':'gone'}")
+        .then(410, "{'detail':'gone'}")
+        .then(200, page("a", 5, "'a'", 6))
+        .then(200, page("b", 8, "null", 8))
+        .then(200, start(6) + event("delete", "b", 7, false) + event("put", "c", 9, false))
+        .then(200, start(9));
+    PrefixCache cache = client.cache("");
+
+    await().until(() -> cache.get("c").isPresent());
+    assertThat(cache.entries()).containsOnlyKeys("a", "b", "c");
+    assertThat(node.requests().get(6).header("Last-Event-ID")).isEqualTo("1.6");
+  }
+
+  @Test
+  void cacheForgetsAWriteThatWasLostWithItsLeader() {
+    node.then(200, page("lost", 1, "null", 1))
+        .then(200, start(1) + ": nothing new\nid: 2.1\n\n")
+        .then(200, "{'keys':[],'next':null,'revision':'2.1'}")
+        .then(200, ": watching\nid: 2.1\n\n");
+    PrefixCache cache = client.cache("");
+    await().until(() -> cache.entries().isEmpty());
+  }
+
+  @Test
+  void watchFailsOnceItsTokenIsRevoked() {
+    node.then(200, start(0));
+    Watch watch = client.watch("", events -> {});
+    node.statusCode = 401;
+    assertThatThrownBy(() -> watch.done().join()).hasCauseInstanceOf(RejectedException.class);
+  }
+}

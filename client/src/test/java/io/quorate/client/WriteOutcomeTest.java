@@ -1,0 +1,112 @@
+package io.quorate.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the client repeats, and what it reports about a write. */
+final class WriteOutcomeTest {
+  private final FakeNode node = new FakeNode();
+  private final QuorateClient client = QuorateClient.connect(node.url());
+
+  @AfterEach
+  void close() {
+    client.close();
+    node.close();
+  }
+
+  private List<String> idempotencyKeys() {
+    return node.requests().stream().map(request -> request.header("Idempotency-Key")).toList();
+  }
+
+  @Test
+  void writeIsRepeatedWithOneKeyUntilItIsConfirmed() {
+    node.then(FakeNode.HANG_UP, "")
+        .thenProblem(503, "unknown")
+        .thenProblem(504, "unconfirmed")
+        .then(502, "proxy")
+        .then(200, FakeNode.WRITTEN);
+    assertThat(client.write(Operation.put("k", "v"), Quorum.ALL).revision())
+        .isEqualTo(new Revision(1, 7));
+    assertThat(idempotencyKeys())
+        .hasSize(5)
+        .containsOnly(idempotencyKeys().get(0))
+        .doesNotContain("");
+    assertThat(node.requests()).allMatch(request -> request.target().startsWith("/v1/kv/k?w=all&"));
+    client.put("k", "v");
+    assertThat(Set.copyOf(idempotencyKeys())).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"400, RejectedException", "507, RejectedException", "412, ConditionFailedException"})
+  void refusalIsFinalUnlessAnEarlierAttemptIsInDoubt(int status, String type) {
+    node.thenProblem(status, "not_applied")
+        .then(FakeNode.HANG_UP, "")
+        .thenProblem(status, "not_applied");
+    Operation create = Operation.put("k", "v").ifAbsent();
+    assertThatThrownBy(() -> client.write(create))
+        .matches(failure -> failure.getClass().getSimpleName().equals(type))
+        .hasMessage("problem " + status);
+    assertThatThrownBy(() -> client.write(create)).isInstanceOf(UnknownOutcomeException.class);
+  }
+
+  @Test
+  void outdatedRevisionSettlesTheDoubt() {
+    node.then(FakeNode.HANG_UP, "").then(412, "{'detail':'outdated','item':2}");
+    var batch = List.of(Operation.delete("a"), Operation.delete("b").ifMatch(new Revision(1, 1)));
+    assertThatThrownBy(() -> client.batch(batch))
+        .isInstanceOfSatisfying(
+            ConditionFailedException.class, failed -> assertThat(failed.index()).isEqualTo(1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"not_applied, UnavailableException", "unknown, UnknownOutcomeException"})
+  void deadlineReportsWhatIsKnown(String outcome, String type) {
+    node.thenProblem(503, outcome).thenProblem(503, "not_applied");
+    try (QuorateClient brief =
+        QuorateClient.builder(node.url()).timeout(Duration.ofSeconds(2)).build()) {
+      assertThatThrownBy(() -> brief.put("k", "v"))
+          .matches(failure -> failure.getClass().getSimpleName().equals(type));
+    }
+  }
+
+  @Test
+  void writeWithoutAKeyIsNeverRepeatedInDoubt() {
+    node.then(429, "{'detail':'full','outcome':'not_applied','too_many_idempotency_keys':true}")
+        .then(FakeNode.HANG_UP, "");
+    assertThatThrownBy(() -> client.put("k", "v")).isInstanceOf(UnknownOutcomeException.class);
+    assertThat(idempotencyKeys()).hasSize(2).endsWith("");
+  }
+
+  @Test
+  void interruptEndsACall() {
+    node.thenProblem(503, "not_applied");
+    Thread.currentThread().interrupt();
+    assertThatThrownBy(() -> client.put("k", "v")).isInstanceOf(UnavailableException.class);
+    assertThat(Thread.interrupted()).isTrue();
+  }
+
+  @Test
+  void futureFailsWithTheSameType() {
+    node.thenProblem(412, "not_applied");
+    assertThatThrownBy(() -> client.async().delete("k").join())
+        .hasCauseInstanceOf(ConditionFailedException.class);
+  }
+
+  @Test
+  void onlyANodeCanSayThatAKeyIsAbsent() {
+    node.then(404, "{'detail':'no such key'}").then(404, "a proxy's page");
+    assertThat(client.get("../a b?")).isEmpty();
+    assertThatThrownBy(() -> client.get("..")).isInstanceOf(RejectedException.class);
+    assertThat(node.requests())
+        .extracting(request -> request.target().split("[?]", 2)[0])
+        .containsExactly("/v1/kv/..%2Fa%20b%3F", "/v1/kv/%2E%2E");
+  }
+}
