@@ -9,6 +9,7 @@ COPY pom.xml ./
 COPY it/pom.xml it/
 COPY jmh/pom.xml jmh/
 COPY bench/pom.xml bench/
+COPY cli/pom.xml cli/
 COPY client/pom.xml client/
 COPY client/src/main/java/io/quorate/client/package-info.java client/src/main/java/io/quorate/client/
 COPY server/pom.xml server/

@@ -14,6 +14,7 @@
     <module>client</module>
     <module>charts</module>
     <module>loadgen</module>
+    <module>cli</module>
     <module>jmh</module>
     <module>bench</module>
     <module>it</module>
@@ -72,6 +73,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

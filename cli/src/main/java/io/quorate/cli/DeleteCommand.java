@@ -1,0 +1,44 @@
+package io.quorate.cli;
+
+import io.quorate.client.Operation;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.Revision;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(description = "Deletes a key, whether or not it exists, and prints the revision.")
+final class DeleteCommand extends WriteCommand {
+  @Parameters(index = "0", paramLabel = "KEY", description = "1 to 512 bytes of text")
+  private String key = "";
+
+  @Option(names = "--prefix", description = "delete all keys that begin with KEY, and say how many")
+  private boolean prefix;
+
+  @Option(
+      names = "--if-match",
+      paramLabel = "REVISION",
+      description = "only if the key has this revision")
+  private @Nullable Revision match;
+
+  @Override
+  int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+    if (!prefix) {
+      Operation delete = Operation.delete(key);
+      return print(
+          terminal, key, client.write(match == null ? delete : delete.ifMatch(match), quorum));
+    }
+    if (match != null) {
+      throw CommandException.badUsage("--if-match is for one key; leave it out with --prefix");
+    }
+    long deleted = client.deletePrefix(key, quorum);
+    if (json) {
+      terminal.printJson(out -> out.writeNumberField("deleted", deleted));
+    } else {
+      terminal.println("deleted " + deleted + (deleted == 1 ? " key" : " keys"));
+    }
+    return ExitStatus.OK;
+  }
+}

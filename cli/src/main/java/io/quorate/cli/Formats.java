@@ -1,0 +1,78 @@
+package io.quorate.cli;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.client.KeyValue;
+import io.quorate.client.Revision;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/** Formats keys and values for output. */
+final class Formats {
+  private Formats() {}
+
+  /**
+   * Text for one cell of one line. Backslashes and control characters are escaped, as printf's %b
+   * reads them.
+   */
+  static String escaped(String text) {
+    StringBuilder cell = new StringBuilder();
+    for (int c : text.codePoints().toArray()) {
+      switch (c) {
+        case '\\' -> cell.append("\\\\");
+        case '\n' -> cell.append("\\n");
+        case '\t' -> cell.append("\\t");
+        default ->
+            cell.append(
+                Character.isISOControl(c)
+                    ? hex(Character.toString(c).getBytes(StandardCharsets.UTF_8))
+                    : Character.toString(c));
+      }
+    }
+    return cell.toString();
+  }
+
+  /** As {@link #escaped(String)}. All bytes of a value that is not UTF-8 are escaped. */
+  static String escaped(byte[] value) {
+    String text = utf8(value);
+    return text == null ? hex(value) : escaped(text);
+  }
+
+  private static String hex(byte[] bytes) {
+    return HexFormat.of().withPrefix("\\x").formatHex(bytes);
+  }
+
+  /** Writes the fields of an entry, named as in the HTTP API. */
+  static void writeEntry(JsonGenerator json, KeyValue entry, boolean withValue) throws IOException {
+    json.writeStringField("key", entry.key());
+    if (withValue) {
+      String text = utf8(entry.value());
+      if (text == null) {
+        json.writeBinaryField("value_base64", entry.value());
+      } else {
+        json.writeStringField("value", text);
+      }
+    }
+    writeRevision(json, entry.revision());
+    if (entry.expiresAt().isPresent()) {
+      json.writeNumberField("expires_at_ms", entry.expiresAt().get().toEpochMilli());
+    }
+  }
+
+  static void writeRevision(JsonGenerator json, Revision revision) throws IOException {
+    json.writeStringField("revision", revision.toString());
+    json.writeNumberField("epoch", revision.epoch());
+    json.writeNumberField("version", revision.version());
+  }
+
+  private static @Nullable String utf8(byte[] bytes) {
+    try {
+      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    } catch (CharacterCodingException binary) {
+      return null;
+    }
+  }
+}

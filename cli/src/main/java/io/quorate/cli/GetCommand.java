@@ -1,0 +1,30 @@
+package io.quorate.cli;
+
+import io.quorate.client.KeyValue;
+import io.quorate.client.QuorateClient;
+import java.io.IOException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(description = "Prints the exact bytes of a value.")
+final class GetCommand extends ClientCommand {
+  @Parameters(index = "0", paramLabel = "KEY", description = "1 to 512 bytes of text")
+  private String key = "";
+
+  @Override
+  int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+    KeyValue entry =
+        client
+            .get(key)
+            .orElseThrow(
+                () ->
+                    new CommandException(
+                        ExitStatus.NOT_FOUND, "there is no key " + Formats.escaped(key)));
+    if (json) {
+      terminal.printJson(out -> Formats.writeEntry(out, entry, true));
+    } else {
+      terminal.out().write(entry.value());
+    }
+    return ExitStatus.OK;
+  }
+}

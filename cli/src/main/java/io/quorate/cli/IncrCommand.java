@@ -1,0 +1,45 @@
+package io.quorate.cli;
+
+import io.quorate.client.QuorateClient;
+import java.io.IOException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    description =
+        "Adds to an integer, and prints the sum. Starts from 0, keeps the time to live, and loses no update.")
+final class IncrCommand extends WriteCommand {
+  @Parameters(index = "0", paramLabel = "KEY", description = "1 to 512 bytes of text")
+  private String key = "";
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "N",
+      description = "may be negative (default: 1)")
+  private long amount = 1;
+
+  @Override
+  int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+    long sum;
+    try {
+      sum = client.increment(key, amount, quorum);
+    } catch (NumberFormatException | ArithmeticException notAnInteger) {
+      throw new CommandException(
+          ExitStatus.FAILED,
+          "the value of "
+              + Formats.escaped(key)
+              + ", or the sum, is not a 64-bit integer; put one, or use another key");
+    }
+    if (json) {
+      terminal.printJson(
+          out -> {
+            out.writeStringField("key", key);
+            out.writeNumberField("value", sum);
+          });
+    } else {
+      terminal.println(Long.toString(sum));
+    }
+    return ExitStatus.OK;
+  }
+}

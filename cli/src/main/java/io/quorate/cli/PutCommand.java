@@ -1,0 +1,75 @@
+package io.quorate.cli;
+
+import io.quorate.client.Operation;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.Revision;
+import java.io.IOException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(description = "Writes a value, and prints its revision.")
+final class PutCommand extends WriteCommand {
+  /** No node accepts more, whatever its {@code MAX_VALUE_BYTES}. */
+  private static final int MAX_INPUT_BYTES = 16 << 20;
+
+  @Parameters(index = "0", paramLabel = "KEY", description = "1 to 512 bytes of text")
+  private String key = "";
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "VALUE",
+      description =
+          "text; put -- before one that begins with - (default: the bytes of standard input)")
+  private @Nullable String value;
+
+  @Option(
+      names = "--ttl",
+      paramLabel = "TIME",
+      description = "delete the value after this time, such as 30s or 5m; or keep")
+  private @Nullable String ttl;
+
+  @Option(
+      names = "--if-match",
+      paramLabel = "REVISION",
+      description = "only if the key has this revision")
+  private @Nullable Revision match;
+
+  @Option(names = "--if-absent", description = "only if the key does not exist")
+  private boolean absent;
+
+  @Override
+  int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+    if (match != null && absent) {
+      throw CommandException.badUsage(
+          "--if-match and --if-absent exclude each other; give one of them");
+    }
+    Duration time = ttl == null || ttl.equals("keep") ? null : Arguments.duration(ttl);
+    Operation put =
+        value == null ? Operation.put(key, readInput(terminal)) : Operation.put(key, value);
+    if (ttl != null) {
+      put = time == null ? put.keepTtl() : put.ttl(time);
+    }
+    if (match != null) {
+      put = put.ifMatch(match);
+    }
+    return print(terminal, key, client.write(absent ? put.ifAbsent() : put, quorum));
+  }
+
+  private static byte[] readInput(Terminal terminal) throws CommandException {
+    byte[] bytes;
+    try {
+      bytes = terminal.in().readNBytes(MAX_INPUT_BYTES + 1);
+    } catch (IOException unreadable) {
+      throw CommandException.badUsage(
+          "standard input cannot be read: " + unreadable.getMessage() + "; pass a file or VALUE");
+    }
+    if (bytes.length > MAX_INPUT_BYTES) {
+      throw CommandException.badUsage("standard input has more than 16 MiB; split the value");
+    }
+    return bytes;
+  }
+}

@@ -1,0 +1,86 @@
+package io.quorate.cli;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.quorate.client.ClusterStatus;
+import io.quorate.client.QuorateClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+
+@Command(
+    description =
+        "Prints the nodes, their roles and their lag in writes, and how many may fail. The status is 1 without a leader.")
+final class StatusCommand extends ClientCommand {
+  @Override
+  int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+    ClusterStatus status = client.status();
+    if (json) {
+      terminal.printJson(out -> writeJson(out, status));
+    } else {
+      printTable(status, terminal);
+    }
+    if (!status.hasLeader()) {
+      throw new CommandException(
+          ExitStatus.FAILED, "found no leader: " + Formats.escaped(status.reason()));
+    }
+    return ExitStatus.OK;
+  }
+
+  private static void printTable(ClusterStatus status, Terminal terminal) throws IOException {
+    List<List<String>> rows =
+        new ArrayList<>(List.of(List.of("NODE", "ROLE", "STATE", "LAG", "URL", "PROBLEM")));
+    for (ClusterStatus.Node node : status.nodes()) {
+      String lag = node.lag().isPresent() ? Long.toString(node.lag().getAsLong()) : "-";
+      rows.add(
+          Stream.of(node.id(), node.role(), node.state(), lag, node.url(), node.problem())
+              .map(Formats::escaped)
+              .toList());
+    }
+    int[] widths = new int[rows.get(0).size()];
+    rows.forEach(
+        row -> Arrays.setAll(widths, column -> Math.max(widths[column], row.get(column).length())));
+    for (List<String> row : rows) {
+      StringBuilder line = new StringBuilder();
+      for (int column = 0; column < widths.length; column++) {
+        line.append(row.get(column))
+            .append(" ".repeat(widths[column] - row.get(column).length() + 2));
+      }
+      terminal.println(line.toString().stripTrailing());
+    }
+    if (status.failuresTolerated().isPresent()) {
+      int tolerated = status.failuresTolerated().getAsInt();
+      terminal.println(
+          "\nepoch "
+              + status.epoch()
+              + "; "
+              + tolerated
+              + (tolerated == 1 ? " more node may fail: " : " more nodes may fail: ")
+              + Formats.escaped(status.reason()));
+    }
+  }
+
+  private static void writeJson(JsonGenerator out, ClusterStatus status) throws IOException {
+    out.writeNumberField("epoch", status.epoch());
+    if (status.failuresTolerated().isPresent()) {
+      out.writeNumberField("failures_tolerated", status.failuresTolerated().getAsInt());
+    }
+    out.writeStringField("reason", status.reason());
+    out.writeArrayFieldStart("nodes");
+    for (ClusterStatus.Node node : status.nodes()) {
+      out.writeStartObject();
+      out.writeStringField("id", node.id());
+      out.writeStringField("url", node.url());
+      out.writeStringField("role", node.role());
+      out.writeStringField("state", node.state());
+      if (node.lag().isPresent()) {
+        out.writeNumberField("lag", node.lag().getAsLong());
+      }
+      out.writeStringField("problem", node.problem().isEmpty() ? null : node.problem());
+      out.writeEndObject();
+    }
+    out.writeEndArray();
+  }
+}

@@ -1,0 +1,51 @@
+package io.quorate.cli;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The streams and the variables of a command. Text is always written as UTF-8, which is how it is
+ * stored.
+ */
+record Terminal(InputStream in, OutputStream out, PrintStream err, Map<String, String> variables) {
+  /** Writes the fields of a JSON object. */
+  interface Fields {
+    void write(JsonGenerator json) throws IOException;
+  }
+
+  void println(String line) throws IOException {
+    out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Prints an object on one line. */
+  void printJson(Fields fields) throws IOException {
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    try (JsonGenerator json = new JsonFactory().createGenerator(line)) {
+      json.writeStartObject();
+      fields.write(json);
+      json.writeEndObject();
+    }
+    line.write('\n');
+    line.writeTo(out);
+  }
+
+  /** The variable's value; null if it is not set, or blank. */
+  @Nullable String variable(String name) {
+    String value = variables.get(name);
+    return value == null || value.isBlank() ? null : value;
+  }
+
+  /** What the user has typed to run this program. */
+  String program() {
+    return Objects.requireNonNullElse(variable("QUORATE_COMMAND"), "quorate");
+  }
+}

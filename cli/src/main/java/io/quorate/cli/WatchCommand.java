@@ -1,0 +1,95 @@
+package io.quorate.cli;
+
+import io.quorate.client.Event;
+import io.quorate.client.KeyValue;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.QuorateException;
+import io.quorate.client.Revision;
+import io.quorate.client.Watch;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    description =
+        "Prints confirmed writes until Ctrl-C: revision, event, key and value, with tabs between. Resumes across failovers.")
+final class WatchCommand extends ClientCommand {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "PREFIX",
+      description = "what the keys begin with (default: all keys)")
+  private String prefix = "";
+
+  @Option(names = "--exact", description = "watch only the key PREFIX itself")
+  private boolean exact;
+
+  @Option(
+      names = "--after",
+      paramLabel = "REVISION",
+      description = "start after this revision (default: now)")
+  private @Nullable Revision after;
+
+  @Override
+  int run(QuorateClient client, Terminal terminal) throws IOException, InterruptedException {
+    try (Watch watch = open(client, events -> print(events, terminal))) {
+      watch.done().get();
+      return ExitStatus.OK;
+    } catch (ExecutionException ended) {
+      if (ended.getCause() instanceof UncheckedIOException unwritable) {
+        throw unwritable.getCause();
+      }
+      throw ended.getCause() instanceof QuorateException failure
+          ? failure
+          : new IllegalStateException(ended);
+    }
+  }
+
+  private Watch open(QuorateClient client, Consumer<List<Event>> listener) {
+    if (after == null) {
+      return exact ? client.watchKey(prefix, listener) : client.watch(prefix, listener);
+    }
+    return exact ? client.watchKey(prefix, after, listener) : client.watch(prefix, after, listener);
+  }
+
+  private void print(List<Event> events, Terminal terminal) {
+    try {
+      for (int i = 0; i < events.size(); i++) {
+        print(events.get(i), i < events.size() - 1, terminal);
+      }
+      terminal.out().flush();
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException(unwritable);
+    }
+  }
+
+  private void print(Event event, boolean more, Terminal terminal) throws IOException {
+    KeyValue entry = event.entry();
+    String type = event.type().name().toLowerCase(Locale.ROOT);
+    boolean put = event.type() == Event.Type.PUT;
+    if (json) {
+      terminal.printJson(
+          out -> {
+            out.writeStringField("event", type);
+            Formats.writeEntry(out, entry, put);
+            if (more) {
+              out.writeBooleanField("more", true);
+            }
+          });
+    } else {
+      terminal.println(
+          entry.revision()
+              + "\t"
+              + type
+              + "\t"
+              + Formats.escaped(entry.key())
+              + (put ? "\t" + Formats.escaped(entry.value()) : ""));
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Mistakes that are found before any request is sent. */
+final class UsageTest {
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+  private int run(String line) throws IOException {
+    String[] words = line.split(" ", -1);
+    var terminal =
+        new Terminal(
+            InputStream.nullInputStream(),
+            out,
+            new PrintStream(err, true, StandardCharsets.UTF_8),
+            Map.of("QUORATE_URL", "http://127.0.0.1:1"));
+    return Main.run(words[0], Arrays.copyOfRange(words, 1, words.length), terminal);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "gte k | unknown command",
+        "get | KEY",
+        "get k --url localhost | a URL like",
+        "put k v --ttl 30 | its unit",
+        "put k v --w some | majority",
+        "put k v --if-match 7 | such as 1.42",
+        "put k v --if-match 1.7 --if-absent | exclude each other",
+        "put k caf\ufffd | locale",
+        "incr k 1.5 | long",
+        "delete k --prefix --if-match 1.1 | one key",
+        "lock name | CMD",
+        "lock name --ttl 1ms true | a second",
+        "get k --timeout 1h | 5 minutes",
+        "get k --ca missing.pem | no file",
+        "backup missing/file | directory"
+      })
+  void mistakeGetsOneLineAndStatusTwo(String line, String cause) throws IOException {
+    assertThat(run(line)).isEqualTo(ExitStatus.BAD_USAGE);
+    assertThat(err.toString(StandardCharsets.UTF_8).lines())
+        .singleElement()
+        .asString()
+        .contains(cause);
+    assertThat(out.size()).isZero();
+  }
+
+  @Test
+  void textStaysInItsCell() {
+    assertThat(Formats.escaped("\u00e9\t\n\\\u001b")).isEqualTo("\u00e9\\t\\n\\\\\\x1b");
+    assertThat(Formats.escaped(new byte[] {-1, 'a'})).isEqualTo("\\xff\\x61");
+  }
+}

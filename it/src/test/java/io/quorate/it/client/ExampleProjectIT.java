@@ -1,0 +1,71 @@
+package io.quorate.it.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.it.Nodes;
+import io.quorate.it.support.cluster.Cluster;
+import io.quorate.it.support.cluster.ClusterPlan;
+import io.quorate.it.support.util.Command;
+import io.quorate.it.support.util.Jars;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The tutorial's Maven project compiles and runs against the client's jar and poms, laid out as by
+ * {@code install}.
+ */
+final class ExampleProjectIT {
+  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+
+  @RegisterExtension private final Nodes nodes = new Nodes();
+
+  @Test
+  @Timeout(300)
+  void exampleRunsAsASeparateProject(@TempDir Path directory) throws IOException {
+    Path repository = directory.resolve("repository");
+    install(repository, "quorate", ROOT.resolve("pom.xml"), ".pom");
+    install(repository, "client", ROOT.resolve("client/pom.xml"), ".pom");
+    install(
+        repository,
+        "client",
+        ROOT.resolve("client/target/client-" + Jars.VERSION + ".jar"),
+        ".jar");
+    Path project = directory.resolve("project");
+    for (String file : List.of("pom.xml", "src/main/java/Example.java")) {
+      Files.createDirectories(project.resolve(file).getParent());
+      Files.copy(ROOT.resolve("docs/examples/java-client").resolve(file), project.resolve(file));
+    }
+    Cluster cluster = nodes.processes(ClusterPlan.of(2));
+
+    // The second repository is only read, so nothing is installed in the user's.
+    ProcessBuilder maven =
+        new ProcessBuilder(
+                "sh",
+                ROOT.resolve("mvnw").toString(),
+                "-B",
+                "-q",
+                "-Dmaven.repo.local=" + repository,
+                "-Dmaven.repo.local.tail=" + System.getProperty("quorate.repository"),
+                "compile",
+                "exec:java",
+                "-Dexec.args=" + cluster.follower(1).url())
+            .directory(project.toFile())
+            .redirectErrorStream(true);
+    assertThat(Command.output(maven))
+        .containsSubsequence(
+            "hello", "visits: 1", "done by holder", "cached: [greeting, report, visits]");
+  }
+
+  private static void install(Path repository, String artifact, Path file, String extension)
+      throws IOException {
+    Path folder =
+        Files.createDirectories(repository.resolve("io/quorate/" + artifact + "/" + Jars.VERSION));
+    Files.copy(file, folder.resolve(artifact + "-" + Jars.VERSION + extension));
+  }
+}
