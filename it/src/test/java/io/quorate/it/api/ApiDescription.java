@@ -2,6 +2,7 @@ package io.quorate.it.api;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
@@ -11,8 +12,10 @@ import io.vertx.openapi.contract.MediaType;
 import io.vertx.openapi.contract.OpenAPIContract;
 import io.vertx.openapi.contract.Operation;
 import io.vertx.openapi.contract.Response;
+import io.vertx.openapi.mediatype.ContentAnalyser;
 import io.vertx.openapi.mediatype.ContentAnalyserFactory;
 import io.vertx.openapi.mediatype.MediaTypePredicate;
+import io.vertx.openapi.mediatype.MediaTypeRegistration;
 import io.vertx.openapi.mediatype.MediaTypeRegistry;
 import io.vertx.openapi.mediatype.impl.DefaultMediaTypeRegistration;
 import io.vertx.openapi.validation.RequestValidator;
@@ -86,17 +89,36 @@ final class ApiDescription {
   }
 
   private static MediaTypeRegistry mediaTypes() {
-    return MediaTypeRegistry.createDefault()
+    return MediaTypeRegistry.createEmpty()
         .register(
-            new DefaultMediaTypeRegistration(
-                MediaTypePredicate.ofExactTypes(
-                    "application/problem+json", DescribedExchange.VALUE_AS_JSON),
-                ContentAnalyserFactory.json()))
+            types(
+                ContentAnalyserFactory.json(),
+                "application/json",
+                "application/merge-patch+json",
+                "application/problem+json"))
         .register(
-            new DefaultMediaTypeRegistration(
-                MediaTypePredicate.ofExactTypes(
-                    "text/event-stream", "application/yaml", "application/openmetrics-text"),
-                ContentAnalyserFactory.noop()));
+            types(
+                (type, body, context) -> new Text(body),
+                "text/plain",
+                "text/event-stream",
+                "application/yaml",
+                "application/openmetrics-text"))
+        .register(types(ContentAnalyserFactory.noop(), "application/octet-stream", "*/*"));
+  }
+
+  private static MediaTypeRegistration types(ContentAnalyserFactory analyser, String... types) {
+    return new DefaultMediaTypeRegistration(MediaTypePredicate.ofExactTypes(types), analyser);
+  }
+
+  /** Lets the validator check a body against the schema of a string. */
+  private record Text(Buffer body) implements ContentAnalyser {
+    @Override
+    public void checkSyntacticalCorrectness() {}
+
+    @Override
+    public String transform() {
+      return body.toString();
+    }
   }
 
   private static <T> T await(Future<T> future) {

@@ -36,9 +36,6 @@ record DescribedExchange(
   /** The media type that the description gives for values. */
   private static final String VALUE_TYPE = "application/octet-stream";
 
-  /** The media range of a value as JSON. The validator does not resolve ranges. */
-  static final String VALUE_AS_JSON = "application/*";
-
   private static final String KEYS = "/v1/kv/";
   private static final String WRITES = "/v1/writes/";
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -134,9 +131,6 @@ record DescribedExchange(
    */
   ValidatableResponse validatableResponse(Map<String, String> described) {
     String type = response.header("Content-Type").split(";", 2)[0];
-    if (method.equals("GET") && target.startsWith(KEYS) && type.equals("application/json")) {
-      type = VALUE_AS_JSON;
-    }
     return ValidatableResponse.create(
         response.status(), described, Buffer.buffer(response.bytes()), type);
   }

@@ -32,6 +32,15 @@ final class OpenApiIT {
   private static final String BATCH = "/v1/batch";
   private static final byte[] NOTHING = new byte[0];
 
+  private static final Map<String, String> REQUIRED_QUERIES =
+      Map.of(
+          "POST /v1/switchover",
+          "?to=nobody:1",
+          "DELETE /v1/kv",
+          "?prefix=key",
+          "PATCH /v1/kv/{key}",
+          "?ttl=1s");
+
   /** The bodies of the requests that need one, by path. */
   private static final Map<String, String> BODIES =
       Map.of(BATCH, "[{\"op\":\"delete\",\"key\":\"key\"}]", "/v1/config", "{}");
@@ -41,6 +50,7 @@ final class OpenApiIT {
       Set.of(
           // a delete gets this status only when the disk is full
           "DELETE /v1/kv/{key} 507",
+          "DELETE /v1/kv 507",
           // only after a restore: ClusterIdentityIT
           "GET /v1/kv/{key} 410",
           "HEAD /v1/kv/{key} 410",
@@ -136,6 +146,7 @@ final class OpenApiIT {
     for (String method : List.of("PUT", "GET", "HEAD", "DELETE")) {
       expect(described, leader, method, longKey, NOTHING, 414);
     }
+    expect(described, leader, "PATCH", longKey + "?ttl=1h", NOTHING, 414);
     expect(described, leader, "PUT", KEY, new byte[(1 << 20) + 1], 413);
     expect(described, leader, "DELETE", KEY, new byte[(1 << 20) + 1], 413);
     expect(described, leader, "POST", BATCH, new byte[(1 << 20) + 1], 413);
@@ -184,6 +195,8 @@ final class OpenApiIT {
     }
     expect(described, alone, "PUT", KEY, NOTHING, 503);
     expect(described, alone, "DELETE", KEY, NOTHING, 503);
+    expect(described, alone, "PATCH", KEY + "?ttl=1h", NOTHING, 503);
+    expect(described, alone, "DELETE", "/v1/kv?prefix=k", NOTHING, 503);
     expect(described, batch(alone, "", "value"), 503);
     expect(described, alone, "POST", "/v1/switchover?to=nobody:1", NOTHING, 503);
     expect(described, alone, "POST", "/v1/members?remove=nobody:1", NOTHING, 503);
@@ -214,6 +227,10 @@ final class OpenApiIT {
     expect(described, DescribedExchange.send(leader, "PUT", KEY + soon, ifAbsent, NOTHING), 503);
     expect(described, leader, "DELETE", KEY + soon, NOTHING, 504);
     expect(described, batch(leader, soon, "value"), 504);
+    expect(described, leader, "PUT", "/v1/kv/lease?w=0", new byte[200], 200);
+    expect(described, leader, "PATCH", "/v1/kv/lease" + soon + "&ttl=1h", NOTHING, 504);
+    expect(described, leader, "PUT", "/v1/kv/old?w=0", NOTHING, 200);
+    expect(described, leader, "DELETE", "/v1/kv" + soon + "&prefix=old", NOTHING, 504);
     expect(described, batch(leader, "?w=0", "v".repeat(1 << 16)), 507);
     expect(described, leader, "GET", "/v1/status", NOTHING, 200);
     expect(described, leader, "GET", "/v1/convergence?timeout=50ms", NOTHING, 200);
@@ -226,9 +243,13 @@ final class OpenApiIT {
         NOTHING,
         409);
     untilStatus(described, leader, "PUT", "?w=0", new byte[4096], 507);
+    untilStatus(described, leader, "PUT", "-empty?w=0", NOTHING, 507);
+    untilStatus(described, leader, "PATCH", "-empty?w=0&ttl=1h", NOTHING, 507);
     untilStatus(described, leader, "DELETE", "?w=1&timeout=1ms", NOTHING, 429);
     untilStatus(described, leader, "PUT", "?w=1&timeout=1ms", new byte[100], 429);
     expect(described, batch(leader, "?w=1&timeout=1ms", "value"), 429);
+    expect(described, leader, "PATCH", "/v1/kv/lease" + soon + "&ttl=1h", NOTHING, 429);
+    expect(described, leader, "DELETE", "/v1/kv" + soon + "&prefix=key", NOTHING, 429);
   }
 
   /** A secured node rejects anonymous clients, and clients whose role is insufficient. */
@@ -245,7 +266,7 @@ final class OpenApiIT {
         ClientCredentials credentials =
             parts[2].equals("401") ? ClientCredentials.ANONYMOUS : new ClientCredentials("", token);
         String path = parts[1].replace("{key}", "key").replace("{token}", "1.1");
-        String target = path.equals("/v1/switchover") ? path + "?to=nobody:1" : path;
+        String target = path + REQUIRED_QUERIES.getOrDefault(parts[0] + " " + parts[1], "");
         byte[] body = BODIES.getOrDefault(path, "").getBytes(StandardCharsets.US_ASCII);
         Map<String, String> json =
             body.length == 0 ? Map.of() : Map.of("Content-Type", "application/json");
@@ -317,7 +338,7 @@ final class OpenApiIT {
             yaml.substring(
                 yaml.indexOf("operationId: getKey"), yaml.indexOf("operationId: headKey")))
         .as("the client would take JSON for the bytes of the value")
-        .doesNotContain("application/json:");
+        .containsSubsequence("application/json:", "application/octet-stream:");
   }
 
   @Test
@@ -361,11 +382,7 @@ final class OpenApiIT {
     assertFound("X-Tag", put, right, "ETag: {$ref", "X-Tag: {$ref");
     assertFound("X-Content-Type-Options", get, right, "enum: [nosniff]", "enum: [sniff]");
     assertFound(
-        "format of the response body",
-        get,
-        right,
-        "application/octet-stream: {}",
-        "text/plain: {}");
+        "format of the response body", get, right, "application/octet-stream:\n", "text/plain:\n");
     assertFound(
         "quorum",
         put,
