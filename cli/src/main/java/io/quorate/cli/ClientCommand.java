@@ -5,13 +5,14 @@ import io.quorate.access.UnusableFileException;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.http.Credentials;
+import io.quorate.node.ConnectionOptions;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A command that connects to a cluster, with the options for that. */
@@ -34,29 +35,7 @@ abstract class ClientCommand {
   @Option(names = "--json", description = "print one JSON object on each line")
   boolean json;
 
-  @Option(
-      names = "--ca",
-      paramLabel = "FILE",
-      description = "PEM file with the CA of the nodes' certificates (default: QUORATE_CA)")
-  private @Nullable Path ca;
-
-  @Option(
-      names = "--cert",
-      paramLabel = "FILE",
-      description = "PEM file with a client certificate (default: QUORATE_CERT)")
-  private @Nullable Path certificate;
-
-  @Option(
-      names = "--key",
-      paramLabel = "FILE",
-      description = "the certificate's private key, if in a separate file (default: QUORATE_KEY)")
-  private @Nullable Path privateKey;
-
-  @Option(
-      names = "--token-file",
-      paramLabel = "FILE",
-      description = "file with an access token (default: QUORATE_TOKEN, QUORATE_TOKEN_FILE)")
-  private @Nullable Path tokenFile;
+  @Mixin private ConnectionOptions access = new ConnectionOptions();
 
   @Option(
       names = {"-h", "--help"},
@@ -89,8 +68,7 @@ abstract class ClientCommand {
       builder.timeout(timeout);
     }
     try {
-      CommandCredentials read =
-          CommandCredentials.read(ca, certificate, privateKey, tokenFile, terminal.variables());
+      CommandCredentials read = access.read(terminal.variables());
       Credentials credentials = Credentials.NONE.withToken(read.token());
       return builder
           .credentials(read.tls() == null ? credentials : credentials.withTls(read.tls()))

@@ -95,7 +95,7 @@ final class AdminRequest {
       return NodeLauncher.EXIT_BAD_INPUT;
     }
     try {
-      CommandCredentials credentials = access.read();
+      CommandCredentials credentials = access.read(System.getenv());
       return print(execute(method, new URL(node.get() + target.toString()), credentials), line);
     } catch (UnusableFileException unusable) {
       line.getErr().println(unusable.getMessage());

@@ -3,11 +3,12 @@ package io.quorate.node;
 import io.quorate.access.CommandCredentials;
 import io.quorate.access.UnusableFileException;
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options with which a command connects to a node that requires TLS or a token. */
-final class ConnectionOptions {
+public final class ConnectionOptions {
 
   @Option(
       names = "--ca",
@@ -33,7 +34,8 @@ final class ConnectionOptions {
       description = "file with an access token (default: QUORATE_TOKEN, QUORATE_TOKEN_FILE)")
   private @Nullable Path tokenFile;
 
-  CommandCredentials read() throws UnusableFileException {
-    return CommandCredentials.read(ca, certificate, key, tokenFile, System.getenv());
+  /** Reads the files. These environment variables stand in for missing options. */
+  public CommandCredentials read(Map<String, String> variables) throws UnusableFileException {
+    return CommandCredentials.read(ca, certificate, key, tokenFile, variables);
   }
 }
