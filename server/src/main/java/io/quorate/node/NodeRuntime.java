@@ -167,7 +167,8 @@ final class NodeRuntime {
     NodeState state =
         new NodeState(
             config.limits().backlogBytes(),
-            HeapBudget.ofThisNode().followerStoreBytes(config.limits()));
+            HeapBudget.ofThisNode().followerStoreBytes(config.limits()),
+            HeapBudget.regionsOfThisNode());
     EventLoop owner = loops.next();
     ReadProgress progress = new ReadProgress();
     Future<?> startingResponses =

@@ -93,6 +93,10 @@ final class Admission {
       return fullDisk();
     }
     Store store = writes.store();
+    long maxGrowthBytes = Store.maxGrowthBytes(request.changes().size(), request.sizeBytes());
+    if (store.sizeBytes() + maxGrowthBytes <= limits.storeBytes()) {
+      return null; // which saves looking up each key
+    }
     long growthBytes = 0;
     for (Change change : request.changes()) {
       byte[] value = change.value();

@@ -69,7 +69,7 @@ final class Retention {
    */
   private boolean mayDrop(Entry.Tombstone delete) {
     return writes.pending().covering(delete.version()) == null
-        && !writes.pending().hasOlder(delete.key, delete.version());
+        && !writes.pending().hasOlder(delete.key(), delete.version());
   }
 
   /** Removes expired receipts. */

@@ -57,7 +57,8 @@ public final class Capacity {
   /** Only growth is charged, so mutations that do not enlarge the store fit however full it is. */
   private boolean fitsInStore(List<Mutation> mutations) {
     long free = Math.max(0, storeBytes - state.store().sizeBytes());
-    return sizeBytes(mutations) <= free || state.store().growthBytes(mutations) <= free;
+    return Store.maxGrowthBytes(mutations.size(), sizeBytes(mutations)) <= free
+        || state.store().growthBytes(mutations) <= free;
   }
 
   /**
@@ -70,7 +71,7 @@ public final class Capacity {
         && arriving.mayEvict()
         && isRestartedInFull(arriving)
         && !fitsInStore(mutations)) {
-      arriving.evict(state.store(), storeBytes - Store.sizeBytes(mutations));
+      arriving.evict(state.store(), storeBytes - state.store().sizeBytes(mutations));
     }
   }
 

@@ -12,6 +12,7 @@ import io.quorate.core.data.VersionRanges;
 import io.quorate.core.data.VersionSet;
 import io.quorate.core.identity.StoredIdentity;
 import io.quorate.core.message.Reply;
+import io.quorate.core.store.HeapRegions;
 import io.quorate.core.store.Store;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ public final class NodeState {
   /** The maximum number of tombstones that one call removes. Each takes some microseconds. */
   private static final int MAX_COLLECTED_PER_CALL = 2_000;
 
-  private final Store store = new Store();
+  private final Store store;
 
   private final StoredIdentity clusterIdentity = new StoredIdentity();
   private final History history;
@@ -77,6 +78,12 @@ public final class NodeState {
    *     not run out
    */
   public NodeState(long historyBytes, long storeBytes) {
+    this(historyBytes, storeBytes, HeapRegions.NONE);
+  }
+
+  /** As {@link #NodeState(long, long)}, in a heap that has these regions. */
+  public NodeState(long historyBytes, long storeBytes, HeapRegions regions) {
+    this.store = new Store(regions);
     this.capacity = new Capacity(this, storeBytes);
     this.history = new History(historyBytes);
     this.incoming = new IncomingSnapshot(this, historyBytes);

@@ -4,12 +4,14 @@ import io.quorate.core.data.Attributes;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A store's entry for one key: the newest applied value, or a tombstone. On the leader, the entry
  * also refers to the newest confirmed one. Any thread may read an entry; only the store's owner
- * writes {@link #confirmed}.
+ * writes {@link #confirmed}. Two reads of the same value may return different objects, see {@link
+ * Slot}.
  */
 public class Entry {
 
@@ -31,12 +33,16 @@ public class Entry {
 
   /** The entry that this mutation creates; {@code epoch} is the mutation's. */
   static Entry of(Mutation mutation, Epoch epoch) {
-    if (mutation.value() == null) {
-      return new Tombstone(mutation, epoch);
-    }
-    return mutation.attributes().expiresAtMillis() == 0
-        ? new Entry(mutation.value(), epoch, mutation.version())
-        : new Expiring(mutation, epoch);
+    byte[] value = mutation.value();
+    return value == null
+        ? new Tombstone(epoch, mutation.version())
+        : of(value, epoch, mutation.version(), mutation.attributes());
+  }
+
+  static Entry of(byte[] value, Epoch epoch, long version, Attributes attributes) {
+    return attributes.expiresAtMillis() == 0
+        ? new Entry(value, epoch, version)
+        : new Expiring(value, epoch, version, attributes);
   }
 
   /** The stored bytes, which must not be modified; null for a tombstone. */
@@ -50,6 +56,10 @@ public class Entry {
 
   public long epoch() {
     return epoch.number();
+  }
+
+  Epoch sharedEpoch() {
+    return epoch;
   }
 
   public long version() {
@@ -71,6 +81,11 @@ public class Entry {
    */
   @Nullable Entry confirmed() {
     return confirmed;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a confirmed entry refers to itself
+  boolean isConfirmed() {
+    return confirmed == this;
   }
 
   void setConfirmed(@Nullable Entry entry) {
@@ -103,15 +118,19 @@ public class Entry {
   /** A tombstone, which is also a node in its store's list of {@link Tombstones}. */
   public static final class Tombstone extends Entry {
 
-    /** The same object as in the store's map; valid while the store holds this entry. */
-    public Key key;
+    /** Null until the store holds this entry. */
+    @Nullable Slot slot;
 
     @Nullable Tombstone older;
     public @Nullable Tombstone newer;
 
-    Tombstone(Mutation mutation, Epoch epoch) {
-      super(null, epoch, mutation.version());
-      this.key = mutation.key();
+    Tombstone(Epoch epoch, long version) {
+      super(null, epoch, version);
+    }
+
+    /** The key of a tombstone that is in the list. */
+    public Key key() {
+      return Objects.requireNonNull(slot).key();
     }
   }
 
@@ -120,10 +139,10 @@ public class Entry {
     private final long expiresAtMillis;
     private final byte required;
 
-    Expiring(Mutation mutation, Epoch epoch) {
-      super(mutation.value(), epoch, mutation.version());
-      this.expiresAtMillis = mutation.attributes().expiresAtMillis();
-      this.required = (byte) mutation.attributes().required();
+    Expiring(byte[] value, Epoch epoch, long version, Attributes attributes) {
+      super(value, epoch, version);
+      this.expiresAtMillis = attributes.expiresAtMillis();
+      this.required = (byte) attributes.required();
     }
 
     @Override

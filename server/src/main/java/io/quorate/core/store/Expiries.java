@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 /** A store's expiring keys, ordered by expiry time. Only the store's owner uses this index. */
 public final class Expiries {
 
-  private record Expiry(long atMillis, Key key) implements Comparable<Expiry> {
+  private record Expiry(long atMillis, Slot slot) implements Comparable<Expiry> {
     @Override
     public int compareTo(Expiry other) {
       int byTime = Long.compare(atMillis, other.atMillis);
-      return byTime != 0 ? byTime : key.compareTo(other.key);
+      return byTime != 0 ? byTime : slot.compareTo(other.slot);
     }
   }
 
@@ -24,13 +24,13 @@ public final class Expiries {
    */
   private @Nullable Expiry cursor;
 
-  /** The store now holds {@code now} for this key instead of {@code before}. */
-  void replaced(Key key, @Nullable Entry before, @Nullable Entry now) {
+  /** The store now holds {@code now} in this slot instead of {@code before}. */
+  void replaced(Slot slot, @Nullable Entry before, @Nullable Entry now) {
     if (before instanceof Entry.Expiring removed) {
-      earliestFirst.remove(new Expiry(removed.expiresAtMillis(), key));
+      earliestFirst.remove(new Expiry(removed.expiresAtMillis(), slot));
     }
     if (now instanceof Entry.Expiring added) {
-      earliestFirst.add(new Expiry(added.expiresAtMillis(), key));
+      earliestFirst.add(new Expiry(added.expiresAtMillis(), slot));
     }
   }
 
@@ -49,7 +49,7 @@ public final class Expiries {
         break;
       }
       cursor = expiry;
-      due.add(expiry.key());
+      due.add(expiry.slot().key());
     }
     if (due.size() < maxKeys) {
       cursor = null;

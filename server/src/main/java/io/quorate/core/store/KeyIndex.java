@@ -1,277 +1,106 @@
 package io.quorate.core.store;
 
 import io.quorate.core.data.Key;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of keys in byte order. One owner changes the set; any thread may walk a consistent snapshot
- * of it.
+ * The slots of a store in the byte order of their keys. One owner changes the index; any thread may
+ * walk it, and holds the lock only to copy one leaf.
  *
- * <p>A copy-on-write B-tree: a change creates new nodes from the leaf up to the root, and shares
- * all others with the previous tree. Arrays are exactly as long as their content. So a key takes
- * four bytes for its reference plus its share of the nodes, at most eight bytes in all but the
- * smallest trees.
+ * <p>A key takes four bytes for its reference plus its share of a leaf, about eight bytes in all.
+ * Leaves are changed in place, because copies of them would outlive the young generation.
  */
+@SuppressWarnings("NonApiType") // leaves need ArrayList.trimToSize
 final class KeyIndex {
+  /** The maximum number of slots in a leaf. */
+  static final int MAX_SLOTS = 256;
 
-  /** The maximum number of children or keys in a node. */
-  static final int MAX_FANOUT = 64;
+  /** A shrinking leaf gives up its spare capacity at multiples of this size. */
+  private static final int TRIM_STEP = 32;
 
-  private static final Leaf EMPTY = new Leaf(new Key[0]);
+  /**
+   * Sorted leaves by their lower bound. Invariants: the first bound is the empty key, and any two
+   * neighbours together are more than half of {@link #MAX_SLOTS}.
+   */
+  private final TreeMap<Slot, ArrayList<Slot>> leaves =
+      new TreeMap<>(Map.of(new Slot(Key.of("")), new ArrayList<>()));
 
-  /** Written by the owner. */
-  private volatile Node root = EMPTY;
-
-  /** Adds a key, which must be absent. Only the owner may call this method. */
-  void add(Key key) {
-    Node[] grown = root.with(key);
-    root = grown.length == 1 ? grown[0] : Inner.of(grown);
-  }
-
-  /** Removes a key, which must be present. Only the owner may call this method. */
-  void remove(Key key) {
-    Node left = root.without(key);
-    while (left instanceof Inner inner && inner.size() == 1) {
-      left = inner.children[0];
+  /** Adds a slot, whose key must be absent. */
+  synchronized void add(Slot slot) {
+    ArrayList<Slot> leaf = leafOf(slot).getValue();
+    leaf.add(-Collections.binarySearch(leaf, slot) - 1, slot);
+    if (leaf.size() > MAX_SLOTS) {
+      List<Slot> upper = leaf.subList(leaf.size() / 2, leaf.size());
+      leaves.put(new Slot(upper.get(0).key()), new ArrayList<>(upper));
+      upper.clear();
+      leaf.trimToSize();
     }
-    root = left == null ? EMPTY : left;
   }
 
-  /** The index's instance of this key, which must be present. */
-  Key intern(Key key) {
-    return root.intern(key);
+  /** Removes a slot, which must be present. */
+  synchronized void remove(Slot slot) {
+    Map.Entry<Slot, ArrayList<Slot>> found = leafOf(slot);
+    ArrayList<Slot> leaf = found.getValue();
+    leaf.remove(Collections.binarySearch(leaf, slot));
+    if (leaf.size() % TRIM_STEP == 0) {
+      leaf.trimToSize();
+    }
+    if (leaf.size() <= MAX_SLOTS / 2) {
+      mergeIfSmall(found, leaves.higherEntry(found.getKey()));
+      mergeIfSmall(leaves.lowerEntry(found.getKey()), found);
+    }
+  }
+
+  private void mergeIfSmall(
+      Map.@Nullable Entry<Slot, ArrayList<Slot>> lower,
+      Map.@Nullable Entry<Slot, ArrayList<Slot>> upper) {
+    if (lower != null
+        && upper != null
+        && lower.getValue().size() + upper.getValue().size() <= MAX_SLOTS / 2) {
+      lower.getValue().addAll(upper.getValue());
+      leaves.remove(upper.getKey());
+    }
+  }
+
+  private Map.Entry<Slot, ArrayList<Slot>> leafOf(Slot slot) {
+    return Objects.requireNonNull(leaves.floorEntry(slot));
   }
 
   /**
-   * Visits the keys at or after a bound in order, as they are at the time of the call.
+   * Visits keys in order: each one that is in the index throughout, and perhaps others.
    *
-   * @param from the bound, which need not be a key of the index or of a store
+   * @param from the lower bound, which need not be a key of the index
    * @param visitor returns whether to continue
    */
   void walk(Key from, Predicate<Key> visitor) {
-    root.walk(from, visitor);
+    List<Slot> slots = new ArrayList<>();
+    Slot bound = new Slot(from);
+    while (bound != null) {
+      slots.clear();
+      bound = copyLeaf(bound, slots);
+      for (Slot slot : slots) {
+        if (!visitor.test(slot.key())) {
+          return;
+        }
+      }
+    }
   }
 
   /**
-   * Invariant: at most {@link #MAX_FANOUT} children or keys, and at least one except in the root.
+   * Copies the rest of a leaf from this bound on. Returns the next leaf's bound, if there is one.
    */
-  private sealed interface Node {
-
-    /** The number of children or keys. */
-    int size();
-
-    /** The first key. */
-    Key low();
-
-    /** The stored instance of this key. */
-    Key intern(Key key);
-
-    /** The replacement for this node with one more key: one node, or two about half as large. */
-    Node[] with(Key key);
-
-    /** The replacement for this node with one key less; null if it was the only one. */
-    @Nullable Node without(Key key);
-
-    /** This node and the one after it, merged. */
-    Node followedBy(Node next);
-
-    /**
-     * Returns whether the visitor wants to continue.
-     *
-     * @param from null for all keys
-     */
-    boolean walk(@Nullable Key from, Predicate<Key> visitor);
-  }
-
-  /** The last position whose key is at or before this one; 0 if there is none. */
-  private static int floorIndex(Key[] lows, Key key) {
-    int found = Arrays.binarySearch(lows, key);
-    return found >= 0 ? found : Math.max(0, -found - 2);
-  }
-
-  private static final class Leaf implements Node {
-
-    private final Key[] keys;
-
-    Leaf(Key[] keys) {
-      this.keys = keys;
-    }
-
-    @Override
-    public int size() {
-      return keys.length;
-    }
-
-    @Override
-    public Key low() {
-      return keys[0];
-    }
-
-    @Override
-    public Key intern(Key key) {
-      return keys[floorIndex(keys, key)];
-    }
-
-    @Override
-    public Node[] with(Key key) {
-      int at = -Arrays.binarySearch(keys, key) - 1;
-      Key[] grown = new Key[keys.length + 1];
-      System.arraycopy(keys, 0, grown, 0, at);
-      grown[at] = key;
-      System.arraycopy(keys, at, grown, at + 1, keys.length - at);
-      if (grown.length <= MAX_FANOUT) {
-        return new Node[] {new Leaf(grown)};
-      }
-      int half = grown.length / 2;
-      return new Node[] {
-        new Leaf(Arrays.copyOf(grown, half)),
-        new Leaf(Arrays.copyOfRange(grown, half, grown.length))
-      };
-    }
-
-    @Override
-    public @Nullable Node without(Key key) {
-      if (keys.length == 1) {
-        return null;
-      }
-      int at = Arrays.binarySearch(keys, key);
-      Key[] left = Arrays.copyOf(keys, keys.length - 1);
-      System.arraycopy(keys, at + 1, left, at, left.length - at);
-      return new Leaf(left);
-    }
-
-    @Override
-    public Node followedBy(Node next) {
-      return new Leaf(joined(keys, ((Leaf) next).keys));
-    }
-
-    @Override
-    public boolean walk(@Nullable Key from, Predicate<Key> visitor) {
-      int at = from == null ? 0 : Arrays.binarySearch(keys, from);
-      for (int i = at < 0 ? -at - 1 : at; i < keys.length; i++) {
-        if (!visitor.test(keys[i])) {
-          return false;
-        }
-      }
-      return true;
-    }
-  }
-
-  /** A node whose children are all on the same level. */
-  private static final class Inner implements Node {
-
-    /** The first key of each child. */
-    private final Key[] lows;
-
-    private final Node[] children;
-
-    Inner(Key[] lows, Node[] children) {
-      this.lows = lows;
-      this.children = children;
-    }
-
-    static Inner of(Node[] children) {
-      Key[] lows = new Key[children.length];
-      for (int i = 0; i < lows.length; i++) {
-        lows[i] = children[i].low();
-      }
-      return new Inner(lows, children);
-    }
-
-    @Override
-    public int size() {
-      return children.length;
-    }
-
-    @Override
-    public Key low() {
-      return lows[0];
-    }
-
-    @Override
-    public Key intern(Key key) {
-      return children[floorIndex(lows, key)].intern(key);
-    }
-
-    @Override
-    public Node[] with(Key key) {
-      int at = floorIndex(lows, key);
-      Inner grown = replacing(at, at + 1, children[at].with(key));
-      if (grown.size() <= MAX_FANOUT) {
-        return new Node[] {grown};
-      }
-      int half = grown.size() / 2;
-      return new Node[] {grown.part(0, half), grown.part(half, grown.size())};
-    }
-
-    @Override
-    public @Nullable Node without(Key key) {
-      int at = floorIndex(lows, key);
-      Node left = children[at].without(key);
-      if (left == null) {
-        return size() == 1 ? null : replacing(at, at + 1);
-      }
-      if (at > 0 && shouldMerge(children[at - 1], left)) {
-        return replacing(at - 1, at + 1, children[at - 1].followedBy(left));
-      }
-      if (at + 1 < size() && shouldMerge(left, children[at + 1])) {
-        return replacing(at, at + 2, left.followedBy(children[at + 1]));
-      }
-      return replacing(at, at + 1, left);
-    }
-
-    /**
-     * Neighbours merge if they fill at most half a node, so any two together fill more than half.
-     */
-    private static boolean shouldMerge(Node node, Node next) {
-      return node.size() + next.size() <= MAX_FANOUT / 2;
-    }
-
-    @Override
-    public Node followedBy(Node next) {
-      Inner following = (Inner) next;
-      return new Inner(joined(lows, following.lows), joined(children, following.children));
-    }
-
-    /** A copy of this node with some consecutive children replaced by others. */
-    private Inner replacing(int start, int end, Node... others) {
-      if (others.length == 1 && end - start == 1 && others[0].low().equals(lows[start])) {
-        Node[] changed = children.clone();
-        changed[start] = others[0];
-        return new Inner(lows, changed);
-      }
-      Inner middle = of(others);
-      return new Inner(
-          joined(joined(Arrays.copyOf(lows, start), middle.lows), rest(lows, end)),
-          joined(joined(Arrays.copyOf(children, start), others), rest(children, end)));
-    }
-
-    private Inner part(int start, int end) {
-      return new Inner(
-          Arrays.copyOfRange(lows, start, end), Arrays.copyOfRange(children, start, end));
-    }
-
-    @Override
-    public boolean walk(@Nullable Key from, Predicate<Key> visitor) {
-      int at = from == null ? 0 : floorIndex(lows, from);
-      for (int i = at; i < children.length; i++) {
-        if (!children[i].walk(i == at ? from : null, visitor)) {
-          return false;
-        }
-      }
-      return true;
-    }
-  }
-
-  private static <T> T[] rest(T[] all, int start) {
-    return Arrays.copyOfRange(all, start, all.length);
-  }
-
-  private static <T> T[] joined(T[] first, T[] second) {
-    T[] both = Arrays.copyOf(first, first.length + second.length);
-    System.arraycopy(second, 0, both, first.length, second.length);
-    return both;
+  private synchronized @Nullable Slot copyLeaf(Slot from, List<Slot> into) {
+    Map.Entry<Slot, ArrayList<Slot>> found = leafOf(from);
+    List<Slot> leaf = found.getValue();
+    int at = Collections.binarySearch(leaf, from);
+    into.addAll(leaf.subList(at < 0 ? -at - 1 : at, leaf.size()));
+    return leaves.higherKey(found.getKey());
   }
 }

@@ -10,7 +10,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -27,24 +26,24 @@ public final class Store {
    * pointers, object headers of 12 bytes and objects padded to multiples of 8:
    *
    * <pre>
-   *   32  node of the map           16  key       16  header of the key's array
-   *    8  slot in the map's table   32  entry     16  header of the value's array
-   *    8  padding of the two arrays, at most 14
-   *    8  share of the index, at most
+   *   32  node of the map           32  {@link Slot}
+   *    8  share of the map's table  16  header of the slot's array
+   *    8  share of the index         4  padding of that array, on average
    * </pre>
    *
-   * A tombstone has no value array, but its links in the list of tombstones take as much.
+   * A tombstone or a large value takes about 50 bytes more. These are not counted, so that a delete
+   * never makes the store grow. The number of tombstones has its own limit.
    */
-  private static final long ENTRY_OVERHEAD_BYTES = 136;
+  private static final long ENTRY_OVERHEAD_BYTES = 100;
 
-  /** The additional memory of an expiring entry: 16 in the entry, 72 in {@link Expiries}. */
-  private static final long EXPIRY_OVERHEAD_BYTES = 88;
+  /** The additional memory of an expiring entry: up to 16 in the slot, 64 in {@link Expiries}. */
+  private static final long EXPIRY_OVERHEAD_BYTES = 80;
 
-  private final ConcurrentHashMap<Key, Entry> entries = new ConcurrentHashMap<>();
+  private final SlotMap slots = new SlotMap();
 
   /**
    * The keys in order. Invariant between two calls by the owner: exactly the keys of {@link
-   * #entries}.
+   * #slots}.
    */
   private final KeyIndex index = new KeyIndex();
 
@@ -92,14 +91,29 @@ public final class Store {
   /** Number of entries with a value. Written by the owner. */
   private volatile long keys;
 
-  /** Number of tombstones. Written by the owner. Invariant: keys + tombstones = entries.size(). */
+  /** Number of tombstones. Written by the owner. */
   private volatile long tombstones;
+
+  private final HeapRegions regions;
+
+  /** An empty store in a heap without regions. */
+  public Store() {
+    this(HeapRegions.NONE);
+  }
+
+  public Store(HeapRegions regions) {
+    this.regions = regions;
+  }
 
   /**
    * The newest entry that this node holds of the key, possibly a tombstone; null if it holds none.
    */
   public @Nullable Entry newest(Key key) {
-    return resolve(entries.get(key));
+    return resolve(entryIn(slots.get(key)));
+  }
+
+  private static @Nullable Entry entryIn(@Nullable Slot slot) {
+    return slot == null ? null : slot.read();
   }
 
   /** Resolves a placeholder to the entry that is visible now. */
@@ -148,7 +162,7 @@ public final class Store {
 
   /** All entries, including tombstones. Weakly consistent: safe while the owner writes. */
   public Iterable<Map.Entry<Key, Entry>> entries() {
-    return entries.entrySet();
+    return () -> slots.iterator(slot -> Map.entry(slot.key(), slot.read()));
   }
 
   /** Approximate memory of all entries and receipts. */
@@ -156,9 +170,16 @@ public final class Store {
     return sizeBytes + receipts.sizeBytes();
   }
 
+  /**
+   * An upper bound of the growth through this many entries with this many bytes of keys and values.
+   */
+  public static long maxGrowthBytes(int entries, long bytes) {
+    return 2 * (bytes + entries * (ENTRY_OVERHEAD_BYTES + EXPIRY_OVERHEAD_BYTES));
+  }
+
   /** Approximate growth of the store if the key gets this value; negative if it shrinks. */
   public long growthBytes(Key key, int valueBytes, boolean expires) {
-    Entry held = entries.get(key);
+    Entry held = entryIn(slots.get(key));
     return sizeBytes(key, valueBytes, expires) - (held == null ? 0 : sizeBytes(key, held));
   }
 
@@ -186,7 +207,7 @@ public final class Store {
   }
 
   /** Approximate memory of these mutations if the store held none of their keys. */
-  public static long sizeBytes(List<Mutation> mutations) {
+  public long sizeBytes(List<Mutation> mutations) {
     long bytes = 0;
     for (Mutation mutation : mutations) {
       byte[] value = mutation.value();
@@ -196,15 +217,15 @@ public final class Store {
     return bytes;
   }
 
-  private static long sizeBytes(Key key, Entry entry) {
+  private long sizeBytes(Key key, Entry entry) {
     byte[] value = entry.value();
     return sizeBytes(key, value == null ? 0 : value.length, entry.expiresAtMillis() != 0);
   }
 
-  private static long sizeBytes(Key key, int valueBytes, boolean expires) {
+  private long sizeBytes(Key key, int valueBytes, boolean expires) {
     return ENTRY_OVERHEAD_BYTES
         + key.bytes().length
-        + valueBytes
+        + regions.footprint(valueBytes)
         + (expires ? EXPIRY_OVERHEAD_BYTES : 0);
   }
 
@@ -269,11 +290,13 @@ public final class Store {
    * @return whether it was applied; if not, this mutation or a newer one is already there
    */
   public boolean apply(Mutation mutation) {
-    Entry held = entries.get(mutation.key());
+    Slot slot = slots.get(mutation.key());
+    Entry held = entryIn(slot);
     if (held != null && !held.isOlderThan(mutation)) {
       return false;
     }
-    replace(mutation.key(), held, entryOf(mutation));
+    Entry entry = entryOf(mutation);
+    replace(mutation.key(), slot, held, entry, entry).store(entry);
     return true;
   }
 
@@ -284,22 +307,34 @@ public final class Store {
    * @return the applied mutations
    */
   public List<Mutation> applyBatch(List<Mutation> write) {
-    List<Mutation> newer = new ArrayList<>();
-    List<Entry> created = new ArrayList<>();
+    List<Mutation> newer = new ArrayList<>(write.size());
+    List<Staged> staged = new ArrayList<>(write.size());
     for (Mutation mutation : write) {
-      Entry held = entries.get(mutation.key());
+      Slot slot = slots.get(mutation.key());
+      Entry held = entryIn(slot);
       if (held == null || held.isOlderThan(mutation)) {
         newer.add(mutation);
-        created.add(entryOf(mutation));
+        staged.add(stage(mutation.key(), slot, held, entryOf(mutation)));
       }
     }
-    replaceAtomically(newer, created);
+    nextGeneration();
+    staged.forEach(each -> each.slot().store(each.entry()));
     return newer;
+  }
+
+  /** An entry of a batch, which readers see from the next generation on. */
+  private record Staged(Slot slot, Entry entry) {}
+
+  private Staged stage(Key key, @Nullable Slot slot, @Nullable Entry held, Entry entry) {
+    Entry placeholder = new Entry.Placeholder(entry, held, generation + 1);
+    return new Staged(replace(key, slot, held, entry, placeholder), entry);
   }
 
   /** Stores the mutation, even if its key has a newer entry. */
   public void put(Mutation mutation) {
-    replace(mutation.key(), entries.get(mutation.key()), entryOf(mutation));
+    Slot slot = slots.get(mutation.key());
+    Entry entry = entryOf(mutation);
+    replace(mutation.key(), slot, entryIn(slot), entry, entry).store(entry);
   }
 
   /**
@@ -307,17 +342,22 @@ public final class Store {
    * key.
    */
   public void putUnconfirmed(Mutation mutation) {
-    Entry held = entries.get(mutation.key());
-    replace(mutation.key(), held, unconfirmed(mutation, held));
+    Slot slot = slots.get(mutation.key());
+    Entry held = entryIn(slot);
+    Entry entry = unconfirmed(mutation, held);
+    replace(mutation.key(), slot, held, entry, entry);
   }
 
   /** As {@link #putUnconfirmed(Mutation)}, atomically for a batch with distinct keys. */
   public void putUnconfirmed(List<Mutation> write) {
-    List<Entry> created = new ArrayList<>();
+    List<Staged> staged = new ArrayList<>(write.size());
     for (Mutation mutation : write) {
-      created.add(unconfirmed(mutation, entries.get(mutation.key())));
+      Slot slot = slots.get(mutation.key());
+      Entry held = entryIn(slot);
+      staged.add(stage(mutation.key(), slot, held, unconfirmed(mutation, held)));
     }
-    replaceAtomically(write, created);
+    nextGeneration();
+    staged.forEach(each -> each.slot().hold(each.entry()));
   }
 
   private Entry unconfirmed(Mutation mutation, @Nullable Entry held) {
@@ -328,31 +368,52 @@ public final class Store {
 
   /** Makes an appended mutation visible to confirmed reads, unless they already see a newer one. */
   public void confirm(Mutation mutation) {
-    confirm(mutation, false);
+    Slot slot = confirm(mutation, false);
+    if (slot != null) {
+      settle(slot);
+    }
   }
 
   /** As {@link #confirm(Mutation)}, atomically for a batch. */
   public void confirmBatch(List<Mutation> write) {
-    write.forEach(mutation -> confirm(mutation, true));
-    nextGeneration();
+    List<Slot> changed = new ArrayList<>(write.size());
     for (Mutation mutation : write) {
-      Entry held = entries.get(mutation.key());
-      if (held != null) {
-        held.setConfirmed(resolve(held.confirmed()));
+      Slot slot = confirm(mutation, true);
+      if (slot != null) {
+        changed.add(slot);
       }
+    }
+    nextGeneration();
+    for (Slot slot : changed) {
+      Entry held = slot.read();
+      held.setConfirmed(resolve(held.confirmed()));
+      settle(slot);
     }
   }
 
-  private void confirm(Mutation mutation, boolean inBatch) {
-    Entry held = entries.get(mutation.key());
-    if (held == null) {
-      return;
+  /** Returns the key's slot if its confirmed entry has changed. */
+  private @Nullable Slot confirm(Mutation mutation, boolean inBatch) {
+    Slot slot = slots.get(mutation.key());
+    if (slot == null) {
+      return null;
     }
+    Entry held = slot.read();
     Entry confirmed = confirmed(held);
     if (confirmed == null || confirmed.isOlderThan(mutation)) {
       Entry visible = held.is(mutation) ? held : entryOf(mutation);
       held.setConfirmed(
           inBatch ? new Entry.Placeholder(visible, confirmed, generation + 1) : visible);
+      slot.hold(held);
+      return slot;
+    }
+    return null;
+  }
+
+  /** Packs the slot's entry if it is confirmed, and so has no other one behind it. */
+  private static void settle(Slot slot) {
+    Entry held = slot.read();
+    if (held.isConfirmed()) {
+      slot.store(held);
     }
   }
 
@@ -364,7 +425,7 @@ public final class Store {
 
   /** Removes everything. */
   public void clear() {
-    for (Map.Entry<Key, Entry> held : entries.entrySet()) {
+    for (Map.Entry<Key, Entry> held : entries()) {
       remove(held.getKey(), held.getValue().epoch(), held.getValue().version());
     }
     receipts.retain(Set.of());
@@ -372,15 +433,19 @@ public final class Store {
 
   /** Removes the key if the store holds exactly this version of it. */
   public void remove(Key key, long epoch, long version) {
-    Entry held = entries.get(key);
-    if (held != null && held.epoch() == epoch && held.version() == version) {
+    Slot slot = slots.get(key);
+    if (slot == null) {
+      return;
+    }
+    Entry held = slot.read();
+    if (held.epoch() == epoch && held.version() == version) {
       for (StoreCopy copy : copies) {
         copy.removing(key, held);
       }
-      entries.remove(key);
-      index.remove(key);
-      expiries.replaced(key, held, null);
-      tombstoneList.replaced(key, held, null);
+      slots.remove(slot);
+      index.remove(slot);
+      expiries.replaced(slot, held, null);
+      tombstoneList.replaced(slot, held, null);
       count(key, held, -1);
     }
   }
@@ -390,13 +455,13 @@ public final class Store {
    * reaches it.
    */
   public Iterator<Key> keyIterator() {
-    return entries.keySet().iterator();
+    return slots.iterator(Slot::key);
   }
 
   /**
    * Visits the keys at or after a bound, including deleted ones, in byte order until the visitor
-   * returns false. The keys are those at the time of the call; read the entry of each one when it
-   * is visited. Any thread may call this method.
+   * returns false. Keys that are added or removed meanwhile may be missed. Any thread may call this
+   * method.
    */
   void walk(Key from, Predicate<Key> visitor) {
     index.walk(from, visitor);
@@ -409,44 +474,29 @@ public final class Store {
     return Entry.of(mutation, epoch);
   }
 
-  private void replace(Key key, @Nullable Entry held, Entry entry) {
-    replace(key, held, entry, entry);
-  }
-
   /**
+   * Replaces the key's entry, and returns its slot.
+   *
+   * @param found the key's slot and {@code held} its entry, if it has one
    * @param visible what readers find from now on: {@code entry} itself, or its placeholder
    */
-  private void replace(Key key, @Nullable Entry held, Entry entry, Entry visible) {
+  private Slot replace(
+      Key key, @Nullable Slot found, @Nullable Entry held, Entry entry, Entry visible) {
     for (StoreCopy copy : copies) {
       copy.replacing(key, held);
     }
-    entries.put(key, visible);
-    Key interned = key;
+    Slot slot = found == null ? new Slot(key) : found;
+    slot.hold(visible);
     if (held == null) {
-      index.add(key);
+      slots.add(slot);
+      index.add(slot);
     } else {
       count(key, held, -1);
-      if (entry.isTombstone() || entry.expiresAtMillis() != 0) {
-        interned = index.intern(key); // the same object as in the index, to save memory
-      }
     }
-    expiries.replaced(interned, held, entry);
-    tombstoneList.replaced(interned, held, entry);
+    expiries.replaced(slot, held, entry);
+    tombstoneList.replaced(slot, held, entry);
     count(key, entry, 1);
-  }
-
-  /** Atomically replaces the entries of the mutations' keys. */
-  private void replaceAtomically(List<Mutation> mutations, List<Entry> created) {
-    for (int i = 0; i < created.size(); i++) {
-      Key key = mutations.get(i).key();
-      Entry held = entries.get(key);
-      replace(
-          key, held, created.get(i), new Entry.Placeholder(created.get(i), held, generation + 1));
-    }
-    nextGeneration();
-    for (int i = 0; i < created.size(); i++) {
-      entries.put(mutations.get(i).key(), created.get(i));
-    }
+    return slot;
   }
 
   /** Tombstones in the order they were applied. Only the owner uses it. */

@@ -1,6 +1,5 @@
 package io.quorate.core.store;
 
-import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,13 +16,13 @@ public final class Tombstones {
   private Entry.@Nullable Tombstone newest;
   private int size;
 
-  /** The store now holds {@code now} for this key instead of {@code before}. */
-  void replaced(Key key, @Nullable Entry before, @Nullable Entry now) {
+  /** The store now holds {@code now} in this slot instead of {@code before}. */
+  void replaced(Slot slot, @Nullable Entry before, @Nullable Entry now) {
     if (before instanceof Entry.Tombstone gone) {
       remove(gone);
     }
     if (now instanceof Entry.Tombstone delete) {
-      delete.key = key;
+      delete.slot = slot;
       add(delete);
     }
   }
@@ -79,7 +78,7 @@ public final class Tombstones {
     List<Mutation> found = new ArrayList<>();
     for (Entry.Tombstone each = oldest; each != null; each = each.newer) {
       if (each.version() > version) {
-        found.add(each.toMutation(each.key));
+        found.add(each.toMutation(each.key()));
       }
     }
     return found;
@@ -102,7 +101,7 @@ public final class Tombstones {
     for (Entry.Tombstone next = oldest;
         next != null && next.version() <= floor && next.epoch() <= epoch && collected < max;
         next = oldest) {
-      store.remove(next.key, next.epoch(), next.version());
+      store.remove(next.key(), next.epoch(), next.version());
       collected++;
     }
     return collected;

@@ -1,7 +1,10 @@
 package io.quorate.node.config;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import io.quorate.core.state.LeaderLimits;
+import io.quorate.core.store.HeapRegions;
 import io.quorate.replication.link.BatchLane;
+import java.lang.management.ManagementFactory;
 import java.util.Optional;
 
 /**
@@ -21,6 +24,19 @@ public record HeapBudget(long heapBytes) {
 
   public static HeapBudget ofThisNode() {
     return new HeapBudget(Runtime.getRuntime().maxMemory());
+  }
+
+  /** The regions of this node's heap. Of the collectors that Java selects, only G1 has any. */
+  public static HeapRegions regionsOfThisNode() {
+    try {
+      HotSpotDiagnosticMXBean vm =
+          ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+      return vm != null && Boolean.parseBoolean(vm.getVMOption("UseG1GC").getValue())
+          ? new HeapRegions(Long.parseLong(vm.getVMOption("G1HeapRegionSize").getValue()))
+          : HeapRegions.NONE;
+    } catch (IllegalArgumentException | NoClassDefFoundError notHotSpot) {
+      return HeapRegions.NONE;
+    }
   }
 
   /**

@@ -80,7 +80,7 @@ final class ReplicationMutants {
             "a tombstone is collected while an older write of its key is pending",
             Invariant.CONFIRMED_READS,
             "Retention.java",
-            "\n        && !writes.pending().hasOlder(delete.key, delete.version())",
+            "\n        && !writes.pending().hasOlder(delete.key(), delete.version())",
             ""),
         Mutant.of(
             "a tombstone is collected while a snapshot still needs it",
@@ -99,11 +99,11 @@ final class ReplicationMutants {
             Invariant.LISTED,
             "Store.java",
             List.of(
-                "index.add(key);",
-                "if (!entry.isTombstone()) {\n        index.add(key);\n      }",
-                "index.remove(key);",
+                "index.add(slot);",
+                "if (!entry.isTombstone()) {\n        index.add(slot);\n      }",
+                "index.remove(slot);",
                 "List<Key> listed = new ArrayList<>();\n      index.walk(key, listed::add);\n"
-                    + "      if (listed.contains(key)) {\n        index.remove(key);\n      }")),
+                    + "      if (listed.contains(key)) {\n        index.remove(slot);\n      }")),
         Mutant.of(
             "confirmed readers see what is only appended",
             Invariant.CONFIRMED_READS,

@@ -30,7 +30,7 @@ final class WriteMutants {
             "a replaced value's expiry stays scheduled",
             Invariant.EXPIRY,
             "Expiries.java",
-            "earliestFirst.remove(new Expiry(removed.expiresAtMillis(), key));",
+            "earliestFirst.remove(new Expiry(removed.expiresAtMillis(), slot));",
             "earliestFirst.size();"),
         Mutant.of(
             "the leader's clock stops",

@@ -26,12 +26,12 @@ final class KeyIndexTest {
         // It grows, shrinks to almost nothing, and grows again.
         boolean adds = random.nextInt(10) < (step / 2000 == 1 ? 1 : 8);
         if (adds && model.add(key)) {
-          index.add(key);
+          index.add(new Slot(key));
         } else if (!adds) {
           Key at = model.ceiling(key);
           if (at != null) {
             model.remove(at);
-            index.remove(at);
+            index.remove(new Slot(at));
           }
         }
         if (step % 500 == 0) {
@@ -42,23 +42,23 @@ final class KeyIndexTest {
               .containsExactlyElementsOf(model.tailSet(from));
         }
       }
-      new ArrayList<>(model).forEach(index::remove);
+      new ArrayList<>(model).forEach(key -> index.remove(new Slot(key)));
       assertThat(all(index)).as("seed %s", seed).isEmpty();
     }
   }
 
   @Test
-  void walkSeesTheIndexAsItWasWhenItBegan() {
+  void walkVisitsEachLastingKeyOnceWhileLeavesSplitAndMerge() {
     KeyIndex index = new KeyIndex();
-    IntStream.range(0, 1000).forEach(i -> index.add(Key.of("key" + i)));
+    IntStream.range(0, 1000).forEach(i -> index.add(new Slot(Key.of("key" + i))));
     List<Key> before = all(index);
     List<Key> seen = new ArrayList<>();
     index.walk(
         Key.of(""),
         key -> {
           seen.add(key);
-          index.remove(key);
-          index.add(Key.of("later " + key));
+          index.remove(new Slot(key));
+          index.add(new Slot(Key.of("earlier " + key)));
           return true;
         });
     assertThat(seen).isEqualTo(before);
@@ -68,7 +68,7 @@ final class KeyIndexTest {
   @Test
   void walkEndsWhenItsVisitorReturnsFalse() {
     KeyIndex index = new KeyIndex();
-    IntStream.range(0, 1000).forEach(i -> index.add(Key.of("key" + i)));
+    IntStream.range(0, 1000).forEach(i -> index.add(new Slot(Key.of("key" + i))));
     List<Key> seen = new ArrayList<>();
     index.walk(
         Key.of(""),

@@ -148,6 +148,7 @@ final class KeyPageTest {
     assertThat(KeyPage.readAtomically(store, NONE, NONE, 9, Visibility.NEWEST)).isNull();
     store.setPartial(false);
     assertThat(KeyPage.readAtomically(store, NONE, NONE, 9, Visibility.NEWEST))
+        .usingRecursiveComparison()
         .isEqualTo(page("", 9));
   }
 

@@ -101,10 +101,10 @@ final class TimeToLiveTest {
     assertThat(wire.call("GET", KEY).status()).isEqualTo(404);
   }
 
-  /** A store of 200 bytes fits one key, but not its expiry as well. */
+  /** A store of 150 bytes fits one key, but not its expiry as well. */
   @Test
   void expiringValueNeedsCapacityForItsDelete() {
-    LeaderLimits small = new TestLimits().storeBytes(200).make();
+    LeaderLimits small = new TestLimits().storeBytes(150).make();
     Wire full = new Wire(new TestLeader(1, small));
     assertThat(full.put(KEY, "v").status()).isEqualTo(200);
     full.put(KEY + "?ttl=1s", "v").assertNotApplied(507);

@@ -1,0 +1,68 @@
+package io.quorate.core.store;
+
+import io.quorate.core.data.Key;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The slots of a store, by key. One owner writes; any thread reads.
+ *
+ * <p>The map is striped, because the owner serves no request while it resizes a table. That would
+ * take a large part of a second with millions of keys in one.
+ */
+final class SlotMap {
+  private static final int STRIPE_BITS = 6;
+
+  /** 2^32 divided by the golden ratio. The product's high bits depend on all bits of the hash. */
+  private static final int MIX = 0x9e3779b9;
+
+  private final List<ConcurrentHashMap<Slot, Slot>> stripes =
+      Stream.generate(ConcurrentHashMap<Slot, Slot>::new).limit(1 << STRIPE_BITS).toList();
+
+  @Nullable Slot get(Key key) {
+    Slot wanted = new Slot(key);
+    return stripeOf(wanted).get(wanted);
+  }
+
+  void add(Slot slot) {
+    stripeOf(slot).put(slot, slot);
+  }
+
+  void remove(Slot slot) {
+    stripeOf(slot).remove(slot);
+  }
+
+  private ConcurrentHashMap<Slot, Slot> stripeOf(Slot slot) {
+    return stripes.get((slot.hashCode() * MIX) >>> (Integer.SIZE - STRIPE_BITS));
+  }
+
+  /** Reads each slot that stays in the map exactly once, and perhaps others. */
+  <T> Iterator<T> iterator(Function<Slot, T> read) {
+    return new Iterator<>() {
+      private final Iterator<ConcurrentHashMap<Slot, Slot>> remaining = stripes.iterator();
+      private Iterator<Slot> slots = Collections.emptyIterator();
+
+      @Override
+      public boolean hasNext() {
+        while (!slots.hasNext() && remaining.hasNext()) {
+          slots = remaining.next().values().iterator();
+        }
+        return slots.hasNext();
+      }
+
+      @Override
+      public T next() {
+        if (!hasNext()) {
+          throw new NoSuchElementException();
+        }
+        return read.apply(slots.next());
+      }
+    };
+  }
+}
