@@ -52,7 +52,7 @@ public final class LoopbackLeader implements LeaderReplica {
   private static final Settings SETTINGS = new Settings(1, 0, 0, 5_000_000_000L);
 
   private final EmbeddedChannel loop = new EmbeddedChannel();
-  private final FlushScheduler turns = new FlushScheduler(loop.eventLoop());
+  private final FlushScheduler turns = new FlushScheduler(loop.eventLoop(), () -> {});
   private final List<Peer> peers = new ArrayList<>();
   private final LeaderFixture fixture;
 

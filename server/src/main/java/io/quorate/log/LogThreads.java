@@ -4,6 +4,7 @@ import io.quorate.core.state.StateHead;
 import io.quorate.core.store.Store;
 import java.io.IOException;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +20,9 @@ public final class LogThreads implements AutoCloseable {
   private final Log log;
   private final Executor loop;
   private final Thread writer;
+  private final Runnable endOfTurn = this::endTurn;
+  private boolean endOfTurnScheduled;
+  private BooleanSupplier groupIsOpen = () -> false;
   private @Nullable Thread snapshot;
   private volatile boolean closing;
   private @Nullable IOException closeFailure;
@@ -32,7 +36,35 @@ public final class LogThreads implements AutoCloseable {
     this.log = log;
     this.loop = loop;
     this.writer = new Thread(this::write, "log");
-    log.queue().setConsumer(writer);
+    log.queue().setConsumer(writer, this::onAppend);
+  }
+
+  private void onAppend() {
+    if (!endOfTurnScheduled) {
+      endOfTurnScheduled = true;
+      loop.execute(endOfTurn);
+    }
+  }
+
+  private void endTurn() {
+    endOfTurnScheduled = false;
+    if (!groupIsOpen.getAsBoolean()) {
+      submit();
+    }
+  }
+
+  /**
+   * By default, the writer starts once the appending thread has finished what it is doing, so that
+   * all records of a request share an fsync. While this condition holds, it waits for {@link
+   * #submit}.
+   */
+  public void keepGroupOpenWhile(BooleanSupplier condition) {
+    groupIsOpen = condition;
+  }
+
+  /** Lets the writer persist all appended records. Called on the appending thread. */
+  public void submit() {
+    log.queue().submit();
   }
 
   /** Starts the writer thread. Called once, after {@link Log#replay}. */

@@ -135,7 +135,8 @@ public final class NodeDriver {
             problems);
     this.publisher = new RolePublisher(this, failover, subscriber);
     this.services = new LocalServices(this, export);
-    links.serve(core);
+    links.serve(core, persistence::submit);
+    persistence.keepGroupOpenWhile(links::isBatchFilling);
   }
 
   /** Starts as leader, candidate or follower. Completes once the role is published. */

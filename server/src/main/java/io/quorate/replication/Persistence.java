@@ -8,6 +8,7 @@ import io.quorate.log.LogThreads;
 import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.NodeStatus;
 import java.io.IOException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +26,23 @@ public record Persistence(@Nullable Log log, @Nullable LogThreads threads, @Null
 
   /** Begins a snapshot if the log has grown long, unless another node's snapshot is arriving. */
   void tick(NodeState state) {
+    submit();
     if (log != null && threads != null && log.snapshotDue() && !state.incoming().isInProgress()) {
       threads.beginSnapshot(state.head(), state.store());
+    }
+  }
+
+  /** Persists the appended records without further delay. Runs on the node's loop. */
+  void submit() {
+    if (threads != null) {
+      threads.submit();
+    }
+  }
+
+  /** See {@link LogThreads#keepGroupOpenWhile}. */
+  void keepGroupOpenWhile(BooleanSupplier condition) {
+    if (threads != null) {
+      threads.keepGroupOpenWhile(condition);
     }
   }
 

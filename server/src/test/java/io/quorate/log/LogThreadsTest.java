@@ -14,6 +14,7 @@ import io.quorate.log.storage.Storage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -173,5 +174,44 @@ final class LogThreadsTest {
 
   private static boolean begin(LogThreads threads) {
     return threads.beginSnapshot(new StateModel().stateHead(), new Store());
+  }
+
+  @Test
+  void recordsOfAnOpenGroupShareOneFsyncOnceTheyAreSubmitted() throws Exception {
+    Log log = open(storage("group"));
+    Queue<Runnable> loop = new ArrayDeque<>();
+    AtomicBoolean groupIsOpen = new AtomicBoolean(true);
+    try (LogThreads threads = new LogThreads(log, loop::add)) {
+      threads.keepGroupOpenWhile(groupIsOpen::get);
+      threads.start();
+      await().until(() -> log.segments().hasSpare() && hasParkedThread(log.queue()));
+
+      for (int version = 1; version <= 100; version++) {
+        log.stored(mutation(version));
+      }
+      loop.remove().run();
+      assertThat(loop).as("one task for the whole group").isEmpty();
+      assertThat(persisted.get()).isZero();
+
+      threads.submit();
+      await().until(() -> persisted.get() == log.position());
+      assertThat(log.counts().fsyncs().count()).isOne();
+
+      groupIsOpen.set(false);
+      log.stored(mutation(101));
+      loop.remove().run();
+      await("the end of the turn submits it").until(() -> persisted.get() == log.position());
+    }
+  }
+
+  @Test
+  void closingPersistsAnOpenGroup() throws Exception {
+    Log log = open(storage("closed"));
+    try (LogThreads threads = new LogThreads(log, Runnable::run)) {
+      threads.keepGroupOpenWhile(() -> true);
+      threads.start();
+      log.stored(mutation(1));
+    }
+    assertThat(persisted.get()).isPositive().isEqualTo(log.position());
   }
 }

@@ -367,6 +367,11 @@ public final class Leader {
     return writes.pending().largestQuorum();
   }
 
+  /** Whether no unconfirmed write has {@code w=0}. */
+  public boolean everyWriteNeedsAFollower() {
+    return writes.pending().countWithQuorum(0) == 0;
+  }
+
   /** The store, which any thread may read. */
   public Store store() {
     return writes.store();

@@ -184,6 +184,10 @@ final class PendingWrites {
     return quorum;
   }
 
+  int countWithQuorum(int quorum) {
+    return countByQuorum[quorum];
+  }
+
   /** The write with the lowest version, or null if there is none. */
   @Nullable Write oldest() {
     return oldest;

@@ -29,6 +29,12 @@ public final class RecordQueue {
   /** End of all appended records. Written under the lock. */
   private volatile long position;
 
+  /** End of the records that the consumer should take now. Written by the appending thread. */
+  private volatile long submitted;
+
+  /** Called after each append. */
+  private Runnable onAppend = this::submit;
+
   private volatile @Nullable Thread consumer;
 
   /**
@@ -47,6 +53,7 @@ public final class RecordQueue {
   public void resume(long from) {
     fillingFrom = from;
     position = from;
+    submitted = from;
   }
 
   public long position() {
@@ -54,11 +61,20 @@ public final class RecordQueue {
   }
 
   public void append(Consumer<Journal> call) {
+
     synchronized (lock) {
       call.accept(filling);
       position = fillingFrom + filling.size();
     }
-    LockSupport.unpark(waiting);
+    onAppend.run();
+  }
+
+  /** Wakes the consumer for all records appended so far. Called on the appending thread. */
+  public void submit() {
+    if (submitted != position) {
+      submitted = position;
+      LockSupport.unpark(waiting);
+    }
   }
 
   /** All records appended since the last call. Valid until the next call. */
@@ -73,15 +89,20 @@ public final class RecordQueue {
     }
   }
 
-  /** Sets the thread that takes records and waits for them. */
-  public void setConsumer(Thread thread) {
+  /**
+   * Sets the thread that takes records and waits for them.
+   *
+   * @param scheduleSubmit must arrange for a call of {@link #submit}
+   */
+  public void setConsumer(Thread thread, Runnable scheduleSubmit) {
+    onAppend = scheduleSubmit;
     consumer = thread;
   }
 
-  /** Waits until the timeout, a new record or {@link #wake}. Consumer only. */
+  /** Waits until the timeout, {@link #submit} or {@link #wake}. Consumer only. */
   public void await(long nanos) {
     waiting = Thread.currentThread();
-    if (isEmpty()) {
+    if (hasTakenSubmitted()) {
       LockSupport.parkNanos(this, nanos);
     }
     waiting = null;
@@ -97,9 +118,9 @@ public final class RecordQueue {
     LockSupport.unpark(consumer);
   }
 
-  private boolean isEmpty() {
+  private boolean hasTakenSubmitted() {
     synchronized (lock) {
-      return filling.size() == 0;
+      return submitted <= fillingFrom;
     }
   }
 }

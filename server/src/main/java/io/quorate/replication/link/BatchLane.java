@@ -35,10 +35,15 @@ public final class BatchLane implements LanePriority.Lane {
   public static final int BATCH_BYTES = 1 << 20;
 
   private static final int MAX_BATCH_MUTATIONS = 1024;
-  private static final int MAX_FILL_TURNS = 4;
+  private static final int MAX_FILL_TURNS = 16;
 
-  /** The maximum time that a write is held back. */
-  private static final long MAX_LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+  /** A batch with this many bytes is not held back: a larger one would save next to nothing. */
+  private static final int MAX_HELD_BYTES = 48 << 10;
+
+  /**
+   * The maximum time that a write is held back: several rounds of fsyncs on the other followers.
+   */
+  private static final long MAX_LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /** Sends batches. */
   public interface Sender {
@@ -76,6 +81,9 @@ public final class BatchLane implements LanePriority.Lane {
 
   /** Writes whose delay is over. Together with {@link #waiting}, bounded by the core's window. */
   private final ArrayDeque<Due> due = new ArrayDeque<>();
+
+  /** Bytes of the writes that came due without a delay since {@link #due} was last empty. */
+  private long dueBytes;
 
   /** Incremented by each {@link #reset}, so that responses to earlier batches are ignored. */
   private long generation;
@@ -134,8 +142,10 @@ public final class BatchLane implements LanePriority.Lane {
   /** Drops all unsent writes, and abandons the batches in flight. */
   void reset() {
     generation++;
+    flushScheduler.onSent(newestVersion);
     waiting.clear();
     due.clear();
+    dueBytes = 0;
     batchesInFlight = 0;
     newestVersion = 0;
     priority.putLast(this);
@@ -146,6 +156,7 @@ public final class BatchLane implements LanePriority.Lane {
     newestVersion = write.get(write.size() - 1).version();
     if (!delay.isOn()) {
       due.add(flushScheduler.dueNow(write));
+      dueBytes += flushScheduler.newestWriteBytes();
       scheduleFlush();
       return;
     }
@@ -162,6 +173,7 @@ public final class BatchLane implements LanePriority.Lane {
         !delay.isOn()
             && batchesInFlight == 0
             && due.size() > dueBefore
+            && dueBytes < BATCH_BYTES
             && fillTurns < MAX_FILL_TURNS;
     dueBefore = filling ? due.size() : 0;
     fillTurns = filling ? fillTurns + 1 : 0;
@@ -182,7 +194,7 @@ public final class BatchLane implements LanePriority.Lane {
    */
   private boolean isHeldBack() {
     Due oldest = due.peek();
-    if (oldest == null || delay.isOn() || due.size() >= MAX_BATCH_MUTATIONS) {
+    if (oldest == null || delay.isOn() || dueBytes >= MAX_HELD_BYTES) {
       return false;
     }
     long now = System.nanoTime();
@@ -227,6 +239,9 @@ public final class BatchLane implements LanePriority.Lane {
     } catch (RuntimeException | OutOfMemoryError noBuffer) {
       failed.accept(noBuffer);
     }
+    if (due.isEmpty()) {
+      dueBytes = 0;
+    }
   }
 
   private void send(ProcessIdentity target) {
@@ -247,6 +262,7 @@ public final class BatchLane implements LanePriority.Lane {
     }
     batchesInFlight++;
     latestBatchNanos = System.nanoTime();
+    flushScheduler.onSent(mutations.get(mutations.size() - 1).version());
     sender.send(body, new Batch(delayed));
   }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 public final class FlushScheduler {
 
   private final EventLoop loop;
+  private final Runnable onSent;
   private final Runnable flush = this::flush;
   private final ArrayDeque<BatchLane> ready = new ArrayDeque<>();
   private boolean scheduled;
@@ -21,7 +22,20 @@ public final class FlushScheduler {
   /** The latest write without a delay. */
   private Due latest = new Due(List.of(), 0);
 
-  public FlushScheduler(EventLoop loop) {
+  /** Its size. */
+  private long latestBytes;
+
+  /** The newest version that came due without a delay. */
+  private long dueVersion;
+
+  /** The newest version that any lane has sent or dropped. */
+  private long sentVersion;
+
+  /**
+   * @param onSent called when a write has left for its first follower
+   */
+  public FlushScheduler(EventLoop loop, Runnable onSent) {
+    this.onSent = onSent;
     this.loop = loop;
   }
 
@@ -34,8 +48,29 @@ public final class FlushScheduler {
   Due dueNow(List<Mutation> write) {
     if (latest.write() != write) {
       latest = new Due(write, System.nanoTime());
+      dueVersion = Math.max(dueVersion, write.get(write.size() - 1).version());
+      latestBytes = 0;
+      for (int i = 0; i < write.size(); i++) {
+        latestBytes += write.get(i).sizeBytes();
+      }
     }
     return latest;
+  }
+
+  long newestWriteBytes() {
+    return latestBytes;
+  }
+
+  boolean isNewestWriteUnsent() {
+    return sentVersion < dueVersion;
+  }
+
+  /** A lane has sent or dropped writes through this version. */
+  void onSent(long version) {
+    if (version > sentVersion) {
+      sentVersion = version;
+      onSent.run();
+    }
   }
 
   /** Lets the lane send after everything that comes due in this turn. */

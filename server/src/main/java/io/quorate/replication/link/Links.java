@@ -69,6 +69,10 @@ public final class Links implements Outbox {
 
   private @Nullable Node core;
   private Settings settings;
+  private Runnable onSent = () -> {};
+
+  /** Schedules the batches of the current links; null if there are none. */
+  private @Nullable FlushScheduler flushes;
 
   /**
    * @param credentials presented to other nodes
@@ -92,12 +96,26 @@ public final class Links implements Outbox {
     this.connectionsPerLink = connectionsPerLink;
     this.timeoutNanos = timeoutNanos;
     this.settings = settings;
+
     this.random = new SplittableRandom(seed);
   }
 
-  /** Sets the core that these links serve. The core may not call them before. */
-  public void serve(Node newCore) {
+  /**
+   * Sets the core that these links serve. The core may not call them before.
+   *
+   * @param onSent called when a write has left for its first follower
+   */
+  public void serve(Node newCore, Runnable onSent) {
+    this.onSent = onSent;
     core = newCore;
+  }
+
+  /** Whether a batch is filling, and no write could be confirmed sooner if the log did not wait. */
+  public boolean isBatchFilling() {
+    return flushes != null
+        && flushes.isNewestWriteUnsent()
+        && core().role() instanceof LeaderRole leading
+        && leading.leader().everyWriteNeedsAFollower();
   }
 
   private Node core() {
@@ -121,7 +139,8 @@ public final class Links implements Outbox {
     known = List.copyOf(urls);
 
     BatchEncoder encoder = new BatchEncoder(this::leader);
-    FlushScheduler turns = new FlushScheduler(loop);
+    FlushScheduler turns = new FlushScheduler(loop, onSent);
+    flushes = turns;
     LanePriority priority = new LanePriority();
     for (String text : urls) {
       HttpUrl url =
@@ -169,6 +188,7 @@ public final class Links implements Outbox {
   public void close() {
     List<FollowerLink> closed = List.copyOf(links);
     links.clear();
+    flushes = null;
     closed.forEach(link -> ids.put(link.url(), link.nodeId()));
     closed.forEach(FollowerLink::close);
   }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** What a lane measures for its batches, which the test sends. */
@@ -34,9 +35,12 @@ final class BatchLaneTest {
   private final Leader leader =
       Cores.singleNodeLeader(new TestLimits().linkTimeoutNanos(1).heartbeatNanos(1, 1).make());
   private final LanePriority priority = new LanePriority();
+  private final AtomicInteger notifications = new AtomicInteger();
+  private final FlushScheduler turns =
+      new FlushScheduler(channel.eventLoop(), notifications::incrementAndGet);
   private final BatchLane lane =
       new BatchLane(
-          new FlushScheduler(channel.eventLoop()),
+          turns,
           () -> leader,
           new BatchEncoder(() -> leader),
           new InjectedDelay(new SplittableRandom(1), new Settings.Delay(0, 0)),
@@ -121,7 +125,7 @@ final class BatchLaneTest {
   void growingBatchWaitsOnlyAFewTurns() {
     appendEachTurn(1, 40);
     runTurns(60);
-    assertThat(sizes).singleElement().satisfies(size -> assertThat(size).isBetween(3, 8));
+    assertThat(sizes).singleElement().satisfies(size -> assertThat(size).isBetween(15, 20));
   }
 
   @Test
@@ -148,7 +152,7 @@ final class BatchLaneTest {
       }
       channel.runPendingTasks();
     }
-    assertThat(System.nanoTime() - startNanos).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(2));
+    assertThat(System.nanoTime() - startNanos).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(10));
     assertThat(sizes).containsExactly(writes);
   }
 
@@ -158,5 +162,42 @@ final class BatchLaneTest {
     append(2);
     channel.runPendingTasks();
     assertThat(sizes).containsExactly(2);
+  }
+
+  @Test
+  void largeBatchIsNeverHeldBack() {
+    priority.recordUnconfirmed(3, System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+    lane.append(
+        new ProcessIdentity(1, 1),
+        List.of(new Mutation(Key.of("k"), new byte[BatchLane.BATCH_BYTES], 1, 1)));
+    lane.flush();
+
+    assertThat(sizes).containsExactly(1);
+  }
+
+  @Test
+  void logIsNotifiedWhenTheNewestWriteLeaves() {
+    BatchLane.Progress first = sendOne(1);
+    assertThat(notifications).hasValue(1);
+
+    append(2);
+    append(3);
+    runTurns(2);
+    assertThat(turns.isNewestWriteUnsent()).isTrue();
+    assertThat(notifications).hasValue(1);
+
+    first.onResponse(System.nanoTime());
+    runTurns(2);
+    assertThat(turns.isNewestWriteUnsent()).isFalse();
+    assertThat(notifications).hasValue(2);
+  }
+
+  @Test
+  void logDoesNotWaitForAWriteThatWasDropped() {
+    append(1);
+    lane.reset();
+
+    assertThat(turns.isNewestWriteUnsent()).isFalse();
+    assertThat(notifications).hasValue(1);
   }
 }
