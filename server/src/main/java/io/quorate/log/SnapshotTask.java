@@ -49,6 +49,12 @@ public final class SnapshotTask {
 
   private static final long UNKNOWN = -1;
 
+  /**
+   * The file is fsynced after this many bytes. The log's next fsync waits for whatever the disk is
+   * writing, so one fsync of a whole snapshot would stall all writes.
+   */
+  static final int FSYNC_BYTES = 4 << 20;
+
   private final Log log;
   private final Storage storage;
   private final SnapshotFile.Head head;
@@ -60,6 +66,7 @@ public final class SnapshotTask {
   private SnapshotFile.@Nullable Summary summary;
   private @Nullable Exception cause;
   private long offset;
+  private long fsyncedOffset;
 
   /** End of the log after all entries were read; {@link #UNKNOWN} before that is known. */
   private volatile long through = UNKNOWN;
@@ -135,6 +142,10 @@ public final class SnapshotTask {
     int length = bytes.remaining();
     out.write(bytes, offset);
     offset += length;
+    if (offset - fsyncedOffset >= FSYNC_BYTES) {
+      out.fsync();
+      fsyncedOffset = offset;
+    }
   }
 
   private Phase end() throws CorruptionException, IOException {

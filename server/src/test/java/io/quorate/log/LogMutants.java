@@ -154,8 +154,8 @@ final class LogMutants {
             "a snapshot is renamed before it is fsynced",
             Invariant.STARTS,
             "SnapshotTask.java",
-            "out.fsync();",
-            ""),
+            "out.fsync();\n    out.close();",
+            "out.close();"),
         Mutant.of(
             "a snapshot does not wait for the log",
             Invariant.STARTS,

@@ -10,6 +10,7 @@ import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.MemoryStorage;
 import io.quorate.log.storage.Storage;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -169,6 +170,24 @@ final class SnapshotTaskTest {
     storage.kill();
     StateModel found = start().state;
     entries.forEach(entry -> assertThat(found.toString()).contains(entry.toString()));
+  }
+
+  @Test
+  void largeSnapshotIsFsyncedWhileItIsWritten() throws Exception {
+    LogProcess process = start();
+    Mutation entry = new Mutation(Key.of("large"), filled(1), 1, 1);
+    List<Mutation> entries =
+        Collections.nCopies(2 * SnapshotTask.FSYNC_BYTES / entry.sizeBytes(), entry);
+    SnapshotTask run = process.log.beginSnapshot(process.state.stateHead(), entries.iterator());
+    storage.failFsyncs(1);
+
+    SnapshotTask.Step step = run.step();
+    while (step == SnapshotTask.Step.MORE) {
+      step = run.step();
+    }
+
+    assertThat(step).as("before its end").isEqualTo(SnapshotTask.Step.ABORTED);
+    assertThat(process.failed).isNotNull();
   }
 
   private static byte[] filled(int with) {

@@ -6,7 +6,11 @@ import java.nio.ByteBuffer;
 /** Fills parts of files with zeros. */
 public final class Zeros {
 
-  private static final int CHUNK_BYTES = 1 << 20;
+  /**
+   * Linux caches a file in units as large as the writes that created them, and each later fsync of
+   * a few bytes costs more CPU time in a large unit.
+   */
+  private static final int CHUNK_BYTES = 16 << 10;
 
   private static final ByteBuffer CHUNK = ByteBuffer.allocateDirect(CHUNK_BYTES).asReadOnlyBuffer();
 
