@@ -1,6 +1,5 @@
 package io.quorate.http.admin;
 
-import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.AsciiString;
 import io.quorate.http.exchange.Action;
@@ -37,7 +36,7 @@ public final class ReplicationAction implements Action {
                 path,
                 exchange.headers().get(NodeServices.FORMATS),
                 exchange.cluster(),
-                Unpooled.wrappedBuffer(exchange.body())),
+                exchange.retainBody()),
         reply -> toResponse(exchange, path, reply));
   }
 

@@ -1,5 +1,7 @@
 package io.quorate.http.exchange;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -55,6 +57,11 @@ public final class Exchange {
   private @Nullable RequestTarget target;
   private Routes.@Nullable Match match;
   private byte[] body = NO_BODY;
+
+  /**
+   * The body of a peer's request if it is in a pooled buffer, which is valid during dispatch only.
+   */
+  private @Nullable ByteBuf lentBody;
 
   /** Whether the client waits for 100 Continue before sending the body. */
   private boolean awaitsContinue;
@@ -227,9 +234,20 @@ public final class Exchange {
     body = content;
   }
 
+  /** Sets a body that only {@link #retainBody} returns. The caller releases it after dispatch. */
+  public void lendBody(ByteBuf content) {
+    lentBody = content;
+  }
+
+  /** Returns the body of a peer's request during dispatch. The caller must release it. */
+  public ByteBuf retainBody() {
+    return lentBody == null ? Unpooled.wrappedBuffer(body) : lentBody.retain();
+  }
+
   /** Releases the body after dispatch, because the response may take a long time. */
   public void dropBody() {
     body = NO_BODY;
+    lentBody = null;
   }
 
   /** Returns the complete body. Empty after dispatch, and for routes without a body. */

@@ -1,6 +1,8 @@
 package io.quorate.http.request;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
@@ -9,7 +11,6 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.quorate.http.exchange.BodyBudget;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Response;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,16 +20,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
 
-  /** Initial allocation for a body that is declared larger. The array grows as bytes arrive. */
+  /** Initial allocation for a body that is declared larger. The buffer grows as bytes arrive. */
   private static final int INITIAL_BYTES = 16 << 10;
 
-  private static final byte[] EMPTY = {};
+  /**
+   * A peer's body up to this size, which fits any batch of ordinary values, is kept in a pooled
+   * buffer. It is decoded at once, so a new array for each would only evict the CPU's caches.
+   */
+  private static final int MAX_POOLED_BYTES = 2 << 20;
 
   /** The request whose body is being received; null while input is ignored. */
   private @Nullable Exchange current;
 
   /** Empty if the body is discarded. */
-  private byte[] body = EMPTY;
+  private ByteBuf body = Unpooled.EMPTY_BUFFER;
 
   /** Body bytes received so far. */
   private int length;
@@ -36,14 +41,14 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
   /** The budget that {@link #reservedBytes} is charged to. */
   private @Nullable BodyBudget budget;
 
-  /** Invariant: at least the length of {@link #body}; 0 while there is no {@link #current}. */
+  /** Invariant: at least the capacity of {@link #body}; 0 while there is no {@link #current}. */
   private int reservedBytes;
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
     try {
       if (message instanceof Exchange exchange) {
-        begin(exchange);
+        begin(ctx, exchange);
       } else if (message instanceof HttpContent part) {
         onContent(ctx, part);
       } else {
@@ -59,11 +64,15 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void begin(Exchange exchange) {
+  private void begin(ChannelHandlerContext ctx, Exchange exchange) {
     drop();
     length = 0;
     budget = exchange.match().budget();
     long declared = exchange.declaredLength();
+    if (budget != null && declared != 0) {
+      boolean pooled = exchange.isPeerRequest() && declared > 0 && declared <= MAX_POOLED_BYTES;
+      body = pooled ? ctx.alloc().directBuffer(0) : Unpooled.buffer(0);
+    }
     if (declared <= 0 || grow((int) Math.min(declared, INITIAL_BYTES))) {
       current = exchange;
     } else {
@@ -98,8 +107,10 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
 
   private void fireComplete(ChannelHandlerContext ctx, Exchange exchange) {
     exchange.stopAwaiting();
-    if (budget != null) {
-      exchange.body(length == body.length ? body : Arrays.copyOf(body, length));
+    if (body.isDirect() && body.isReadable()) {
+      exchange.lendBody(body);
+    } else if (budget != null) {
+      exchange.body(ByteBufUtil.getBytes(body, 0, length, false));
     }
     ctx.fireChannelRead(exchange);
   }
@@ -116,16 +127,16 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
     if (more > limit - length) {
       return BodyLimitHandler.refusal(exchange);
     }
-    if (budget != null && length + more > body.length) {
+    if (budget != null && length + more > body.capacity()) {
       long declared = exchange.declaredLength();
       long maxBytes = declared < 0 ? limit : declared;
-      long grown = Math.max(length + more, 2L * body.length);
+      long grown = body.isDirect() ? maxBytes : Math.max(length + more, 2L * body.capacity());
       if (!grow((int) (grown > maxBytes / 2 ? maxBytes : grown))) {
         return BodyLimitHandler.overBudget(exchange);
       }
     }
-    if (budget != null) {
-      bytes.readBytes(body, length, more);
+    if (budget != null && more > 0) {
+      body.writeBytes(bytes);
     }
     length += more;
     return null;
@@ -144,13 +155,14 @@ public final class BodyAggregationHandler extends ChannelInboundHandlerAdapter {
       return false;
     }
     reservedBytes = bytes;
-    body = Arrays.copyOf(body, bytes);
+    body.capacity(bytes);
     return true;
   }
 
   private void drop() {
     current = null;
-    body = EMPTY;
+    body.release();
+    body = Unpooled.EMPTY_BUFFER;
     BodyBudget from = budget;
     if (from != null) {
       from.release(reservedBytes);

@@ -2,6 +2,7 @@ package io.quorate.http.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.core.data.Key;
@@ -144,5 +145,24 @@ final class ReceivedBodiesTest {
     Wire narrow = new Wire(leader, TestOptions.withBodies(BODY, 1));
     assertThat(narrow.put("/v1/kv/k", "v".repeat(BODY)).status()).isEqualTo(200);
     assertThat(leader.store().newest(Key.of("k"))).isNotNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"closed", "whole"})
+  void pooledBodyOfAPeerIsReleasedHoweverItEnds(String end) {
+    UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(false);
+    Wire follower = new Wire(new TestFollower(), HttpOptions.DEFAULT);
+    follower.channel.config().setAllocator(allocator);
+    String append = Wire.request("POST", "/v1/replication/append", "v".repeat(BODY));
+
+    follower.send(append.substring(0, append.length() - 1));
+    assertThat(allocator.metric().usedDirectMemory()).isGreaterThanOrEqualTo(BODY);
+    if (end.equals("closed")) {
+      follower.channel.close().syncUninterruptibly();
+    } else {
+      assertThat(follower.send("v").response().status()).isEqualTo(200);
+    }
+
+    assertThat(allocator.metric().usedDirectMemory()).isZero();
   }
 }
