@@ -62,7 +62,7 @@ LABEL io.quorate.stage=loadgen \
       org.opencontainers.image.description="Sweeps the write quorum of a Quorate cluster and proves that its replicas agree." \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.revision="${REVISION}"
-ENTRYPOINT ["/opt/quorate/for-host-user", "java", "@/opt/quorate/java.options", "-Djava.library.path=/opt/quorate/lib", "-jar", "/opt/quorate/loadgen.jar"]
+ENTRYPOINT ["/opt/quorate/for-host-user", "java", "@/opt/quorate/java.options", "-XX:+UseSerialGC", "-Djava.library.path=/opt/quorate/lib", "-jar", "/opt/quorate/loadgen.jar"]
 
 
 FROM base AS node

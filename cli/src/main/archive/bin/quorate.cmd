@@ -13,5 +13,7 @@ set "QUORATE_COMMAND=quorate"
 if "%~1"=="node" set "QUORATE_COMMAND=quorate node"
 set "QUORATE_OPTIONS=command.options"
 for %%c in (node cluster play sweep choose compare drive delays) do if "%~1"=="%%c" set "QUORATE_OPTIONS=node.options"
-"%QUORATE_JAVA%" "@%~dp0..\lib\%QUORATE_OPTIONS%" -jar "%~dp0..\lib\quorate.jar" %*
+set "QUORATE_GC=-XX:+UseSerialGC"
+if "%~1"=="node" set "QUORATE_GC="
+"%QUORATE_JAVA%" "@%~dp0..\lib\%QUORATE_OPTIONS%" %QUORATE_GC% -jar "%~dp0..\lib\quorate.jar" %*
 exit /b %ERRORLEVEL%

@@ -29,48 +29,55 @@ public final class NodeCommand {
    */
   private static final String START_OPTIONS = ".options";
 
-  /** Six nodes share a machine. */
-  private static final String HEAP = "-Xmx512m";
+  /**
+   * Six nodes share a machine, so they get a small heap and no GC threads that compete for CPUs.
+   */
+  private static final List<String> SMALL_HEAP = List.of("-XX:+UseSerialGC", "-Xmx512m");
 
   private NodeCommand() {}
 
   /** The command that runs {@code mainClass} with our own class path and Java. */
   public static List<String> of(String mainClass) {
-    return withOptions(mainClass, List.of());
+    return withHeap(mainClass, SMALL_HEAP);
   }
 
   /**
    * As {@link #of}.
    *
-   * @param lastOptions Java options that override those of every node
+   * @param heap Java options for the heap. Java selects the collector, as for a node on its own
+   *     machine
    */
-  public static List<String> withOptions(String mainClass, List<String> lastOptions) {
-    return of(mainClass, System.getProperty("java.class.path"), lastOptions);
+  public static List<String> withHeap(String mainClass, List<String> heap) {
+    return of(mainClass, System.getProperty("java.class.path"), heap);
   }
 
-  static List<String> of(String mainClass, String classPath, List<String> lastOptions) {
+  static List<String> of(String mainClass, String classPath, List<String> heap) {
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     List<String> command = new ArrayList<>();
     command.add(java.toString());
-    command.addAll(options());
+    command.addAll(options(heap));
     String startOptions = classPath + START_OPTIONS;
     if (new File(startOptions).canRead()) {
       command.add("@" + startOptions);
     }
-    command.addAll(lastOptions);
+
     command.addAll(List.of("-cp", classPath, mainClass));
     return command;
   }
 
   /** The Java options of each node when several share a machine. */
   public static List<String> options() {
+    return options(SMALL_HEAP);
+  }
+
+  private static List<String> options(List<String> heap) {
     InputStream file = NodeCommand.class.getResourceAsStream(OPTIONS);
     try (BufferedReader lines =
         new BufferedReader(
             new InputStreamReader(Objects.requireNonNull(file), StandardCharsets.UTF_8))) {
       Stream<String> common =
           lines.lines().map(String::strip).filter(line -> !line.isEmpty() && !line.startsWith("#"));
-      return Stream.concat(common, Stream.of(HEAP)).toList();
+      return Stream.concat(common, heap.stream()).toList();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

@@ -15,10 +15,17 @@ final class NodeCommandTest {
 
   @Test
   void nodesRunWithTheServersJvmOptionsAndASmallHeap() {
-    assertThat(NodeCommand.of("Node", "some.jar", List.of()))
+    assertThat(NodeCommand.of("Node"))
         .containsSubsequence("-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseSerialGC", "-Xmx512m")
         .noneMatch(option -> option.startsWith("#"))
-        .endsWith("-cp", "some.jar", "Node");
+        .endsWith("-cp", System.getProperty("java.class.path"), "Node");
+  }
+
+  @Test
+  void javaSelectsTheCollectorForAnotherHeap() {
+    assertThat(NodeCommand.withHeap("Node", List.of("-Xmx2g")))
+        .contains("-XX:+IgnoreUnrecognizedVMOptions", "-Xmx2g")
+        .doesNotContain("-XX:+UseSerialGC", "-Xmx512m");
   }
 
   @Test
