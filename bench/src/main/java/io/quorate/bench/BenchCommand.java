@@ -38,9 +38,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "bench",
     description = {
-      "Measures Quorate side by side with bare Netty, nginx, Redis, etcd and PostgreSQL on this"
+      "Measures Quorate side by side with bare Netty, nginx, Redis, Valkey, etcd and PostgreSQL on this"
           + " machine, and by itself, and compares every figure with its target. Uses wrk,"
-          + " redis-server, nginx, etcd, postgres and strace; a row whose tool is missing is"
+          + " redis-server, valkey-server, nginx, etcd, postgres and strace; a row whose tool is missing is"
           + " skipped.",
       "Sends to loopback only, and stops every process it starts. The machine should be idle.",
       "Exit status: 0 when every row was measured or skipped for a missing tool, whatever the"

@@ -7,8 +7,6 @@ import io.quorate.bench.tools.WarmUp;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.bench.tools.WrkReport;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.NodeCommand;
-import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.util.ArrayList;
@@ -166,16 +164,11 @@ final class Scaling {
   }
 
   private ScalingCurve keys() {
-    CommandContext defaults = bench.context();
-    CommandContext largeHeap =
-        new CommandContext(
-            defaults.out(),
-            defaults.terminal(),
-            defaults.stop(),
-            NodeCommand.withOptions(NodeCommand.NODE_MAIN, HEAP_OF_MANY_KEYS));
+
     Measurement measurement =
         points -> {
-          try (LocalCluster cluster = bench.cluster(FOLLOWERS_OF_MANY_KEYS, Map.of(), largeHeap)) {
+          try (LocalCluster cluster =
+              bench.withHeap(HEAP_OF_MANY_KEYS).cluster(FOLLOWERS_OF_MANY_KEYS)) {
             warm(cluster, 1);
             for (long each : KEYS) {
               bench.printProgress("filling to " + each + " keys");

@@ -18,6 +18,7 @@ import io.quorate.bench.rows.FreshRows;
 import io.quorate.bench.rows.FsyncRows;
 import io.quorate.bench.rows.HeapRow;
 import io.quorate.bench.rows.IdleRows;
+import io.quorate.bench.rows.LargeStoreRows;
 import io.quorate.bench.rows.LeaseRow;
 import io.quorate.bench.rows.LoopsRow;
 import io.quorate.bench.rows.OpenLoopRow;
@@ -25,6 +26,7 @@ import io.quorate.bench.rows.PostgresRow;
 import io.quorate.bench.rows.ReadRows;
 import io.quorate.bench.rows.RestartRows;
 import io.quorate.bench.rows.SystemCallRow;
+import io.quorate.bench.rows.ValkeyRows;
 import io.quorate.bench.rows.WriteRows;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
@@ -65,11 +67,13 @@ public final class Table {
         new LeaseRow(),
         new FailoverRows(),
         new FailoverRatioRows(),
+        new ValkeyRows(),
         new FsyncRows(),
         new EtcdRows(),
         new PostgresRow(),
         new RestartRows(),
-        new CatchUpRows());
+        new CatchUpRows(),
+        new LargeStoreRows());
   }
 
   /**

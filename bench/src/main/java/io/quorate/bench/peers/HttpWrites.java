@@ -5,12 +5,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Writes over HTTP; success is a 200 with a {@code Content-Length}. A server's responses are alike,
  * so the parser first tries the field offsets of the previous response.
  */
-final class HttpWrites implements Protocol {
+public final class HttpWrites implements Protocol {
   private static final byte[] OK = bytes("HTTP/1.1 200 ");
   private static final byte[] LENGTH = bytes("\r\ncontent-length: ");
   private static final byte[] HEAD_END = bytes("\r\n\r\n");
@@ -35,6 +36,26 @@ final class HttpWrites implements Protocol {
         Requests.forKeys(key -> request("PUT /v1/kv/" + key + "?w=" + quorum, port, value)));
   }
 
+  /** Batches and reads for a Quorate leader. */
+  public static LargeLoad.Dialect dialect(int port) {
+    return new LargeLoad.Dialect() {
+      @Override
+      public String batch(List<String> keys, String value, int quorum) {
+        String items =
+            keys.stream()
+                .map(key -> "{\"op\":\"put\",\"key\":\"" + key + "\",\"value\":\"" + value + "\"}")
+                .collect(Collectors.joining(",", "[", "]"));
+        return request(
+            "POST /v1/batch?w=" + quorum, port, "Content-Type: application/json\r\n", items);
+      }
+
+      @Override
+      public String read(String key) {
+        return request("GET /v1/kv/" + key, port, "");
+      }
+    };
+  }
+
   /** Writes of 64 bytes to the gateway of etcd, which accepts them as JSON with Base64. */
   static HttpWrites toGateway(int port) {
     return new HttpWrites(
@@ -47,12 +68,18 @@ final class HttpWrites implements Protocol {
   }
 
   private static String request(String methodAndPath, int port, String body) {
+    return request(methodAndPath, port, "", body);
+  }
+
+  private static String request(String methodAndPath, int port, String headers, String body) {
     return methodAndPath
         + " HTTP/1.1\r\nHost: "
         + LocalCluster.HOST
         + ":"
         + port
-        + "\r\nContent-Length: "
+        + "\r\n"
+        + headers
+        + "Content-Length: "
         + body.length()
         + "\r\n\r\n"
         + body;

@@ -2,6 +2,7 @@ package io.quorate.bench.peers;
 
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Ports;
+import io.quorate.bench.tools.Scratch;
 import io.quorate.bench.tools.Tool;
 import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
@@ -12,33 +13,56 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 
-/** A Redis primary and its replicas, all in memory only. */
+/** A primary and its replicas: of Redis in memory, or of Valkey with disks. */
 public final class RedisReplicas implements AutoCloseable {
   private static final Duration LINK_TIMEOUT = Duration.ofSeconds(30);
   private static final int RESPONSE_TIMEOUT_MILLIS = 2_000;
 
+  private final Tool tool;
   private final Servers servers;
   private final int port;
 
-  private RedisReplicas(Servers servers, int port) {
+  private RedisReplicas(Tool tool, Servers servers, int port) {
+    this.tool = tool;
     this.servers = servers;
     this.port = port;
   }
 
-  /** Starts the servers and waits until every replica is connected. */
+  /** Starts Redis, and waits until every replica is connected. */
   public static RedisReplicas start(Bench bench, int replicas) throws CommandException {
+    return start(bench, Tool.REDIS, replicas, bench.scratch(), List.of("--appendonly", "no"));
+  }
+
+  /**
+   * Starts Valkey likewise. Each server fsyncs every write to its own directory below {@code data}.
+   */
+  public static RedisReplicas startValkey(Bench bench, int replicas, Path data)
+      throws CommandException {
+    return start(
+        bench,
+        Tool.VALKEY,
+        replicas,
+        data,
+        List.of("--appendonly", "yes", "--appendfsync", "always"));
+  }
+
+  private static RedisReplicas start(
+      Bench bench, Tool tool, int replicas, Path data, List<String> durability)
+      throws CommandException {
     List<Integer> ports = Ports.free(replicas + 1);
-    RedisReplicas started = new RedisReplicas(new Servers(), ports.get(0));
+    RedisReplicas started = new RedisReplicas(tool, new Servers(), ports.get(0));
     try {
       for (int at = 0; at <= replicas; at++) {
-        NodeProcess server =
-            started.servers.add(bench.server("redis-" + at, command(bench, ports, at)));
+        List<String> command = command(tool, Scratch.below(data).directory(), ports, at);
+        command.addAll(durability);
+        NodeProcess server = started.servers.add(bench.server(tool.command() + "-" + at, command));
         bench.awaitAccepting(server, ports.get(at));
       }
       started.awaitLinked(bench, replicas);
@@ -49,23 +73,21 @@ public final class RedisReplicas implements AutoCloseable {
     }
   }
 
-  private static List<String> command(Bench bench, List<Integer> ports, int at) {
+  private static List<String> command(Tool tool, Path directory, List<Integer> ports, int at) {
     List<String> command =
         new ArrayList<>(
             List.of(
-                Objects.requireNonNull(Tool.REDIS.find()).toString(),
+                Objects.requireNonNull(tool.find()).toString(),
                 "--port",
                 ports.get(at).toString(),
                 "--bind",
                 LocalCluster.HOST,
                 "--save",
                 "",
-                "--appendonly",
-                "no",
                 "--repl-diskless-sync-delay",
                 "0",
                 "--dir",
-                bench.scratch().toString()));
+                directory.toString()));
     if (at > 0) {
       command.addAll(List.of("--replicaof", LocalCluster.HOST, ports.get(0).toString()));
     }
@@ -78,7 +100,7 @@ public final class RedisReplicas implements AutoCloseable {
     while (!(":" + replicas).equals(secondReply("SET key-0000 x", "WAIT " + replicas + " 500"))) {
       if (System.nanoTime() > deadlineNanos) {
         throw CommandException.failed(
-            "redis-server: not all replicas linked within " + LINK_TIMEOUT.toSeconds() + " s");
+            tool.command() + ": not all replicas linked within " + LINK_TIMEOUT.toSeconds() + " s");
       }
       bench.pause(Duration.ofMillis(100));
     }
@@ -95,7 +117,7 @@ public final class RedisReplicas implements AutoCloseable {
       replies.readLine();
       return String.valueOf(replies.readLine());
     } catch (IOException failed) {
-      throw CommandException.failed("redis-server: " + failed.getMessage());
+      throw CommandException.failed(tool.command() + ": " + failed.getMessage());
     }
   }
 
@@ -103,7 +125,7 @@ public final class RedisReplicas implements AutoCloseable {
   public ReplicatedStore store() {
     List<NodeProcess> primaryLast = new ArrayList<>(servers.running());
     Collections.rotate(primaryLast, -1);
-    return new ReplicatedStore("redis-server", port, primaryLast, RedisSets::new);
+    return new ReplicatedStore(tool.command(), port, primaryLast, RedisSets::new);
   }
 
   @Override

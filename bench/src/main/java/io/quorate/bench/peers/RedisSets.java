@@ -3,6 +3,8 @@ package io.quorate.bench.peers;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code SET} and {@code WAIT} in one write; success is {@code +OK} and the number of replicas that
@@ -11,6 +13,22 @@ import java.util.List;
 public final class RedisSets implements Protocol {
   private static final int WAIT_LIMIT_MILLIS = 5_000;
   private static final byte[] OK = "+OK\r\n:".getBytes(StandardCharsets.US_ASCII);
+
+  /** {@code MSET} and {@code WAIT}, to which the response is the same. */
+  public static final LargeLoad.Dialect DIALECT =
+      new LargeLoad.Dialect() {
+        @Override
+        public String batch(List<String> keys, String value, int quorum) {
+          Stream<String> pairs = keys.stream().flatMap(key -> Stream.of(key, value));
+          return command(Stream.concat(Stream.of("MSET"), pairs).toArray(String[]::new))
+              + waitFor(quorum);
+        }
+
+        @Override
+        public @Nullable String read(String key) {
+          return null;
+        }
+      };
 
   private final List<ByteBuffer> requests;
   private final int replicas;
@@ -21,8 +39,12 @@ public final class RedisSets implements Protocol {
   public RedisSets(int replicas, int valueBytes) {
     this.replicas = replicas;
     String value = "x".repeat(valueBytes);
-    String wait = command("WAIT", Integer.toString(replicas), Integer.toString(WAIT_LIMIT_MILLIS));
-    requests = Requests.forKeys(key -> command("SET", key, value) + wait);
+
+    requests = Requests.forKeys(key -> command("SET", key, value) + waitFor(replicas));
+  }
+
+  private static String waitFor(int replicas) {
+    return command("WAIT", Integer.toString(replicas), Integer.toString(WAIT_LIMIT_MILLIS));
   }
 
   private static String command(String... arguments) {

@@ -9,6 +9,8 @@ import io.quorate.loadgen.cluster.NodeProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A leader with followers that {@link ClosedLoopClient} can write to, in any protocol.
@@ -29,8 +31,9 @@ public record ReplicatedStore(String name, int port, List<NodeProcess> processes
    *
    * @param micros CPU time of each process per confirmed write; empty if the system does not report
    *     it
+   * @param latencies in nanoseconds; null if the client does not measure them
    */
-  public record Turn(double perSecond, List<Double> micros) {}
+  public record Turn(double perSecond, List<Double> micros, @Nullable Histogram latencies) {}
 
   /** A Quorate cluster. */
   public static ReplicatedStore of(LocalCluster cluster) {
@@ -53,12 +56,32 @@ public record ReplicatedStore(String name, int port, List<NodeProcess> processes
     List<Double> before = cpuSeconds();
     ClosedLoopClient.Load load =
         ClosedLoopClient.run(bench, name, port, protocol, Wrk.CONNECTIONS, length);
+    return new Turn(load.perSecond(), microsSince(before, load.responses()), null);
+  }
+
+  /** As {@link #puts}, from a {@link ThreadedClient}. */
+  public Turn putsFromThreads(
+      Bench bench, int quorum, int valueBytes, int connections, Duration length)
+      throws CommandException {
+    List<Protocol> protocols = new ArrayList<>();
+    for (int each = 0; each < connections; each++) {
+      protocols.add(writes.of(quorum, valueBytes));
+    }
+    List<Double> before = cpuSeconds();
+    long startNanos = System.nanoTime();
+    Histogram latencies = ThreadedClient.run(bench, name, port, protocols, length);
+    double seconds = (System.nanoTime() - startNanos) / 1e9;
+    long responses = latencies.getTotalCount();
+    return new Turn(responses / seconds, microsSince(before, responses), latencies);
+  }
+
+  private List<Double> microsSince(List<Double> before, long responses) throws CommandException {
     List<Double> after = cpuSeconds();
     List<Double> micros = new ArrayList<>();
     for (int each = 0; each < after.size(); each++) {
-      micros.add((after.get(each) - before.get(each)) * MICROS_PER_SECOND / load.responses());
+      micros.add((after.get(each) - before.get(each)) * MICROS_PER_SECOND / responses);
     }
-    return new Turn(load.perSecond(), micros);
+    return micros;
   }
 
   private List<Double> cpuSeconds() throws CommandException {

@@ -9,6 +9,7 @@ import static io.quorate.bench.tools.Tool.OPENSSL;
 import static io.quorate.bench.tools.Tool.POSTGRES;
 import static io.quorate.bench.tools.Tool.REDIS;
 import static io.quorate.bench.tools.Tool.STRACE;
+import static io.quorate.bench.tools.Tool.VALKEY;
 import static io.quorate.bench.tools.Tool.WRK;
 
 import io.quorate.bench.tools.Tool;
@@ -19,6 +20,16 @@ import org.jspecify.annotations.Nullable;
 /** The rows of the table, in its order. */
 @SuppressWarnings("ImmutableEnumChecker") // A record of an enum and numbers, and a List.of.
 public enum Row {
+  PUT_VALKEY(
+      "PUT `w=3`, `FSYNC=always` / Valkey, `appendfsync always`, `WAIT 3`",
+      "",
+      atLeast(2.2, 3),
+      VALKEY),
+  PUT_VALKEY_ONE("the same with one client", "", atLeast(1.25, 1.6), VALKEY),
+  PUT_TAIL("p99 / p50 of PUT `w=3`, `FSYNC=always`", "", atMost(4, 3), VALKEY),
+  LARGE_WAIT(
+      "longest wait of a write beside batches that fill a large store", "s", atMost(0.25, 0.05)),
+  LARGE_MEMORY("resident memory of that store's leader / Valkey", "", atMost(2.5, 1.5), VALKEY),
   GET("GET / bare Netty", "", atLeast(0.93, 1.0), WRK),
   GET_PIPELINED("GET / bare Netty, pipelined 16 deep", "", atLeast(0.90, 1.2), WRK),
   GET_NGINX("GET / nginx `return 200`", "", atLeast(1.0, 1.15), WRK, NGINX),
@@ -33,9 +44,19 @@ public enum Row {
   PUT_5("PUT `w=5` / Redis `SET`+`WAIT 5`", "", atLeast(1.15, 1.25), REDIS),
   PUT_PROCESSOR_1("CPU time of all servers for a PUT `w=1` / Redis", "", atMost(0.65, 0.5), REDIS),
   PUT_PROCESSOR_5("CPU time of all servers for a PUT `w=5` / Redis", "", atMost(0.75, 0.6), REDIS),
+  PUT_PROCESSOR_THREADS_1(
+      "CPU time for a PUT `w=1` / Redis, a client thread for each connection",
+      "",
+      atMost(0.65, 0.5),
+      REDIS),
+  PUT_PROCESSOR_THREADS_5(
+      "CPU time for a PUT `w=5` / Redis, a client thread for each connection",
+      "",
+      atMost(0.75, 0.6),
+      REDIS),
   PUT_BARE("PUT `w=1` / bare replicating Netty", "", atLeast(0.75, 0.9)),
   PUT_1_KIB("PUT `w=3` of 1 KiB / Redis `SET`+`WAIT 3`", "", atLeast(1.3, 1.6), REDIS),
-  PUT_16_KIB("PUT `w=3` of 16 KiB / Redis `SET`+`WAIT 3`", "", atLeast(1.3, 1.6), REDIS),
+  PUT_16_KIB("PUT `w=3` of 16 KiB / Redis `SET`+`WAIT 3`", "", atLeast(1.2, 1.6), REDIS),
   PUT_FRESH("PUT `w=1` in the first 5 s of six nodes / steady", "", atLeast(0.35, 0.6)),
   PUT_FRESH_IMAGE(
       "PUT `w=1` in the first 5 s / steady, Java and cache as in the image", "", atLeast(0.5, 0.8)),

@@ -2,6 +2,7 @@ package io.quorate.bench.results;
 
 import io.quorate.bench.tools.Samples;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -38,9 +39,22 @@ public final class Series {
             .toList());
   }
 
-  /** The medians of both, as in {@code 98,100 / 102,300 requests/s}. */
-  public String formatMedians(Series other, String unit) {
-    return String.format(
-        Locale.ROOT, "%,.0f / %,.0f %s", samples().median(), other.samples().median(), unit);
+  /** The round with the median ratio, or the lower of the two in the middle. */
+  public int medianRound(Series other) {
+    return IntStream.range(0, values.size())
+        .boxed()
+        .sorted(Comparator.comparingDouble(round -> get(round) / other.get(round)))
+        .toList()
+        .get((values.size() - 1) / 2);
+  }
+
+  public double get(int round) {
+    return values.get(round);
+  }
+
+  /** The operands of the median ratio, as in {@code 98,100 / 102,300 requests/s}. */
+  public String formatMedianRound(Series other, String unit) {
+    int round = medianRound(other);
+    return String.format(Locale.ROOT, "%,.0f / %,.0f %s", get(round), other.get(round), unit);
   }
 }

@@ -150,12 +150,12 @@ public final class AccessRows implements Experiment {
     if (wanted.contains(Row.GET_TLS)) {
       results.add(
           Result.measured(
-              Row.GET_TLS, gets.dividedBy(plainGets), gets.formatMedians(plainGets, UNIT)));
+              Row.GET_TLS, gets.dividedBy(plainGets), gets.formatMedianRound(plainGets, UNIT)));
     }
     if (wanted.contains(Row.PUT_TLS)) {
       results.add(
           Result.measured(
-              Row.PUT_TLS, puts.dividedBy(plainPuts), puts.formatMedians(plainPuts, UNIT)));
+              Row.PUT_TLS, puts.dividedBy(plainPuts), puts.formatMedianRound(plainPuts, UNIT)));
     }
     if (wanted.contains(Row.HANDSHAKES)) {
       String measured = "a GET on each connection, wrk on the same machine";
@@ -214,6 +214,6 @@ public final class AccessRows implements Experiment {
     return Result.measured(
         Row.GET_TOKEN,
         withToken.dividedBy(withoutToken),
-        withToken.formatMedians(withoutToken, UNIT));
+        withToken.formatMedianRound(withoutToken, UNIT));
   }
 }

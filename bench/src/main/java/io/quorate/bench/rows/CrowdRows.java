@@ -20,6 +20,9 @@ import java.util.Set;
 public final class CrowdRows implements Experiment {
   private static final double MICROS_PER_MILLI = 1e3;
 
+  /** Not measured after a crowd has connected or disconnected. */
+  private static final Duration SETTLING = Duration.ofSeconds(1);
+
   private final Series getsAlone = new Series();
   private final Series putsAlone = new Series();
   private final Series getsBeside = new Series();
@@ -36,12 +39,18 @@ public final class CrowdRows implements Experiment {
     try (LocalCluster cluster = bench.cluster(Bench.FOLLOWERS)) {
       NodeUrl leader = cluster.leader();
       puts(bench, leader, plan.warmup(), new Series());
-      gets(bench, leader, plan.turn(), new Series());
+      // The first crowd runs new code, and compiling that would disturb the first round.
+      try (Crowd crowd = Crowd.open(leader.port())) {
+        warm(bench, leader, plan.turn());
+        crowd.check();
+      }
       for (int round = 1; round <= plan.rounds(); round++) {
         bench.printProgress("beside a crowd and without, round " + round + " of " + plan.rounds());
+        warm(bench, leader, SETTLING);
         gets(bench, leader, plan.turn(), getsAlone);
         puts(bench, leader, plan.turn(), putsAlone);
         try (Crowd crowd = Crowd.open(leader.port())) {
+          warm(bench, leader, SETTLING);
           gets(bench, leader, plan.turn(), getsBeside);
           puts(bench, leader, plan.turn(), putsBeside);
           crowd.check();
@@ -50,6 +59,11 @@ public final class CrowdRows implements Experiment {
     }
     report(Row.GET_CROWD, getsBeside, getsAlone, wanted, results);
     report(Row.PUT_CROWD, putsBeside, putsAlone, wanted, results);
+  }
+
+  private static void warm(Bench bench, NodeUrl leader, Duration each) throws CommandException {
+    puts(bench, leader, each, new Series());
+    gets(bench, leader, each, new Series());
   }
 
   private static void gets(Bench bench, NodeUrl leader, Duration turn, Series p99)
@@ -78,12 +92,13 @@ public final class CrowdRows implements Experiment {
   private static void report(
       Row row, Series beside, Series alone, Set<Row> wanted, Results results) {
     if (wanted.contains(row)) {
+      int round = beside.medianRound(alone);
       String measured =
           String.format(
               Locale.ROOT,
               "%.2f / %.2f ms; %,d idle connections, %,d that send a byte of a head a second",
-              beside.samples().median(),
-              alone.samples().median(),
+              beside.get(round),
+              alone.get(round),
               Crowd.IDLE,
               Crowd.SLOW);
       results.add(Result.measured(row, beside.dividedBy(alone), measured));

@@ -40,7 +40,7 @@ public final class DelayedPutRow implements Experiment {
     }
     results.add(
         Result.measured(
-            Row.PUT_LAG, with.dividedBy(without), with.formatMedians(without, "writes/s")));
+            Row.PUT_LAG, with.dividedBy(without), with.formatMedianRound(without, "writes/s")));
   }
 
   private static double puts(Bench bench, NodeUrl leader, DelayRange delay, Duration length)

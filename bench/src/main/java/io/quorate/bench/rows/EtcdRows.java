@@ -91,7 +91,7 @@ public final class EtcdRows implements Experiment {
         String.format(
             Locale.ROOT,
             "%s, %s; etcd by gRPC, and %,.0f through its HTTP gateway",
-            puts.formatMedians(grpc, "writes/s"),
+            puts.formatMedianRound(grpc, "writes/s"),
             storage,
             gateway.samples().median());
     return Result.measured(row, puts.dividedBy(grpc), measured);

@@ -64,9 +64,9 @@ public final class FailoverRatioRows implements Experiment {
     String measured =
         String.format(
             Locale.ROOT,
-            "%.2f / %.2f s until the next confirmed write, medians of %d; disks, default settings",
-            ours.samples().median(),
-            etcd.samples().median(),
+            "%.2f / %.2f s until the next confirmed write, in the median of %d rounds; disks, default settings",
+            ours.get(ours.medianRound(etcd)),
+            etcd.get(ours.medianRound(etcd)),
             ours.samples().values().size());
     return Result.measured(row, ours.dividedBy(etcd), measured);
   }

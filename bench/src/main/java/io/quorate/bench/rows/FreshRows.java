@@ -72,7 +72,8 @@ public final class FreshRows implements Experiment {
         steady.add(perSecond(bench, warm, bench.plan().turn()));
       }
     }
-    return Result.measured(row, first.dividedBy(steady), first.formatMedians(steady, "writes/s"));
+    return Result.measured(
+        row, first.dividedBy(steady), first.formatMedianRound(steady, "writes/s"));
   }
 
   private static double perSecond(Bench bench, LocalCluster cluster, Duration length)

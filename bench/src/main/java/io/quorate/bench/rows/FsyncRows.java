@@ -123,7 +123,7 @@ public final class FsyncRows implements Experiment {
             String.format(
                 Locale.ROOT,
                 "%s, p99 %s, %s",
-                always.rates().formatMedians(other.rates(), "writes/s"),
+                always.rates().formatMedianRound(other.rates(), "writes/s"),
                 millisBeside(always.p99Millis(), other.p99Millis()),
                 disk);
         results.add(Result.measured(row, always.rates().dividedBy(other.rates()), measured));

@@ -43,6 +43,6 @@ public final class LeaseRow implements Experiment {
     }
     results.add(
         Result.measured(
-            Row.GET_LEASE, with.dividedBy(without), with.formatMedians(without, "requests/s")));
+            Row.GET_LEASE, with.dividedBy(without), with.formatMedianRound(without, "requests/s")));
   }
 }

@@ -48,7 +48,8 @@ public final class LoopsRow implements Experiment {
       }
     }
     results.add(
-        Result.measured(Row.GET_LOOPS, two.dividedBy(one), two.formatMedians(one, "requests/s")));
+        Result.measured(
+            Row.GET_LOOPS, two.dividedBy(one), two.formatMedianRound(one, "requests/s")));
   }
 
   private static NodeProcess start(Bench bench, String loops) throws CommandException {

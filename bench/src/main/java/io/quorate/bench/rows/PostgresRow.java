@@ -83,7 +83,7 @@ public final class PostgresRow implements Experiment {
       theirs.add(servers.perSecond(script, Wrk.CONNECTIONS, bench.plan().turn()));
     }
     String measured =
-        ours.formatMedians(theirs, "writes/s")
+        ours.formatMedianRound(theirs, "writes/s")
             + "; 10,000 keys each; PostgreSQL by pgbench, an upsert a transaction, its log fsynced on "
             + RealDisk.kind(bench.disk());
     return Result.measured(Row.PUT_POSTGRES, ours.dividedBy(theirs), measured);

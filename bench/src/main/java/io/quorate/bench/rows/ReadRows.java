@@ -90,18 +90,20 @@ public final class ReadRows implements Experiment {
 
   private void report(Set<Row> wanted, Results results) {
     if (wanted.contains(Row.GET)) {
-      results.add(Result.measured(Row.GET, node.dividedBy(bare), node.formatMedians(bare, UNIT)));
+      results.add(
+          Result.measured(Row.GET, node.dividedBy(bare), node.formatMedianRound(bare, UNIT)));
     }
     if (wanted.contains(Row.GET_PIPELINED)) {
       results.add(
           Result.measured(
               Row.GET_PIPELINED,
               nodePipelined.dividedBy(barePipelined),
-              nodePipelined.formatMedians(barePipelined, UNIT)));
+              nodePipelined.formatMedianRound(barePipelined, UNIT)));
     }
     if (wanted.contains(Row.GET_NGINX)) {
       results.add(
-          Result.measured(Row.GET_NGINX, node.dividedBy(nginx), node.formatMedians(nginx, UNIT)));
+          Result.measured(
+              Row.GET_NGINX, node.dividedBy(nginx), node.formatMedianRound(nginx, UNIT)));
     }
   }
 }

@@ -30,22 +30,50 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WriteRows implements Experiment {
   private static final int BYTES = 64;
-  private static final Set<Row> CPU_ROWS = EnumSet.of(Row.PUT_PROCESSOR_1, Row.PUT_PROCESSOR_5);
+  private static final Set<Row> CPU_ROWS =
+      EnumSet.of(
+          Row.PUT_PROCESSOR_1,
+          Row.PUT_PROCESSOR_5,
+          Row.PUT_PROCESSOR_THREADS_1,
+          Row.PUT_PROCESSOR_THREADS_5);
 
-  /** What the client writes. */
-  private record Load(int quorum, int valueBytes) {}
+  /** What the client writes, and whether it has a thread for each connection. */
+  private record Load(int quorum, int valueBytes, boolean threads) {
+    Load(int quorum, int valueBytes) {
+      this(quorum, valueBytes, false);
+    }
+
+    ReplicatedStore.Turn run(Bench bench, ReplicatedStore store, Duration length)
+        throws CommandException {
+      return threads
+          ? store.putsFromThreads(bench, quorum, valueBytes, Wrk.CONNECTIONS, length)
+          : store.puts(bench, quorum, valueBytes, length);
+    }
+  }
 
   private static final Map<Row, Load> LOADS =
       new EnumMap<>(
           Map.of(
-              Row.PUT_1, new Load(1, BYTES),
-              Row.PUT_3, new Load(3, BYTES),
-              Row.PUT_5, new Load(5, BYTES),
-              Row.PUT_PROCESSOR_1, new Load(1, BYTES),
-              Row.PUT_PROCESSOR_5, new Load(5, BYTES),
-              Row.PUT_BARE, new Load(1, BYTES),
-              Row.PUT_1_KIB, new Load(3, 1 << 10),
-              Row.PUT_16_KIB, new Load(3, 16 << 10)));
+              Row.PUT_1,
+              new Load(1, BYTES),
+              Row.PUT_3,
+              new Load(3, BYTES),
+              Row.PUT_5,
+              new Load(5, BYTES),
+              Row.PUT_PROCESSOR_1,
+              new Load(1, BYTES),
+              Row.PUT_PROCESSOR_5,
+              new Load(5, BYTES),
+              Row.PUT_PROCESSOR_THREADS_1,
+              new Load(1, BYTES, true),
+              Row.PUT_PROCESSOR_THREADS_5,
+              new Load(5, BYTES, true),
+              Row.PUT_BARE,
+              new Load(1, BYTES),
+              Row.PUT_1_KIB,
+              new Load(3, 1 << 10),
+              Row.PUT_16_KIB,
+              new Load(3, 16 << 10)));
 
   /** The turns of each store under each load that a wanted row needs, in the order of the rows. */
   private final Map<Load, Map<ReplicatedStore, WriteTurns>> turns = new LinkedHashMap<>();
@@ -121,7 +149,7 @@ public final class WriteRows implements Experiment {
       others.forEach((row, other) -> report(row, ours, other, results));
     }
     if (wanted.contains(Row.PUT_GET)) {
-      String measured = puts.formatMedians(gets, "requests/s") + ", both of wrk";
+      String measured = puts.formatMedianRound(gets, "requests/s") + ", both of wrk";
       results.add(Result.measured(Row.PUT_GET, puts.dividedBy(gets), measured));
     }
   }
@@ -150,7 +178,7 @@ public final class WriteRows implements Experiment {
     double sum = 0;
     for (Load load : loads) {
       Duration share = length.dividedBy(loads.size());
-      sum += store.puts(bench, load.quorum(), load.valueBytes(), share).perSecond();
+      sum += load.run(bench, store, share).perSecond();
     }
     return sum;
   }
@@ -175,9 +203,7 @@ public final class WriteRows implements Experiment {
       Load load = ofLoad.getKey();
       for (var ofStore : ofLoad.getValue().entrySet()) {
         ReplicatedStore store = ofStore.getKey();
-        ofStore
-            .getValue()
-            .add(store.puts(bench, load.quorum(), load.valueBytes(), bench.plan().turn()));
+        ofStore.getValue().add(load.run(bench, store, bench.plan().turn()));
       }
     }
   }
@@ -186,15 +212,16 @@ public final class WriteRows implements Experiment {
     Map<ReplicatedStore, WriteTurns> ofLoad = Objects.requireNonNull(turns.get(LOADS.get(row)));
     WriteTurns here = Objects.requireNonNull(ofLoad.get(ours));
     WriteTurns there = Objects.requireNonNull(ofLoad.get(other));
+    int round = here.micros().medianRound(there.micros());
     results.add(
         CPU_ROWS.contains(row)
             ? Result.measured(
                 row,
                 here.micros().dividedBy(there.micros()),
-                here.formatMicros() + " / " + there.formatMicros() + " for each write")
+                here.formatMicros(round) + " / " + there.formatMicros(round) + " for each write")
             : Result.measured(
                 row,
                 here.perSecond().dividedBy(there.perSecond()),
-                here.perSecond().formatMedians(there.perSecond(), "writes/s")));
+                here.perSecond().formatMedianRound(there.perSecond(), "writes/s")));
   }
 }

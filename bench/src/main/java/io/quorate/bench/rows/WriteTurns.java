@@ -5,7 +5,7 @@ import io.quorate.bench.results.Series;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import org.HdrHistogram.Histogram;
 
 /** The turns of one store under one kind of load. */
 final class WriteTurns {
@@ -17,7 +17,15 @@ final class WriteTurns {
   /** CPU time of each process per write; the leader is last. */
   private final List<Series> microsOfEach = new ArrayList<>();
 
+  private final Series p50Micros = new Series();
+  private final Series p99Micros = new Series();
+
   void add(ReplicatedStore.Turn turn) {
+    Histogram latencies = turn.latencies();
+    if (latencies != null) {
+      p50Micros.add(latencies.getValueAtPercentile(50) / 1e3);
+      p99Micros.add(latencies.getValueAtPercentile(99) / 1e3);
+    }
     perSecond.add(turn.perSecond());
     micros.add(turn.micros().stream().mapToDouble(Double::doubleValue).sum());
     for (int each = 0; each < turn.micros().size(); each++) {
@@ -32,23 +40,31 @@ final class WriteTurns {
     return perSecond;
   }
 
+  Series p50Micros() {
+    return p50Micros;
+  }
+
+  Series p99Micros() {
+    return p99Micros;
+  }
+
   Series micros() {
     return micros;
   }
 
-  /** As in {@code 9.1 µs (leader 5.1, followers 1.1 2.0 0.9)}. */
-  String formatMicros() {
-    List<String> each = microsOfEach.stream().map(WriteTurns::median).toList();
+  /** The CPU time in one round, as in {@code 9.1 µs (leader 5.1, followers 1.1 2.0 0.9)}. */
+  String formatMicros(int round) {
+    List<String> each = microsOfEach.stream().map(process -> format(process, round)).toList();
     int leader = each.size() - 1;
     return String.format(
         Locale.ROOT,
         "%s µs (leader %s, followers %s)",
-        median(micros),
+        format(micros, round),
         each.get(leader),
-        each.subList(0, leader).stream().collect(Collectors.joining(" ")));
+        String.join(" ", each.subList(0, leader)));
   }
 
-  private static String median(Series rates) {
-    return String.format(Locale.ROOT, "%.1f", rates.samples().median());
+  private static String format(Series micros, int round) {
+    return String.format(Locale.ROOT, "%.1f", micros.get(round));
   }
 }

@@ -36,6 +36,17 @@ public record Bench(Plan plan, HttpClient client, CommandContext context, Path s
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration READY_POLL = Duration.ofMillis(5);
 
+  /** The same bench, whose nodes get these Java options for their heap. */
+  public Bench withHeap(List<String> options) {
+    List<String> command = NodeCommand.withHeap(NodeCommand.NODE_MAIN, options);
+    return new Bench(
+        plan,
+        client,
+        new CommandContext(context.out(), context.terminal(), context.stop(), command),
+        scratch,
+        disk);
+  }
+
   /** A leader with this many followers and no injected delay, which stops when it is closed. */
   public LocalCluster cluster(int followers) throws CommandException {
     return cluster(followers, Map.of(), context);

@@ -34,7 +34,14 @@ public final class ProcFile {
     List<ProcessHandle> descendants =
         ProcessHandle.of(pid).stream().flatMap(ProcessHandle::descendants).toList();
     for (ProcessHandle each : descendants) {
-      sum += cpuSeconds(each.pid());
+      try {
+        sum += cpuSeconds(each.pid());
+      } catch (CommandException unreadable) {
+        // Valkey forks a short-lived process to rewrite its log.
+        if (each.isAlive()) {
+          throw unreadable;
+        }
+      }
     }
     return sum;
   }
@@ -58,6 +65,19 @@ public final class ProcFile {
   /** Resident memory of the process, megabytes (10^6 bytes). */
   public static double residentMegabytes(long pid) throws CommandException {
     return residentMegabytes(read(pid, "status"));
+  }
+
+  /**
+   * Resident memory of the process or of its largest child, such as a server under a {@link
+   * ProcessGuard}.
+   */
+  public static double residentMegabytesOfLargest(long pid) throws CommandException {
+    double largest = residentMegabytes(pid);
+    for (ProcessHandle child :
+        ProcessHandle.of(pid).stream().flatMap(ProcessHandle::children).toList()) {
+      largest = Math.max(largest, residentMegabytes(child.pid()));
+    }
+    return largest;
   }
 
   /** From the content of {@code /proc/pid/status}. */

@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 public enum Tool {
   WRK("wrk", "apt-get install wrk, or brew install wrk", "-v"),
   REDIS("redis-server", "apt-get install redis-server, or brew install redis", "--version"),
+  VALKEY(
+      "valkey-server",
+      "micromamba install -c conda-forge valkey-server, or brew install valkey",
+      "--version"),
   NGINX("nginx", "apt-get install nginx, or brew install nginx", "-v"),
   ETCD("etcd", "apt-get install etcd-server, or brew install etcd", "--version"),
   POSTGRES("postgres", "apt-get install postgresql, or brew install postgresql", "--version"),

@@ -90,7 +90,7 @@ final class ClosedLoopClientTest {
   }
 
   /** Responds to this many requests of 100,000 bytes and their WAIT, then closes the connection. */
-  private static ServerSocket stubServer(String response, int requests) throws IOException {
+  static ServerSocket stubServer(String response, int requests) throws IOException {
     int requestBytes = new RedisSets(1, 100_000).requests().get(0).remaining();
     ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     Thread thread =

@@ -35,7 +35,15 @@ final class SamplesTest {
     Series ours = rates(100, 40, 300);
     Series theirs = rates(50, 20, 100);
     assertThat(ours.dividedBy(theirs).values()).containsExactly(2.0, 2.0, 3.0);
-    assertThat(ours.formatMedians(theirs, "writes/s")).isEqualTo("100 / 50 writes/s");
+    assertThat(ours.formatMedianRound(theirs, "writes/s")).isEqualTo("40 / 20 writes/s");
+  }
+
+  @Test
+  void operandsAreThoseOfTheMedianRatio() {
+    Series ours = rates(50, 90, 60);
+    Series theirs = rates(100, 60, 40);
+    assertThat(ours.dividedBy(theirs).median()).isEqualTo(1.5);
+    assertThat(ours.formatMedianRound(theirs, "writes/s")).isEqualTo("90 / 60 writes/s");
   }
 
   @Test
