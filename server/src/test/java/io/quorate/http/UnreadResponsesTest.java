@@ -134,6 +134,45 @@ final class UnreadResponsesTest {
     }
   }
 
+  @Test
+  void unreadPageCountsItsCopiesOfTheValues() {
+    for (int key = 0; key < 500; key++) {
+      assertThat(writer.put("/v1/kv/k" + key, "v".repeat(2_000)).status()).isEqualTo(200);
+    }
+    HttpOptions options = options(60_000, 800_000);
+    HttpChannelInitializer pipeline =
+        new HttpChannelInitializer(
+            HttpServer.routes(leader, options),
+            options,
+            new DefaultChannelGroup(GlobalEventExecutor.INSTANCE),
+            () -> false);
+    Throttled lazy = new Throttled(pipeline);
+
+    lazy.writeInbound(
+        Unpooled.copiedBuffer(
+            Wire.request("GET", "/v1/kv?values=true&limit=500", ""), StandardCharsets.US_ASCII));
+    assertThat(statusLine(pipeline)).contains(" 503 ");
+
+    for (int turn = 0; turn < 1_000; turn++) {
+      lazy.allowBytes(Long.MAX_VALUE);
+      lazy.runPendingTasks();
+    }
+    assertThat(lazy.isOpen()).isTrue();
+    assertThat(statusLine(pipeline)).contains(" 404 ");
+  }
+
+  private static String statusLine(HttpChannelInitializer pipeline) {
+    EmbeddedChannel other = new EmbeddedChannel(pipeline);
+    other.writeInbound(
+        Unpooled.copiedBuffer(
+            Wire.request("HEAD", "/v1/kv/absent", ""), StandardCharsets.US_ASCII));
+    ByteBuf response = other.readOutbound();
+    String line = response.toString(StandardCharsets.US_ASCII).lines().findFirst().orElseThrow();
+    response.release();
+    other.finishAndReleaseAll();
+    return line;
+  }
+
   private static int status(Socket socket, String path) throws IOException {
     Loopback.send(socket, Wire.request("HEAD", path, ""));
     StringBuilder head = new StringBuilder();

@@ -6,12 +6,12 @@ import io.quorate.core.data.Receipt;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.store.Entry;
+import io.quorate.core.store.KeySet;
 import io.quorate.core.store.Store;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -60,7 +60,7 @@ public final class SnapshotInstall {
    * For a full snapshot: the stored keys that it covers and has not sent yet. Those that remain are
    * dropped at the end, or evicted earlier if the store is full.
    */
-  private final Set<Key> unseen = new LinkedHashSet<>();
+  private final KeySet unseen;
 
   private boolean hasEvicted;
 
@@ -74,13 +74,7 @@ public final class SnapshotInstall {
     this.entering = entering;
     this.priorState = priorState;
     this.inPlace = head.isFull() && (entering || !priorState.intact() || priorState.empty());
-    if (head.isFull()) {
-      for (var held : store.entries()) {
-        if (covers(held.getValue())) {
-          unseen.add(held.getKey());
-        }
-      }
-    }
+    this.unseen = head.isFull() ? store.keysThrough(newestCovered()) : new KeySet();
   }
 
   /**
@@ -88,7 +82,11 @@ public final class SnapshotInstall {
    * leadership, and for those at or below the snapshot's version.
    */
   private boolean covers(Entry held) {
-    return entering || held.version() <= head.version();
+    return held.version() <= newestCovered();
+  }
+
+  private long newestCovered() {
+    return entering ? Long.MAX_VALUE : head.version();
   }
 
   /** Whether every stored entry that the snapshot does not contain is dropped. */

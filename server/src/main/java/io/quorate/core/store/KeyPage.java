@@ -77,7 +77,7 @@ public record KeyPage(List<Item> items, @Nullable Key next, Revision revision) {
     for (int i = 0; i < items.size(); i++) {
       bytes += sizeBytes.applyAsLong(items.get(i));
       if (i > 0 && bytes > maxBytes) {
-        return new KeyPage(items.subList(0, i), items.get(i - 1).key(), revision);
+        return new KeyPage(List.copyOf(items.subList(0, i)), items.get(i - 1).key(), revision);
       }
     }
     return this;

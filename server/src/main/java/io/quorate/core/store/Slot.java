@@ -74,6 +74,11 @@ final class Slot implements Comparable<Slot> {
     }
   }
 
+  /** The version of the entry, without copying a packed value. Only the owner may call this. */
+  long version() {
+    return state instanceof Entry entry ? entry.version() : version;
+  }
+
   /** The result is arbitrary, or null, if the owner writes meanwhile. */
   private @Nullable Entry unpack(byte[] packed, Entry.Epoch epoch, long packedVersion) {
     int end = packed.length - (expires ? EXPIRY_BYTES : 0);

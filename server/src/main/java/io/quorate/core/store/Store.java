@@ -458,6 +458,20 @@ public final class Store {
     return slots.iterator(Slot::key);
   }
 
+  /** The keys whose entry has at most this version. Only the owner may call this method. */
+  public KeySet keysThrough(long version) {
+    KeySet found = new KeySet();
+    slots
+        .iterator(slot -> slot)
+        .forEachRemaining(
+            slot -> {
+              if (slot.version() <= version) {
+                found.add(slot);
+              }
+            });
+    return found;
+  }
+
   /**
    * Visits the keys at or after a bound, including deleted ones, in byte order until the visitor
    * returns false. Keys that are added or removed meanwhile may be missed. Any thread may call this

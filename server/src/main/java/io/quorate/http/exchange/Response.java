@@ -103,6 +103,11 @@ public record Response(
     return new Response(status, contentType, etag, fields, body, parts, closes, as);
   }
 
+  /** The memory that the response holds until it is written. */
+  public long retainedBytes() {
+    return body.readableBytes() + (parts == null ? 0 : parts.retainedBytes());
+  }
+
   public void release() {
     body.release();
     BodyParts unsent = parts;

@@ -68,7 +68,8 @@ public final class KeyResponses {
     }
     boolean json = AcceptHeader.prefersJson(exchange.headers().getAll(HttpHeaderNames.ACCEPT));
     if (json && value.length > MAX_UNSTREAMED_BYTES) {
-      return Response.ofParts(Response.JSON, new IteratorBody(largeJson(key, entry, value, store)))
+      return Response.ofParts(
+              Response.JSON, new IteratorBody(largeJson(key, entry, value, store), 0))
           .of(entry.revision())
           .with(VALUE_HEADERS);
     }

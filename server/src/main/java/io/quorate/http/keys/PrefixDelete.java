@@ -80,7 +80,7 @@ public final class PrefixDelete implements Action {
     var idempotency =
         IdempotencyKey.withDigest(options.idempotencyKey(), read.prefix(), read.after());
     if (changes.isEmpty() && idempotency == null) {
-      exchange.respond(nothingDeleted(page));
+      exchange.respond(nothingDeleted(page.next()));
       return;
     }
     long now = exchange.startNanos(System.nanoTime());
@@ -91,8 +91,8 @@ public final class PrefixDelete implements Action {
         new WriteRequest(changes, idempotency, quorum, now + options.timeoutNanos(), responder));
   }
 
-  private static Response nothingDeleted(KeyPage page) {
-    return Response.json(JsonText.object(json -> writeProgress(json, 0, page.next())));
+  private static Response nothingDeleted(@Nullable Key next) {
+    return Response.json(JsonText.object(json -> writeProgress(json, 0, next)));
   }
 
   private static void writeProgress(JsonGenerator json, int deleted, @Nullable Key next)
@@ -104,14 +104,16 @@ public final class PrefixDelete implements Action {
   /** Responds for the deleted page, or for the page that an earlier copy of the request deleted. */
   private final class Responder implements Waiter, WriteResponder.ResponseFormat {
     private final Exchange exchange;
-    private final KeyPage page;
+    private final int keys;
+    private final @Nullable Key next;
     private final WriteResponder responder;
     private final boolean findsNothing;
     private boolean replayed;
 
     Responder(Exchange exchange, WriteOptions options, KeyPage page, long startNanos) {
       this.exchange = exchange;
-      this.page = page;
+      this.keys = page.items().size();
+      this.next = page.next();
       this.findsNothing = page.items().isEmpty() && options.badQuorum() == null;
       this.responder =
           new WriteResponder(exchange, options.responses(this), counts, startNanos, redispatch);
@@ -131,7 +133,7 @@ public final class PrefixDelete implements Action {
     @Override
     public void refused(Refusal refusal) {
       if (findsNothing && refusal.kind() == Refusal.Kind.IMPOSSIBLE_QUORUM) {
-        exchange.respond(nothingDeleted(page));
+        exchange.respond(nothingDeleted(next));
       } else {
         responder.refused(refusal);
       }
@@ -150,8 +152,8 @@ public final class PrefixDelete implements Action {
             // A receipt does not say whether its page was the last one.
             writeProgress(
                 json,
-                receipt == null ? page.items().size() : receipt.mutationCount(),
-                replayed ? write.last().key() : page.next());
+                receipt == null ? keys : receipt.mutationCount(),
+                replayed ? write.last().key() : next);
             json.writeNumberField("epoch", write.last().epoch());
             json.writeNumberField("version", write.version());
             json.writeNumberField("acks", write.acknowledgements());

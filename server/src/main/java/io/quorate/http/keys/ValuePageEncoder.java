@@ -18,6 +18,9 @@ final class ValuePageEncoder implements Iterator<byte[]> {
   /** A page ends before its values exceed this, unless it has only one. */
   private static final int MAX_VALUE_BYTES = 1 << 20;
 
+  /** About the memory of an item, besides its key and value. */
+  private static final long ITEM_OVERHEAD_BYTES = 100;
+
   private final KeyPage page;
   private final Store store;
   private int nextItem;
@@ -34,7 +37,13 @@ final class ValuePageEncoder implements Iterator<byte[]> {
 
   static Response response(KeyPage page, Store store) {
     KeyPage limited = page.limitedTo(MAX_VALUE_BYTES, item -> value(item).length);
-    return Response.ofParts(Response.JSON, new IteratorBody(new ValuePageEncoder(limited, store)));
+    // The page has its own copies of all keys and small values.
+    long retainedBytes =
+        limited.items().stream()
+            .mapToLong(item -> ITEM_OVERHEAD_BYTES + item.key().bytes().length + value(item).length)
+            .sum();
+    return Response.ofParts(
+        Response.JSON, new IteratorBody(new ValuePageEncoder(limited, store), retainedBytes));
   }
 
   private static byte[] value(KeyPage.Item item) {

@@ -58,7 +58,7 @@ final class PendingRequests {
   /** Stores a request's response until it can be written. */
   void setResponse(Exchange exchange, Response response) {
     exchange.setResponse(response);
-    heldBytes += response.body().readableBytes();
+    heldBytes += response.retainedBytes();
   }
 
   /** Returns the oldest request, or null. */
@@ -69,7 +69,7 @@ final class PendingRequests {
   /** Removes the oldest request, whose response is given. */
   void removeFirst(Response response) {
     queue.remove();
-    heldBytes -= response.body().readableBytes();
+    heldBytes -= response.retainedBytes();
   }
 
   /** Abandons all requests and releases the queued responses. */

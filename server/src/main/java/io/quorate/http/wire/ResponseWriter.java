@@ -163,6 +163,7 @@ final class ResponseWriter {
     body.release();
     BodyParts source = exchange.isHead() ? null : response.parts();
     if (source != null) {
+      load.setUnwritten(source.retainedBytes());
       if (source.isEndless()) {
         ctx.channel().config().setWriteBufferWaterMark(ENDLESS_MARKS);
         load.exempt(ENDLESS_BYTES);
@@ -219,6 +220,7 @@ final class ResponseWriter {
               .writeBytes(ResponseHeadEncoder.LAST_CHUNK.array());
       case LENGTH, STREAMED_LENGTH, CLOSE -> {}
     }
+    load.setUnwritten(0);
     stream = null;
     onStreamEnd.run();
   }

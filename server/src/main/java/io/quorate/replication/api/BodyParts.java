@@ -29,6 +29,11 @@ public interface BodyParts {
     return UNKNOWN_LENGTH;
   }
 
+  /** The memory that the body holds until it is closed, which counts as an unread response. */
+  default long retainedBytes() {
+    return 0;
+  }
+
   /**
    * Whether the body continues for as long as the client stays connected. Its connection then holds
    * as little memory as possible, because it may stay open for long.
