@@ -63,7 +63,7 @@ public class BatchBenchmark {
   public int mutations;
 
   private final Leader leader = new LeaderFixture(1, (follower, process, write) -> {}).leader();
-  private final BatchEncoder encoder = new BatchEncoder(() -> leader);
+  private final BatchEncoder encoder = new BatchEncoder(() -> leader, Runnable::run);
   private List<Mutation> batch;
   private Reply reply;
   private ByteBuf encodedAppend;

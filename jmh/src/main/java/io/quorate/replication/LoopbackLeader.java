@@ -60,7 +60,7 @@ public final class LoopbackLeader implements LeaderReplica {
     fixture =
         new LeaderFixture(
             followers, (follower, process, write) -> peers.get(follower).append(process, write));
-    BatchEncoder encoder = new BatchEncoder(fixture::leader);
+    BatchEncoder encoder = new BatchEncoder(fixture::leader, loop.eventLoop());
     for (int follower = 0; follower < followers; follower++) {
       peers.add(new Peer(follower, encoder));
     }

@@ -1,12 +1,14 @@
 package io.quorate.replication.link;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.MutationCodec;
 import io.quorate.core.leader.Leader;
 import io.quorate.replication.format.Bytes;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
@@ -17,6 +19,12 @@ import java.util.function.Supplier;
 public final class BatchEncoder {
 
   private final Supplier<Leader> leader;
+  private final Executor loop;
+
+  /** The mutations that {@link #encodeShared} encoded last in this turn of the loop. */
+  private List<Mutation> shared = List.of();
+
+  private ByteBuf sharedBytes = Unpooled.EMPTY_BUFFER;
 
   /** The batch that is being written. */
   private ByteBuf batch = Unpooled.EMPTY_BUFFER;
@@ -24,8 +32,32 @@ public final class BatchEncoder {
   private final MutationCodec.Sink sink =
       (array, offset, bytes) -> batch.writeBytes(array, offset, bytes);
 
-  public BatchEncoder(Supplier<Leader> leader) {
+  public BatchEncoder(Supplier<Leader> leader, Executor loop) {
     this.leader = leader;
+    this.loop = loop;
+  }
+
+  /**
+   * As {@link #encode}, into a buffer that the caller must release. Lanes that send the same
+   * mutations in one turn of the loop share it.
+   *
+   * @param bytes the encoded size
+   */
+  ByteBuf encodeShared(List<Mutation> mutations, int bytes) {
+    if (!mutations.equals(shared)) {
+      dropShared();
+      loop.execute(this::dropShared);
+      sharedBytes = ByteBufAllocator.DEFAULT.buffer(bytes);
+      encode(mutations, sharedBytes);
+      shared = mutations;
+    }
+    return sharedBytes.slice().retain();
+  }
+
+  private void dropShared() {
+    sharedBytes.release();
+    sharedBytes = Unpooled.EMPTY_BUFFER;
+    shared = List.of();
   }
 
   /** Writes mutations of the current leadership in the format of {@link Bytes}. */

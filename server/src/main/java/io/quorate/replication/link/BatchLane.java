@@ -2,6 +2,7 @@ package io.quorate.replication.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import io.quorate.core.data.Mutation;
 import io.quorate.core.data.MutationCodec;
 import io.quorate.core.data.ProcessIdentity;
@@ -39,6 +40,9 @@ public final class BatchLane implements LanePriority.Lane {
 
   /** A batch with this many bytes is not held back: a larger one would save next to nothing. */
   private static final int MAX_HELD_BYTES = 48 << 10;
+
+  /** From this size on, sharing a batch between followers costs less than a copy for each. */
+  private static final int MIN_SHARED_BYTES = 32 << 10;
 
   /**
    * The maximum time that a write is held back: several rounds of fsyncs on the other followers.
@@ -247,15 +251,21 @@ public final class BatchLane implements LanePriority.Lane {
   private void send(ProcessIdentity target) {
     List<Due> delayed = delay.isOn() ? new ArrayList<>() : List.of();
     List<Mutation> mutations = drainDue(delayed);
-    int bytes = ReplicationFormat.APPEND_HEAD_BYTES + Integer.BYTES;
+    int bytes = Integer.BYTES;
     for (int i = 0; i < mutations.size(); i++) { // avoids an iterator for the common single write
       bytes += MutationCodec.sizeBytes(mutations.get(i));
     }
-    ByteBuf body = ByteBufAllocator.DEFAULT.buffer(bytes);
+    boolean shared = bytes >= MIN_SHARED_BYTES;
+    ByteBuf body =
+        ByteBufAllocator.DEFAULT.buffer(ReplicationFormat.APPEND_HEAD_BYTES + (shared ? 0 : bytes));
     try {
       ReplicationFormat.writeAppendHead(
           body, format.getAsInt(), leader.get().newAppendRequest(target, mutations));
-      encoder.encode(mutations, body);
+      if (shared) {
+        body = Unpooled.wrappedBuffer(body, encoder.encodeShared(mutations, bytes));
+      } else {
+        encoder.encode(mutations, body);
+      }
     } catch (RuntimeException | OutOfMemoryError failure) {
       body.release();
       throw failure;

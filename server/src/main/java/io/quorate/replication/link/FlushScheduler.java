@@ -22,7 +22,7 @@ public final class FlushScheduler {
   /** The latest write without a delay. */
   private Due latest = new Due(List.of(), 0);
 
-  /** Its size. */
+  /** The size of {@link #latest}. */
   private long latestBytes;
 
   /** The newest version that came due without a delay. */

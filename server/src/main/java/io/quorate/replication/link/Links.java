@@ -96,7 +96,6 @@ public final class Links implements Outbox {
     this.connectionsPerLink = connectionsPerLink;
     this.timeoutNanos = timeoutNanos;
     this.settings = settings;
-
     this.random = new SplittableRandom(seed);
   }
 
@@ -138,7 +137,7 @@ public final class Links implements Outbox {
     close();
     known = List.copyOf(urls);
 
-    BatchEncoder encoder = new BatchEncoder(this::leader);
+    BatchEncoder encoder = new BatchEncoder(this::leader, loop);
     FlushScheduler turns = new FlushScheduler(loop, onSent);
     flushes = turns;
     LanePriority priority = new LanePriority();

@@ -286,6 +286,7 @@ final class LeaderTest {
     leader.deleteExpired(nowNanos);
     assertThat(isDeleted("lock")).isTrue();
     assertThat(leader.largestQuorum()).isEqualTo(2);
+    assertThat(leader.everyWriteNeedsAFollower()).isTrue();
   }
 
   @Test

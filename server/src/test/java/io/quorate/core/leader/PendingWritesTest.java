@@ -106,4 +106,14 @@ final class PendingWritesTest {
     first.confirm();
     assertThat(late.outcomes).hasSize(1);
   }
+
+  @Test
+  void writesAreCountedByTheirQuorum() {
+    Write local = Writes.withWaiter("c", 10, 3, 0, 100, early);
+    pending.add(first);
+    pending.add(local);
+    assertThat(pending.countWithQuorum(0)).isOne();
+    pending.remove(local);
+    assertThat(pending.countWithQuorum(0)).isZero();
+  }
 }

@@ -34,7 +34,8 @@ final class BatchEncoderTest {
               .linkTimeoutNanos(1)
               .heartbeatNanos(1, 1)
               .make());
-  private final BatchEncoder encoder = new BatchEncoder(() -> leader);
+  private final List<Runnable> endOfTurn = new ArrayList<>();
+  private final BatchEncoder encoder = new BatchEncoder(() -> leader, endOfTurn::add);
 
   BatchEncoderTest() {
     for (int i = 0; i < WRITES; i++) {
@@ -66,6 +67,21 @@ final class BatchEncoderTest {
       Bytes.writeMutations(plain, batch);
       assertThat(encoded).as("seed %s", seed).isEqualTo(plain);
     }
+  }
+
+  @Test
+  void equalBatchesOfOneTurnShareTheirBytesUntilAllAreReleased() {
+    ByteBuf first = encoder.encodeShared(List.copyOf(written.subList(0, 5)), 0);
+    ByteBuf same = encoder.encodeShared(List.copyOf(written.subList(0, 5)), 0);
+    ByteBuf other = encoder.encodeShared(written.subList(1, 6), 0);
+    endOfTurn.forEach(Runnable::run);
+
+    ByteBuf plain = Unpooled.buffer();
+    Bytes.writeMutations(plain, written.subList(0, 5));
+    assertThat(same).isEqualTo(plain).isNotEqualTo(other);
+    assertThat(first.release()).as("the last reference").isFalse();
+    assertThat(same.release()).isTrue();
+    assertThat(other.release()).isTrue();
   }
 
   @Test

@@ -42,7 +42,7 @@ final class BatchLaneTest {
       new BatchLane(
           turns,
           () -> leader,
-          new BatchEncoder(() -> leader),
+          new BatchEncoder(() -> leader, channel.eventLoop()),
           new InjectedDelay(new SplittableRandom(1), new Settings.Delay(0, 0)),
           1,
           Formats.SUPPORTED::newest,
