@@ -64,7 +64,7 @@ services:
         failure_action: pause
       rollback_config: *one-by-one
       resources:
-        # 60 % of the memory is heap. No CPU limit: a throttled node would distort every percentile.
+        # 55 % of the memory is heap. No CPU limit: a throttled node would distort every percentile.
         limits: {memory: 1G}
 
 networks:

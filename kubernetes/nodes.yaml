@@ -78,7 +78,7 @@ spec:
             # The node keeps serving until no service sends it new connections.
             preStop: {exec: {command: [sleep, "3"]}}
           resources:
-            # 60 % of the memory is heap. A busy machine gives a node only the CPU that it requests: with too little, the
+            # 55 % of the memory is heap. A busy machine gives a node only the CPU that it requests: with too little, the
             # others consider it failed. No CPU limit: a throttled node would distort every percentile.
             requests: {cpu: "1", memory: 1Gi}
             limits: {memory: 1Gi}

@@ -60,7 +60,6 @@ public final class NodeCommand {
     if (new File(startOptions).canRead()) {
       command.add("@" + startOptions);
     }
-
     command.addAll(List.of("-cp", classPath, mainClass));
     return command;
   }

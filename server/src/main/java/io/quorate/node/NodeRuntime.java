@@ -168,7 +168,7 @@ final class NodeRuntime {
         new NodeState(
             config.limits().backlogBytes(),
             HeapBudget.ofThisNode().followerStoreBytes(config.limits()),
-            HeapBudget.regionsOfThisNode());
+            HeapBudget.ofThisNode().regions());
     EventLoop owner = loops.next();
     ReadProgress progress = new ReadProgress();
     Future<?> startingResponses =

@@ -20,7 +20,7 @@ public record HeapRegions(long regionBytes) {
    * The bytes that an array of this length occupies: at least its length, and at most twice that
    * plus two headers.
    */
-  long footprint(int length) {
+  public long footprint(int length) {
     long size = (long) length + ARRAY_HEADER_BYTES;
     if (regionBytes == 0 || size * MANY <= regionBytes) {
       return length;

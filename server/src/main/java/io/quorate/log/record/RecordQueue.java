@@ -61,7 +61,6 @@ public final class RecordQueue {
   }
 
   public void append(Consumer<Journal> call) {
-
     synchronized (lock) {
       call.accept(filling);
       position = fillingFrom + filling.size();

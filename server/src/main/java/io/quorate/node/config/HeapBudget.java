@@ -11,9 +11,9 @@ import java.util.Optional;
  * Divides up the node's heap. Default limits are derived from the heap size, and configured limits
  * are checked against it.
  *
- * @param heapBytes the maximum size of the heap
+ * @param heapBytes how much of the heap can hold data
  */
-public record HeapBudget(long heapBytes) {
+public record HeapBudget(long heapBytes, HeapRegions regions) {
 
   private static final int MAX_TOMBSTONES = 1_000_000;
 
@@ -22,12 +22,20 @@ public record HeapBudget(long heapBytes) {
 
   private static final long MIN_VALUE_LIMIT_BYTES = 1 << 20;
 
+  /** G1 needs this many regions for new objects, their survivors and its class archive. */
+  private static final int RESERVED_REGIONS = 4;
+
   public static HeapBudget ofThisNode() {
-    return new HeapBudget(Runtime.getRuntime().maxMemory());
+    return of(Runtime.getRuntime().maxMemory(), regionsOfThisNode());
+  }
+
+  static HeapBudget of(long maxHeapBytes, HeapRegions regions) {
+    long reservedBytes = Math.min(RESERVED_REGIONS * regions.regionBytes(), maxHeapBytes / 2);
+    return new HeapBudget(maxHeapBytes - reservedBytes, regions);
   }
 
   /** The regions of this node's heap. Of the collectors that Java selects, only G1 has any. */
-  public static HeapRegions regionsOfThisNode() {
+  private static HeapRegions regionsOfThisNode() {
     try {
       HotSpotDiagnosticMXBean vm =
           ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
@@ -44,7 +52,8 @@ public record HeapBudget(long heapBytes) {
    * stored ones.
    */
   int valueBytes(long configured) {
-    return (int) Math.min(configured, Math.max(heapBytes / 10, MIN_VALUE_LIMIT_BYTES));
+    long largest = heapBytes / 10 - 2 * regions.regionBytes(); // each copy takes whole regions
+    return (int) Math.min(configured, Math.max(largest, MIN_VALUE_LIMIT_BYTES));
   }
 
   /**
@@ -63,7 +72,9 @@ public record HeapBudget(long heapBytes) {
    * maximum-size values.
    */
   long storeBytes(int valueBytes) {
-    return Math.min(heapBytes / 2, heapBytes / 4 * 3 - 3L * valueBytes);
+    // G1 cannot move arrays that have regions to themselves, and so needs more space between them.
+    int values = regions.regionBytes() == 0 ? 3 : 6;
+    return Math.min(heapBytes / 2, heapBytes / 4 * 3 - values * regions.footprint(valueBytes));
   }
 
   /** The default number of tombstones, which take at most a quarter of the heap. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.TestLimits;
+import io.quorate.core.store.HeapRegions;
 import org.junit.jupiter.api.Test;
 
 final class HeapBudgetTest {
@@ -11,8 +12,8 @@ final class HeapBudgetTest {
   private static final int MIB = 1 << 20;
   private static final int LARGEST = 16 * MIB;
 
-  private final HeapBudget small = new HeapBudget(64L * MIB);
-  private final HeapBudget usual = new HeapBudget(200L * MIB);
+  private final HeapBudget small = HeapBudget.of(64L * MIB, HeapRegions.NONE);
+  private final HeapBudget usual = HeapBudget.of(200L * MIB, HeapRegions.NONE);
 
   private static LeaderLimits limits(long storeBytes) {
     return new TestLimits()
@@ -31,7 +32,7 @@ final class HeapBudgetTest {
     assertThat(small.valueBytes(LARGEST)).isEqualTo(64 * MIB / 10);
     assertThat(small.warning(LARGEST, limits(MIB)).orElse(""))
         .contains("MAX_VALUE_BYTES is 16777216", "values to 6710886");
-    assertThat(new HeapBudget(4L * MIB).valueBytes(MIB))
+    assertThat(HeapBudget.of(4L * MIB, HeapRegions.NONE).valueBytes(MIB))
         .as("the default always fits")
         .isEqualTo(MIB);
   }
@@ -41,6 +42,15 @@ final class HeapBudgetTest {
     assertThat(usual.storeBytes(LARGEST)).isEqualTo(100L * MIB);
     assertThat(small.storeBytes(MIB)).isEqualTo(32L * MIB);
     assertThat(small.storeBytes(8 * MIB)).isEqualTo(24L * MIB);
+  }
+
+  @Test
+  void regionsLowerTheLimitsOfASmallHeap() {
+    HeapRegions regions = new HeapRegions(8 * MIB);
+    assertThat(HeapBudget.of(64L * MIB, regions).storeBytes(MIB)).isEqualTo(16L * MIB);
+    assertThat(HeapBudget.of(256L * MIB, regions).valueBytes(LARGEST)).isLessThan(8 * MIB);
+    assertThat(HeapBudget.of(360L * MIB, regions).storeBytes(LARGEST)).isEqualTo(102L * MIB);
+    assertThat(HeapBudget.of(512L * MIB, regions).valueBytes(LARGEST)).isEqualTo(LARGEST);
   }
 
   @Test
@@ -58,6 +68,6 @@ final class HeapBudgetTest {
   @Test
   void tombstoneLimitGrowsWithTheHeapUpToAMillion() {
     assertThat(usual.tombstones()).isBetween(300_000, 350_000);
-    assertThat(new HeapBudget(1L << 32).tombstones()).isEqualTo(1_000_000);
+    assertThat(HeapBudget.of(1L << 32, HeapRegions.NONE).tombstones()).isEqualTo(1_000_000);
   }
 }
