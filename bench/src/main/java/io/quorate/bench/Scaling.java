@@ -164,7 +164,6 @@ final class Scaling {
   }
 
   private ScalingCurve keys() {
-
     Measurement measurement =
         points -> {
           try (LocalCluster cluster =

@@ -58,8 +58,14 @@ public final class KeyLoader {
 
   /** Waits until a follower has as many keys as its leader. */
   public static void awaitKeys(Bench bench, NodeUrl follower, long keys) throws CommandException {
+    awaitStatus(bench, follower, "keys", keys);
+  }
+
+  /** Waits until a number in a follower's status has reached its leader's. */
+  public static void awaitStatus(Bench bench, NodeUrl follower, String field, long number)
+      throws CommandException {
     long deadlineNanos = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
-    while (bench.keys(follower) < keys) {
+    while (bench.statusNumber(follower, field) < number) {
       if (System.nanoTime() > deadlineNanos) {
         throw CommandException.failed(
             "filling: "

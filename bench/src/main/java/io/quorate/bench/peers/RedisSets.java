@@ -39,7 +39,6 @@ public final class RedisSets implements Protocol {
   public RedisSets(int replicas, int valueBytes) {
     this.replicas = replicas;
     String value = "x".repeat(valueBytes);
-
     requests = Requests.forKeys(key -> command("SET", key, value) + waitFor(replicas));
   }
 

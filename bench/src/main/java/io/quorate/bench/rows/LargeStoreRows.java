@@ -89,8 +89,9 @@ public final class LargeStoreRows implements Experiment {
       long epoch = bench.statusNumber(cluster.leader(), "epoch");
       ReplicatedStore store = ReplicatedStore.of(cluster);
       Measured measured = load(bench, store, HttpWrites.dialect(store.port()), keys);
+      long version = bench.statusNumber(cluster.leader(), "last_version");
       for (NodeUrl follower : cluster.followers()) {
-        KeyLoader.awaitKeys(bench, follower, keys);
+        KeyLoader.awaitStatus(bench, follower, "applied_version", version);
         if (bench.statusNumber(follower, "epoch") != epoch) {
           throw CommandException.failed("the load caused an election");
         }

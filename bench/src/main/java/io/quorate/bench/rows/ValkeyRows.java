@@ -20,6 +20,9 @@ public final class ValkeyRows implements Experiment {
   private static final int QUORUM = 3;
   private static final int BYTES = 64;
 
+  /** Most code runs only once for each fsync, so six JVMs compile it for about two minutes. */
+  private static final int WARM_UPS = 5;
+
   @Override
   public Set<Row> rows() {
     return Set.of(Row.PUT_VALKEY, Row.PUT_VALKEY_ONE, Row.PUT_TAIL);
@@ -38,8 +41,7 @@ public final class ValkeyRows implements Experiment {
             bench.clusterOnDisk(Bench.FOLLOWERS, data.directory().resolve("quorate"), "always")) {
       ReplicatedStore ours = ReplicatedStore.of(cluster);
       bench.printProgress("PUT with fsync, warm-up");
-      // Much code runs once for each fsync, and so takes long to be compiled.
-      turn(bench, ours, Wrk.CONNECTIONS, bench.plan().warmup());
+      turn(bench, ours, Wrk.CONNECTIONS, bench.plan().warmup().multipliedBy(WARM_UPS));
       WarmUp.run(length -> turn(bench, ours, Wrk.CONNECTIONS, length).perSecond());
       if (wanted.contains(Row.PUT_VALKEY) || wanted.contains(Row.PUT_TAIL)) {
         Compared many = compare(bench, ours, valkey.store(), Wrk.CONNECTIONS);

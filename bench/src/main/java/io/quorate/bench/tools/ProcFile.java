@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** What Linux reports about a process; see proc(5). */
 public final class ProcFile {
@@ -16,14 +17,14 @@ public final class ProcFile {
   private static final Pattern AFTER_NAME = Pattern.compile("(?s)^\\d+ \\(.*\\) (.*)$");
 
   private static final int USER_TIME = 14 - 3;
-  private static final int SYSTEM_TIME = 15 - 3;
+  private static final int CHILDREN_SYSTEM_TIME = 17 - 3;
   private static final Pattern RESIDENT = Pattern.compile("(?m)^VmRSS:\\s+(\\d+) kB$");
   private static final double BYTES_PER_KB = 1_024;
   private static final double BYTES_PER_MEGABYTE = 1e6;
 
   private ProcFile() {}
 
-  /** CPU time that the process has used, user and system, seconds. */
+  /** CPU time that the process and its ended children have used, user and system, seconds. */
   public static double cpuSeconds(long pid) throws CommandException {
     return cpuSeconds(read(pid, "stat"));
   }
@@ -55,7 +56,9 @@ public final class ProcFile {
   static double cpuSeconds(String stat) throws CommandException {
     String[] fields = ToolOutput.find("/proc/pid/stat", "times", AFTER_NAME, stat).split(" ", -1);
     try {
-      return (Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[SYSTEM_TIME]))
+      return IntStream.rangeClosed(USER_TIME, CHILDREN_SYSTEM_TIME)
+              .mapToLong(field -> Long.parseLong(fields[field]))
+              .sum()
           / TICKS_PER_SECOND;
     } catch (NumberFormatException | ArrayIndexOutOfBoundsException garbage) {
       throw ToolOutput.unreadable("/proc/pid/stat", "times", stat);

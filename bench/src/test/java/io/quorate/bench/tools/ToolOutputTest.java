@@ -99,7 +99,7 @@ final class ToolOutputTest {
 
   @Test
   void cpuTimeIsReadDespiteSpacesAndParenthesesInTheName() throws Exception {
-    String stat = "8227 (odd) (name) R 8215 8215 23436 0 -1 4194304 102 0 0 0 150 50 0 0 20 0 1";
+    String stat = "8227 (odd) (name) R 8215 8215 23436 0 -1 4194304 102 0 0 0 150 20 25 5 20 0 1";
     assertThat(ProcFile.cpuSeconds(stat)).isEqualTo(2.0);
   }
 
