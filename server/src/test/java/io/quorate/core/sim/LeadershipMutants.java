@@ -203,8 +203,8 @@ final class LeadershipMutants {
             "entering an epoch keeps entries above the snapshot's version",
             Invariant.ENTERED_EXACTLY,
             "SnapshotInstall.java",
-            "entering || held.version() <= head.version();",
-            "held.version() <= head.version();"),
+            "entering ? Long.MAX_VALUE : head.version();",
+            "head.version();"),
         Mutant.of(
             "recovery decides again whether a snapshot is installed in place",
             Invariant.RECOVERY,
