@@ -61,6 +61,9 @@ public final class KillableNodes implements KillableCluster {
         started.nodes.add(new RestartableNode(bench, name, ports.get(at), data.resolve(name), all));
         started.restart(at);
       }
+      for (RestartableNode node : started.nodes) {
+        node.awaitAccepting();
+      }
       return started;
     } catch (CommandException failure) {
       started.close();

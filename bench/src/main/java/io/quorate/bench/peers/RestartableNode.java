@@ -1,5 +1,6 @@
 package io.quorate.bench.peers;
 
+import java.util.Objects;
 import io.quorate.bench.tools.Bench;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
@@ -48,6 +49,11 @@ public final class RestartableNode implements AutoCloseable {
     NodeProcess started = bench.node(name, url.port(), all);
     running = started;
     return started;
+  }
+
+  /** Waits until the started node has bound its port, which until then is free for others. */
+  void awaitAccepting() throws CommandException {
+    bench.awaitAccepting(Objects.requireNonNull(running), url.port());
   }
 
   /** Starts the node and returns the seconds until it is ready. */
