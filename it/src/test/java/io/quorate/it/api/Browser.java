@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.openqa.selenium.By;
 import org.openqa.selenium.JavascriptExecutor;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -95,8 +96,14 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
 
   /** The text of the first element; empty if there is none. */
   String text(String selector) {
-    List<WebElement> found = driver().findElements(By.cssSelector(selector));
-    return found.isEmpty() ? "" : String.valueOf(found.get(0).getText());
+    while (true) {
+      List<WebElement> found = driver().findElements(By.cssSelector(selector));
+      try {
+        return found.isEmpty() ? "" : String.valueOf(found.get(0).getText());
+      } catch (StaleElementReferenceException replaced) {
+        // The page has replaced the element since it was found.
+      }
+    }
   }
 
   void click(String selector) {
