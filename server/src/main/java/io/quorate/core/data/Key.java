@@ -11,7 +11,6 @@ public final class Key implements Comparable<Key> {
 
   public static final int MAX_BYTES = 512;
 
-  /** The hash is not cached: that would cost eight bytes for every entry of a store. */
   private final byte[] bytes;
 
   /** Takes ownership of the bytes: the caller must not modify them afterwards. */
