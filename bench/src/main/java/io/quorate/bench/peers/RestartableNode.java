@@ -1,6 +1,5 @@
 package io.quorate.bench.peers;
 
-import java.util.Objects;
 import io.quorate.bench.tools.Bench;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
