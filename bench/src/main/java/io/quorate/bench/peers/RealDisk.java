@@ -1,5 +1,8 @@
 package io.quorate.bench.peers;
 
+import io.quorate.bench.results.Result;
+import io.quorate.bench.results.Results;
+import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
 import io.quorate.loadgen.client.CommandException;
 import java.io.IOException;
@@ -30,6 +33,18 @@ public final class RealDisk {
       throw CommandException.failed(
           "cannot determine the file system of " + directory + ": " + failed);
     }
+  }
+
+  /**
+   * Skips the rows if the directory is unsuitable for measuring fsync, and returns whether it did.
+   */
+  public static boolean skipIfUnsuitable(Path directory, Set<Row> rows, Results results)
+      throws CommandException {
+    String unsuitable = unsuitableReason(directory);
+    if (unsuitable != null) {
+      rows.forEach(row -> results.add(Result.skipped(row, unsuitable)));
+    }
+    return unsuitable != null;
   }
 
   /** Why the directory is unsuitable for measuring fsync; null if it is suitable. */

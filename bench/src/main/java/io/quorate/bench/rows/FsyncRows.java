@@ -58,9 +58,7 @@ public final class FsyncRows implements Experiment {
 
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
-    String unsuitable = RealDisk.unsuitableReason(bench.disk());
-    if (unsuitable != null) {
-      wanted.forEach(row -> results.add(Result.skipped(row, unsuitable)));
+    if (RealDisk.skipIfUnsuitable(bench.disk(), wanted, results)) {
       return;
     }
     try (Scratch directory = Scratch.below(bench.disk())) {

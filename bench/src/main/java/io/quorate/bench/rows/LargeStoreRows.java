@@ -41,12 +41,12 @@ public final class LargeStoreRows implements Experiment {
 
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
-    String unsuitable =
-        ProcFile.isAvailable()
-            ? RealDisk.unsuitableReason(bench.disk())
-            : "resident memory is available only on Linux";
-    if (unsuitable != null) {
-      wanted.forEach(row -> results.add(Result.skipped(row, unsuitable)));
+    if (!ProcFile.isAvailable()) {
+      wanted.forEach(
+          row -> results.add(Result.skipped(row, "resident memory is available only on Linux")));
+      return;
+    }
+    if (RealDisk.skipIfUnsuitable(bench.disk(), wanted, results)) {
       return;
     }
     long keys = SCALE * bench.plan().keys();

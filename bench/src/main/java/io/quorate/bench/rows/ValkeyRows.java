@@ -30,9 +30,7 @@ public final class ValkeyRows implements Experiment {
 
   @Override
   public void measure(Bench bench, Set<Row> wanted, Results results) throws CommandException {
-    String unsuitable = RealDisk.unsuitableReason(bench.disk());
-    if (unsuitable != null) {
-      wanted.forEach(row -> results.add(Result.skipped(row, unsuitable)));
+    if (RealDisk.skipIfUnsuitable(bench.disk(), wanted, results)) {
       return;
     }
     try (Scratch data = Scratch.below(bench.disk());
