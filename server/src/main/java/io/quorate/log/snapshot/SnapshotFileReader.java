@@ -123,7 +123,9 @@ final class SnapshotFileReader {
       throw corruption("invalid length " + bytes);
     }
     if (part.capacity() < from + bytes) {
-      part = ByteBuffer.allocate(2 * (from + bytes)).put(part.flip());
+      // Not doubled for a large value, of which a small heap has room for only a few copies.
+      int spare = Math.min(from + bytes, SnapshotFile.CHUNK_BYTES);
+      part = ByteBuffer.allocate(from + bytes + spare).put(part.flip());
     }
     part.limit(from + bytes);
     while (part.hasRemaining()) {
