@@ -19,6 +19,12 @@ import org.jspecify.annotations.Nullable;
 final class SlotMap {
   private static final int STRIPE_BITS = 6;
 
+  /**
+   * Keys that differ only in their last bytes have similar hashes. These bits are ignored, so that
+   * such keys stay together in a snapshot, and loading it misses the CPU's caches less often.
+   */
+  private static final int NEIGHBOUR_BITS = 12;
+
   /** 2^32 divided by the golden ratio. The product's high bits depend on all bits of the hash. */
   private static final int MIX = 0x9e3779b9;
 
@@ -39,7 +45,8 @@ final class SlotMap {
   }
 
   private ConcurrentHashMap<Slot, Slot> stripeOf(Slot slot) {
-    return stripes.get((slot.hashCode() * MIX) >>> (Integer.SIZE - STRIPE_BITS));
+    return stripes.get(
+        ((slot.hashCode() >>> NEIGHBOUR_BITS) * MIX) >>> (Integer.SIZE - STRIPE_BITS));
   }
 
   /** Reads each slot that stays in the map exactly once, and perhaps others. */
