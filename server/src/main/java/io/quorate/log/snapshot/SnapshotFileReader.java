@@ -123,7 +123,7 @@ final class SnapshotFileReader {
       throw corruption("invalid length " + bytes);
     }
     if (part.capacity() < from + bytes) {
-      // Not doubled for a large value, of which a small heap has room for only a few copies.
+      // Not doubled for a large value, of which a small heap can hold only a few copies.
       int spare = Math.min(from + bytes, SnapshotFile.CHUNK_BYTES);
       part = ByteBuffer.allocate(from + bytes + spare).put(part.flip());
     }
