@@ -68,10 +68,12 @@ ENTRYPOINT ["/opt/quorate/for-host-user", "java", "@/opt/quorate/java.options", 
 FROM base AS node
 # The mount point for DATA_DIR. A new volume inherits its owner.
 RUN install --directory --owner quorate --group quorate /var/lib/quorate
-COPY docker/livez docker/train docker/certificates docker/credentials /opt/quorate/
+COPY docker/livez docker/train docker/certificates docker/credentials docker/with-collector /opt/quorate/
 COPY --from=build /build/server/target/server.jar /opt/quorate/
-RUN chmod 755 /opt/quorate/livez /opt/quorate/train /opt/quorate/certificates /opt/quorate/credentials && \
-    TRANSPORT=epoll /opt/quorate/train /opt/quorate/node.aot java @/opt/quorate/java.options \
+# A cache from a heap above 32 GB, the default on a large build machine, could not be used with a smaller heap.
+RUN chmod 755 /opt/quorate/livez /opt/quorate/train /opt/quorate/certificates /opt/quorate/credentials \
+        /opt/quorate/with-collector && \
+    TRANSPORT=epoll /opt/quorate/train /opt/quorate/node.aot java @/opt/quorate/java.options -Xmx512m \
         -Djava.library.path=/opt/quorate/lib -jar /opt/quorate/server.jar && rm /opt/quorate/train
 USER quorate
 EXPOSE 8080
@@ -83,4 +85,4 @@ LABEL io.quorate.stage=node \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.revision="${REVISION}"
 HEALTHCHECK --interval=10s --timeout=3s --start-period=20s --retries=3 CMD ["/opt/quorate/livez"]
-ENTRYPOINT ["java", "@/opt/quorate/java.options", "-Djava.library.path=/opt/quorate/lib", "-XX:AOTCache=/opt/quorate/node.aot", "-jar", "/opt/quorate/server.jar"]
+ENTRYPOINT ["/opt/quorate/with-collector", "java", "@/opt/quorate/java.options", "-Djava.library.path=/opt/quorate/lib", "-XX:AOTCache=/opt/quorate/node.aot", "-jar", "/opt/quorate/server.jar"]

@@ -38,10 +38,9 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
   private static final List<String> PROGRAMS =
       List.of("chromium", "chromium-browser", "google-chrome");
 
-    private static final int READ_ATTEMPTS = 100;
+  private static final int READ_ATTEMPTS = 100;
 
   private @Nullable ChromeDriver driver;
-
 
   @Override
   public void beforeEach(ExtensionContext context) {
@@ -99,16 +98,15 @@ final class Browser implements BeforeEachCallback, AfterEachCallback {
 
   /** The text of the first element; empty if there is none. */
   String text(String selector) {
-        for (int attempt = 1; ; attempt++) {
+    for (int attempt = 1; ; attempt++) {
       List<WebElement> found = driver().findElements(By.cssSelector(selector));
       try {
         return found.isEmpty() ? "" : String.valueOf(found.get(0).getText());
       } catch (StaleElementReferenceException replaced) {
-                // The page has replaced the element since it was found.
+        // The page has replaced the element since it was found.
         if (attempt == READ_ATTEMPTS) {
           throw replaced;
         }
-
       }
     }
   }

@@ -31,6 +31,10 @@ final class Checkout {
     Files.writeString(root.resolve("pom.xml"), "");
     Files.writeString(root.resolve("server/pom.xml"), "");
     Files.copy(LAUNCHER, root.resolve("quorate"));
+    Files.copy(
+        LAUNCHER.resolveSibling("docker/with-collector"),
+        Files.createDirectory(root.resolve("docker")).resolve("with-collector"));
+
     script(
         root.resolve("mvnw"),
         "while [ -e held-back ]; do sleep 0.1; done",

@@ -52,7 +52,7 @@ final class ImageIT {
   void nodesStartFromAClassCacheThatHoldsNoMachineCode() {
     ContainerCluster cluster = nodes.containers(ClusterPlan.of(1), 1);
     String entry = String.join(" ", cluster.leader().inspect().getConfig().getEntrypoint());
-    assertThat(entry).startsWith("java ").contains("-XX:AOTCache=");
+    assertThat(entry).contains(" java ", "-XX:AOTCache=");
 
     // Adapter caching is turned back on, so that Java would report any code in the cache.
     String options =

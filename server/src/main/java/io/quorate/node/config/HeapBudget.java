@@ -11,9 +11,9 @@ import java.util.Optional;
  * Divides up the node's heap. Default limits are derived from the heap size, and configured limits
  * are checked against it.
  *
- * @param heapBytes how much of the heap can hold data
+ * @param maxHeapBytes the maximum size of the heap
  */
-public record HeapBudget(long heapBytes, HeapRegions regions) {
+public record HeapBudget(long maxHeapBytes, HeapRegions regions) {
 
   private static final int MAX_TOMBSTONES = 1_000_000;
 
@@ -26,12 +26,12 @@ public record HeapBudget(long heapBytes, HeapRegions regions) {
   private static final int RESERVED_REGIONS = 4;
 
   public static HeapBudget ofThisNode() {
-    return of(Runtime.getRuntime().maxMemory(), regionsOfThisNode());
+    return new HeapBudget(Runtime.getRuntime().maxMemory(), regionsOfThisNode());
   }
 
-  static HeapBudget of(long maxHeapBytes, HeapRegions regions) {
-    long reservedBytes = Math.min(RESERVED_REGIONS * regions.regionBytes(), maxHeapBytes / 2);
-    return new HeapBudget(maxHeapBytes - reservedBytes, regions);
+  /** How much of the heap can hold data. */
+  long usableBytes() {
+    return maxHeapBytes - Math.min(RESERVED_REGIONS * regions.regionBytes(), maxHeapBytes / 2);
   }
 
   /** The regions of this node's heap. Of the collectors that Java selects, only G1 has any. */
@@ -52,7 +52,7 @@ public record HeapBudget(long heapBytes, HeapRegions regions) {
    * stored ones.
    */
   int valueBytes(long configured) {
-    long largest = heapBytes / 10 - 2 * regions.regionBytes(); // each copy takes whole regions
+    long largest = usableBytes() / 10 - 2 * regions.regionBytes(); // each copy takes whole regions
     return (int) Math.min(configured, Math.max(largest, MIN_VALUE_LIMIT_BYTES));
   }
 
@@ -61,7 +61,9 @@ public record HeapBudget(long heapBytes, HeapRegions regions) {
    * size of values, a batch has at most one of the largest.
    */
   int replicationBytes(int maxBytes) {
-    int largest = valueBytes(DiskVariables.VALUE_BYTES_LIMIT);
+    // The sender may have the same heap and a collector without regions.
+    int largest =
+        new HeapBudget(maxHeapBytes, HeapRegions.NONE).valueBytes(DiskVariables.VALUE_BYTES_LIMIT);
     return largest < DiskVariables.VALUE_BYTES_LIMIT
         ? largest + 2 * BatchLane.BATCH_BYTES
         : maxBytes;
@@ -74,17 +76,18 @@ public record HeapBudget(long heapBytes, HeapRegions regions) {
   long storeBytes(int valueBytes) {
     // G1 cannot move arrays that have regions to themselves, and so needs more space between them.
     int values = regions.regionBytes() == 0 ? 3 : 6;
-    return Math.min(heapBytes / 2, heapBytes / 4 * 3 - values * regions.footprint(valueBytes));
+    return Math.min(
+        usableBytes() / 2, usableBytes() / 4 * 3 - values * regions.footprint(valueBytes));
   }
 
   /** The default number of tombstones, which take at most a quarter of the heap. */
   int tombstones() {
-    return (int) Math.min(MAX_TOMBSTONES, heapBytes / 4 / TOMBSTONE_BYTES);
+    return (int) Math.min(MAX_TOMBSTONES, usableBytes() / 4 / TOMBSTONE_BYTES);
   }
 
   /** The store limit of a follower, which exceeds the leader's if both have the same heap size. */
   public long followerStoreBytes(LeaderLimits limits) {
-    return Math.max(heapBytes / 8 * 5, limits.storeBytes());
+    return Math.max(usableBytes() / 8 * 5, limits.storeBytes());
   }
 
   /** A one-line warning if the heap is too small for the limits. */
@@ -95,19 +98,19 @@ public record HeapBudget(long heapBytes, HeapRegions regions) {
           "MAX_VALUE_BYTES is "
               + configuredValueBytes
               + ", but a heap of "
-              + heapBytes
+              + maxHeapBytes
               + " bytes limits values to "
               + valueBytes
               + " bytes; larger ones are refused until the heap is increased");
     }
     long totalBytes = limits.storeBytes() + limits.backlogBytes() + limits.pendingBytes();
-    return totalBytes <= heapBytes
+    return totalBytes <= usableBytes()
         ? Optional.empty()
         : Optional.of(
             "MAX_STORE_BYTES, BACKLOG_BYTES and MAX_PENDING_BYTES are "
                 + totalBytes
-                + " bytes together, but the heap has "
-                + heapBytes
+                + " bytes together, but the heap can hold "
+                + usableBytes()
                 + " bytes: this node may run out of memory before it refuses writes; lower the limits or increase the heap");
   }
 }

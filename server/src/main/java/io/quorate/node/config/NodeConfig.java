@@ -347,7 +347,7 @@ public record NodeConfig(
   private static LeaderLimits limits(Environment environment, int followers)
       throws InvalidVariableException {
     HeapBudget budget = HeapBudget.ofThisNode();
-    long heapBytes = budget.heapBytes();
+    long heapBytes = budget.usableBytes();
     int valueBytes = budget.valueBytes(DiskVariables.valueBytes(environment));
     long linkTimeout =
         TimeUnit.MILLISECONDS.toNanos(environment.number(Variable.LINK_TIMEOUT_MS, 50, 600_000));
