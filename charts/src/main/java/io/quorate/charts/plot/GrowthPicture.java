@@ -50,6 +50,7 @@ public final class GrowthPicture {
     List<Curve> rates = curves(lines, Point::perSecond);
     List<Curve> p99s = curves(lines, Point::p99Millis);
     CombinedDomainXYPlot panels = new CombinedDomainXYPlot(categoryAxis(quantity, lines.get(0)));
+    panels.setGap(16);
     panels.add(QuorumPictures.panel(rates, null, "requests per second (1/s)", null));
     panels.add(QuorumPictures.panel(p99s, null, "p99 latency (ms)", null));
     new Picture(
