@@ -60,6 +60,10 @@ public record Fsync(Kind kind, long intervalNanos) {
 
   /** One sentence for operators: which acknowledged writes this node may lose, and when. */
   public String mayLose() {
+    return mayLoseOfPersisted() + "; but a write with w=0 may be lost in any failure";
+  }
+
+  private String mayLoseOfPersisted() {
     return switch (kind) {
       case ALWAYS -> "nothing that was acknowledged, as long as the disk honours fsync";
       case INTERVAL ->

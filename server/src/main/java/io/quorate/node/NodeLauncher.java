@@ -83,6 +83,7 @@ final class NodeLauncher {
 
   /** Describes in one line where the node stores its data, and what a crash may lose. */
   static String describePersistence(NodeConfig config) {
+    boolean asynchronous = config.settings().writeQuorum() == 0 && !config.followerUrls().isEmpty();
     return config
         .dataDirectory()
         .map(
@@ -92,7 +93,8 @@ final class NodeLauncher {
                     + ", FSYNC="
                     + config.log().fsync()
                     + "; may lose: "
-                    + config.log().fsync().mayLose())
+                    + config.log().fsync().mayLose()
+                    + (asynchronous ? ", and with WRITE_QUORUM=0 any write in a failover" : ""))
         .orElse(
             "keeps its data in memory only: nothing is on disk, and after a restart it is empty");
   }

@@ -49,7 +49,7 @@ final class Admission {
 
   private @Nullable Refusal checkQuorumAndLoad(int required, long nowNanos) {
     Refusal refusal = checkQuorum(required, nowNanos);
-    return refusal == null ? checkPendingLimits(required) : refusal;
+    return refusal == null ? checkPendingLimits(minimum.followersNeededFor(required)) : refusal;
   }
 
   private @Nullable Refusal checkQuorum(int required, long nowNanos) {
@@ -67,22 +67,24 @@ final class Admission {
           Refusal.Kind.IMPOSSIBLE_QUORUM,
           "w=" + required + " was requested, but the minimum write quorum is " + minimum.fixed());
     }
-    if (required > 0 && required < minimum.enforced()) {
-      return new Refusal(
-          Refusal.Kind.TOO_FEW_CONNECTED,
-          "w="
-              + required
-              + " was requested, but the minimum write quorum is "
-              + minimum.enforced()
-              + ", and lowering it takes "
-              + minimum.commitQuorum()
-              + " followers");
-    }
+
     int connected = followers.connected(nowNanos);
     if (connected < required) {
       return new Refusal(
           Refusal.Kind.TOO_FEW_CONNECTED,
           "w=" + required + " was requested, but only " + connected + " followers are connected");
+    }
+    int needed = minimum.followersNeededFor(required);
+    if (connected < needed) {
+      return new Refusal(
+          Refusal.Kind.TOO_FEW_CONNECTED,
+          "w="
+              + required
+              + " was requested, but the minimum write quorum is "
+              + needed
+              + ", and only "
+              + connected
+              + " followers are connected");
     }
     return null;
   }

@@ -44,6 +44,9 @@ final class AppendedWrites {
 
   private long persistedPosition;
 
+  /** An upper bound of {@link Write#minimum} over the pending writes. */
+  private int awaitedMinimum;
+
   /** How many pending writes delete an expired value. */
   private int pendingExpiries;
 
@@ -154,12 +157,21 @@ final class AppendedWrites {
     duplicates.setPriorEpochAckMask(followers);
   }
 
-  /** Assigns the next versions to a write and appends it. */
-  Write append(WriteRequest request, long timeMillis) {
+  /**
+   * Assigns the next versions to a write and appends it.
+   *
+   * @param minimum the minimum write quorum, which a write with a smaller quorum other than 0 also
+   *     waits for
+   */
+  Write append(WriteRequest request, int minimum, long timeMillis) {
     List<Mutation> mutations = Mutations.of(request, epoch(), backlog.last() + 1, timeMillis);
     Write write =
         new Write(mutations, request.writeQuorum(), request.deadlineNanos(), request.waiter());
-    append(write);
+    if (write.writeQuorum() > 0 && write.writeQuorum() < minimum) {
+      write.minimum = minimum;
+      awaitedMinimum = Math.max(awaitedMinimum, minimum);
+    }
+    append(write, request.skipsLog());
     return write;
   }
 
@@ -173,14 +185,14 @@ final class AppendedWrites {
     Mutation delete = new Mutation(key, null, epoch(), backlog.last() + 1, attributes);
     Write write = new Write(List.of(delete), required, deadlineNanos, Waiter.NONE);
     pendingExpiries++;
-    append(write);
+    append(write, false);
     return write;
   }
 
-  private void append(Write write) {
+  private void append(Write write, boolean skipsLog) {
     state.append(write.mutations(), write.writeQuorum());
     pending.add(write);
-    write.appendedAt(state.disk().position());
+    write.appendedAt(skipsLog ? 0 : state.disk().position());
     if (!write.isPersisted(persistedPosition)) {
       unpersisted.add(write);
     }
@@ -192,8 +204,22 @@ final class AppendedWrites {
 
   /** Confirms the write if it has its quorum and is persisted on this node. */
   void confirmWhenReady(Write write) {
-    if (write.hasQuorum() && write.isPersisted(persistedPosition)) {
+    if (write.hasQuorum() && write.isPersisted(persistedPosition) && write.hasMinimum()) {
       confirm(write);
+    }
+  }
+
+  /** Lets the pending writes wait for no more than this minimum write quorum, or their own. */
+  void relaxTo(int minimum) {
+    if (minimum >= awaitedMinimum) {
+      return;
+    }
+    awaitedMinimum = minimum;
+    for (Write write : pending.between(0, Long.MAX_VALUE)) {
+      if (write.minimum > minimum) {
+        write.minimum = minimum;
+        confirmWhenReady(write);
+      }
     }
   }
 

@@ -191,7 +191,8 @@ public final class Leader {
     if (refusal != null) {
       request.waiter().refused(refusal);
     } else if (writes.checkConditions(resolved)) {
-      replicate(writes.append(resolved, timeMillis));
+      minimum.lowerFor(resolved.writeQuorum(), nowNanos);
+      replicate(writes.append(resolved, minimum.enforced(), timeMillis));
     }
   }
 
@@ -245,6 +246,7 @@ public final class Leader {
       replicator.heartbeatAll(nowNanos);
     }
     minimum.advance(nowNanos);
+    writes.relaxTo(minimum.enforced());
     if (!writes.isServing()
         && claim.hasEpoch()
         && followers.entered() >= servingQuorum()
@@ -362,9 +364,10 @@ public final class Leader {
     return writes.pending().waiting();
   }
 
-  /** The largest quorum of any unconfirmed write; 0 if there is none. */
+  /** The most followers that any unconfirmed write waits for; 0 if there is none. */
   public int largestQuorum() {
-    return writes.pending().largestQuorum();
+    int largest = writes.pending().largestQuorum();
+    return largest == 0 ? 0 : Math.max(largest, minimum.enforced());
   }
 
   /** Whether no unconfirmed write has {@code w=0}. */

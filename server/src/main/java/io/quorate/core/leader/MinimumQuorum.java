@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * each takes the newest among its voters.
  *
  * <pre>
- * lower:  issue the policy -> committed -> accept smaller quorums
- * raise:  refuse smaller quorums -> enough followers have all writes and gave leases -> issue the policy
+ * lower:  issue the policy -> committed -> confirm with smaller quorums
+ * raise:  enforce it for new writes -> enough followers have all writes and gave leases -> issue the policy
  * </pre>
  */
 public final class MinimumQuorum {
@@ -156,23 +156,22 @@ public final class MinimumQuorum {
     store(policy.withAutomaticDefault(automatic).next(epoch(), issued(), policy.mode()), nowNanos);
   }
 
+  /** Lowers an automatic minimum for an accepted write with this quorum, or keeps it low. */
+  void lowerFor(int writeQuorum, long nowNanos) {
+    if (fixed == AUTOMATIC && writeQuorum > 0 && writeQuorum < target) {
+      recordNeeded(writeQuorum, nowNanos);
+      if (writeQuorum < enforced()) {
+        advance(nowNanos);
+      }
+    }
+  }
+
   /**
-   * Lowers an automatic minimum for a write with this quorum, or keeps it low.
-   *
-   * @return whether the write must wait until the lower minimum is committed
+   * How many followers it takes to confirm a new write with this quorum, unless a lower minimum is
+   * committed.
    */
-  public boolean lowerFor(int writeQuorum, long nowNanos) {
-    if (fixed != AUTOMATIC || writeQuorum <= 0 || writeQuorum >= Math.max(target, enforced())) {
-      return false;
-    }
-    if (writeQuorum < ceiling && followers.connected(nowNanos) < commitQuorum()) {
-      return false;
-    }
-    recordNeeded(writeQuorum, nowNanos);
-    if (writeQuorum < enforced()) {
-      advance(nowNanos);
-    }
-    return writeQuorum < enforced();
+  int followersNeededFor(int writeQuorum) {
+    return writeQuorum == 0 ? 0 : Math.max(writeQuorum, ceiling);
   }
 
   private void recordNeeded(int writeQuorum, long nowNanos) {
@@ -223,7 +222,14 @@ public final class MinimumQuorum {
     while (quorum < target && neededUntilNanos[quorum] < nowNanos) {
       quorum++;
     }
-    return quorum;
+    // Above half of the followers, the minimum has no effect on the election quorum.
+    int kept = Math.min(issued(), followers.size() / 2);
+    return quorum < kept && !couldElectWith(quorum, nowNanos) ? kept : quorum;
+  }
+
+  /** Whether the nodes that are up could elect a leader under this minimum. */
+  private boolean couldElectWith(int minimum, long nowNanos) {
+    return followers.available(nowNanos) + 1 >= ElectionQuorum.needed(followers.size(), minimum);
   }
 
   /** Begins, continues or abandons a raise, and returns whether its policy may be issued. */

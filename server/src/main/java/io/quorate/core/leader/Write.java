@@ -37,10 +37,14 @@ public final class Write {
   /** The follower whose acknowledgement completed the quorum. */
   private int decidingFollower;
 
+  /** The minimum write quorum, if the write has to satisfy it on top of its own; else 0. */
+  int minimum;
+
   private boolean overdue;
 
   /**
    * The write is persisted on the leader once the leader's log is persisted through this position.
+   * 0 if the write does not wait for the log.
    */
   private long diskPosition;
 
@@ -164,13 +168,16 @@ public final class Write {
     return acknowledgements() >= writeQuorum;
   }
 
+  boolean hasMinimum() {
+    return acknowledgements() >= minimum;
+  }
+
   void appendedAt(long position) {
     diskPosition = position;
   }
 
-  /** A write with w=0 does not wait for the disk. */
   boolean isPersisted(long position) {
-    return diskPosition <= position || writeQuorum == 0;
+    return diskPosition <= position;
   }
 
   void confirm() {

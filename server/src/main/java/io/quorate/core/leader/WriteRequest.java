@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param changes at least one, each for a different key; applied atomically
  * @param idempotency identifies the request, so that it is executed once however often it is sent;
  *     null if a retry may be executed again
- * @param writeQuorum the quorum, in follower acknowledgements; with 0 the write is confirmed at
- *     once and promises nothing
+ * @param writeQuorum the quorum, in follower acknowledgements
+ * @param skipsLog whether the write is confirmed before the leader has persisted it. Only an
+ *     explicit {@code w=0} does that
  * @param deadlineNanos when to stop waiting
  * @param waiter receives the outcome
  */
@@ -21,6 +22,7 @@ public record WriteRequest(
     List<Change> changes,
     @Nullable Idempotency idempotency,
     int writeQuorum,
+    boolean skipsLog,
     long deadlineNanos,
     Waiter waiter) {
 
@@ -31,6 +33,16 @@ public record WriteRequest(
    * @param fingerprint a digest of the request's content
    */
   public record Idempotency(String id, Receipt.Fingerprint fingerprint) {}
+
+  /** A request that names its quorum as a number. */
+  public WriteRequest(
+      List<Change> changes,
+      @Nullable Idempotency idempotency,
+      int writeQuorum,
+      long deadlineNanos,
+      Waiter waiter) {
+    this(changes, idempotency, writeQuorum, writeQuorum == 0, deadlineNanos, waiter);
+  }
 
   /** A put, or a delete where the value is null, of one key. */
   public WriteRequest(
@@ -60,7 +72,8 @@ public record WriteRequest(
             changes.stream()
                 .map(each -> each.resolve(store.newest(each.key()), timeMillis))
                 .toList();
-        return new WriteRequest(resolved, idempotency, writeQuorum, deadlineNanos, waiter);
+        return new WriteRequest(
+            resolved, idempotency, writeQuorum, skipsLog, deadlineNanos, waiter);
       }
     }
     return this;

@@ -11,8 +11,8 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
- * Writes that arrived during a change of leadership, or that wait for a lower minimum write quorum.
- * They have no version yet, and wait in order of arrival.
+ * Writes that arrived during a change of leadership. They have no version yet, and wait in order of
+ * arrival.
  */
 public final class HeldWrites {
 
@@ -35,12 +35,11 @@ public final class HeldWrites {
     if (oldestFirst.size() >= limits.waitingWrites()) {
       refuse(
           write,
-          oldestFirst.size()
-              + " writes wait for a change of leadership or quorum, which is the limit");
+          oldestFirst.size() + " writes wait for a change of leadership, which is the limit");
     } else if (sizeBytes >= limits.pendingBytes()) {
       refuse(
           write,
-          "writes that wait for a change of leadership or quorum take "
+          "writes that wait for a change of leadership take "
               + sizeBytes
               + " bytes of "
               + limits.pendingBytes());

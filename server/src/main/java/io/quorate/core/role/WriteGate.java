@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes a client's write to this node's leader role, or redirects it to the leader that this node
- * follows. During a change of leadership, or while the minimum write quorum is lowered for it, the
- * write is held here, and no later write with the same quorum overtakes it. Owned by {@code Node}.
+ * follows. During a change of leadership, the write is held here, and no later write with the same
+ * quorum overtakes it. Owned by {@code Node}.
  */
 public final class WriteGate {
 
@@ -57,20 +57,7 @@ public final class WriteGate {
   }
 
   private boolean mustWait(int writeQuorum, long nowNanos) {
-    return slot.isOccupied()
-        || roles.isTakingOver(writeQuorum, nowNanos)
-        || awaitsElection()
-        || awaitsLowerMinimum(writeQuorum, nowNanos);
-  }
-
-  /**
-   * Lowers an automatic minimum if this quorum needs that, and returns whether the write must wait
-   * for it.
-   */
-  private boolean awaitsLowerMinimum(int writeQuorum, long nowNanos) {
-    return roles.current() instanceof LeaderRole leading
-        && leading.isServing()
-        && leading.leader().minimum().lowerFor(writeQuorum, nowNanos);
+    return slot.isOccupied() || roles.isTakingOver(writeQuorum, nowNanos) || awaitsElection();
   }
 
   /** Whether this node does not lead, knows of no leader, and the nodes are electing one. */
@@ -129,13 +116,6 @@ public final class WriteGate {
 
   private String describeWait() {
     ServingState serving = roles.servingState();
-    if (!serving.isServing()) {
-      return serving.describe();
-    }
-    return !slot.isOccupied()
-            && roles.current() instanceof LeaderRole leading
-            && !leading.leader().minimum().isSettled()
-        ? "the minimum write quorum is being lowered"
-        : "the leadership is being handed over";
+    return serving.isServing() ? "the leadership is being handed over" : serving.describe();
   }
 }

@@ -88,7 +88,13 @@ public final class PrefixDelete implements Action {
     // Without keys, this request only looks for an earlier one with its idempotency key.
     int quorum = changes.isEmpty() ? WriteOptions.IMPOSSIBLE : options.required();
     leader.write(
-        new WriteRequest(changes, idempotency, quorum, now + options.timeoutNanos(), responder));
+        new WriteRequest(
+            changes,
+            idempotency,
+            quorum,
+            options.skipsLog(),
+            now + options.timeoutNanos(),
+            responder));
   }
 
   private static Response nothingDeleted(@Nullable Key next) {

@@ -21,13 +21,18 @@ import org.jspecify.annotations.Nullable;
  * The options of a write, apart from the changes themselves.
  *
  * @param required the write quorum
+ * @param skipsLog whether the request itself says {@code w=0}
  * @param timeoutNanos how long the client waits for the quorum
  * @param idempotencyKey empty if there is none
  * @param badQuorum why {@code w} is invalid, if the request has an idempotency key. The quorum may
  *     have been valid for the original request, before a node was removed
  */
 record WriteOptions(
-    int required, long timeoutNanos, Optional<String> idempotencyKey, @Nullable String badQuorum) {
+    int required,
+    boolean skipsLog,
+    long timeoutNanos,
+    Optional<String> idempotencyKey,
+    @Nullable String badQuorum) {
 
   /** No cluster has this quorum, so the leader accepts the write only as a retry. */
   static final int IMPOSSIBLE = -1;
@@ -39,10 +44,12 @@ record WriteOptions(
     Optional<String> key = IdempotencyKey.of(exchange, errors);
     ValidationErrors quorumErrors = key.isPresent() ? new ValidationErrors() : errors;
     int required = Parameters.quorum(query, range, settings.writeQuorum(), quorumErrors);
+    boolean skipsLog =
+        required == 0 && Parameters.number(query.parameter("w", new ValidationErrors())) == 0;
     long timeoutNanos = Parameters.timeoutNanos(query, settings.writeTimeoutNanos(), errors);
     return key.isPresent() && quorumErrors.any()
-        ? new WriteOptions(IMPOSSIBLE, timeoutNanos, key, quorumErrors.detail())
-        : new WriteOptions(required, timeoutNanos, key, null);
+        ? new WriteOptions(IMPOSSIBLE, false, timeoutNanos, key, quorumErrors.detail())
+        : new WriteOptions(required, skipsLog, timeoutNanos, key, null);
   }
 
   /** Wraps a response format so that the rejection of a {@link #badQuorum} is a 400. */
@@ -74,6 +81,7 @@ record WriteOptions(
         changes,
         IdempotencyKey.withDigest(idempotencyKey, changes),
         required,
+        skipsLog,
         startNanos + timeoutNanos,
         waiter);
   }

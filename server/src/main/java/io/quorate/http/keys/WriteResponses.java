@@ -167,8 +167,11 @@ final class WriteResponses {
                     + write.acknowledgements()
                     + " of "
                     + write.writeQuorum()
-                    + " acknowledgements; the write is still being replicated and may yet be"
-                    + " confirmed"),
+                    + " acknowledgements; the write "
+                    + (write.acknowledgements() < write.writeQuorum()
+                        ? "is still being replicated"
+                        : "still waits for the leader's disk or the minimum write quorum,")
+                    + " and may yet be confirmed"),
             Problem.Outcome.UNCONFIRMED)
         .header(HttpHeaderNames.LOCATION, Paths.WRITES + write.last().revision())
         .toResponse();

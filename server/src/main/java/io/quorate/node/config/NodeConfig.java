@@ -98,7 +98,7 @@ public record NodeConfig(
   /** A longer LEASE_MS is never shortened, because its operator expects long pauses. */
   private static final long MAX_SHORTENED_LEASE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  private static final long RAISE_MINIMUM_AFTER_NANOS = TimeUnit.MINUTES.toNanos(5);
+  private static final long RAISE_MINIMUM_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /** Reads and checks all variables, even LOG_FORMAT, which the logging has already read itself. */
   public static NodeConfig read(Environment environment) throws InvalidVariableException {

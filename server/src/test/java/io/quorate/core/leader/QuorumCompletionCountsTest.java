@@ -30,6 +30,7 @@ final class QuorumCompletionCountsTest {
         writes.append(
             new WriteRequest(
                 Key.of("k"), new byte[] {1}, Condition.NONE, required, DEADLINE, waiter),
+            1,
             1);
     writes.confirmWhenReady(write);
     return write.version();

@@ -53,7 +53,7 @@ final class HeldWritesTest {
     }
     assertThat(outcomes)
         .containsExactly(
-            "d TOO_MANY_WAITING: 3 writes wait for a change of leadership or quorum,"
+            "d TOO_MANY_WAITING: 3 writes wait for a change of leadership,"
                 + " which is the limit");
     assertThat(held.size()).isEqualTo(MAX_WRITES);
   }
@@ -64,7 +64,7 @@ final class HeldWritesTest {
     hold("b", 1, 10);
     assertThat(outcomes)
         .containsExactly(
-            "b TOO_MANY_WAITING: writes that wait for a change of leadership or quorum take 121"
+            "b TOO_MANY_WAITING: writes that wait for a change of leadership take 121"
                 + " bytes of "
                 + MAX_BYTES);
   }

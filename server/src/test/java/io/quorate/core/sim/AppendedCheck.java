@@ -55,7 +55,7 @@ final class AppendedCheck {
   private void appended(SimNode node, Ledger ledger, List<Mutation> mutations, int required) {
     Mutation last = mutations.get(mutations.size() - 1);
     List<ClientWrite> writes = ClientWrite.of(oracle, ledger, mutations, required);
-    oracle.minimum.appended(ledger, last, required);
+
     if (last.attributes().expiry()) {
       expiries.appended(ledger, last, required);
     } else {
@@ -72,6 +72,7 @@ final class AppendedCheck {
     for (int i = 0; i < writes.size(); i++) {
       conditions.appended(ledger, writes.get(i), request.changes.get(i).condition());
     }
+    writes.forEach(write -> write.skipsLog = request.skipsLog);
     expiries.appended(ledger, request, writes);
     if (receipt != null) {
       oracle.idempotency.appended(ledger, last, receipt);

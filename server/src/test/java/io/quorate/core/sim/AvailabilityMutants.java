@@ -167,11 +167,17 @@ final class AvailabilityMutants {
             "Math.min(value.required(), followers.streaming());",
             "value.required();"),
         Mutant.of(
-            "a write below the minimum is admitted if that cannot be lowered",
+            "a write below the minimum does not wait for it",
             Invariant.MINIMUM_HOLDS,
-            "Admission.java",
-            "required < minimum.enforced()",
-            "required < 0"),
+            "AppendedWrites.java",
+            "&& write.hasMinimum()",
+            ""),
+        Mutant.of(
+            "a single node does not wait for its log",
+            Invariant.PERSISTED_FIRST,
+            "AppendedWrites.java",
+            "append(write, request.skipsLog());",
+            "append(write, request.skipsLog() || voterMask == 0);"),
         Mutant.of(
             "a condition sees an expired value",
             Invariant.EXPIRY,

@@ -23,6 +23,11 @@ final class ClientRequest implements Waiter {
 
   final int required;
 
+  /**
+   * Whether the client says w=0. Otherwise a quorum of 0 is the default, or all of no followers.
+   */
+  final boolean skipsLog;
+
   /** The deadline, on the clock of the node that received the request. */
   final long deadlineNanos;
 
@@ -58,12 +63,13 @@ final class ClientRequest implements Waiter {
     this.changes = changes;
     this.idempotency = once;
     this.required = required;
+    this.skipsLog = required == 0 && (once == null ? deadlineNanos : once.id().hashCode()) % 2 == 0;
     this.deadlineNanos = deadlineNanos;
     this.sentNanos = world.timeline.nowNanos();
   }
 
   WriteRequest toWriteRequest() {
-    return new WriteRequest(changes, idempotency, required, deadlineNanos, this);
+    return new WriteRequest(changes, idempotency, required, skipsLog, deadlineNanos, this);
   }
 
   boolean isDone() {

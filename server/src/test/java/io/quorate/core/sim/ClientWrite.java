@@ -37,6 +37,9 @@ final class ClientWrite {
   /** The largest number of followers that were seen to hold the complete write. */
   int maxHolders;
 
+  /** Whether the client said w=0. */
+  boolean skipsLog;
+
   /** Whether the write was allowed to become visible without its quorum. */
   boolean released;
 
@@ -76,6 +79,11 @@ final class ClientWrite {
   /** The last mutation, whose version identifies the complete write in responses. */
   ClientWrite last() {
     return batch.get(batch.size() - 1);
+  }
+
+  /** Whether the write must survive every clean change of leadership once it is confirmed. */
+  boolean isPromised() {
+    return required > 0 || (!skipsLog && ledger.members.config().size() == 1);
   }
 
   boolean isDelete() {

@@ -38,9 +38,11 @@ final class Faults {
       recur("crash of all", 1, 3 * total, random -> disks.crashAll());
       recur("promotion", 1, 11, this::promote);
       recur("two promotions", 1, 33, this::promoteTwo);
-      recur("switchover", 2, 33, this::switchOver);
-      recur("replacement", 2, 33, plots::replace);
-      recur("lost grant", 1, 33, plots::replaceAndWipe);
+      if (world.plan.followers() > 0) {
+        recur("switchover", 2, 33, this::switchOver);
+        recur("replacement", 2, 33, plots::replace);
+        recur("lost grant", 1, 33, plots::replaceAndWipe);
+      }
       recur("reset", 1, total, this::resetAndIsolate);
       if (world.plan.changesMinimum()) {
         recur("change of the minimum", 12, 33, this::changeMinimum);

@@ -164,7 +164,7 @@ final class LeadershipCheck {
             Invariant.OTHER_LEADERSHIP, begun.leadership + " began over " + reply);
       }
     }
-    if (responses < Math.max(1, world.plan.startQuorum())) {
+    if (responses < Math.min(world.plan.followers(), Math.max(1, world.plan.startQuorum()))) {
       throw new InvariantViolation(
           Invariant.OTHER_LEADERSHIP, begun.leadership + " began with " + responses + " responses");
     }

@@ -41,7 +41,7 @@ final class LeadershipMutants {
             "the leader confirms what its own disk has not persisted",
             Invariant.PERSISTED_FIRST,
             "Write.java",
-            "return diskPosition <= position || writeQuorum == 0;",
+            "return diskPosition <= position;",
             "return diskPosition <= position || writeQuorum >= 0;"),
         Mutant.of(
             "a node votes twice in an epoch",

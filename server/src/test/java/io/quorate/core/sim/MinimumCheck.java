@@ -1,6 +1,5 @@
 package io.quorate.core.sim;
 
-import io.quorate.core.data.Mutation;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.leader.MinimumQuorum;
 import io.quorate.core.membership.QuorumChange;
@@ -62,17 +61,38 @@ final class MinimumCheck {
     return stored;
   }
 
-  /** Checks the quorum of a write that the leader has appended. */
-  void appended(Ledger ledger, Mutation last, int required) {
-    ledger.smallestQuorum =
-        required > 0 ? Math.min(ledger.smallestQuorum, required) : ledger.smallestQuorum;
-    if (required > 0
-        && required < ledger.members.config().size() - 1
-        && required < usableMinimum(ledger)) {
+  /** Checks that enough followers have held a write that its leader has just confirmed. */
+  void onConfirmed(ClientWrite write) {
+    Ledger ledger = write.ledger;
+    if (write.required == 0) {
+      return;
+    }
+    int holders = followersThatHeld(write);
+    ledger.smallestQuorum = Math.min(ledger.smallestQuorum, holders);
+    if (holders < ledger.members.config().size() - 1 && holders < usableMinimum(ledger)) {
       throw new InvariantViolation(
           Invariant.MINIMUM_HOLDS,
-          last + " has w=" + required + ", and voters have stored " + storedPolicies(ledger));
+          write
+              + " is on "
+              + holders
+              + " followers, and voters have stored "
+              + storedPolicies(ledger));
     }
+  }
+
+  /** Includes followers that have lost their disks since, because those do not vote. */
+  private static int followersThatHeld(ClientWrite write) {
+    Ledger ledger = write.ledger;
+    return (int)
+        ledger.processes.stream()
+            .filter(process -> process.node != ledger.leader.index && ledger.isVoter(process))
+            .filter(
+                process ->
+                    process.coversAll(write)
+                        || ledger.persistedThrough[process.node] >= write.revision.version())
+            .map(process -> process.node)
+            .distinct()
+            .count();
   }
 
   /**

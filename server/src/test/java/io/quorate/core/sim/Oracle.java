@@ -198,7 +198,10 @@ final class Oracle {
               .filter(each -> each.isIn(ledger.members, ledger.members.config().incoming()))
               .count();
       if (world.plan.durable()
-          && others < ledger.members.policy().minimumOr(world.plan.minWriteQuorum())) {
+          && others
+              < Math.min(
+                  world.plan.followers(),
+                  ledger.members.policy().minimumOr(world.plan.minWriteQuorum()))) {
         throw new InvariantViolation(
             Invariant.ENTERED_BEFORE_SERVICE,
             ledger.leadership + " serves, entered by " + ledger.entered);
@@ -339,7 +342,7 @@ final class Oracle {
   private void onConfirmed(ClientRequest request, ClientWrite write) {
     Ledger ledger = ledgerOf(request.node);
     if (ledger != null && ledger != write.ledger) {
-      if (write.required > 0 && !ledger.unclean) {
+      if (write.isPromised() && !ledger.unclean) {
         raiseFloor(write);
       }
       return;
@@ -349,10 +352,11 @@ final class Oracle {
       throw new InvariantViolation(
           Invariant.CONFIRMED_IS_HELD, write + " confirmed, and held by " + holders(write));
     }
-    if (write.required > 0 && !request.node.monitor().covers(write)) {
+    if (!write.skipsLog && !request.node.monitor().covers(write)) {
       throw new InvariantViolation(
           Invariant.PERSISTED_FIRST, write + " confirmed, but not persisted at its leader");
     }
+    minimum.onConfirmed(write);
     write.reportedConfirmed = true;
     if (!world.plan.durable() && request.idempotency == null && write == write.last()) {
       boolean causedByReply = replyReceiver == request.node;
@@ -361,7 +365,7 @@ final class Oracle {
     }
     ledger.readFloor[write.key] = newer(ledger.readFloor[write.key], write);
     readYourWrites.onConfirmed(write);
-    if (write.required > 0) {
+    if (write.isPromised()) {
       if (write.revision.version() < ledger.newestConfirmed) {
         world.events.record(SimEvent.CONFIRMED_OUT_OF_ORDER);
       }

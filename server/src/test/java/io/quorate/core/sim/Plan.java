@@ -75,15 +75,18 @@ record Plan(
   /** Maximum clock drift from real time; two clocks may differ by 4 %. */
   static final double MAX_DRIFT = 0.0195;
 
-  static Plan draw(SplittableRandom random) {
+  static Plan draw(SplittableRandom random, SplittableRandom sizes) {
     boolean durable = random.nextInt(4) > 0;
-    int followers = durable ? random.nextInt(2, 7) : random.nextInt(3, 6);
+    int several = durable ? random.nextInt(2, 7) : random.nextInt(3, 6);
+    int followers = sizes.nextInt(8) == 0 ? sizes.nextInt(2) : several;
     boolean calmNetwork = random.nextInt(4) == 0;
     boolean longSnapshots = random.nextInt(4) == 0;
     boolean leaderRestarts = !durable && random.nextInt(5) < 2;
     boolean automatic = durable && random.nextBoolean();
     int minimum =
-        durable && !automatic && random.nextBoolean() ? random.nextInt(1, followers + 1) : 1;
+        durable && !automatic && random.nextBoolean()
+            ? random.nextInt(1, Math.max(1, followers) + 1)
+            : 1;
     long leaseNanos =
         random.nextInt(2) == 0 ? 40 * MILLI : random.nextLong(20 * MILLI, 250 * MILLI);
     return new Plan(
@@ -106,8 +109,8 @@ record Plan(
         leaderRestarts,
         random.nextInt(6) == 0,
         durable && random.nextInt(2) == 0,
-        durable && random.nextInt(3) == 0 ? random.nextInt(1, 3) : 0,
-        random.nextInt(minimum, followers + 1),
+        durable && followers > 0 && random.nextInt(3) == 0 ? random.nextInt(1, 3) : 0,
+        random.nextInt(Math.min(minimum, followers), followers + 1),
         new AvailabilitySettings(
             automatic,
             automatic,

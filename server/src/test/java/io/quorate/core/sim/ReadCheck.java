@@ -33,7 +33,7 @@ final class ReadCheck {
         throw new InvariantViolation(
             Invariant.CONFIRMED_READS, "read " + read + ", held by " + oracle.holders(read));
       }
-      guaranteed = read.required > 0;
+      guaranteed = read.isPromised();
     } else {
       read = oracle.require(key, entry, "a confirmed read");
     }

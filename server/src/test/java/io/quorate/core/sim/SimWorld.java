@@ -24,7 +24,7 @@ final class SimWorld {
 
   SimWorld(long seed, EventCounts tally, boolean traced) {
     this.seed = seed;
-    this.plan = Plan.draw(randomFor("plan"));
+    this.plan = Plan.draw(randomFor("plan"), randomFor("size"));
     this.events = tally;
     this.traced = traced;
     this.clusterHeaders = randomFor("cluster headers").nextBoolean();

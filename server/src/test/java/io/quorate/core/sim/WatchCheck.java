@@ -56,7 +56,7 @@ final class WatchCheck {
 
   /** No leadership later than that of the sending node may lose the write. */
   private void requireInLaterEpochs(ClientWrite write, @Nullable Ledger by) {
-    if (write.required > 0 && by != null && !write.ledger.unclean && !by.unclean) {
+    if (write.isPromised() && by != null && !write.ledger.unclean && !by.unclean) {
       world.oracle.requireInLaterEpochs(write, by);
     }
   }
