@@ -4,7 +4,11 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +30,8 @@ public record KeyPage(List<Item> items, @Nullable Key next, Revision revision) {
    */
   public static final int MAX_SCANNED = 4_000;
 
-  /** The maximum number of attempts to read a page while batches interfere. */
-  private static final int MAX_ATTEMPTS = 4;
+  /** How often a page is corrected before its reader gives up. */
+  private static final int MAX_ROUNDS = 1_000;
 
   /**
    * A key and its entry.
@@ -39,36 +43,50 @@ public record KeyPage(List<Item> items, @Nullable Key next, Revision revision) {
   /** Which of a key's two entries is listed. */
   public enum Visibility {
     NEWEST,
-    CONFIRMED
+    CONFIRMED;
+
+    @Nullable Entry read(Store store, Key key) {
+      return this == CONFIRMED ? store.confirmed(key) : store.newest(key);
+    }
   }
 
   /**
-   * Reads a page that reflects each batch entirely or not at all. Any thread may call this method.
+   * Reads a page as it was at one moment: scans its keys, and then reads those again that have
+   * changed, until none has. Any thread may call this method.
    *
    * @param prefix what the keys begin with; may be empty
    * @param after only keys above this one are listed; may be empty
    * @param limit the maximum number of keys, at least 1
-   * @return null if a batch interfered with every attempt, or the store was partial
+   * @return null if the reader could not keep up with the writes, or the store was partial
    */
   public static @Nullable KeyPage readAtomically(
       Store store, Key prefix, Key after, int limit, Visibility visibility) {
-    for (int tries = 0; tries < MAX_ATTEMPTS; tries++) {
-      long generation = store.generation();
-      KeyPage page = of(store, prefix, after, limit, visibility);
-      if (!store.isPartial() && store.generation() == generation) {
-        return page;
+    return readAtomically(store, prefix, after, limit, key -> visibility.read(store, key));
+  }
+
+  static @Nullable KeyPage readAtomically(
+      Store store, Key prefix, Key after, int limit, Function<Key, @Nullable Entry> lookup) {
+    PageReader reader = new PageReader(store, prefix, after, limit, lookup);
+    try (ChangedKeys.Cursor changes = store.changes().open()) {
+      reader.scan();
+      for (int round = 0; round < MAX_ROUNDS && !store.isPartial(); round++) {
+        if (changes.catchUp(reader::reread)) {
+          return reader.page();
+        }
+        Thread.onSpinWait();
       }
     }
     return null;
   }
 
-  /** Reads a page on any thread. Batches are atomic only if the store's owner calls this method. */
+  /**
+   * Reads a page on any thread. It shows one moment only if the store's owner calls this method.
+   */
   public static KeyPage of(Store store, Key prefix, Key after, int limit, Visibility visibility) {
-    Revision revision = store.confirmedThrough();
-    PageReader reader = new PageReader(store, prefix, limit, visibility);
-    Key from = after.bytes().length == 0 ? after : new Key(successor(after.bytes()));
-    store.walk(prefix.compareTo(from) > 0 ? prefix : from, reader);
-    return new KeyPage(List.copyOf(reader.items), reader.next, revision);
+    PageReader reader =
+        new PageReader(store, prefix, after, limit, key -> visibility.read(store, key));
+    reader.scan();
+    return reader.page();
   }
 
   /** Shortens the page until its items fit, but keeps the first. */
@@ -93,17 +111,52 @@ public record KeyPage(List<Item> items, @Nullable Key next, Revision revision) {
     private final Store store;
     private final byte[] prefix;
     private final int limit;
-    private final Visibility visibility;
+    private final Key from;
+    private final Function<Key, @Nullable Entry> lookup;
+    private final Revision revision;
+
+    /** The entries that were read again after the scan. They supersede {@link #items}. */
+    private final Map<Key, @Nullable Entry> corrections = new HashMap<>();
+
     private final List<Item> items = new ArrayList<>();
     private int scanned;
     private @Nullable Key last;
     private @Nullable Key next;
 
-    PageReader(Store store, Key prefix, int limit, Visibility visibility) {
+    PageReader(
+        Store store, Key prefix, Key after, int limit, Function<Key, @Nullable Entry> lookup) {
+      Key first = after.bytes().length == 0 ? after : new Key(successor(after.bytes()));
+      this.from = prefix.compareTo(first) > 0 ? prefix : first;
       this.store = store;
       this.prefix = prefix.bytes();
       this.limit = limit;
-      this.visibility = visibility;
+      this.lookup = lookup;
+      this.revision = store.confirmedThrough();
+    }
+
+    void scan() {
+      store.walk(from, this);
+    }
+
+    /** Reads a changed key again if it is within the scanned range, and returns whether it is. */
+    boolean reread(Key key) {
+      boolean within =
+          beginsWithPrefix(key.bytes())
+              && key.compareTo(from) >= 0
+              && (next == null || key.compareTo(next) <= 0);
+      if (within) {
+        corrections.put(key, lookup.apply(key));
+      }
+      return within;
+    }
+
+    KeyPage page() {
+      if (!corrections.isEmpty()) {
+        items.removeIf(item -> corrections.containsKey(item.key()));
+        corrections.forEach(this::add);
+        items.sort(Comparator.comparing(Item::key));
+      }
+      return new KeyPage(List.copyOf(items), next, revision).limitedTo(limit, item -> 1);
     }
 
     @Override
@@ -117,11 +170,14 @@ public record KeyPage(List<Item> items, @Nullable Key next, Revision revision) {
       }
       scanned++;
       last = key;
-      Entry entry = visibility == Visibility.CONFIRMED ? store.confirmed(key) : store.newest(key);
+      add(key, lookup.apply(key));
+      return true;
+    }
+
+    private void add(Key key, @Nullable Entry entry) {
       if (entry != null && !entry.isTombstone()) {
         items.add(new Item(key, entry));
       }
-      return true;
     }
 
     private boolean beginsWithPrefix(byte[] key) {

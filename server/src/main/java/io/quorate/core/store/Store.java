@@ -47,6 +47,8 @@ public final class Store {
    */
   private final KeyIndex index = new KeyIndex();
 
+  private final ChangedKeys changes = new ChangedKeys();
+
   /** When values expire. Only the owner uses it. */
   private final Expiries expiries = new Expiries();
 
@@ -122,8 +124,8 @@ public final class Store {
   }
 
   /**
-   * A sequence number for batches. If it is the same before and after reading several keys, no
-   * batch came in between; single writes may have.
+   * If this number is the same before and after a read, no batch came in between, and the store
+   * neither became nor ceased to be {@linkplain #isPartial partial}. Single writes may have come.
    */
   public long generation() {
     return generation;
@@ -317,7 +319,7 @@ public final class Store {
         staged.add(stage(mutation.key(), slot, held, entryOf(mutation)));
       }
     }
-    nextGeneration();
+    reveal(newer);
     staged.forEach(each -> each.slot().store(each.entry()));
     return newer;
   }
@@ -356,7 +358,7 @@ public final class Store {
       Entry held = entryIn(slot);
       staged.add(stage(mutation.key(), slot, held, unconfirmed(mutation, held)));
     }
-    nextGeneration();
+    reveal(write);
     staged.forEach(each -> each.slot().hold(each.entry()));
   }
 
@@ -370,6 +372,7 @@ public final class Store {
   public void confirm(Mutation mutation) {
     Slot slot = confirm(mutation, false);
     if (slot != null) {
+      changes.record(mutation.key());
       settle(slot);
     }
   }
@@ -383,7 +386,7 @@ public final class Store {
         changed.add(slot);
       }
     }
-    nextGeneration();
+    reveal(write);
     for (Slot slot : changed) {
       Entry held = slot.read();
       held.setConfirmed(resolve(held.confirmed()));
@@ -417,7 +420,13 @@ public final class Store {
     }
   }
 
-  /** Makes all entries that were prepared for the next generation visible. */
+  /** Makes the entries of a batch visible, which were prepared for the next generation. */
+  private void reveal(List<Mutation> batch) {
+    changes.beginBatch();
+    nextGeneration();
+    changes.endBatch(batch);
+  }
+
   @SuppressWarnings("NonAtomicVolatileUpdate") // one writer
   private void nextGeneration() {
     generation++;
@@ -444,6 +453,7 @@ public final class Store {
       }
       slots.remove(slot);
       index.remove(slot);
+      changes.record(key);
       expiries.replaced(slot, held, null);
       tombstoneList.replaced(slot, held, null);
       count(key, held, -1);
@@ -481,6 +491,10 @@ public final class Store {
     index.walk(from, visitor);
   }
 
+  ChangedKeys changes() {
+    return changes;
+  }
+
   private Entry entryOf(Mutation mutation) {
     if (epoch.number() != mutation.epoch()) {
       epoch = new Entry.Epoch(mutation.epoch());
@@ -506,6 +520,9 @@ public final class Store {
       index.add(slot);
     } else {
       count(key, held, -1);
+    }
+    if (!(visible instanceof Entry.Placeholder)) {
+      changes.record(key);
     }
     expiries.replaced(slot, held, entry);
     tombstoneList.replaced(slot, held, entry);

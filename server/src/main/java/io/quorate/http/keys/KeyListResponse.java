@@ -12,6 +12,7 @@ import io.quorate.replication.api.Replica;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** A page of keys as JSON. */
 final class KeyListResponse {
@@ -36,7 +37,8 @@ final class KeyListResponse {
                   store ->
                       store.isPartial()
                           ? Optional.<KeyPage>empty()
-                          : Optional.of(request.page(store))),
+                          : Optional.of(request.page(store)))
+              .thenApplyAsync(Function.identity(), exchange.loop()),
           result ->
               result.ifPresentOrElse(
                   respond, () -> exchange.refuse(FollowerRead.notCaughtUp(replica))));

@@ -9,12 +9,15 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.store.KeyPage.Visibility;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class KeyPageTest {
 
@@ -152,6 +155,89 @@ final class KeyPageTest {
         .isEqualTo(page("", 9));
   }
 
+  /** Every kind of write comes between the reader's look-ups, also while it corrects the page. */
+  @ParameterizedTest
+  @EnumSource(Visibility.class)
+  void pageShowsOneMomentWhateverIsWrittenWhileItIsRead(Visibility shown) {
+    SplittableRandom random = new SplittableRandom(6);
+    List<List<Mutation>> pending = new ArrayList<>();
+    Key prefix = Key.of("k1");
+    Key after = Key.of("k11");
+    for (int round = 0; round < 2_000; round++) {
+      int limit = random.nextInt(1, 9);
+      KeyPage page =
+          Objects.requireNonNull(
+              KeyPage.readAtomically(
+                  store,
+                  prefix,
+                  after,
+                  limit,
+                  key -> {
+                    Entry entry = shown.read(store, key);
+                    writeAtRandom(random, pending);
+                    return entry;
+                  }));
+      Key next = page.next();
+      assertThat(page.items())
+          .hasSizeLessThanOrEqualTo(limit)
+          .map(KeyPageTest::describe)
+          .as("round %d", round)
+          .isEqualTo(
+              KeyPage.of(store, prefix, after, 100, shown).items().stream()
+                  .filter(item -> next == null || item.key().compareTo(next) <= 0)
+                  .map(KeyPageTest::describe)
+                  .toList());
+      writeAtRandom(random, pending);
+    }
+  }
+
+  private static String describe(KeyPage.Item item) {
+    return item.key() + " " + item.entry().revision();
+  }
+
+  private void writeAtRandom(SplittableRandom random, List<List<Mutation>> pending) {
+    int number = random.nextInt(25);
+    Mutation first = mutation("k" + number, random.nextInt(3) > 0 ? "v" : null, 1, ++version);
+    List<Mutation> batch = List.of(first, mutation("k" + (number + 3), "v", 1, ++version));
+    Entry held = store.newest(first.key());
+    switch (random.nextInt(pending.isEmpty() ? 4 : 6)) {
+      case 0 -> store.apply(first);
+      case 1 -> store.applyBatch(batch);
+      case 2 -> store.remove(first.key(), 1, held == null ? 0 : held.version());
+      case 3 -> {
+        store.putUnconfirmed(batch);
+        pending.add(batch);
+      }
+      case 4 -> store.confirmBatch(pending.remove(0));
+      default -> pending.remove(0).forEach(store::confirm);
+    }
+  }
+
+  @Test
+  void readerGivesUpWhenItHasMissedChanges() {
+    put("a");
+    KeyPage page =
+        KeyPage.readAtomically(
+            store,
+            Key.of("a"),
+            NONE,
+            9,
+            key -> {
+              put("ab");
+              for (int i = 0; i < ChangedKeys.CAPACITY; i++) {
+                put("other");
+              }
+              return store.newest(key);
+            });
+    assertThat(page).isNull();
+  }
+
+  @Test
+  void noPageIsCompleteBeforeTheKeysOfABatchAreRecorded() {
+    store.changes().beginBatch();
+    assertThat(KeyPage.readAtomically(store, NONE, NONE, 9, Visibility.NEWEST)).isNull();
+  }
+
   /** Each write has two keys, one at the beginning of the page and one at its end. */
   @Test
   void atomicPageContainsABatchCompletelyOrNotAtAll() throws InterruptedException {
@@ -234,7 +320,7 @@ final class KeyPageTest {
 
   private List<String> shown(Visibility shown) {
     return KeyPage.of(store, NONE, NONE, 100, shown).items().stream()
-        .map(item -> item.key() + " " + item.entry().revision())
+        .map(KeyPageTest::describe)
         .toList();
   }
 
