@@ -39,7 +39,7 @@ final class CommitNotifier {
   /** As {@link Node#awaitVersion}. */
   Runnable await(
       Revision revision, long deadlineNanos, Consumer<VersionWaitOutcome> callback, long nowNanos) {
-    if (state.clusterIdentity().get().hasLost(revision)) {
+    if (isLost(revision)) {
       callback.accept(VersionWaitOutcome.LOST);
     } else if (has(revision)) {
       callback.accept(VersionWaitOutcome.REACHED);
@@ -48,9 +48,16 @@ final class CommitNotifier {
     } else if (waits.isFull()) {
       callback.accept(VersionWaitOutcome.TOO_MANY_WAITERS);
     } else {
-      return waits.add(revision, deadlineNanos, callback)::cancel;
+      // A node learns what a restore has lost only from its first leader.
+      Consumer<VersionWaitOutcome> unlessLost =
+          outcome -> callback.accept(isLost(revision) ? VersionWaitOutcome.LOST : outcome);
+      return waits.add(revision, deadlineNanos, unlessLost)::cancel;
     }
     return () -> {};
+  }
+
+  private boolean isLost(Revision revision) {
+    return state.clusterIdentity().get().hasLost(revision);
   }
 
   private boolean has(Revision revision) {

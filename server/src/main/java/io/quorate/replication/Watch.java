@@ -42,6 +42,9 @@ final class Watch implements WatchStream {
   private final long heartbeatNanos;
   private final long openedNanos = System.nanoTime();
 
+  /** The revision after which the watch began. */
+  private final Revision start;
+
   /** Every matching event through this one was sent. */
   private Revision after;
 
@@ -88,6 +91,7 @@ final class Watch implements WatchStream {
     this.watches = watches;
     this.feed = feed;
     this.texts = texts;
+    this.start = after;
     this.after = after;
     this.keys = keys;
     this.heartbeatNanos = heartbeatNanos;
@@ -151,6 +155,8 @@ final class Watch implements WatchStream {
     }
     if (partial != null) {
       sendNextPiece(partial);
+    } else if (watches.isLost(start)) {
+      cutAtStart();
     } else if (endReason != null) {
       send(new WatchPart.Cut(after, endReason));
     } else if (feed.isFallingBehind(after, bestMargin)) {
@@ -158,6 +164,15 @@ final class Watch implements WatchStream {
     } else {
       poll();
     }
+  }
+
+  /**
+   * A node learns what a restore has lost only from its first leader, so this watch was accepted.
+   * Its client resumes at the lost revision, and gets 410.
+   */
+  private void cutAtStart() {
+    stopWaiting();
+    send(new WatchPart.Cut(start, "the cluster was restored from a backup that lacks " + start));
   }
 
   private void poll() {
@@ -298,7 +313,7 @@ final class Watch implements WatchStream {
   }
 
   /**
-   * Sends a heartbeat, if one is due and no event is in progress.
+   * Sends a heartbeat if one is due, or a cut after a restore, unless an event is in progress.
    *
    * @param heldBack what holds the feed back; null where nothing does
    */
@@ -306,7 +321,12 @@ final class Watch implements WatchStream {
     sentHeldBack &= heldBack != null;
     boolean newlyHeldBack = heldBack != null && !sentHeldBack;
     boolean due = newlyHeldBack || nowNanos - sentNanos >= heartbeatNanos;
-    if (requested != null && partial == null && due) {
+    if (requested == null || partial != null) {
+      return;
+    }
+    if (watches.isLost(start)) {
+      cutAtStart();
+    } else if (due) {
       sentHeldBack = heldBack != null;
       stopWaiting();
       send(new WatchPart.Alive(after, heldBack));

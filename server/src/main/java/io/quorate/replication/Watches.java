@@ -77,7 +77,7 @@ final class Watches {
       @Nullable Revision requested, WatchedKeys keys, long heartbeatNanos, EventTexts shared) {
     Feed feed = core.feed();
     Revision after = requested == null ? feed.latest() : requested;
-    if (!feed.reachesBackTo(after) || core.state().clusterIdentity().get().hasLost(after)) {
+    if (!feed.reachesBackTo(after) || isLost(after)) {
       return new WatchStart.Gone(feed.oldest());
     }
     texts = shared;
@@ -89,6 +89,11 @@ final class Watches {
       watch.end(REMOVED);
     }
     return new WatchStart.Started(watch, after);
+  }
+
+  /** Whether this revision is known to be lost in a restore. */
+  boolean isLost(Revision revision) {
+    return core.state().clusterIdentity().get().hasLost(revision);
   }
 
   void closed(Watch watch) {

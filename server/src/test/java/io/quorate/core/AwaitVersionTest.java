@@ -8,6 +8,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.VersionWaitOutcome;
+import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.message.Append;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,5 +80,14 @@ final class AwaitVersionTest {
     await(1, 10);
     append(1);
     assertThat(results).containsExactly(VersionWaitOutcome.REACHED);
+  }
+
+  @Test
+  void waiterLearnsThatARestoreHasLostItsVersion() {
+    await(9, 10);
+    var backup = new ClusterIdentity.Backup(FIRST.id(), new Revision(1, 0));
+    node.state().clusterIdentity().set(ClusterIdentity.restoredFrom(backup).proposedIn(800, 1));
+    Cores.send(node, Cores.heartbeat(new Leadership(800, 12), PROCESS), 0);
+    assertThat(results).containsExactly(VersionWaitOutcome.LOST);
   }
 }

@@ -13,6 +13,7 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.WatchedKeys;
+import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.leader.Change;
 import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.Waiter;
@@ -31,10 +32,13 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many watches of one node, read without HTTP. */
 final class WatchesTest {
@@ -283,5 +287,37 @@ final class WatchesTest {
     assertThat(read(watchEvents("", false, texts), 11)).isEqualTo("a+b+ab+c;a;");
     assertThat(read(watchEvents("a", false, texts), 7)).isEqualTo("a+ab;a;");
     assertThat(read(watchEvents("a", true, texts), 4)).isEqualTo("a;a;");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"watched", "other"})
+  void openWatchIsCutAtItsStartOnceThatIsKnownToBeLostInARestore(String written) {
+    Revision lost = new Revision(0, 7);
+    Supplier<WatchStart> begin =
+        () ->
+            node.driver()
+                .watches()
+                .begin(
+                    lost, new WatchedKeys(Key.of("watched"), true), HEARTBEAT_NANOS, texts(1 << 20))
+                .toCompletableFuture()
+                .join();
+    CompletableFuture<WatchPart> part = requestPart(((WatchStart.Started) begin.get()).stream());
+    var restored = new ClusterIdentity(1, 0, new ClusterIdentity.Backup(1, new Revision(0, 6)), 1);
+    // This task runs after the watch's first turn.
+    onLoop(
+            () ->
+                loop.schedule(
+                    () -> {
+                      node.driver().core().state().clusterIdentity().set(restored);
+                      write(written, "v");
+                    },
+                    0,
+                    TimeUnit.NANOSECONDS))
+        .syncUninterruptibly();
+    assertThat(part)
+        .succeedsWithin(TIMEOUT)
+        .isEqualTo(
+            new WatchPart.Cut(lost, "the cluster was restored from a backup that lacks 0.7"));
+    assertThat(begin.get()).isInstanceOf(WatchStart.Gone.class);
   }
 }
