@@ -30,6 +30,9 @@ public final class ClusterIdGuard {
   /** The largest epoch after a restore that leaves JavaScript's exact integers ample headroom. */
   private static final long MAX_RESTORE_EPOCH = 1L << 52;
 
+  /** An empty node remembers a member's contact for this many link timeouts. */
+  private static final int CONTACT_TIMEOUTS = 3;
+
   private final NodeSettings settings;
   private final NodeState state;
   private final StoredIdentity stored;
@@ -139,7 +142,11 @@ public final class ClusterIdGuard {
    *
    * @return why the heartbeat is refused, worded to follow this node's name; null if it is accepted
    */
-  public @Nullable String checkMembership(@Nullable ClusterHeader sender, Membership theirs) {
+  public @Nullable String checkMembership(
+      @Nullable ClusterHeader sender, Membership theirs, long nowNanos) {
+    if (settings.durable() && state.isUninitialised()) {
+      return checkWhileEmpty(sender, theirs, nowNanos);
+    }
     Membership ours = state.membership();
     if (sender == null
         || sender.enteredEpoch() > 0
@@ -158,6 +165,18 @@ public final class ClusterIdGuard {
         : "belongs to a cluster of "
             + String.join(",", ours.urls())
             + ": correct FOLLOWER_URLS or CLUSTER_URLS of the first node";
+  }
+
+  /** Records a member of an existing cluster, and refuses an empty candidate that ignores one. */
+  private @Nullable String checkWhileEmpty(
+      @Nullable ClusterHeader sender, Membership theirs, long nowNanos) {
+    boolean isMember = sender == null ? theirs.config().epoch() > 0 : sender.enteredEpoch() > 0;
+    if (isMember) {
+      long expiryNanos = nowNanos + CONTACT_TIMEOUTS * settings.limits().linkTimeoutNanos();
+      stored.existingCluster().onContact(theirs, expiryNanos);
+      return null;
+    }
+    return stored.existingCluster().conflictWith(theirs, nowNanos);
   }
 
   /** A request to the peer failed. The peer's identity matters only if it may have voted. */

@@ -112,7 +112,8 @@ final class PeerRequestDispatcher {
       switch (path) {
         case ReplicationFormat.HEARTBEAT -> {
           HeartbeatMessage message = ReplicationFormat.readHeartbeat(body);
-          String wrongList = core.guard().checkMembership(sender, message.leaderInfo().members());
+          String wrongList =
+              core.guard().checkMembership(sender, message.leaderInfo().members(), now);
           if (wrongList != null) {
             return misdirected(wrongList, now);
           }

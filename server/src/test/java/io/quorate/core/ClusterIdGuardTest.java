@@ -63,8 +63,8 @@ final class ClusterIdGuardTest {
     state.enterEpoch(new EpochState(EARLIER, 0, false, false, List.of()));
     var sender = ClusterHeader.of(ClusterIdentity.NONE);
 
-    assertThat(guard.checkMembership(sender, configured)).contains("correct FOLLOWER_URLS");
-    assertThat(guard.checkMembership(sender, changed)).isNull();
+    assertThat(guard.checkMembership(sender, configured, 0)).contains("correct FOLLOWER_URLS");
+    assertThat(guard.checkMembership(sender, changed, 0)).isNull();
   }
 
   @Test

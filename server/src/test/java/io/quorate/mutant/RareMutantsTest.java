@@ -108,6 +108,24 @@ final class RareMutantsTest {
               "return !settings.elected()",
               "return sinceNanos != 0 || !settings.elected()"),
           Mutant.of(
+              "empty nodes found a cluster before an existing one can contact them",
+              "first-nodes-wiped.txt",
+              "PreVote.java",
+              "peer.reachableNanos >= waitNanos",
+              "true"),
+          Mutant.of(
+              "an empty candidate ignores the cluster that contacts it",
+              "first-nodes-wiped.txt",
+              "PreVote.java",
+              "electorate.foundingConflict(nowNanos)",
+              "null"),
+          Mutant.of(
+              "an empty voter ignores the cluster that contacts it",
+              "first-nodes-wiped.txt",
+              "ClusterIdGuard.java",
+              "stored.existingCluster().conflictWith(theirs, nowNanos)",
+              "null"),
+          Mutant.of(
               "a late chunk of an old snapshot is accepted",
               "SnapshotAtomicityTest#followerRejectsASnapshotOlderThanItsState",
               "Follower.java",

@@ -50,7 +50,9 @@ final class CompletionsInStatusTest {
 
   private NodeRuntime node(String... variables) throws Exception {
     Map<String, String> environment =
-        new HashMap<>(Map.of("BIND_ADDRESS", "127.0.0.1", "PORT", "0", "TRANSPORT", "nio"));
+        new HashMap<>(
+            Map.of(
+                "BIND_ADDRESS", "127.0.0.1", "PORT", "0", "TRANSPORT", "nio", "EVENT_LOOPS", "3"));
     for (int i = 0; i < variables.length; i += 2) {
       environment.put(variables[i], variables[i + 1]);
     }

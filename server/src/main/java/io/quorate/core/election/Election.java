@@ -266,7 +266,7 @@ public final class Election {
       state.storeMembership(theirs.with(electorate.policy()));
       lose("the membership has changed");
     } else if (expected && stage == Stage.PRE_VOTE) {
-      preVote.onReply(from, reply, nowNanos);
+      from.onPreVoteReply(reply, nowNanos);
       decidePreVote(nowNanos);
     } else if (stage == Stage.VOTING) {
       requestVotes(nowNanos);

@@ -165,6 +165,11 @@ final class Electorate {
     return state.isUninitialised() && peers.stream().allMatch(Peer::isUninitialised);
   }
 
+  /** Why these nodes must not found a cluster, worded to follow this node's name; else null. */
+  @Nullable String foundingConflict(long nowNanos) {
+    return state.clusterIdentity().existingCluster().conflictWith(members, nowNanos);
+  }
+
   /** Whether this node's own vote counts: it still has everything that it acknowledged. */
   boolean hasIntactData() {
     return state.isIntact() && !state.isUninitialised();

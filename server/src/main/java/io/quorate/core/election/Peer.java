@@ -1,6 +1,7 @@
 package io.quorate.core.election;
 
 import io.quorate.core.data.Leadership;
+import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.RequestNumbers;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,14 @@ final class Peer {
   /** When the request was sent that {@link #voteReply} replies to. */
   long voteRequestedNanos;
 
+  /** The process that sent the latest pre-vote reply, and when its first one arrived. */
+  private ProcessIdentity process = ProcessIdentity.NONE;
+
+  private long firstReplyNanos;
+
+  /** How long that process had been reachable, at least, when it sent its latest pre-vote reply. */
+  long reachableNanos;
+
   private boolean inFlight;
   private boolean tried;
 
@@ -55,6 +64,17 @@ final class Peer {
     requestNumber = numbers.next();
     sentNanos = nowNanos;
     nextRequestNanos = nowNanos + retryNanos;
+  }
+
+  void onPreVoteReply(Reply reply, long nowNanos) {
+    if (!reply.process().equals(process)) {
+      process = reply.process();
+      firstReplyNanos = nowNanos;
+    }
+    preVoteReply = reply;
+    reachableNanos = Math.max(0, sentNanos - firstReplyNanos);
+    roundTripNanos = nowNanos - sentNanos;
+    retryWhenLeaseEnds(reply, nowNanos);
   }
 
   /** If a lease binds the peer, schedules the next request for no later than its expiry. */

@@ -91,13 +91,6 @@ final class PreVote {
     return settings.cause() == ElectionSettings.Cause.TAKEOVER;
   }
 
-  void onReply(Peer from, Reply reply, long nowNanos) {
-    from.preVoteReply = reply;
-
-    from.roundTripNanos = nowNanos - from.sentNanos;
-    from.retryWhenLeaseEnds(reply, nowNanos);
-  }
-
   Verdict decide(long nowNanos) {
     Peer successor =
         switch (settings.cause()) {
@@ -137,6 +130,11 @@ final class PreVote {
       reason = rejection;
       return Verdict.LOST;
     }
+    String delay = electorate.isNewCluster() && !settings.force() ? foundingDelay(nowNanos) : null;
+    if (delay != null) {
+      reason = delay;
+      return Verdict.PENDING;
+    }
     if (electorate.isNewCluster() || winnable || (settings.force() && waitIsOver)) {
       return isOwnTurn(nowNanos) ? Verdict.WON : Verdict.PENDING;
     }
@@ -154,6 +152,23 @@ final class PreVote {
     }
     votes = reachable;
     return Verdict.LOST;
+  }
+
+  /**
+   * Why these empty nodes do not found a cluster yet; null if they do. Each must have been
+   * reachable for longer than a member of an existing cluster pauses between two requests. A peer
+   * that such a member has contacted refuses the pre-vote.
+   */
+  private @Nullable String foundingDelay(long nowNanos) {
+    String conflict = electorate.foundingConflict(nowNanos);
+    if (conflict != null) {
+      return "this node " + conflict;
+    }
+    long waitNanos =
+        limits.heartbeatMaxNanos() + momentNanos() + 2 * electorate.maxRoundTripNanos();
+    return electorate.peers().stream().allMatch(peer -> peer.reachableNanos >= waitNanos)
+        ? null
+        : "all nodes are empty, and start a new cluster unless an existing one contacts them";
   }
 
   /**

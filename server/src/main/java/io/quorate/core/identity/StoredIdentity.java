@@ -13,6 +13,8 @@ public final class StoredIdentity {
   /** What each peer last reported during this node's latest election. */
   private final Map<Integer, ClusterIdentity> observed = new TreeMap<>();
 
+  private final ExistingCluster existing = new ExistingCluster();
+
   private Predicate<ClusterIdentity> store = any -> true;
 
   /**
@@ -40,6 +42,11 @@ public final class StoredIdentity {
   public void derive(ClusterIdentity next) {
     set(next);
     identity = next;
+  }
+
+  /** The cluster that this node may have belonged to before it lost its disk. Not persisted. */
+  public ExistingCluster existingCluster() {
+    return existing;
   }
 
   public void beginElection() {

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
  * @param advertiseUrl where clients reach this node; not used for replication; empty: the node's
  *     URL
  * @param spareFor nodes of the cluster for which this node is a spare; may be empty
+ * @param expectsPeers whether a variable says that this node is one of several
  * @param transfersLeadershipOnStop whether this node transfers leadership before it stops
  * @param settings for a leader of {@code followerUrls}; a promoted follower takes over those of the
  *     previous leader
@@ -51,6 +52,7 @@ public record NodeConfig(
     List<HttpUrl> clusterUrls,
     List<HttpUrl> followerUrls,
     List<HttpUrl> spareFor,
+    boolean expectsPeers,
     boolean transfersLeadershipOnStop,
     int minWriteQuorum,
     Settings settings,
@@ -91,7 +93,8 @@ public record NodeConfig(
   /** Bounds how long it takes to detect a recovered follower, however long the link timeout is. */
   private static final long MAX_HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  private static final long MAX_RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
+  /** A new cluster waits this long for an existing one to make contact, so the backoff is short. */
+  private static final long MAX_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private static final long SHORT_LEASE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -112,6 +115,12 @@ public record NodeConfig(
             : isFirst
                 ? cluster.subList(1, cluster.size())
                 : environment.nodeUrls(Variable.FOLLOWER_URLS, Leader.MAX_FOLLOWERS);
+    List<HttpUrl> spareFor = spareFor(environment);
+    boolean expectsPeers =
+        !cluster.isEmpty()
+            || !followerUrls.isEmpty()
+            || !spareFor.isEmpty()
+            || (role == Role.FOLLOWER && environment.get(Variable.ROLE).isPresent());
     LogFormat.read(environment);
     return new NodeConfig(
         role,
@@ -122,7 +131,8 @@ public record NodeConfig(
         environment.clientUrl(Variable.ADVERTISE_URL),
         cluster,
         followerUrls,
-        spareFor(environment),
+        spareFor,
+        expectsPeers,
         isFirst || role == Role.FOLLOWER,
         minWriteQuorum(environment, role, followerUrls.size()),
         settings(environment, role, followerUrls.size()),

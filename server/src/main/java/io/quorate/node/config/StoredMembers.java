@@ -36,10 +36,21 @@ public final class StoredMembers {
    */
   public static Optional<String> check(NodeConfig config, String nodeUrl, NodeState state) {
     Membership stored = state.membership();
-    if (stored == null
-        || stored.isRemoved()
-        || state.isUninitialised()
-        || state.clusterIdentity().get().isFreshlyRestored()) {
+    if (stored == null || stored.isRemoved() || state.isUninitialised()) {
+      return Optional.empty();
+    }
+    boolean restored = state.clusterIdentity().get().isFreshlyRestored();
+    boolean replacesList = restored && config.role() == Role.LEADER;
+    List<String> others = stored.withoutRemoved().others();
+    if (others.isEmpty() && config.expectsPeers() && !replacesList) {
+      // The node would elect itself, and so would every other node that began alone.
+      return Optional.of(
+          "DATA_DIR belongs to a single-node cluster, which cannot gain followers or join another cluster; "
+              + (state.isEmpty()
+                  ? "nothing was written to it, so empty DATA_DIR"
+                  : "to keep its data, run \"quorate backup --data-dir\" and restore that file on all nodes; otherwise empty DATA_DIR"));
+    }
+    if (restored) {
       return Optional.empty();
     }
     // A URL derived from the host name may be the same on all machines.
@@ -47,17 +58,12 @@ public final class StoredMembers {
     if (misplaced != null) {
       return Optional.of("DATA_DIR: this node " + misplaced);
     }
-    List<String> others = stored.withoutRemoved().others();
     if (config.role() == Role.LEADER && config.followerUrls().isEmpty() && !others.isEmpty()) {
       // The default write quorum would be 0, and the cluster would adopt it.
       return Optional.of(
           "FOLLOWER_URLS: is not set, but DATA_DIR belongs to a cluster with "
               + String.join(",", others)
               + "; set it again, or start this node without ROLE");
-    }
-    if (others.isEmpty() && !config.followerUrls().isEmpty()) {
-      return Optional.of(
-          "DATA_DIR belongs to a single-node cluster, which cannot gain followers; to add followers, take a backup and restore it on all nodes");
     }
     List<String> followers = config.followerUrls().stream().map(HttpUrl::toString).toList();
     boolean listDiffers =

@@ -125,7 +125,7 @@ final class SimLink {
     this.<Reply>transmit(
         request,
         (node, respond) -> {
-          if (node.guard().checkMembership(sender, sentMembers) != null) {
+          if (node.guard().checkMembership(sender, sentMembers, target.nowNanos()) != null) {
             throw new InvariantViolation(
                 Invariant.CONVERGENCE, target + " refuses the list " + sentMembers);
           }

@@ -123,10 +123,10 @@ final class StoryLinks extends NoOpOutbox {
     story.network.send(new Message(owner.name, target.name, text, arrives, lost));
   }
 
-  private static @Nullable String conflict(
+  private @Nullable String conflict(
       ClusterIdGuard guard, @Nullable ClusterHeader sender, Membership members) {
     String conflict = guard.checkRequest(sender);
-    return conflict != null ? conflict : guard.checkMembership(sender, members);
+    return conflict != null ? conflict : guard.checkMembership(sender, members, story.nowNanos());
   }
 
   private @Nullable ClusterHeader requestHeader(int peer) {
