@@ -23,6 +23,9 @@ public record ClusterPlan(
     int heapMegabytes,
     boolean disks) {
 
+  /** The default of test nodes: with several event loops, reads race writes on any machine. */
+  public static final String EVENT_LOOPS = "3";
+
   private static final int HEAP_MEGABYTES = 192;
 
   public static ClusterPlan of(int followers) {

@@ -1,5 +1,6 @@
 package io.quorate.it.support.container;
 
+import io.quorate.it.support.cluster.ClusterPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
@@ -71,6 +72,7 @@ public final class ContainerNode implements NodeHandle {
     destroy();
     GenericContainer<?> next = endpoint.container();
     next.withEnv("TEST_DOOR", "true")
+        .withEnv("EVENT_LOOPS", ClusterPlan.EVENT_LOOPS)
         .withEnv(Access.variables(Access.CONTAINER_DIR))
         .withEnv(variables)
         .withLabels(ContainerEngine.LABELS)

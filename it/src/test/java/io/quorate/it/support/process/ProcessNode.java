@@ -2,6 +2,7 @@ package io.quorate.it.support.process;
 
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.NodeClient;
+import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.util.ClassCache;
 import io.quorate.it.support.util.Command;
@@ -88,6 +89,7 @@ public final class ProcessNode implements NodeHandle {
     settings.put("BIND_ADDRESS", "127.0.0.1");
     settings.put("PORT", url.substring(url.lastIndexOf(':') + 1));
     settings.put("TEST_DOOR", "true");
+    settings.put("EVENT_LOOPS", ClusterPlan.EVENT_LOOPS);
     settings.put("EXIT_ON_STDIN_CLOSE", "true");
     settings.putAll(Access.variables(Access.HOST_DIR.toString()));
     settings.putAll(variables);
