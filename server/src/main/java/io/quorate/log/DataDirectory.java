@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The data directory of one node. Only one process can have it open. Besides segments, snapshots
- * ({@code SnapshotFile}), the {@link ClockRecord}, the {@link FailoverFile} and the {@link
- * ClusterFile} it has the file {@code identity}, big-endian:
+ * ({@code SnapshotFile}), the {@link LogSeal}, the {@link ClockRecord}, the {@link FailoverFile}
+ * and the {@link ClusterFile} it has the file {@code identity}, big-endian:
  *
  * <pre>
  *  0            8            12              20           24           32           36
@@ -101,6 +101,7 @@ public final class DataDirectory implements AutoCloseable {
                 found.minWriteQuorum(),
                 minWriteQuorum));
       }
+      LogSeal.deleteIfStale(storage);
       LogMerger.merge(storage, identity);
       LocalizedNames.rename(storage);
       opened = true;

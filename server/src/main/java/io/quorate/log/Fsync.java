@@ -17,8 +17,8 @@ public record Fsync(Kind kind, long intervalNanos) {
     /** At an interval; a record counts as persisted once it is written. */
     INTERVAL,
     /**
-     * Only when a segment is full and before a snapshot; a record counts as persisted once it is
-     * written.
+     * Only when a segment is full, and before a snapshot or a seal; a record counts as persisted
+     * once it is written.
      */
     NEVER
   }

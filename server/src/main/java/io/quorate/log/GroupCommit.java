@@ -19,6 +19,9 @@ final class GroupCommit {
   /** Result of {@link #drain} when there is nothing to do until more is appended. */
   static final long NOTHING_TO_DO = Long.MAX_VALUE;
 
+  /** The log is sealed once nothing was written for this long. */
+  private static final long SEAL_AFTER_NANOS = 1_000_000_000;
+
   private static final long DISK_FULL_RETRY_NANOS = 1_000_000_000;
 
   /**
@@ -30,6 +33,7 @@ final class GroupCommit {
   private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
 
   private final SegmentWriter segments;
+  private final LogSeal seal;
   private final Fsync fsync;
   private final LongSupplier nanoTime;
   private final Log.Listener listener;
@@ -46,6 +50,11 @@ final class GroupCommit {
   /** The pending tail repair; null once it is done. */
   private @Nullable TailRepair pendingRepair;
 
+  /** When records were last written, or a seal was last attempted. */
+  private long idleSinceNanos;
+
+  private boolean closing;
+
   private volatile long persisted;
 
   /** Position through which a caller wants the log fsynced. */
@@ -59,12 +68,14 @@ final class GroupCommit {
 
   GroupCommit(
       SegmentWriter segments,
+      LogSeal seal,
       Fsync fsync,
       LongSupplier nanoTime,
       Log.Listener listener,
       Supplier<ByteBuffer> records,
       BooleanSupplier formatAllows) {
     this.segments = segments;
+    this.seal = seal;
     this.fsync = fsync;
     this.nanoTime = nanoTime;
     this.listener = listener;
@@ -91,6 +102,7 @@ final class GroupCommit {
     try {
       segments.resume(repair.repair(), repair.position());
       pendingRepair = null;
+      sealWritten(nanoTime.getAsLong());
       return true;
     } catch (NoSpaceException full) {
       if (!repair.hasLog()) {
@@ -124,6 +136,12 @@ final class GroupCommit {
         segments.write(unwritten);
       }
       long now = nanoTime.getAsLong();
+      if (segments.written() > before) {
+        idleSinceNanos = now;
+      }
+      if (closing || nanosUntilSeal(now) == 0) {
+        sealWritten(now);
+      }
       if (isFsyncDue(now)) {
         segments.fsync();
       }
@@ -131,7 +149,8 @@ final class GroupCommit {
       segments.prepareSpare(
           Math.max(MIN_PREALLOCATION_BYTES, 2 * (segments.written() - before)), now);
       segments.publishCapacity();
-      return awaitsFormatUpgrade ? DISK_FULL_RETRY_NANOS : nextNanos(now);
+      return Math.min(
+          awaitsFormatUpgrade ? DISK_FULL_RETRY_NANOS : nextNanos(now), nanosUntilSeal(now));
     } catch (IOException error) {
       fail(error);
       return NOTHING_TO_DO;
@@ -149,9 +168,25 @@ final class GroupCommit {
         || segments.backoffNanos() > 0;
   }
 
+  private long nanosUntilSeal(long now) {
+    return seal.covers(segments.written())
+        ? NOTHING_TO_DO
+        : Math.max(0, SEAL_AFTER_NANOS - (now - idleSinceNanos));
+  }
+
+  /** Fsyncs and seals the log whatever the fsync policy, as far as the free disk space allows. */
+  private void sealWritten(long now) throws IOException {
+    idleSinceNanos = now;
+    segments.fsync();
+    seal.advance(segments.fsynced());
+  }
+
   private boolean isFsyncDue(long now) {
     if (segments.fsynced() < Math.max(fsyncRequestedThrough, fsyncBarrier)) {
       return true;
+    }
+    if (segments.hasFailedFsync()) {
+      return true; // nothing more is reported as persisted until one succeeds
     }
     return switch (fsync.kind()) {
       case ALWAYS -> true;
@@ -212,9 +247,9 @@ final class GroupCommit {
     fsyncBarrier = position + 1;
   }
 
-  /** Writes and fsyncs as much as the free disk space allows. */
+  /** Writes, fsyncs and seals as much as the free disk space allows. */
   void close() {
-    requestFsync(Long.MAX_VALUE);
+    closing = true;
     segments.resetBackoff();
     drain();
   }

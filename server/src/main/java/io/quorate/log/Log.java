@@ -64,6 +64,7 @@ public final class Log implements Disk {
   private final LongSupplier nanoTime;
   private final RecordQueue queue;
   private final SegmentWriter segments;
+  private final LogSeal seal;
   private final GroupCommit commit;
   private final SnapshotScheduler plan;
 
@@ -84,9 +85,10 @@ public final class Log implements Disk {
     this.nanoTime = nanoTime;
     this.queue = new RecordQueue(settings.segmentBytes());
     this.segments = new SegmentWriter(directory, settings.segmentBytes(), nanoTime);
+    this.seal = new LogSeal(directory.storage(), directory.incarnation());
     this.commit =
         new GroupCommit(
-            segments, settings.fsync(), nanoTime, listener, queue::take, this::upgradeFormat);
+            segments, seal, settings.fsync(), nanoTime, listener, queue::take, this::upgradeFormat);
     this.plan = new SnapshotScheduler(settings.snapshotBytes());
   }
 
@@ -107,7 +109,8 @@ public final class Log implements Disk {
   public RecoverySummary replay(Replay replay, ReadProgress progress)
       throws CorruptionException, IOException {
     StoredFiles files = progress.counting(storage());
-    Recovery.Result found = new Recovery(files, directory.incarnation(), replay).run();
+    long sealed = LogSeal.read(storage(), directory.incarnation());
+    Recovery.Result found = new Recovery(files, directory.incarnation(), replay).run(sealed);
     queue.resume(found.position());
     found.full().forEach(segments.segments()::add);
     SnapshotFile.Summary snapshot = found.snapshot();
@@ -196,8 +199,8 @@ public final class Log implements Disk {
    */
   public @Nullable String checkFiles() {
     if (deletedFile == null) {
-      String missing =
-          storage().missingFile(Set.of(ClockRecord.FILE)); // a node starts without that
+      // A node starts without these two files.
+      String missing = storage().missingFile(Set.of(ClockRecord.FILE, LogSeal.FILE));
       if (missing != null) {
         deletedFile = missing;
         directory.stopStoring();
@@ -234,10 +237,11 @@ public final class Log implements Disk {
   }
 
   /**
-   * Persists and fsyncs all appended records, and closes the directory. Called on the log's thread.
+   * Persists and seals all appended records, and closes the directory. Called on the log's thread.
    */
   public void close() throws IOException {
     commit.close();
+    seal.close();
     segments.close();
     directory.close();
   }

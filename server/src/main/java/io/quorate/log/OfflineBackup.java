@@ -51,7 +51,8 @@ public final class OfflineBackup {
             directory + " is in use; stop its node, or download /v1/snapshot from it");
       }
       NodeState state = new NodeState(HISTORY_BYTES);
-      new Recovery(storage, identity.incarnation(), state.replay()).run();
+      new Recovery(storage, identity.incarnation(), state.replay())
+          .run(LogSeal.read(storage, identity.incarnation()));
       state.attach(Disk.NONE);
       if (state.isUninitialised() || !state.isIntact()) {
         throw new RefusedException(

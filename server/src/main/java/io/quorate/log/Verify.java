@@ -75,21 +75,23 @@ public final class Verify {
     if (identity == null) {
       throw new RefusedException("not a data directory");
     }
+    long sealed = LogSeal.read(storage, identity.incarnation());
     List<String> logs = new ArrayList<>();
     for (LocalizedNames.LogView log : LocalizedNames.logs(storage)) {
       LogsByStart starts = LogsByStart.of(log, identity.incarnation());
       boolean alone = starts.earlier().isEmpty() && starts.broken().isEmpty();
-      logs.add(log(starts.newest(), identity) + (alone ? "" : ", and files of earlier starts"));
+      logs.add(
+          log(starts.newest(), identity, sealed) + (alone ? "" : ", and files of earlier starts"));
     }
     ClusterIdentity cluster = ClusterFile.read(storage);
     return String.join("; also, with localized digits in its file names, ", logs)
         + (cluster.isBinding() ? ", cluster " + cluster.hex() : ", no cluster ID yet");
   }
 
-  private static String log(StoredFiles log, DirectoryIdentity identity)
+  private static String log(StoredFiles log, DirectoryIdentity identity, long sealed)
       throws CorruptionException, IOException {
     LatestRevisionFinder newest = new LatestRevisionFinder();
-    Recovery.Result found = new Recovery(log, identity.incarnation(), newest).run();
+    Recovery.Result found = new Recovery(log, identity.incarnation(), newest).run(sealed);
     Recovery.LastSegment last = found.last();
     String torn =
         last == null || last.droppedBytes() == 0

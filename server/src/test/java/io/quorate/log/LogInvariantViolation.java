@@ -17,6 +17,10 @@ final class LogInvariantViolation extends AssertionError {
     STARTS,
     /** After bit rot, a start loses at most the last write, or fails. */
     BIT_ROT_IS_DETECTED,
+    /** After a clean stop or an idle second, a start loses not even the last write, or fails. */
+    SEALED_IS_KEPT,
+    /** A sealed log has no work until more is appended. */
+    IDLE_LOG_RESTS,
     /** After a failure nothing more is reported as persisted. */
     FAILURE_IS_FINAL,
     /** A full disk does not fail the log. */

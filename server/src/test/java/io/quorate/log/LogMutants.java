@@ -33,7 +33,7 @@ final class LogMutants {
             "verify does not read the log",
             Invariant.VERIFY,
             "Verify.java",
-            "log(starts.newest(), identity)",
+            "log(starts.newest(), identity, sealed)",
             "\"a clean end\""),
         Mutant.of(
             "FSYNC=always does not fsync",
@@ -239,6 +239,42 @@ final class LogMutants {
             "Recovery.java",
             "if (headless != null) {",
             "if (headless != null && headers.isEmpty()) {"),
+        Mutant.of(
+            "recovery ignores the seal",
+            Invariant.SEALED_IS_KEPT,
+            "Recovery.java",
+            "last != null && position < sealed",
+            "last != null && sealed < 0"),
+        Mutant.of(
+            "a clean stop does not seal the log",
+            Invariant.SEALED_IS_KEPT,
+            "GroupCommit.java",
+            "closing = true;",
+            "requestFsync(Long.MAX_VALUE);"),
+        Mutant.of(
+            "the log thread does not wake up to seal",
+            Invariant.SEALED_IS_KEPT,
+            "GroupCommit.java",
+            "nextNanos(now), nanosUntilSeal(now)",
+            "nextNanos(now), NOTHING_TO_DO"),
+        Mutant.of(
+            "the seal is not fsynced",
+            Invariant.SEALED_IS_KEPT,
+            "LogSeal.java",
+            "out.fsync();",
+            ""),
+        Mutant.of(
+            "the seal is written before the log is fsynced",
+            Invariant.STARTS,
+            "GroupCommit.java",
+            "segments.fsync(); seal.advance(segments.fsynced());",
+            "seal.advance(segments.written()); segments.fsync();"),
+        Mutant.of(
+            "an idle log is sealed again and again",
+            Invariant.IDLE_LOG_RESTS,
+            "LogSeal.java",
+            "position >= end",
+            "position > end"),
         Mutant.of(
             "the fsync interval is ignored",
             Invariant.PERSISTED_IS_KEPT,

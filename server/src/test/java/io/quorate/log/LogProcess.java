@@ -73,10 +73,12 @@ public final class LogProcess implements Log.Listener {
     return persisted >= promised ? promised : 0;
   }
 
-  public void drain() {
+  /** Returns the nanoseconds until the next call is due. */
+  public long drain() {
     long fsynced = log.counts().fsynced();
-    log.drain();
+    long nextNanos = log.drain();
     recordFsync(fsynced);
+    return nextNanos;
   }
 
   public void close() throws IOException {

@@ -4,6 +4,8 @@ import static io.quorate.log.LogInvariantViolation.check;
 
 import io.quorate.core.data.Mutation;
 import io.quorate.log.LogInvariantViolation.Invariant;
+import io.quorate.log.recovery.Recovery;
+import io.quorate.log.segment.SegmentFormat;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.MemoryStorage;
 import io.quorate.log.storage.NoSpaceException;
@@ -26,6 +28,7 @@ final class LogSimulation {
   private static final int STEPS = 60;
   private static final int MIN_WRITE_QUORUM = 1;
   private static final long INTERVAL_NANOS = 50_000_000;
+  private static final long IDLE_NANOS = 1_000_000_000;
 
   private final Random random;
   private final LogTally tally;
@@ -215,6 +218,8 @@ final class LogSimulation {
         fillDisk(process);
       } else if (roll < 97 && random.nextBoolean()) {
         injectFault();
+      } else if (roll == 99) {
+        idle(process);
       }
       updateExpectations(process);
     }
@@ -243,9 +248,9 @@ final class LogSimulation {
     }
   }
 
-  private void drain(LogProcess process) {
+  private long drain(LogProcess process) {
     long due = process.interval(nanos - INTERVAL_NANOS);
-    process.drain();
+    long nextNanos = process.drain();
     if (process.failed == null) {
       check(
           process.persisted == process.log.position() || storage.isCapacityLimited(),
@@ -258,6 +263,42 @@ final class LogSimulation {
       }
     }
     updateExpectations(process);
+    return nextNanos;
+  }
+
+  /** Appends nothing for a second, and drains only when the log's thread would wake up. */
+  private void idle(LogProcess process) {
+    long until = nanos + IDLE_NANOS;
+    long nextNanos = drain(process);
+    for (int wakeUps = 0; wakeUps < STEPS && nextNanos <= until - nanos; wakeUps++) {
+      nanos += nextNanos;
+      nextNanos = drain(process);
+    }
+    check(
+        nextNanos == GroupCommit.NOTHING_TO_DO || storage.isCapacityLimited(),
+        Invariant.IDLE_LOG_RESTS,
+        "wakes up in " + nextNanos + " ns");
+  }
+
+  /** Damages the last byte of the log in a copy of the files, which must not pass as a torn end. */
+  private void checkSealed(LogProcess process) throws IOException {
+    if (process.failed != null || storage.isCapacityLimited()) {
+      return;
+    }
+    MemoryStorage copy = storage.copy();
+    try {
+      Recovery.LastSegment last = new Recovery(copy, incarnation, new StateModel()).run(0).last();
+      if (last == null || last.offset() == SegmentFormat.HEADER_BYTES) {
+        return;
+      }
+      String segment = SegmentFormat.name(last.number());
+      byte[] bytes = copy.bytes(segment);
+      bytes[(int) last.offset() - 1] ^= 1;
+      copy.replace(segment, bytes);
+      throw new LogInvariantViolation(Invariant.SEALED_IS_KEPT, Verify.directory(copy));
+    } catch (CorruptionException | RefusedException detected) {
+      tally.count("damaged last write detected");
+    }
   }
 
   /** Updates the positions that the next start must reach. */
@@ -311,7 +352,7 @@ final class LogSimulation {
   }
 
   private void end(LogProcess process) throws IOException {
-    switch (random.nextInt(4)) {
+    switch (random.nextInt(5)) {
       case 0 -> {
         process.close();
         updateExpectations(process);
@@ -327,10 +368,16 @@ final class LogSimulation {
         if (random.nextBoolean()) {
           crash();
         }
+        checkSealed(process);
       }
       case 1 -> {
         tally.count("killed");
         storage.kill();
+      }
+      case 2 -> {
+        idle(process);
+        crash();
+        checkSealed(process);
       }
       default -> {
         tally.count("crashed");

@@ -43,6 +43,7 @@ final class LogSimulationTest {
           List.of(
               "torn end cut",
               "refused",
+              "damaged last write detected",
               "rot survived",
               "snapshots done",
               "snapshots aborted",
@@ -61,6 +62,11 @@ final class LogSimulationTest {
   @ValueSource(longs = {1804, 2983})
   void promisesHoldOnAFullCopyOnWriteDisk(long seed) {
     assertThat(new LogSeedRun().apply(seed)).isNull();
+  }
+
+  @Test
+  void writesResumeAfterAFullDiskRefusedTheFsyncForASeal() {
+    assertThat(new LogSeedRun().apply(1689L)).isNull();
   }
 
   @Test

@@ -192,7 +192,7 @@ public final class LogMerger {
     if (log.localized() && log.list().stream().noneMatch(SegmentFormat::isName)) {
       replaySnapshot(log, state);
     } else {
-      new Recovery(log, identity.incarnation(), state.replay()).run();
+      new Recovery(log, identity.incarnation(), state.replay()).run(/* sealed= */ 0);
     }
     return state;
   }

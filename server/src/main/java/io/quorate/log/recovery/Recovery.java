@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A segment is full and fsynced before the next one gets a header, and each group records how
  * far the log was fsynced before it. So damage in a segment that has a successor, or before the
- * fsynced position of a later group, affects data that was already on the disk: that is corruption.
- * Damage after that is a write that a crash interrupted, and is dropped.
+ * fsynced position of a later group or of the seal, affects data that was already on the disk: that
+ * is corruption. Damage after that is a write that a crash interrupted, and is dropped.
  */
 public final class Recovery {
 
@@ -88,7 +88,12 @@ public final class Recovery {
     this.groups = new GroupFormat(incarnation);
   }
 
-  public Result run() throws CorruptionException, IOException {
+  /**
+   * Replays the snapshot and the log.
+   *
+   * @param sealed a position that the log is known to have reached on the disk
+   */
+  public Result run(long sealed) throws CorruptionException, IOException {
     for (String file : storage.list()) {
       if (file.endsWith(Storage.UNFINISHED)) {
         empty.add(file);
@@ -98,7 +103,7 @@ public final class Recovery {
     long from = snapshot == null ? 0 : snapshot.head().position();
     List<Header> headers = headers(from);
     if (headers.isEmpty()) {
-      if (snapshot != null && snapshot.through() > 0) {
+      if (from < sealed || (snapshot != null && snapshot.through() > 0)) {
         throw missing(from);
       }
       return new Result(snapshot, full, null, from, 0, obsolete, empty);
@@ -126,6 +131,12 @@ public final class Recovery {
           SegmentFormat.name(headers.get(headers.size() - 1).number()),
           last == null ? 0 : last.offset(),
           "the log ends before records that the snapshot includes");
+    }
+    if (last != null && position < sealed) {
+      throw new CorruptionException(
+          SegmentFormat.name(last.number()),
+          last.offset(),
+          "the data is damaged or missing, and the log was sealed after it");
     }
     return new Result(snapshot, full, last, position, records, obsolete, empty);
   }

@@ -28,8 +28,11 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Truncated files, and files with flipped bits. */
 final class DamageTest {
@@ -40,7 +43,7 @@ final class DamageTest {
 
   private final History history = new History();
 
-  /** Writes about 20 records to one segment, in groups of one to three. */
+  /** Writes about 20 records to one segment, in groups of one to three, and is killed. */
   private MemoryStorage written() throws Exception {
     MemoryStorage storage = new MemoryStorage(1);
     LogProcess process = start(storage);
@@ -58,7 +61,6 @@ final class DamageTest {
         process.drain();
       }
     }
-    process.close();
     storage.kill();
     assertThat(SegmentFormat.firstPosition(storage.open(SegmentFormat.name(2)), 2, 99)).isNull();
     return storage;
@@ -131,16 +133,108 @@ final class DamageTest {
   void tornEndIsCutOffAndReported() throws Exception {
     MemoryStorage storage = written();
     byte[] bytes = storage.bytes(SEGMENT);
-    int end = bytes.length;
-    while (bytes[end - 1] == 0) {
-      end--;
-    }
-    storage.replace(SEGMENT, Arrays.copyOf(Arrays.copyOf(bytes, end - 1), bytes.length));
+    int end = endOfData(bytes);
+    damageLastWrite(storage);
     assertThat(Verify.directory(storage)).contains("a torn end of ").contains(SEGMENT);
     RecoverySummary recovered = start(storage).recovered();
     assertThat(recovered.droppedBytes()).isBetween(28L, 150L);
     assertThat(recovered.text()).contains("dropped a torn end of").contains(SEGMENT);
     assertThat(storage.bytes(SEGMENT)).endsWith(new byte[bytes.length - end + 20]);
+  }
+
+  /** Overwrites the last byte of the log. */
+  private static void damageLastWrite(MemoryStorage storage) {
+    byte[] bytes = storage.bytes(SEGMENT);
+    bytes[endOfData(bytes) - 1] = 0;
+    storage.replace(SEGMENT, bytes);
+  }
+
+  private static int endOfData(byte[] segment) {
+    int end = segment.length;
+    while (segment[end - 1] == 0) {
+      end--;
+    }
+    return end;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "always, stop",
+    "always, idle",
+    "never, stop",
+    "never, idle",
+    "interval:60s, stop",
+    "interval:60s, idle"
+  })
+  void damagedLastWriteIsReportedAfterAStopOrAnIdleSecondEvenOnAFullDisk(String fsync, String end)
+      throws Exception {
+    MemoryStorage storage = new MemoryStorage(1);
+    AtomicLong nanos = new AtomicLong();
+    var settings = new LogSettings(Fsync.parse(fsync).orElseThrow(), 1536, 100_000);
+    var process = new LogProcess(DataDirectory.open(storage, 1, 99), settings, nanos::get);
+    process.replay();
+    storage.setCapacityBytes(0);
+    process.log.stored(new Mutation(Key.of("k"), new byte[] {1}, 1, 1));
+    process.drain();
+    if (end.equals("stop")) {
+      process.close();
+    } else {
+      nanos.addAndGet(1_000_000_000);
+      process.drain();
+    }
+    storage.crash();
+    damageLastWrite(storage);
+
+    String report =
+        SEGMENT + ", byte 40: the data is damaged or missing, and the log was sealed after it";
+    assertThatThrownBy(() -> Verify.directory(storage)).hasMessage(report);
+    assertThatThrownBy(() -> start(storage)).hasMessage(report);
+  }
+
+  @Test
+  void busyLogIsNotSealed() throws Exception {
+    MemoryStorage storage = new MemoryStorage(1);
+    AtomicLong nanos = new AtomicLong();
+    var process = new LogProcess(DataDirectory.open(storage, 1, 99), SETTINGS, nanos::get);
+    process.replay();
+    byte[] seal = storage.bytes("seal");
+    for (int version = 1; version <= RECORDS; version++) {
+      process.log.skipped(version);
+      process.drain();
+      nanos.addAndGet(999_000_000);
+      process.drain();
+    }
+    assertThat(storage.bytes("seal")).isEqualTo(seal);
+  }
+
+  @Test
+  void recoveredLogIsSealedAndThenRefusedIfCutAtAnyByteOrDeleted() throws Exception {
+    MemoryStorage storage = written();
+    start(storage);
+    storage.crash();
+    byte[] bytes = storage.bytes(SEGMENT);
+    for (int length = endOfData(bytes) - 1; length >= 0; length--) {
+      MemoryStorage cut = storage.copy();
+      cut.replace(SEGMENT, Arrays.copyOf(bytes, length));
+      assertThat(startsWithAPrefix(cut, "cut at " + length)).isFalse();
+    }
+    storage.delete(SEGMENT);
+    assertThat(startsWithAPrefix(storage, "deleted")).isFalse();
+  }
+
+  @Test
+  void damagedSealLosesNothingAndIsRewritten() throws Exception {
+    MemoryStorage storage = written();
+    start(storage).close();
+    byte[] seal = storage.bytes("seal");
+    for (int index = 0; index < seal.length; index++) {
+      MemoryStorage damaged = storage.copy();
+      byte[] bytes = seal.clone();
+      bytes[index] ^= 1;
+      damaged.replace("seal", bytes);
+      assertThat(start(damaged).recovered().records()).isEqualTo(RECORDS);
+      assertThat(damaged.bytes("seal")).isEqualTo(seal);
+    }
   }
 
   @Test
