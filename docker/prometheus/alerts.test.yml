@@ -54,6 +54,17 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations: {summary: "one more failure can stop writes; /v1/status of a says why"}
+  - name: damaged files on one of two nodes
+    interval: 5s
+    input_series:
+      - {series: 'quorate_damaged_directories{instance="a"}', values: "1x40"}
+      - {series: 'quorate_damaged_directories{instance="b"}', values: "0x40"}
+    alert_rule_test:
+      - eval_time: 120s
+        alertname: DamagedFiles
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations: {summary: "a has set damaged files aside; check its disk"}
   - name: refused writes, and client errors
     interval: 5s
     input_series:

@@ -68,6 +68,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "one fsync in a hundred on {{ $labels.instance }} takes more than 0.1 s"
+      - alert: DamagedFiles
+        expr: quorate_damaged_directories > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has set damaged files aside; check its disk"
       - alert: LogDiskFull
         expr: quorate_log_room_bytes == 0
         for: 15s

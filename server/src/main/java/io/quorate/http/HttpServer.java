@@ -12,6 +12,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.quorate.access.Credentials;
+import io.quorate.core.identity.ClusterHeader;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.http.exchange.Routes;
@@ -24,6 +25,7 @@ import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Replica;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Serves a node's replica over HTTP/1.1. */
@@ -167,6 +169,18 @@ public final class HttpServer {
   public void serveRecovering(ReadProgress progress) {
     Routes routes = StartingNode.routes(progress, options, budgets.counts());
     currentRoutes.setIfAbsent(CurrentRoutes.RoleRoutes.of(routes, options));
+    accept();
+  }
+
+  /**
+   * Like {@link #serveRecovering}, for a node that waits to be contacted. Must precede {@link
+   * #serve}.
+   *
+   * @param listener receives the cluster header of each authenticated peer request, on any loop
+   */
+  public void reportPeers(Consumer<ClusterHeader> listener) {
+    Routes routes = StartingNode.reportingPeers(listener, options, budgets.counts());
+    currentRoutes.set(CurrentRoutes.RoleRoutes.of(routes, options));
     accept();
   }
 

@@ -4,6 +4,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.core.identity.ClusterHeader;
 import io.quorate.http.access.AccessControl;
 import io.quorate.http.access.BrowserPolicy;
 import io.quorate.http.admin.NodeActions;
@@ -19,6 +20,8 @@ import io.quorate.http.exchange.Routes;
 import io.quorate.log.recovery.ReadProgress;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The routes of a node during recovery: {@code /livez} succeeds, and all other paths return 503
@@ -42,6 +45,24 @@ final class StartingNode implements Action.Refusing {
         .get(Paths.LIVE, Permission.NOTHING, NodeActions::live)
         .on(HttpMethod.POST, Paths.REPLICATION, Permission.NOTHING, Exchange::hangUp)
         .otherwise(new StartingNode(progress));
+  }
+
+  /** The same, but passes on the cluster header of each authenticated peer request. */
+  static Routes reportingPeers(
+      Consumer<ClusterHeader> listener, HttpOptions options, HttpCounts counts) {
+    Action report =
+        exchange -> {
+          Optional.ofNullable(exchange.cluster()).flatMap(ClusterHeader::parse).ifPresent(listener);
+          exchange.hangUp();
+        };
+    return routes(new ReadProgress(), options, counts)
+        .withBody(
+            HttpMethod.POST,
+            Paths.REPLICATION,
+            Permission.NODE,
+            report,
+            options.maxReplicationBytes(),
+            null);
   }
 
   @Override

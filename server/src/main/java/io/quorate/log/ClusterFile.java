@@ -12,6 +12,7 @@ import io.quorate.log.storage.StoredFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /**
  * The file {@code cluster} of a data directory: one ASCII line with the identity as {@link
@@ -31,16 +32,30 @@ final class ClusterFile {
     if (!storage.list().contains(FILE)) {
       return ClusterIdentity.NONE;
     }
-    ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES);
-    try (StorageFile file = storage.openToRead(FILE)) {
-      file.read(bytes, 0);
-    }
-    String line = US_ASCII.decode(bytes.flip()).toString();
+    String line = readLine(storage);
     String text = line.split(" ", 2)[0];
     return ClusterHeader.parse(text)
         .filter(any -> line.equals(withChecksum(text)))
         .orElseThrow(() -> new CorruptionException(FILE, 0, "the checksum does not match"))
         .identity();
+  }
+
+  /** Returns a test for whether a damaged file still has an identity's ID, or else its checksum. */
+  static Predicate<ClusterIdentity> matchingRemains(StoredFiles storage) throws IOException {
+    String line = readLine(storage);
+    return identity -> {
+      String intact = withChecksum(ClusterHeader.of(identity).text());
+      return line.startsWith(identity.hex())
+          || line.endsWith(intact.substring(intact.indexOf(' ')));
+    };
+  }
+
+  private static String readLine(StoredFiles storage) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES);
+    try (StorageFile file = storage.openToRead(FILE)) {
+      file.read(bytes, 0);
+    }
+    return US_ASCII.decode(bytes.flip()).toString();
   }
 
   static void write(Storage storage, ClusterIdentity identity) throws IOException {

@@ -4,6 +4,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.log.legacy.LocalizedNames;
 import io.quorate.log.legacy.LogMerger;
+import io.quorate.log.segment.SegmentFormat;
 import io.quorate.log.storage.Checksum;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.DirectoryIdentity;
@@ -86,6 +87,7 @@ public final class DataDirectory implements AutoCloseable {
     }
     boolean opened = false;
     try {
+      Quarantine.complete(storage);
       DirectoryIdentity found = identity(storage);
       DirectoryIdentity identity =
           found == null ? new DirectoryIdentity(newIncarnation, minWriteQuorum) : found;
@@ -266,8 +268,11 @@ public final class DataDirectory implements AutoCloseable {
     List<String> files = storage.list();
     if (!files.contains(IDENTITY)) {
       String existing = firstFinished(files);
-      if (existing == null) {
+      if (existing == null || Quarantine.hasEmptied(files)) {
         return null;
+      }
+      if (files.contains(ClusterFile.FILE) && files.stream().anyMatch(SegmentFormat::isName)) {
+        throw new CorruptionException(IDENTITY, 0, "the file is missing");
       }
       throw new RefusedException(
           storage.name()
@@ -284,7 +289,7 @@ public final class DataDirectory implements AutoCloseable {
     bytes.flip();
     boolean hasMagic = bytes.remaining() >= FORMAT_END && bytes.getLong(0) == MAGIC;
     int format = hasMagic ? bytes.getInt(FORMAT_OFFSET) : FORMAT;
-    if (format < FORMAT || format > FORMAT_WITH_POLICY) {
+    if ((format < FORMAT || format > FORMAT_WITH_POLICY) && !isOfKnownFormat(bytes)) {
       throw new RefusedException(
           String.format(
               Locale.ROOT,
@@ -310,6 +315,19 @@ public final class DataDirectory implements AutoCloseable {
         bytes.getLong(24),
         clockOffsetMillis,
         format >= FORMAT_WITH_MEMBERSHIP ? format : 0);
+  }
+
+  /** Whether the checksum matches with a known format number, whichever number the file has. */
+  private static boolean isOfKnownFormat(ByteBuffer identity) {
+    ByteBuffer copy = ByteBuffer.wrap(identity.array().clone());
+    int crcOffset = identity.limit() - Integer.BYTES;
+    for (int format = FORMAT; format <= FORMAT_WITH_POLICY; format++) {
+      if (identity.getInt(crcOffset)
+          == Checksum.of(copy.putInt(FORMAT_OFFSET, format), 0, crcOffset)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Writes the identity file, which makes the directory a data directory. */

@@ -21,7 +21,7 @@ final class FailoverFile {
 
   private FailoverFile() {}
 
-  /** Whether failover is automatic; null if no mode is stored. */
+  /** Whether failover is automatic; null if no mode is stored, or the file is damaged. */
   static @Nullable Boolean read(Storage storage) throws IOException {
     if (!storage.list().contains(FILE)) {
       return null;
@@ -30,7 +30,11 @@ final class FailoverFile {
     try (StorageFile file = storage.openToRead(FILE)) {
       file.read(bytes, 0);
     }
-    return StandardCharsets.US_ASCII.decode(bytes.flip()).toString().equals(AUTOMATIC);
+    String mode = StandardCharsets.US_ASCII.decode(bytes.flip()).toString().strip();
+    if (!mode.equals(AUTOMATIC) && !mode.equals(MANUAL)) {
+      return null;
+    }
+    return mode.equals(AUTOMATIC);
   }
 
   static void write(Storage storage, boolean automatic) throws IOException {

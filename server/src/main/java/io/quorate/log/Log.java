@@ -77,6 +77,8 @@ public final class Log implements Disk {
   /** A file of the directory that something else has deleted; null while none is known. */
   private volatile @Nullable String deletedFile;
 
+  private volatile long damagedDirectories;
+
   /** Creates a log without reading or writing anything. Call {@link #replay} next. */
   public Log(
       DataDirectory directory, LogSettings settings, LongSupplier nanoTime, Listener listener) {
@@ -111,6 +113,7 @@ public final class Log implements Disk {
     StoredFiles files = progress.counting(storage());
     long sealed = LogSeal.read(storage(), directory.incarnation());
     Recovery.Result found = new Recovery(files, directory.incarnation(), replay).run(sealed);
+    damagedDirectories = Quarantine.count(storage());
     queue.resume(found.position());
     found.full().forEach(segments.segments()::add);
     SnapshotFile.Summary snapshot = found.snapshot();
@@ -198,6 +201,9 @@ public final class Log implements Disk {
    * @return {@link #deletedFile()}
    */
   public @Nullable String checkFiles() {
+    if (damagedDirectories > 0) {
+      recountDamaged();
+    }
     if (deletedFile == null) {
       // A node starts without these two files.
       String missing = storage().missingFile(Set.of(ClockRecord.FILE, LogSeal.FILE));
@@ -207,6 +213,14 @@ public final class Log implements Disk {
       }
     }
     return deletedFile;
+  }
+
+  private void recountDamaged() {
+    try {
+      damagedDirectories = Quarantine.count(storage());
+    } catch (IOException unknown) {
+      // The last count stands until the next check.
+    }
   }
 
   /** The name of a file that something else has deleted, or null. Any thread. */
@@ -233,7 +247,8 @@ public final class Log implements Disk {
         queue.position(),
         commit.persisted(),
         segments.fsynced(),
-        segments.fsyncs());
+        segments.fsyncs(),
+        damagedDirectories);
   }
 
   /**

@@ -12,6 +12,7 @@ import io.quorate.metrics.DurationCounts;
  * @param persisted position through which they are persisted, as {@link Fsync} defines it
  * @param fsynced position through which they were fsynced
  * @param fsyncs number and durations of the fsyncs
+ * @param damagedDirectories subdirectories of the {@link Quarantine} that nobody has deleted yet
  */
 public record LogCounts(
     long logBytes,
@@ -20,7 +21,8 @@ public record LogCounts(
     long position,
     long persisted,
     long fsynced,
-    DurationCounts fsyncs) {
+    DurationCounts fsyncs,
+    long damagedDirectories) {
 
   /** Bytes that are appended but not persisted yet. */
   public long queueBytes() {

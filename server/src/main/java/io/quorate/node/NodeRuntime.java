@@ -22,6 +22,7 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.StoredMembers;
 import io.quorate.node.config.Variable;
 import io.quorate.node.control.CloneCheck;
+import io.quorate.node.control.DamageHandler;
 import io.quorate.node.control.DataDirectoryMonitor;
 import io.quorate.node.control.SettingsPusher;
 import io.quorate.node.control.SpareController;
@@ -43,6 +44,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -164,11 +166,12 @@ final class NodeRuntime {
     Addresses addresses = Addresses.of(config, port);
     checkNotOwnFollower(config, addresses);
     SecureRandom random = new SecureRandom();
-    NodeState state =
-        new NodeState(
-            config.limits().backlogBytes(),
-            HeapBudget.ofThisNode().followerStoreBytes(config.limits()),
-            HeapBudget.ofThisNode().regions());
+    Supplier<NodeState> newState =
+        () ->
+            new NodeState(
+                config.limits().backlogBytes(),
+                HeapBudget.ofThisNode().followerStoreBytes(config.limits()),
+                HeapBudget.ofThisNode().regions());
     EventLoop owner = loops.next();
     ReadProgress progress = new ReadProgress();
     Future<?> startingResponses =
@@ -178,7 +181,14 @@ final class NodeRuntime {
         config.dataDirectory().isEmpty()
             ? null
             : NodeStorage.open(
-                config, config.dataDirectory().get(), state, owner, random.nextLong(), progress);
+                config,
+                config.dataDirectory().get(),
+                newState,
+                owner,
+                random.nextLong(),
+                progress,
+                DamageHandler.of(config, http::reportPeers));
+    NodeState state = disk == null ? newState.get() : disk.state();
     Optional<String> refusal = StoredMembers.check(config, addresses.forNodes(), state);
     if (refusal.isPresent()) {
       throw new CannotStartException(refusal.get());

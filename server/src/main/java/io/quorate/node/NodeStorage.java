@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.state.NodeState;
 import io.quorate.log.ClusterStore;
 import io.quorate.log.DataDirectory;
@@ -13,6 +14,7 @@ import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.RefusedException;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.Variable;
+import io.quorate.node.control.DamageHandler;
 import io.quorate.replication.Persistence;
 import io.quorate.replication.api.Background;
 import io.quorate.replication.api.Failover;
@@ -24,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +34,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A node's data directory, opened and replayed into the node's state.
  *
+ * @param state the stored state
  * @param incarnation the random id of the data
  * @param earlierLeaseNanos the lease that an earlier process promised to a leader; 0 for none
  * @param failover whether failover is automatic
@@ -39,6 +43,7 @@ import org.slf4j.LoggerFactory;
  * @param events receives the log's callbacks
  */
 record NodeStorage(
+    NodeState state,
     long incarnation,
     long earlierLeaseNanos,
     Failover failover,
@@ -76,23 +81,64 @@ record NodeStorage(
   /**
    * Opens or creates the directory, and replays the log.
    *
-   * @param state receives the stored state
+   * @param newState creates an empty state
    * @param loop the thread that owns the state
    * @param newIncarnation a random id, used if the directory is new
    * @param progress counts the bytes read
-   * @throws CannotStartException when the directory cannot be used or is damaged; the message is
-   *     one line
+   * @throws CannotStartException when the directory cannot be used, or is damaged and no leader can
+   *     refill it; the message is one line
    */
   static NodeStorage open(
+      NodeConfig config,
+      Path path,
+      Supplier<NodeState> newState,
+      Executor loop,
+      long newIncarnation,
+      ReadProgress progress,
+      DamageHandler onDamage)
+      throws CannotStartException {
+    try {
+      try {
+        return replay(config, path, newState.get(), loop, newIncarnation, progress);
+      } catch (CorruptionException damage) {
+        if (!onDamage.trySetAside(path, damage)) {
+          throw damage;
+        }
+        return replay(config, path, newState.get(), loop, newIncarnation, progress);
+      }
+    } catch (RefusedException refused) {
+      throw new CannotStartException("DATA_DIR: " + refused.getMessage());
+    } catch (CorruptionException corrupt) {
+      throw new CannotStartException(
+          "DATA_DIR: "
+              + path
+              + " is damaged, so this node does not start: "
+              + corrupt.getMessage()
+              + (onDamage.timeoutNanos() == 0
+                  ? "; move the directory away and restore a backup"
+                  : "; no leader of its cluster contacted it: restart it once the other nodes have one, or move the directory away to start it empty"));
+    } catch (IOException unusable) {
+      throw new CannotStartException(
+          "DATA_DIR: "
+              + path
+              + " cannot be used: "
+              + FileFailure.describe(unusable)
+              + "; takes "
+              + Variable.DATA_DIR.accepts);
+    }
+  }
+
+  private static NodeStorage replay(
       NodeConfig config,
       Path path,
       NodeState state,
       Executor loop,
       long newIncarnation,
       ReadProgress progress)
-      throws CannotStartException {
+      throws RefusedException, CorruptionException, IOException {
+    DataDirectory directory = DataDirectory.open(path, config.minWriteQuorum(), newIncarnation);
     try {
-      DataDirectory directory = DataDirectory.open(path, config.minWriteQuorum(), newIncarnation);
+      ClusterIdentity cluster = directory.cluster();
       long earlierLeaseNanos = storeLease(directory, config.leaseNanos());
       Events events = new Events();
       Log log = new Log(directory, config.log(), System::nanoTime, events);
@@ -103,33 +149,20 @@ record NodeStorage(
         LOG.info("{}: {}", directory.name(), recovered.text());
       }
       state.attach(log);
-      state.clusterIdentity().attach(directory.cluster(), new ClusterStore(directory));
+      state.clusterIdentity().attach(cluster, new ClusterStore(directory));
       Persistence persistence =
           new Persistence(log, new LogThreads(log, loop), config.log().fsync());
       return new NodeStorage(
+          state,
           directory.incarnation(),
           earlierLeaseNanos,
           failover(config, directory),
           MachineClock.of(directory),
           persistence,
           events);
-    } catch (RefusedException refused) {
-      throw new CannotStartException("DATA_DIR: " + refused.getMessage());
-    } catch (CorruptionException corrupt) {
-      throw new CannotStartException(
-          "DATA_DIR: "
-              + path
-              + " is damaged, so this node does not start: "
-              + corrupt.getMessage()
-              + "; move the directory away and restart the node, which then copies the data from the other nodes");
-    } catch (IOException unusable) {
-      throw new CannotStartException(
-          "DATA_DIR: "
-              + path
-              + " cannot be used: "
-              + FileFailure.describe(unusable)
-              + "; takes "
-              + Variable.DATA_DIR.accepts);
+    } catch (CorruptionException damage) {
+      directory.close();
+      throw damage;
     }
   }
 

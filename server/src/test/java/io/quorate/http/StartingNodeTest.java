@@ -2,9 +2,15 @@ package io.quorate.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.handler.codec.http.HttpMethod;
+import io.quorate.core.identity.ClusterHeader;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.HttpOptions;
+import io.quorate.http.exchange.Permission;
+import io.quorate.http.exchange.Routes;
 import io.quorate.log.recovery.ReadProgress;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +53,18 @@ final class StartingNodeTest {
     wire.send(Wire.request("POST", "/v1/replication/hello", "hello"));
     assertThat(wire.received()).isEmpty();
     assertThat(wire.isOpen()).isFalse();
+  }
+
+  @Test
+  void damagedNodeReportsTheHeadersOfNodesOnly() {
+    List<ClusterHeader> reported = new ArrayList<>();
+    Routes routes =
+        StartingNode.reportingPeers(reported::add, HttpOptions.DEFAULT, new HttpCounts());
+    String path = "/v1/replication/heartbeat";
+    new Wire(routes, HttpOptions.DEFAULT)
+        .send(Wire.request("POST", path, "hello", "Quorate-Cluster: c1;serving=1"));
+    assertThat(reported).map(ClusterHeader::text).containsExactly("00000000000000c1;serving=1");
+    assertThat(routes.find(HttpMethod.POST, path).permission()).isEqualTo(Permission.NODE);
   }
 
   @Test

@@ -235,6 +235,10 @@ final class NodeMetrics {
         counts.snapshotVersion());
     families.gauge(
         "quorate_snapshot_bytes", "Size of the newest snapshot on disk.", counts.snapshotBytes());
+    families.gauge(
+        "quorate_damaged_directories",
+        "Directories of damaged files that were set aside in DATA_DIR.",
+        counts.damagedDirectories());
     families.histogram(
         "quorate_log_force_seconds",
         "Duration of log fsyncs.",

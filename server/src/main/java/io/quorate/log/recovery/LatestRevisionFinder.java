@@ -7,16 +7,21 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.SnapshotHead;
 import io.quorate.core.state.Replay;
 import io.quorate.core.state.StateHead;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
-/** Replays a log only to find the newest epoch entered and the newest version seen. */
+/**
+ * Replays a log only to find the newest epoch entered, its lineage, and the newest version seen.
+ */
 public final class LatestRevisionFinder implements Replay {
 
+  private final Set<Long> leadershipIds = new HashSet<>();
   private long epoch;
   private long version;
 
   /** The epoch after the incoming snapshot is installed. */
-  private long incomingEpoch;
+  private EpochState incomingEpoch = EpochState.NONE;
 
   public long epoch() {
     return epoch;
@@ -26,13 +31,24 @@ public final class LatestRevisionFinder implements Replay {
     return version;
   }
 
+  /** Whether a leadership with this ID was entered, or is an ancestor of one that was. */
+  public boolean descendsFrom(long leadershipId) {
+    return leadershipIds.contains(leadershipId);
+  }
+
+  private void enter(EpochState entered) {
+    epoch = entered.leadership().epoch();
+    leadershipIds.add(entered.leadership().id());
+    entered.ancestors().forEach(ancestor -> leadershipIds.add(ancestor.leadership().id()));
+  }
+
   private void observe(long seen) {
     version = Math.max(version, seen);
   }
 
   @Override
   public void head(StateHead head) {
-    epoch = head.epochState().leadership().epoch();
+    enter(head.epochState());
     observe(head.lastVersion());
   }
 
@@ -58,7 +74,7 @@ public final class LatestRevisionFinder implements Replay {
 
   @Override
   public void entered(EpochState epochState) {
-    epoch = epochState.leadership().epoch();
+    enter(epochState);
     observe(epochState.startVersion());
   }
 
@@ -75,7 +91,7 @@ public final class LatestRevisionFinder implements Replay {
 
   @Override
   public void installStarted(SnapshotHead head) {
-    incomingEpoch = head.epochState().leadership().epoch();
+    incomingEpoch = head.epochState();
   }
 
   @Override
@@ -86,7 +102,7 @@ public final class LatestRevisionFinder implements Replay {
 
   @Override
   public void installed() {
-    epoch = incomingEpoch;
+    enter(incomingEpoch);
   }
 
   @Override

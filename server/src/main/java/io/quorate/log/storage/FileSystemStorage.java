@@ -194,10 +194,29 @@ public final class FileSystemStorage implements Storage {
       expected.forget(target);
       Files.move(
           source, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-      expected.expect(target, false);
+      if (!Files.isDirectory(target)) {
+        expected.expect(target, false);
+      }
     } catch (IOException error) {
       throw translate(error, 0);
     }
+  }
+
+  @Override
+  public void createSubdirectory(String name) throws IOException {
+    OwnerOnly.createDirectory(path(name));
+  }
+
+  @Override
+  public void moveInto(String subdirectory, List<String> files) throws IOException {
+    Path target = path(subdirectory);
+    for (String file : files) {
+      Path source = path(file);
+      expected.forget(source);
+      Files.move(source, target.resolve(source.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+    }
+    DirectoryFsync.fsync(target);
+    fsyncDirectory();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.quorate.log.storage;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,12 @@ public interface Storage extends StoredFiles, AutoCloseable {
 
   /** Renames a file atomically, replacing any file of the new name. */
   void rename(String from, String to) throws IOException;
+
+  /** Creates an empty subdirectory, which is listed and renamed like a file. */
+  void createSubdirectory(String name) throws IOException;
+
+  /** Moves files into a subdirectory, each atomically, and fsyncs both directories. */
+  void moveInto(String subdirectory, List<String> files) throws IOException;
 
   /**
    * Deletes a file if it exists.

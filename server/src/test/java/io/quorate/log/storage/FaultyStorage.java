@@ -121,6 +121,16 @@ public final class FaultyStorage implements Storage {
   }
 
   @Override
+  public void createSubdirectory(String name) throws IOException {
+    storage.createSubdirectory(name);
+  }
+
+  @Override
+  public void moveInto(String subdirectory, List<String> files) throws IOException {
+    storage.moveInto(subdirectory, files);
+  }
+
+  @Override
   public void delete(String file) throws IOException {
     check("delete " + file);
     storage.delete(file);

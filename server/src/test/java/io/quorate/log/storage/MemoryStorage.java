@@ -36,6 +36,10 @@ public final class MemoryStorage implements Storage {
   private final Map<String, MemoryFile> durableNames = new TreeMap<>();
   private final List<NameChange> unsynced = new ArrayList<>();
   private final Set<MemoryFile> refusedFsync = new HashSet<>();
+
+  /** A file in the subdirectory at index i is stored as "i/name", which survives a rename. */
+  private final List<MemoryFile> subdirectories = new ArrayList<>();
+
   private long capacityBytes = Long.MAX_VALUE;
   private long operationsLeft = Long.MAX_VALUE;
   private boolean copiesOnWrite;
@@ -157,7 +161,7 @@ public final class MemoryStorage implements Storage {
 
   @Override
   public List<String> list() {
-    return List.copyOf(names.keySet());
+    return names.keySet().stream().filter(name -> !name.contains("/")).toList();
   }
 
   @Override
@@ -192,7 +196,7 @@ public final class MemoryStorage implements Storage {
   }
 
   private MemoryFile lookUp(String file) {
-    MemoryFile found = names.get(file);
+    MemoryFile found = names.get(storedName(file));
     if (found == null) {
       throw new IllegalStateException(file + " does not exist");
     }
@@ -206,6 +210,25 @@ public final class MemoryStorage implements Storage {
     names.remove(from);
     names.put(to, file);
     unsynced.add(new NameChange(file, to, from));
+  }
+
+  @Override
+  public void createSubdirectory(String name) throws IOException {
+    create(name).close();
+    subdirectories.add(lookUp(name));
+  }
+
+  @Override
+  public void moveInto(String subdirectory, List<String> files) throws IOException {
+    files.forEach(file -> rename(file, storedName(subdirectory + "/" + file)));
+    fsyncDirectory();
+  }
+
+  private String storedName(String path) {
+    int slash = path.indexOf('/');
+    return slash < 0
+        ? path
+        : subdirectories.indexOf(lookUp(path.substring(0, slash))) + path.substring(slash);
   }
 
   private void link(String name, MemoryFile file) {
