@@ -14,7 +14,6 @@ import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.ServingState;
-import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.Convergence;
 import io.quorate.replication.api.HttpUrl;
@@ -240,12 +239,12 @@ public final class LoopbackLeader implements LeaderReplica {
   }
 
   @Override
-  public boolean hasExpired(Entry entry) {
-    return false;
+  public long clusterMillis() {
+    return 0;
   }
 
   @Override
-  public CompletionStage<?> deleteIfExpired(Key key, long deadlineNanos) {
+  public CompletionStage<?> deleteExpired(List<Key> keys, long deadlineNanos) {
     throw new UnsupportedOperationException();
   }
 

@@ -1,6 +1,7 @@
 package io.quorate.replication;
 
-import io.quorate.core.store.Entry;
+import io.quorate.core.state.ReadLease;
+import io.quorate.core.state.WallClock;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
@@ -22,32 +23,30 @@ final class ConfirmedReads {
 
   private final Executor loop;
   private final LongSupplier nanoTime;
+  private final LongSupplier wallMillis;
   private final long maxWaitNanos;
 
   /** Owned by the loop. */
   private final PriorityQueue<Waiting> waiting =
       new PriorityQueue<>(Comparator.comparingLong(Waiting::deadlineNanos));
 
-  /**
-   * {@link Long#MAX_VALUE} if no lease is needed, and {@link Long#MIN_VALUE} if there is none to
-   * renew.
-   */
-  private volatile long readableUntilNanos = Long.MIN_VALUE;
+  private volatile ReadLease lease = ReadLease.NONE;
 
   private volatile long clockOriginNanos;
 
   /**
    * @param maxWaitNanos no read waits for a lease that expired longer ago than this
    */
-  ConfirmedReads(Executor loop, LongSupplier nanoTime, long maxWaitNanos) {
+  ConfirmedReads(Executor loop, LongSupplier nanoTime, LongSupplier wallMillis, long maxWaitNanos) {
     this.loop = loop;
     this.nanoTime = nanoTime;
+    this.wallMillis = wallMillis;
     this.maxWaitNanos = maxWaitNanos;
   }
 
   /** Publishes the lease, and completes the waits that are over. Runs on the loop. */
-  void setLease(long untilNanos) {
-    readableUntilNanos = untilNanos;
+  void setLease(ReadLease current) {
+    lease = current;
     if (!waiting.isEmpty()) {
       completeWaits();
     }
@@ -62,7 +61,7 @@ final class ConfirmedReads {
 
   private void completeWaits() {
     boolean held = holdsLease();
-    long untilNanos = readableUntilNanos;
+    long untilNanos = lease.untilNanos();
     long nowNanos = nanoTime.getAsLong();
     boolean over = held || untilNanos == Long.MIN_VALUE || nowNanos - untilNanos > maxWaitNanos;
     while (!waiting.isEmpty() && (over || waiting.element().deadlineNanos() <= nowNanos)) {
@@ -71,8 +70,9 @@ final class ConfirmedReads {
   }
 
   boolean holdsLease() {
-    long until = readableUntilNanos;
-    return until == Long.MAX_VALUE || (until != Long.MIN_VALUE && nanoTime.getAsLong() - until < 0);
+    ReadLease current = lease;
+    return current.untilNanos() == Long.MAX_VALUE
+        || current.holds(wallMillis.getAsLong(), nanoTime.getAsLong());
   }
 
   /** As {@code LeaderReplica#awaitLease}. */
@@ -90,9 +90,12 @@ final class ConfirmedReads {
     return renewed;
   }
 
-  boolean hasExpired(Entry entry) {
-    long expiresAtMillis = entry.expiresAtMillis();
-    return expiresAtMillis != 0
-        && expiresAtMillis <= (nanoTime.getAsLong() - clockOriginNanos) / NANOS_PER_MILLI;
+  /** As {@code LeaderReplica#clusterMillis}. */
+  long clusterMillis() {
+    long nowMillis = wallMillis.getAsLong();
+    long nowNanos = nanoTime.getAsLong();
+    long stepMillis = ReadLease.offsetMillis(nowMillis, nowNanos) - lease.wallOffsetMillis();
+    return (nowNanos - clockOriginNanos) / NANOS_PER_MILLI
+        + (stepMillis < WallClock.MIN_STEP_MILLIS ? 0 : stepMillis);
   }
 }

@@ -1,6 +1,7 @@
 package io.quorate.replication;
 
 import io.netty.channel.EventLoop;
+import io.quorate.core.Node;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.VersionWaitOutcome;
@@ -9,8 +10,10 @@ import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.role.RoleState.LeaderRole;
+import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Entry;
+import io.quorate.core.store.Presence;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.Background;
 import io.quorate.replication.api.Convergence;
@@ -43,8 +46,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderFacade implements LeaderReplica, PublishedRole {
 
-  /** How long a read waits for the delete of an expired value. */
-  private static final long MAX_EXPIRY_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** How often a read tries again while the delete of an expired value is pending or refused. */
+  private static final long EXPIRY_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final NodeDriver driver;
   private final EventLoop loop;
@@ -85,7 +88,9 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     this.followerIds = links.stream().map(FollowerLink::nodeId).toList();
     this.reports = new LeaderReports(driver, leader, links);
     this.membershipRequests = new MembershipRequests(driver, leader, reports);
-    this.reads = new ConfirmedReads(loop, System::nanoTime, leader.settings().leaseNanos());
+    this.reads =
+        new ConfirmedReads(
+            loop, System::nanoTime, System::currentTimeMillis, leader.settings().leaseNanos());
     this.fixedMinimum = leader.minimum().fixed();
     this.samples = new WriteSamples(leader, links.size());
     this.arrivals = new ArrivalsCollector(loop, leader, links);
@@ -125,7 +130,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
    */
   void stopServing(ServingState last) {
     servingState = last;
-    reads.setLease(Long.MIN_VALUE);
+    reads.setLease(ReadLease.NONE);
   }
 
   /** Updates the fields that other threads read. Runs on the loop. */
@@ -138,7 +143,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
     automaticQuorum = driver.core().state().policy().automaticDefault();
     connected = leader.followers().connected(nowNanos);
     reads.setClock(driver.core().clockOriginNanos());
-    reads.setLease(leader.readableUntilNanos());
+    reads.setLease(leader.readLease());
     servingState = leader.servingState();
   }
 
@@ -261,27 +266,54 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   }
 
   @Override
-  public boolean hasExpired(Entry entry) {
-    return reads.hasExpired(entry);
+  public long clusterMillis() {
+    return reads.clusterMillis();
   }
 
   @Override
-  public CompletionStage<?> deleteIfExpired(Key key, long deadlineNanos) {
-    CompletableFuture<VersionWaitOutcome> confirmed = new CompletableFuture<>();
-    loop.execute(
-        () -> {
-          long now = System.nanoTime();
-          driver.core().deleteIfExpired(key, now);
-          Entry newest = store().newest(key);
-          driver
-              .core()
-              .awaitVersion(
-                  newest == null ? Revision.NONE : newest.revision(),
-                  now + Math.min(deadlineNanos - now, MAX_EXPIRY_WAIT_NANOS),
-                  confirmed::complete,
-                  now);
-        });
-    return confirmed;
+  public CompletionStage<?> deleteExpired(List<Key> keys, long deadlineNanos) {
+    CompletableFuture<@Nullable Void> retry = new CompletableFuture<>();
+    loop.execute(() -> deleteExpired(keys, deadlineNanos, () -> retry.complete(null)));
+    return retry;
+  }
+
+  private void deleteExpired(List<Key> keys, long deadlineNanos, Runnable retry) {
+    if (!leader.isServing()) {
+      retry.run();
+      return;
+    }
+    Node core = driver.core();
+    long now = System.nanoTime();
+    leader.readClocks(now);
+    refresh(now);
+    Revision awaited = Revision.NONE;
+    boolean undecided = false;
+    for (Key key : keys) {
+      if (!undecided || leader.mayDeleteAhead()) {
+        core.deleteIfExpired(key, now);
+      }
+      Entry newest = store().newest(key);
+      if (newest != null
+          && Presence.of(store().confirmed(key), core.clusterMillis(now)) == Presence.UNDECIDED) {
+        undecided = true;
+        if (!leader.hasConfirmed(newest.revision()) && newest.revision().compareTo(awaited) > 0) {
+          awaited = newest.revision();
+        }
+      }
+    }
+    long waitNanos = undecided ? Math.min(deadlineNanos - now, EXPIRY_RETRY_NANOS) : 0;
+    loop.schedule(retry, waitNanos, TimeUnit.NANOSECONDS);
+    if (!awaited.equals(Revision.NONE)) {
+      core.awaitVersion(
+          awaited,
+          now + waitNanos,
+          outcome -> {
+            if (outcome == VersionWaitOutcome.REACHED) {
+              retry.run();
+            }
+          },
+          now);
+    }
   }
 
   /** The node is ready only when it serves and could confirm a write with the default quorum. */

@@ -22,10 +22,12 @@ import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Role;
 import io.quorate.replication.api.WatchStart;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /** A follower that has caught up and holds one key, {@code k} = {@code v} at 1.1. */
 public final class TestFollower implements FollowerReplica {
@@ -37,6 +39,9 @@ public final class TestFollower implements FollowerReplica {
   public final TestNode node = new TestNode(follower::store);
 
   public boolean caughtUp = true;
+
+  /** Each call of {@link #isCaughtUp} takes its result from the next of these, if there is one. */
+  public final ArrayDeque<BooleanSupplier> checks = new ArrayDeque<>();
 
   public TestFollower() {
     node.watchStart = new WatchStart.Gone(new Revision(2, 7));
@@ -73,7 +78,7 @@ public final class TestFollower implements FollowerReplica {
 
   @Override
   public boolean isCaughtUp() {
-    return caughtUp;
+    return checks.isEmpty() ? caughtUp : checks.remove().getAsBoolean();
   }
 
   @Override

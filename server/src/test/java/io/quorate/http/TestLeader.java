@@ -19,7 +19,6 @@ import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.state.TestLimits;
-import io.quorate.core.store.Entry;
 import io.quorate.core.store.Store;
 import io.quorate.core.view.ArrivalCounts;
 import io.quorate.core.view.FaultTolerance;
@@ -104,7 +103,13 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   /** What {@link #awaitLease} does before it reports whether the lease holds. */
   public Runnable whileAwaitingLease = () -> {};
 
-  /** The time by which {@link #hasExpired} judges. */
+  /** What {@link #deleteExpired} returned while mutations are held. The test completes it. */
+  public CompletableFuture<Boolean> expiryRetry = new CompletableFuture<>();
+
+  /** States that {@link #servingState} returns before the real one, one for each call. */
+  public final ArrayDeque<ServingState> earlierStates = new ArrayDeque<>();
+
+  /** What {@link #clusterMillis()} returns. */
   public long clusterMillis;
 
   public int minWriteQuorum = 1;
@@ -276,7 +281,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   @Override
   public ServingState servingState() {
     beforeServingStateIsRead.run();
-    return leader.servingState();
+    return earlierStates.isEmpty() ? leader.servingState() : earlierStates.remove();
   }
 
   @Override
@@ -434,15 +439,16 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   }
 
   @Override
-  public boolean hasExpired(Entry entry) {
-    return entry.expiresAtMillis() != 0 && entry.expiresAtMillis() <= clusterMillis;
+  public long clusterMillis() {
+    return clusterMillis;
   }
 
   @Override
-  public synchronized CompletionStage<?> deleteIfExpired(Key key, long deadlineNanos) {
-    core.deleteIfExpired(key, TimeUnit.MILLISECONDS.toNanos(clusterMillis));
+  public synchronized CompletionStage<?> deleteExpired(List<Key> keys, long deadlineNanos) {
+    keys.forEach(key -> core.deleteIfExpired(key, TimeUnit.MILLISECONDS.toNanos(clusterMillis)));
     run();
-    return CompletableFuture.completedStage(key);
+    expiryRetry = delivers ? CompletableFuture.completedFuture(true) : new CompletableFuture<>();
+    return expiryRetry;
   }
 
   @Override

@@ -50,11 +50,18 @@ final class Expirer {
     this.replicate = replicate;
   }
 
+  private int maxPending() {
+    return Math.min(MAX_PENDING, Math.max(1, limits.waitingWrites() / WAITING_WRITES_PER_DELETE));
+  }
+
+  /** Listings get as large a share of the pending writes as the schedule. */
+  boolean mayDeleteAhead() {
+    return writes.pendingExpiries() < 2 * maxPending();
+  }
+
   /** Deletes the values that expired first, and leaves the rest for later calls. */
   void deleteDue(long nowNanos) {
-    int maxPending =
-        Math.min(MAX_PENDING, Math.max(1, limits.waitingWrites() / WAITING_WRITES_PER_DELETE));
-    int maxKeys = Math.max(0, maxPending - writes.pendingExpiries());
+    int maxKeys = Math.max(0, maxPending() - writes.pendingExpiries());
     for (Key key : store.expiries().due(clock.millis(nowNanos), maxKeys)) {
       deleteIfExpired(key, nowNanos);
     }

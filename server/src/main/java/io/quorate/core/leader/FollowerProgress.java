@@ -6,6 +6,7 @@ import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionSet;
 import io.quorate.core.message.Reply;
+import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.SnapshotReader;
 import io.quorate.core.view.FollowerState;
 import java.util.ArrayDeque;
@@ -104,8 +105,10 @@ public final class FollowerProgress {
   /** The lease that the latest heartbeat requested. */
   long requestedLeaseNanos;
 
-  /** When the follower's lease expires; {@link Long#MIN_VALUE} if it has given none. */
-  long leaseUntilNanos = Long.MIN_VALUE;
+  /** The wall clock's offset before the latest heartbeat was sent, see {@link ReadLease}. */
+  long heartbeatOffsetMillis;
+
+  ReadLease lease = ReadLease.NONE;
 
   /** The longest recent round trip of a heartbeat. Decays with each reply. */
   long roundTripNanos;
@@ -145,6 +148,16 @@ public final class FollowerProgress {
     return initialRevision != null && initialRevision.compareTo(write) < 0;
   }
 
+  /**
+   * When the follower's lease expires; {@link Long#MIN_VALUE} if it has given none. Not before the
+   * lease began, so that reads wait for its renewal however far the wall clock was set.
+   */
+  long leaseUntilNanos(long wallOffsetMillis) {
+    return leaseFromNanos == null
+        ? Long.MIN_VALUE
+        : Math.max(leaseFromNanos, lease.endNanos(wallOffsetMillis));
+  }
+
   void recordContact(long nowNanos) {
     contacted = true;
     lastContactNanos = nowNanos;
@@ -169,7 +182,7 @@ public final class FollowerProgress {
     if (process == null || process.incarnation() != newProcess.incarnation()) {
       interrupted = null;
       leaseFromNanos = null;
-      leaseUntilNanos = Long.MIN_VALUE;
+      lease = ReadLease.NONE;
       storedPolicy = QuorumPolicy.NONE;
       storedMembership = false;
     }

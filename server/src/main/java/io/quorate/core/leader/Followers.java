@@ -5,8 +5,10 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.state.ElectionQuorum;
+import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.state.SnapshotReader;
+import io.quorate.core.state.WallClock;
 import io.quorate.core.view.FollowerState;
 import io.quorate.core.view.FollowerView;
 import java.util.ArrayList;
@@ -35,6 +37,9 @@ public final class Followers {
 
   /** The minimum write quorum unless the cluster has a policy. */
   private final int minWriteQuorum;
+
+  /** The wall clock's offset by which leases are measured, see {@link ReadLease}. */
+  private long wallOffsetMillis;
 
   Followers(
       List<FollowerProgress> all,
@@ -152,9 +157,21 @@ public final class Followers {
       return Long.MAX_VALUE;
     }
     long[] ends = new long[voters.size()];
-    Arrays.setAll(ends, voter -> voters.get(voter).leaseUntilNanos);
+    Arrays.setAll(ends, voter -> voters.get(voter).leaseUntilNanos(wallOffsetMillis));
     Arrays.sort(ends);
     return ends[ends.length - count];
+  }
+
+  long wallOffsetMillis() {
+    return wallOffsetMillis;
+  }
+
+  /** Sets the wall clock's offset, and renews the leases that a step of it has ended. */
+  void setWallOffset(long offsetMillis, long nowNanos) {
+    if (Math.abs(offsetMillis - wallOffsetMillis) >= WallClock.MIN_STEP_MILLIS) {
+      requestHeartbeats(nowNanos);
+    }
+    wallOffsetMillis = offsetMillis;
   }
 
   /** How many voters have stored this policy or a newer one. */

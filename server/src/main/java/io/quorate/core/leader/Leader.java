@@ -17,6 +17,7 @@ import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
+import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
@@ -54,6 +55,7 @@ public final class Leader {
   private final Expirer expirer;
   private final Replicator replicator;
   private final Admission admission;
+  private final HeldRefusals refusals;
   private boolean stopped;
 
   /**
@@ -148,6 +150,7 @@ public final class Leader {
         new Replicator(
             claim, settings, writes, retention, followers, contact, outbox, limits, numbers);
     this.admission = new Admission(state.disk(), limits, minimum, writes, followers);
+    this.refusals = new HeldRefusals(limits.waitingWrites());
     this.expirer =
         new Expirer(writes, followers, minimum, admission, clock, limits, this::replicate);
   }
@@ -182,8 +185,15 @@ public final class Leader {
     if (writes.handleDuplicate(request, followers)) {
       return;
     }
+    boolean conditional = request.anyChange(change -> !change.condition().isNone());
+    if (conditional || request.anyChange(change -> change.ttlMillis() != 0)) {
+      clock.countSleep(nowNanos);
+    }
     long timeMillis = clock.millis(nowNanos);
     WriteRequest resolved = request.resolve(store(), timeMillis);
+    if (conditional && !holdsLease(nowNanos)) {
+      resolved = refusals.guard(resolved);
+    }
     Refusal refusal = admission.refusal(resolved, nowNanos);
     if (refusal == null) {
       refusal = expirer.deleteBeforeConditions(resolved, nowNanos);
@@ -220,6 +230,11 @@ public final class Leader {
     }
   }
 
+  /** Whether listings may delete more expired values without crowding out clients' writes. */
+  public boolean mayDeleteAhead() {
+    return expirer.mayDeleteAhead();
+  }
+
   /**
    * Runs the timers: expires deadlines, sends heartbeats, times out silent followers and collects
    * tombstones. Call it every few milliseconds to tens of milliseconds.
@@ -228,6 +243,7 @@ public final class Leader {
     if (stopped) {
       return;
     }
+    readClocks(nowNanos);
     writes.expire(nowNanos);
     retention.forgetReceipts(clock.millis(nowNanos));
     advance(nowNanos);
@@ -244,6 +260,9 @@ public final class Leader {
       state.clusterIdentity().propose(claim.leadership().epoch(), claim.leadership().id());
       state.enterEpoch(new EpochState(claim.leadership(), 0, true, false, List.of()));
       replicator.heartbeatAll(nowNanos);
+    }
+    if (!refusals.isEmpty()) {
+      refusals.release(holdsLease(nowNanos), nowNanos);
     }
     minimum.advance(nowNanos);
     writes.relaxTo(minimum.enforced());
@@ -302,6 +321,21 @@ public final class Leader {
     return contact.readableUntilNanos();
   }
 
+  /** The lease for readers, which also ends with a suspension that no tick has detected yet. */
+  public ReadLease readLease() {
+    return new ReadLease(readableUntilNanos(), followers.wallOffsetMillis());
+  }
+
+  private boolean holdsLease(long nowNanos) {
+    return nowNanos < readLease().endNanos(clock.wallOffsetMillis(nowNanos));
+  }
+
+  /** Counts a suspension of the machine towards the leases and the cluster time. */
+  public void readClocks(long nowNanos) {
+    followers.setWallOffset(clock.wallOffsetMillis(nowNanos), nowNanos);
+    clock.countSleep(nowNanos);
+  }
+
   /**
    * Whether enough followers to block an election have responded within the full lease duration.
    * The read lease may be shorter, and have expired.
@@ -331,6 +365,7 @@ public final class Leader {
     stopped = true;
     writes.store().setLeaderEpoch(0);
     writes.abandon();
+    refusals.release(false, Long.MAX_VALUE);
   }
 
   /** Whether no write is waiting for its quorum. */

@@ -12,6 +12,7 @@ import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.Lease;
+import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.SnapshotReader;
 import io.quorate.core.view.FollowerState;
@@ -89,6 +90,7 @@ final class Replicator {
         follower.heartbeatInFlight = true;
         follower.heartbeatNumber = numbers.next();
         follower.heartbeatSentNanos = nowNanos;
+        follower.heartbeatOffsetMillis = followers.wallOffsetMillis();
         follower.nextHeartbeatNanos = nowNanos + limits.heartbeatNanos();
         Heartbeat heartbeat = heartbeat(follower, nowNanos);
         follower.requestedLeaseNanos = heartbeat.requestedLeaseNanos();
@@ -283,9 +285,11 @@ final class Replicator {
   private static void recordLease(FollowerProgress follower, Reply reply) {
     if (reply.hasIntactData()) {
       follower.leaseFromNanos = follower.heartbeatSentNanos;
-      follower.leaseUntilNanos =
-          Math.max(
-              follower.leaseUntilNanos, follower.heartbeatSentNanos + follower.requestedLeaseNanos);
+      follower.lease =
+          follower.lease.renewedBy(
+              new ReadLease(
+                  follower.heartbeatSentNanos + follower.requestedLeaseNanos,
+                  follower.heartbeatOffsetMillis));
     }
   }
 

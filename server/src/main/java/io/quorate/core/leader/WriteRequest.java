@@ -4,6 +4,7 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.store.Store;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,19 @@ public record WriteRequest(
       long deadlineNanos,
       Waiter waiter) {
     this(List.of(new Change(key, value, condition, 0)), null, required, deadlineNanos, waiter);
+  }
+
+  WriteRequest withWaiter(Waiter other) {
+    return new WriteRequest(changes, idempotency, writeQuorum, skipsLog, deadlineNanos, other);
+  }
+
+  boolean anyChange(Predicate<Change> test) {
+    for (int i = 0; i < changes.size(); i++) {
+      if (test.test(changes.get(i))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Bytes of the keys and the values. */

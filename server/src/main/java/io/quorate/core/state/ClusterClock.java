@@ -72,6 +72,14 @@ public final class ClusterClock {
    * to tens of milliseconds.
    */
   public void poll(long nowNanos) {
+    countSleep(nowNanos);
+    if (certain) {
+      wall.save(millis(nowNanos), aheadMillis, store.expiries().size() > 0);
+    }
+  }
+
+  /** Advances the time by a suspension that no {@link #poll} has detected yet. */
+  public void countSleep(long nowNanos) {
     long wallMillis = wall.millis(nowNanos);
     if (isSignificant(millis(nowNanos) - wallMillis - aheadMillis)) {
       long slept = wall.sleptMillis();
@@ -81,9 +89,11 @@ public final class ClusterClock {
       }
       setOffset(millis(nowNanos) - wallMillis);
     }
-    if (certain) {
-      wall.save(millis(nowNanos), aheadMillis, store.expiries().size() > 0);
-    }
+  }
+
+  /** As {@link ReadLease#offsetMillis}. */
+  public long wallOffsetMillis(long nowNanos) {
+    return ReadLease.offsetMillis(wall.millis(nowNanos), nowNanos);
   }
 
   private static boolean isSignificant(long differenceMillis) {

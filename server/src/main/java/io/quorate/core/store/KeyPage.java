@@ -101,6 +101,16 @@ public record KeyPage(List<Item> items, @Nullable Key next, Revision revision) {
     return this;
   }
 
+  /** Ends the page at this key, unless it ends earlier. */
+  public KeyPage through(Key last) {
+    return next != null && next.compareTo(last) <= 0
+        ? this
+        : new KeyPage(
+            items.stream().filter(item -> item.key().compareTo(last) <= 0).toList(),
+            last,
+            revision);
+  }
+
   /** The first key in byte order after this one. */
   private static byte[] successor(byte[] bytes) {
     return Arrays.copyOf(bytes, bytes.length + 1);

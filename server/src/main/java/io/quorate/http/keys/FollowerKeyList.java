@@ -27,6 +27,8 @@ public final class FollowerKeyList implements Action {
       exchange.refuse(errors);
     } else if (read.consistency() == Consistency.CONFIRMED) {
       toLeader.handle(exchange);
+    } else if (!follower.isCaughtUp()) {
+      exchange.refuse(FollowerRead.notCaughtUp(follower));
     } else {
       KeyListResponse.read(
           exchange, follower, read, page -> exchange.respond(toResponse(page, read)));
@@ -34,7 +36,7 @@ public final class FollowerKeyList implements Action {
   }
 
   private Response toResponse(KeyPage page, KeyListRequest read) {
-    // Checked after the page is read: keys may be missing if a snapshot began to arrive meanwhile.
+    // Checked again: keys may be missing if a snapshot began to arrive meanwhile.
     return follower.isCaughtUp()
         ? KeyListResponse.of(page, read, follower.store())
         : FollowerRead.notCaughtUp(follower).toResponse();

@@ -1,6 +1,7 @@
 package io.quorate.http.keys;
 
 import io.quorate.core.store.Entry;
+import io.quorate.core.store.Store;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
@@ -39,10 +40,19 @@ public final class FollowerRead implements Action {
   }
 
   private Response read(Exchange exchange, ReadRequest read) {
-    @Nullable Entry newest = follower.store().newest(read.key());
-    return follower.isCaughtUp()
-        ? KeyResponses.of(exchange, read, newest, follower.store())
-        : notCaughtUp(follower).toResponse();
+    Store store = follower.store();
+    while (true) {
+      // The generation reveals a snapshot that both began and ended between the two checks.
+      long generation = store.generation();
+      boolean wasCaughtUp = follower.isCaughtUp();
+      @Nullable Entry newest = store.newest(read.key());
+      if (!wasCaughtUp || !follower.isCaughtUp()) {
+        return notCaughtUp(follower).toResponse();
+      }
+      if (store.generation() == generation) {
+        return KeyResponses.of(exchange, read, newest, store);
+      }
+    }
   }
 
   static Problem notCaughtUp(Replica replica) {

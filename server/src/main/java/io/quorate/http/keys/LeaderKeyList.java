@@ -1,13 +1,17 @@
 package io.quorate.http.keys;
 
+import io.quorate.core.data.Key;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.KeyPage;
+import io.quorate.core.store.Presence;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
+import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * GET and HEAD of a page of keys on the leader, read on the connection's event loop if possible.
@@ -38,37 +42,68 @@ public final class LeaderKeyList implements Action {
   /** Passes the page to {@code use}, unless this node cannot serve it and refuses the request. */
   static void read(
       Exchange exchange, LeaderReplica leader, KeyListRequest read, Consumer<KeyPage> use) {
+    Listing listing = new Listing(exchange, leader, read, use);
     if (leader.isBetweenLeaders()) {
-      LeaderRead.whenServing(exchange, leader, () -> readAndCheck(exchange, leader, read, use));
+      LeaderRead.whenServing(exchange, leader, listing);
     } else {
-      readAndCheck(exchange, leader, read, use);
+      listing.run();
     }
   }
 
-  private static void readAndCheck(
-      Exchange exchange, LeaderReplica leader, KeyListRequest read, Consumer<KeyPage> use) {
-    KeyListResponse.read(
-        exchange,
-        leader,
-        read,
-        page -> {
-          // Checked after the page is read, as in LeaderRead: what holds now also held when each of
-          // the keys was read.
-          boolean local = read.consistency() == Consistency.LOCAL;
-          ServingState serving = local ? leader.servingState() : leader.confirmedReadState();
-          if (serving.isServing()) {
-            use.accept(local ? page : withoutExpired(page, leader));
-          } else {
-            LeaderRead.refuseOrRepeat(
-                exchange, leader, serving, () -> readAndCheck(exchange, leader, read, use));
-          }
-        });
-  }
+  /** The attempts to read one page. The checks are those of {@link LeaderRead}. */
+  private static final class Listing implements Runnable {
+    private final Exchange exchange;
+    private final LeaderReplica leader;
+    private final KeyListRequest read;
+    private final Consumer<KeyPage> use;
 
-  private static KeyPage withoutExpired(KeyPage page, LeaderReplica leader) {
-    return new KeyPage(
-        page.items().stream().filter(item -> !leader.hasExpired(item.entry())).toList(),
-        page.next(),
-        page.revision());
+    /** The listing does not wait for values that expire after this cluster time. */
+    private long cutoffMillis = LeaderRead.NO_CUTOFF;
+
+    /**
+     * Where the previous attempt ended, so that deletes draw no more expired values into the page.
+     */
+    private @Nullable Key last;
+
+    Listing(Exchange exchange, LeaderReplica leader, KeyListRequest read, Consumer<KeyPage> use) {
+      this.exchange = exchange;
+      this.leader = leader;
+      this.read = read;
+      this.use = use;
+    }
+
+    @Override
+    public void run() {
+      if (LeaderRead.requireServing(exchange, leader)) {
+        KeyListResponse.read(exchange, leader, read, this::check);
+      }
+    }
+
+    private void check(KeyPage page) {
+      boolean local = read.consistency() == Consistency.LOCAL;
+      ServingState serving = local ? leader.servingState() : leader.confirmedReadState();
+      if (!serving.isServing()) {
+        LeaderRead.refuseOrRepeat(exchange, leader, serving, this);
+      } else if (local) {
+        use.accept(page);
+      } else {
+        useOrAwaitExpiry(last == null ? page : page.through(last));
+      }
+    }
+
+    private void useOrAwaitExpiry(KeyPage page) {
+      cutoffMillis = Math.min(cutoffMillis, leader.clusterMillis());
+      List<Key> expired =
+          page.items().stream()
+              .filter(item -> Presence.of(item.entry(), cutoffMillis) == Presence.UNDECIDED)
+              .map(KeyPage.Item::key)
+              .toList();
+      if (expired.isEmpty()) {
+        use.accept(page);
+      } else {
+        last = page.next();
+        LeaderRead.awaitExpiry(exchange, leader, expired, this);
+      }
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.http.keys;
 import io.quorate.core.data.Key;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Entry;
+import io.quorate.core.store.Presence;
 import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
@@ -12,11 +13,16 @@ import io.quorate.http.text.Parameters;
 import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** GET and HEAD of a key on the leader, read without leaving the connection's event loop. */
 public final class LeaderRead implements Action {
+
+  /** The cutoff of a read that has not waited for an expired value yet. */
+  static final long NO_CUTOFF = Long.MAX_VALUE;
 
   private final LeaderReplica leader;
 
@@ -39,7 +45,7 @@ public final class LeaderRead implements Action {
   }
 
   private void read(Exchange exchange, ReadRequest read) {
-    MinVersion.whenReached(exchange, leader, read, () -> readAndCheck(exchange, read, false));
+    MinVersion.whenReached(exchange, leader, read, () -> readAndCheck(exchange, read, NO_CUTOFF));
   }
 
   /** Defers a read until a leader is serving, during an election or just after this node won it. */
@@ -89,9 +95,49 @@ public final class LeaderRead implements Action {
   }
 
   /**
-   * @param afterExpiry whether this read has already waited for the delete of an expired value
+   * Repeats a read once the deletes or renewals of these expired values may be confirmed, or
+   * refuses it after its timeout.
    */
-  private void readAndCheck(Exchange exchange, ReadRequest read, boolean afterExpiry) {
+  static void awaitExpiry(
+      Exchange exchange, LeaderReplica leader, List<Key> expired, Runnable reading) {
+    if (!exchange.loop().inEventLoop()) {
+      exchange.loop().execute(() -> awaitExpiry(exchange, leader, expired, reading));
+      return;
+    }
+    long nowNanos = System.nanoTime();
+    long deadlineNanos = deadlineNanos(exchange, leader);
+    if (deadlineNanos - nowNanos <= 0) {
+      exchange.refuse(
+          Problem.unavailable(
+              "a value has expired, but its delete or renewal was not confirmed in time; check the followers and the leader's disk, or read with consistency=local"));
+      return;
+    }
+    CompletableFuture<?> retry =
+        leader
+            .deleteExpired(expired, deadlineNanos)
+            .thenApplyAsync(done -> true, exchange.loop())
+            .toCompletableFuture();
+    exchange.whenDropped(() -> retry.cancel(false));
+    AsyncResponse.then(exchange, retry, done -> reading.run());
+  }
+
+  /** Refuses the read unless the leader serves. Until it does, its store hides inherited values. */
+  static boolean requireServing(Exchange exchange, LeaderReplica leader) {
+    ServingState serving = leader.servingState();
+    if (!serving.isServing()) {
+      exchange.refuse(refused(serving));
+    }
+    return serving.isServing();
+  }
+
+  /**
+   * @param cutoffMillis the cluster time when the read first found an expired value. It does not
+   *     wait for values that expire later, so that it cannot starve
+   */
+  private void readAndCheck(Exchange exchange, ReadRequest read, long cutoffMillis) {
+    if (!requireServing(exchange, leader)) {
+      return;
+    }
     Key key = read.key();
     boolean local = read.consistency() == Consistency.LOCAL;
     Entry entry = local ? leader.store().newest(key) : leader.store().confirmed(key);
@@ -101,19 +147,17 @@ public final class LeaderRead implements Action {
     // confirm a write before the value is read.
     ServingState serving = local ? leader.servingState() : leader.confirmedReadState();
     if (!serving.isServing()) {
-      refuseOrRepeat(exchange, leader, serving, () -> readAndCheck(exchange, read, afterExpiry));
-    } else if (local || entry == null || !leader.hasExpired(entry)) {
-      exchange.respond(KeyResponses.of(exchange, read, entry, leader.store()));
-    } else if (afterExpiry) {
-      exchange.respond(KeyResponses.of(exchange, read, null, leader.store()));
-    } else {
-      // Once the delete is confirmed, no later leader shows the value again, even if its clock is
-      // slightly behind.
-      AsyncResponse.then(
-          exchange,
-          leader.deleteIfExpired(key, deadlineNanos(exchange, leader)),
-          done -> exchange.loop().execute(() -> readAndCheck(exchange, read, true)));
+      refuseOrRepeat(exchange, leader, serving, () -> readAndCheck(exchange, read, cutoffMillis));
+      return;
     }
+    if (!local && entry instanceof Entry.Expiring) {
+      long timeMillis = Math.min(cutoffMillis, leader.clusterMillis());
+      if (Presence.of(entry, timeMillis) == Presence.UNDECIDED) {
+        awaitExpiry(exchange, leader, List.of(key), () -> readAndCheck(exchange, read, timeMillis));
+        return;
+      }
+    }
+    exchange.respond(KeyResponses.of(exchange, read, entry, leader.store()));
   }
 
   /** Returns the 503 for a read that this serving state does not allow. */

@@ -6,7 +6,6 @@ import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.state.ServingState;
-import io.quorate.core.store.Entry;
 import io.quorate.core.view.ArrivalCounts;
 import java.util.List;
 import java.util.Optional;
@@ -58,8 +57,8 @@ public interface LeaderReplica extends Replica {
   int followers();
 
   /**
-   * Whether this node serves. Call this after reading a value: if the node serves, it led when the
-   * value was read.
+   * Whether this node serves. Call this before and after reading a value. A leadership serves for
+   * one unbroken period, so if it serves both times, it did when the value was read.
    */
   ServingState servingState();
 
@@ -81,15 +80,16 @@ public interface LeaderReplica extends Replica {
   CompletionStage<Boolean> awaitLease(long deadlineNanos);
 
   /**
-   * Whether the entry's value has expired by the cluster time, although it may not be deleted yet.
+   * The cluster time. It is too late for a moment after the wall clock was set forward, which looks
+   * like a suspension of the machine.
    */
-  boolean hasExpired(Entry entry);
+  long clusterMillis();
 
   /**
-   * Deletes the key's value if it has expired, and waits briefly until the key's newest write is
-   * confirmed.
+   * Deletes these keys' values if they have expired. Completes when the keys are worth reading
+   * again: once their pending writes are confirmed, or after a short time.
    */
-  CompletionStage<?> deleteIfExpired(Key key, long deadlineNanos);
+  CompletionStage<?> deleteExpired(List<Key> keys, long deadlineNanos);
 
   /**
    * The minimum write quorum that an operator chose, or {@code MinimumQuorum.AUTOMATIC}, which

@@ -22,6 +22,8 @@ import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import io.quorate.core.state.RequestNumbers;
 import io.quorate.core.state.TestLimits;
+import io.quorate.core.state.WallClock;
+import io.quorate.core.store.EntityTags;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,6 +63,20 @@ final class LeaderTest {
       };
   private long base;
   private long nowNanos;
+  private long leaseNanos;
+  private long sleptMillis;
+  private final WallClock wall =
+      new WallClock() {
+        @Override
+        public long millis(long now) {
+          return BEGAN_MILLIS + now / MILLI + sleptMillis;
+        }
+
+        @Override
+        public long sleptMillis() {
+          return sleptMillis;
+        }
+      };
 
   /** Starts leading with the current state. */
   private Leader lead() {
@@ -76,12 +92,12 @@ final class LeaderTest {
                 true,
                 false,
                 1,
-                0,
+                leaseNanos,
                 AvailabilitySettings.FIXED,
                 false,
                 Set.of()),
             LIMITS,
-            new ClusterClock(now -> BEGAN_MILLIS + now / MILLI, state.store(), 0),
+            new ClusterClock(wall, state.store(), 0),
             outbox,
             new RequestNumbers(),
             nowNanos);
@@ -343,5 +359,64 @@ final class LeaderTest {
     assertThat(retry(leader, "one", 10).outcomes).containsExactly("CONFIRMED 1.2, 1 of 1");
     passMillis(leader, 10);
     assertThat(retry(leader, "all", 10).outcomes).isEmpty();
+  }
+
+  /** Proposes a write on the condition that the key exists, and collects its refusal. */
+  private List<Refusal.Kind> replace(Leader leader, String key, long timeoutMillis) {
+    List<Refusal.Kind> refusals = new ArrayList<>();
+    Waiter waiter =
+        new Waiter() {
+          @Override
+          public void completed(Write write, Outcome outcome) {}
+
+          @Override
+          public void refused(Refusal refusal) {
+            refusals.add(refusal.kind());
+          }
+        };
+    leader.propose(
+        new WriteRequest(
+            Key.of(key),
+            new byte[1],
+            new Condition(EntityTags.ANY, null),
+            1,
+            nowNanos + timeoutMillis * MILLI,
+            waiter),
+        nowNanos);
+    return refusals;
+  }
+
+  @Test
+  void afterASuspensionAConditionFailsOnlyOnceALaterHeartbeatHasRenewedTheLease() {
+    leaseNanos = 500 * MILLI;
+    Leader leader = lead();
+    enters(leader, 0, 1);
+    assertThat(replace(leader, "k", 1)).containsExactly(Refusal.Kind.CONDITION_UNMET);
+    passMillis(leader, 2);
+    sleptMillis = 600;
+    List<Refusal.Kind> hurried = replace(leader, "k", 1);
+    List<Refusal.Kind> patient = replace(leader, "k", 100);
+    enters(leader, 0, 1);
+    assertThat(hurried).containsExactly(Refusal.Kind.NOT_LEADING);
+    assertThat(patient).as("the heartbeat was sent before the suspension").isEmpty();
+    enters(leader, 0, 1);
+    assertThat(patient).containsExactly(Refusal.Kind.CONDITION_UNMET);
+  }
+
+  @Test
+  void conditionFindsNoValueThatExpiredDuringASuspension() {
+    applyInherited("other", 1, 1);
+    state.apply(
+        new Mutation(
+            Key.of("lock"),
+            new byte[1],
+            EARLIER.epoch(),
+            2,
+            Attributes.expiring(1, BEGAN_MILLIS + 500)));
+    Leader leader = lead();
+    enters(leader, 0, 1);
+    sleptMillis = 600;
+    replace(leader, "lock", 1);
+    assertThat(isDeleted("lock")).isTrue();
   }
 }

@@ -63,6 +63,10 @@ final class ConditionCheck {
 
   /** Checks a request that was refused for an unmet condition. */
   void unmet(@Nullable Ledger ledger, ClientRequest request) {
+    if (ledger != null && ledger.replacedNanos < request.sentNanos) {
+      throw new InvariantViolation(
+          Invariant.CONDITIONS, request + " refused by a leader that had been replaced");
+    }
     if (ledger == null
         || request.changes.stream().anyMatch(change -> isCertainlyUnmet(ledger, change))) {
       return;

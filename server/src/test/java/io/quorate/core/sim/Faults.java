@@ -22,7 +22,13 @@ final class Faults {
     this.operator = operator;
     this.disks = new DiskFaults(world);
     this.plots = new FaultScenarios(world, operator, disks);
-    recur("clock", 1, 1, this::setClock);
+    SplittableRandom suspension = world.randomFor("suspension");
+    if (world.plan.durable() && suspension.nextInt(8) == 0) {
+      // Never both: a wall clock that is set back can hide a suspension of the same length.
+      world.timeline.after(suspension.nextLong(300 * Plan.MILLI), () -> suspendLeader(suspension));
+    } else {
+      recur("clock", 1, 1, this::setClock);
+    }
     int total = world.plan.durable() ? 18 : 10;
     recur("cut one way", 2, total, this::cutOneWay);
     recur("cut both ways", 2, total, this::cutBothWays);
@@ -184,6 +190,19 @@ final class Faults {
     world.trace(() -> node + " is paused");
     node.mailbox().pause();
     world.timeline.after(drawDurationNanos(random), node.mailbox()::resume);
+  }
+
+  /** The leader wakes up to a read, and to the replies to its earlier heartbeats. */
+  private void suspendLeader(SplittableRandom random) {
+    SimNode leader = world.leader();
+    if (stopped || leader == null) {
+      return;
+    }
+    world.events.record(SimEvent.LEADER_SUSPENDED);
+    world.trace(() -> leader + " is suspended");
+    leader.suspend();
+    leader.run(() -> world.oracle.readConfirmed(leader, 0));
+    world.timeline.after(drawDurationNanos(random), leader.mailbox()::resume);
   }
 
   private void crash(SplittableRandom random) {

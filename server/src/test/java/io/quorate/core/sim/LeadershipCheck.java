@@ -114,13 +114,13 @@ final class LeadershipCheck {
   private static void requireNoLease(SimWorld world, Ledger leading) {
     for (SimNode node : world.nodes) {
       Ledger other = node.isServing() ? world.oracle.ledgerOf(node) : null;
-      if (node != leading.leader
-          && other != null
-          && isEarlier(other, leading)
-          && node.nowNanos() <= node.leader().readableUntilNanos()) {
-        throw new InvariantViolation(
-            Invariant.LEASE,
-            leading.leadership + " while " + node + " may serve " + other.leadership);
+      if (node != leading.leader && other != null && isEarlier(other, leading)) {
+        other.replacedNanos = Math.min(other.replacedNanos, world.timeline.nowNanos());
+        if (node.holdsLease()) {
+          throw new InvariantViolation(
+              Invariant.LEASE,
+              leading.leadership + " while " + node + " may serve " + other.leadership);
+        }
       }
     }
   }

@@ -32,6 +32,9 @@ final class Ledger {
   /** The membership of this leadership. */
   final Membership members;
 
+  /** When a later leadership took over without this one noticing, in simulated time. */
+  long replacedNanos = Long.MAX_VALUE;
+
   private final List<EpochState.Ancestor> ancestors;
 
   /** The leader's first cluster time; null until it is sampled. */

@@ -420,7 +420,7 @@ final class Oracle {
       return;
     }
     Entry entry = node.leader().store().confirmed(keys.get(key));
-    if (node.nowNanos() > node.leader().readableUntilNanos()) {
+    if (!node.holdsLease()) {
       world.events.record(SimEvent.READ_WITHOUT_LEASE);
       return;
     }

@@ -2,11 +2,13 @@ package io.quorate.core.sim;
 
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.store.Entry;
+import io.quorate.core.store.Presence;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a confirmed read returns a write that reached its quorum or was inherited, and never
- * anything older than what was confirmed or read before, under any leader.
+ * anything older than what was confirmed or read before, under any leader. A key is reported absent
+ * only after a confirmed delete, so that its value cannot reappear.
  */
 final class ReadCheck {
 
@@ -17,7 +19,13 @@ final class ReadCheck {
   }
 
   void check(Ledger ledger, int key, @Nullable Entry entry) {
-    oracle.events().record(SimEvent.CONFIRMED_READ);
+    Presence presence = Presence.of(entry, ledger.millis());
+    if (presence == Presence.ABSENT) {
+      requireFinalAbsence(ledger, key);
+    }
+    oracle
+        .events()
+        .record(presence == Presence.UNDECIDED ? SimEvent.READ_UNDECIDED : SimEvent.CONFIRMED_READ);
     requireNotOlder(ledger.readFloor[key], key, entry);
     if (!ledger.unclean) {
       requireNotOlder(oracle.floor(key), key, entry);
@@ -41,6 +49,26 @@ final class ReadCheck {
     if (guaranteed && !ledger.unclean) {
       oracle.raiseFloor(read);
     }
+  }
+
+  private void requireFinalAbsence(Ledger ledger, int key) {
+    ClientWrite known = ledger.readFloor[key];
+    Entry inherited = ledger.inherited(key);
+    if (known == null && inherited != null) {
+      known = oracle.require(key, inherited, "the inherited state");
+    }
+    if (known == null || known.isDelete()) {
+      return;
+    }
+    for (ClientWrite write : ledger.ofKey(key)) {
+      if (write.isDelete()
+          && write.revision.compareTo(known.revision) > 0
+          && oracle.mayBeVisible(write)) {
+        return;
+      }
+    }
+    throw new InvariantViolation(
+        Invariant.CONFIRMED_READS, known + " reported absent without a confirmed delete");
   }
 
   private void requireNotOlder(@Nullable ClientWrite floor, int key, @Nullable Entry entry) {

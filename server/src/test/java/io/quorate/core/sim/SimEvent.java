@@ -9,6 +9,7 @@ enum SimEvent {
   TWO_WAY_CUT("link cut both ways"),
   FOLLOWER_PAUSED("follower paused"),
   LEADER_PAUSED("leader paused"),
+  LEADER_SUSPENDED("leader's machine suspended"),
   ISOLATED("node cut off from all"),
   ISOLATED_LEADER_REPLACED("leader cut off and replaced"),
   VOTE_LOST("node wiped that may just have voted"),
@@ -106,6 +107,7 @@ enum SimEvent {
   REFUSED_STORE_FULL("write refused: the store is full"),
   REFUSED_DISK_FULL("write refused: the disk is full"),
   READ_WITHOUT_LEASE("confirmed read refused: no lease"),
+  READ_UNDECIDED("confirmed read waits for an expired value"),
   CONFIRMED_READ("confirmed read"),
   LOCAL_READ("local read of a caught-up follower"),
   LOCAL_READ_REFUSED("local read of a follower that is not caught up");

@@ -58,6 +58,11 @@ final class SimNode implements Outbox {
   private int boots;
   private int ticks;
 
+  /** When this machine was suspended, in simulated time; null while it is awake. */
+  private @Nullable Long suspendedNanos;
+
+  private long sleptNanos;
+
   /** Since when this leader has held its lease, on its own clock; null if it holds none. */
   private @Nullable Long leaseSinceNanos;
 
@@ -89,7 +94,28 @@ final class SimNode implements Outbox {
 
   /** The time on this node's monotonic clock, which drifts. */
   long nowNanos() {
-    return startOfClockNanos + (long) (world.timeline.nowNanos() * rate);
+    long awakeNanos =
+        (suspendedNanos == null ? world.timeline.nowNanos() : suspendedNanos) - sleptNanos;
+    return startOfClockNanos + (long) (awakeNanos * rate);
+  }
+
+  /** Pauses the process, and stops its monotonic clock until it runs again. */
+  void suspend() {
+    mailbox.pause();
+    suspendedNanos = world.timeline.nowNanos();
+    wall.coverRounding();
+  }
+
+  private void wake() {
+    if (suspendedNanos != null) {
+      sleptNanos += world.timeline.nowNanos() - suspendedNanos;
+      suspendedNanos = null;
+    }
+  }
+
+  /** Whether a reader on another thread would find that this leader has its lease. */
+  boolean holdsLease() {
+    return leader().readLease().holds(wall.millis(nowNanos()), nowNanos());
   }
 
   SimWorld world() {
@@ -283,6 +309,7 @@ final class SimNode implements Outbox {
     mailbox.run(
         () -> {
           if (node != null && present == boots) {
+            wake();
             task.run();
             afterStep();
           }

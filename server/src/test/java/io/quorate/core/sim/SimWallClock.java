@@ -36,6 +36,14 @@ final class SimWallClock implements WallClock {
     offsetMillis = random.nextLong(-max, max);
   }
 
+  /**
+   * A suspension is measured in milliseconds. The margin of a real lease covers that rounding, but
+   * simulated leases are too short.
+   */
+  void coverRounding() {
+    offsetMillis += 2;
+  }
+
   /** Discards the saved cluster time. */
   void forget() {
     saved = null;

@@ -97,6 +97,7 @@ final class SimulationTest {
                 MembershipMutants.all(),
                 AvailabilityMutants.all(),
                 FeedMutants.all(),
+                ReadMutants.all(),
                 WriteMutants.all())
             .flatMap(List::stream)
             .toList();

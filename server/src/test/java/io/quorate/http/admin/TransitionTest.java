@@ -3,6 +3,7 @@ package io.quorate.http.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.data.Refusal;
+import io.quorate.core.state.ServingState;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
@@ -190,15 +191,11 @@ final class TransitionTest {
   }
 
   @Test
-  void localReadChecksTheServingStateAfterReadingTheValue() {
-    toLeader.put("/v1/kv/k", "old");
-    leader.beforeServingStateIsRead =
-        () -> {
-          leader.beforeServingStateIsRead = () -> {};
-          new Wire(leader).put("/v1/kv/k", "new");
-        };
-    assertThat(toLeader.call("GET", "/v1/kv/k?consistency=local").text()).isEqualTo("old");
-    assertThat(leader.lastVersion()).isEqualTo(2);
+  void localReadChecksTheServingStateAgainAfterReadingTheValue() {
+    toLeader.put("/v1/kv/k", "v");
+    leader.earlierStates.add(ServingState.Basic.SERVING);
+    leader.earlierStates.add(ServingState.Basic.STOPPING);
+    assertThat(toLeader.call("GET", "/v1/kv/k?consistency=local").status()).isEqualTo(503);
   }
 
   @ParameterizedTest

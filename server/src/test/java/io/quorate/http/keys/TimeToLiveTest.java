@@ -1,14 +1,17 @@
 package io.quorate.http.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.TestLimits;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Values that expire. */
@@ -92,13 +95,63 @@ final class TimeToLiveTest {
     assertThat(wire.call("GET", "/v1/writes/1.2").text()).contains("\"confirmed\":true");
   }
 
-  @Test
-  void expiredValueIsHiddenEvenIfItsDeleteIsNotConfirmed() {
-    wire.put(KEY + "?ttl=1s&w=2", "v");
-    wire.put("/v1/kv/stays?ttl=2s", "v");
+  /** Sends a read when the first second has passed, and checks that it waits. */
+  private void beginWaitingRead(String target) {
     leader.holding().clusterMillis = 1_000;
-    assertThat(wire.call("GET", "/v1/kv").text()).contains("\"stays\"").doesNotContain("\"k\"");
-    assertThat(wire.call("GET", KEY).status()).isEqualTo(404);
+    wire.send(Wire.request("GET", target, "", JSON));
+    assertThat(retry()).isEmpty();
+  }
+
+  private List<ReceivedResponse> retry() {
+    leader.expiryRetry.complete(true);
+    wire.runTasks();
+    return wire.responses();
+  }
+
+  @ParameterizedTest
+  @CsvSource({KEY + ",404", "/v1/kv,200"})
+  void expiredValueIsReportedAbsentOnlyOnceItsDeleteIsConfirmed(String target, int status) {
+    wire.put(KEY + "?ttl=1s&w=1", "v");
+    beginWaitingRead(target + "?timeout=1h");
+    leader.deliver(0, 2);
+    ReceivedResponse read = retry().get(0);
+    assertThat(read.status()).isEqualTo(status);
+    assertThat(read.text()).doesNotContain("\"version\"");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {KEY, "/v1/kv"})
+  void readWaitsForThePendingRenewalOfAnExpiredValue(String target) {
+    wire.put(KEY + "?ttl=1s", "v");
+    leader.holding();
+    wire.another().send(Wire.request("PATCH", KEY + "?ttl=1m&w=1", ""));
+    beginWaitingRead(target + "?timeout=1h");
+    leader.deliver(0, 2);
+    assertThat(retry().get(0).text()).contains("\"version\":2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {KEY, "/v1/kv"})
+  void readFailsIfTheDeleteIsNotConfirmedInTime(String target) {
+    wire.put(KEY + "?ttl=1s", "v");
+    leader.holding().clusterMillis = 1_000;
+    wire.send(Wire.request("GET", target + "?timeout=1ms", ""));
+    ReceivedResponse read =
+        await().pollInSameThread().until(this::retry, all -> !all.isEmpty()).get(0);
+    assertThat(read.status()).isEqualTo(503);
+    assertThat(read.text()).contains("a value has expired");
+  }
+
+  @Test
+  void listingWaitsNeitherForLaterExpiriesNorForLaterPages() {
+    wire.put("/v1/kv/a?ttl=1s&w=1", "v");
+    wire.put("/v1/kv/b?ttl=2s", "v");
+    wire.put("/v1/kv/c?ttl=1s", "v");
+    beginWaitingRead("/v1/kv?limit=2&timeout=1h");
+    leader.clusterMillis = 2_000;
+    leader.deliver(0, 4);
+    assertThat(retry().get(0).text())
+        .startsWith("{\"keys\":[{\"key\":\"b\",\"version\":2,\"epoch\":1}],\"next\":\"b\"");
   }
 
   /** A store of 150 bytes fits one key, but not its expiry as well. */

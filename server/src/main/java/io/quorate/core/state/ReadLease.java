@@ -1,0 +1,42 @@
+package io.quorate.core.state;
+
+/**
+ * The leader's side of a {@link Lease}. The monotonic clock stops while the machine is suspended,
+ * but the wall clock does not. So any change of the offset between the two counts as time that has
+ * passed. Setting the wall clock thus costs a renewal, and never extends a lease.
+ *
+ * @param untilNanos when the lease expires if the offset stays the same; {@link Long#MIN_VALUE} if
+ *     there is no lease, and {@link Long#MAX_VALUE} if none is needed
+ * @param wallOffsetMillis the offset, see {@link #offsetMillis}
+ */
+public record ReadLease(long untilNanos, long wallOffsetMillis) {
+  public static final ReadLease NONE = new ReadLease(Long.MIN_VALUE, 0);
+
+  private static final long NANOS_PER_MILLI = 1_000_000;
+
+  /** Longer than any lease, and far from an overflow. */
+  private static final long MAX_STEP_MILLIS = Integer.MAX_VALUE;
+
+  /** How far the wall clock is ahead of the monotonic clock. */
+  public static long offsetMillis(long wallMillis, long nowNanos) {
+    return wallMillis - nowNanos / NANOS_PER_MILLI;
+  }
+
+  /** When the lease expires, given the current offset. */
+  public long endNanos(long offsetMillis) {
+    if (untilNanos == Long.MIN_VALUE || untilNanos == Long.MAX_VALUE) {
+      return untilNanos;
+    }
+    long stepMillis = Math.min(Math.abs(offsetMillis - wallOffsetMillis), MAX_STEP_MILLIS);
+    return untilNanos - stepMillis * NANOS_PER_MILLI;
+  }
+
+  public boolean holds(long wallMillis, long nowNanos) {
+    return nowNanos < endNanos(offsetMillis(wallMillis, nowNanos));
+  }
+
+  /** Whichever lasts longer: this lease, or one that was requested later. */
+  public ReadLease renewedBy(ReadLease later) {
+    return endNanos(later.wallOffsetMillis) > later.untilNanos ? this : later;
+  }
+}
