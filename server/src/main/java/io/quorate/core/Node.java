@@ -1,10 +1,12 @@
 package io.quorate.core;
 
+import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
+import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.election.ElectionSettings;
 import io.quorate.core.election.JoinRules;
 import io.quorate.core.feed.Feed;
@@ -259,12 +261,26 @@ public final class Node {
     return change.rejection(request, nowNanos);
   }
 
-  /** Stores the settings that the next leader inherits. Has no effect unless this node leads. */
-  public void changeSettings(int writeQuorum, long minDelayNanos, long maxDelayNanos) {
-    Membership members = state.membership();
-    if (members != null && roles.current().isLeader()) {
-      state.storeMembership(members.with(writeQuorum, minDelayNanos, maxDelayNanos));
+  /**
+   * Changes the settings that later leaders inherit. Has no effect unless this node leads.
+   *
+   * @param callback called once, with whether every later leader is certain to inherit them
+   */
+  public void changeSettings(
+      ClusterSettings inherited, long deadlineNanos, Consumer<Boolean> callback, long nowNanos) {
+    if (roles.current() instanceof LeaderRole leading && !roles.isStopped()) {
+      leading.leader().settingsChanges().begin(inherited, deadlineNanos, callback, nowNanos);
+    } else {
+      callback.accept(false);
     }
+  }
+
+  /**
+   * Sets the configured settings that replace the inherited ones if this node is elected; null for
+   * none.
+   */
+  public void overrideSettings(@Nullable SettingsOverride override) {
+    roles.overrideSettings(override);
   }
 
   /** Handles the reply of the transfer target to TimeoutNow. */

@@ -2,7 +2,6 @@ package io.quorate.core;
 
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
-import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.follower.PullServer;
@@ -90,17 +89,21 @@ final class PeerRequestHandler {
       switchover.onFollowing(heartbeat.leadership(), address, nowNanos);
       change.onFollowing(nowNanos);
     }
-    Reply withPolicy = reply.with(state.policy());
+    Reply withPolicy = reply.withPolicyOf(state.membership());
     persistence.afterPersisted(() -> respond.accept(withPolicy));
   }
 
   /**
-   * A late heartbeat must not take back a policy that this node has acknowledged to the same
-   * leader.
+   * A late heartbeat must not take back a policy or settings that this node has acknowledged to the
+   * same leader.
    */
   private Membership withoutStalePolicy(Membership sent, Leadership sender) {
-    QuorumPolicy own = state.policy();
-    return own.epoch() == sender.epoch() && own.isNewerThan(sent.policy()) ? sent.with(own) : sent;
+    Membership own = state.membership();
+    return own != null
+            && own.policy().epoch() == sender.epoch()
+            && own.policy().isNewerThan(sent.policy())
+        ? sent.with(own.settings()).with(own.policy())
+        : sent;
   }
 
   /**
@@ -112,7 +115,7 @@ final class PeerRequestHandler {
     Reply reply =
         follower
             .onHeartbeat(request, nowNanos)
-            .with(state.policy())
+            .withPolicyOf(state.membership())
             .boundFor(roles.leaderLeftNanos(nowNanos));
     return request.health().shortOfQuorum() && roles.current().isLeader()
         ? reply.asLeader()
@@ -173,7 +176,7 @@ final class PeerRequestHandler {
       return;
     }
     boolean newer = request.proposed().epoch() > state.votedFor().epoch();
-    Reply reply = follower.onVoteRequest(request, nowNanos).with(state.policy());
+    Reply reply = follower.onVoteRequest(request, nowNanos).withPolicyOf(state.membership());
     if (newer && reply.verdict() == Reply.Verdict.ACCEPTED) {
       roles.stepDown(nowNanos);
     }

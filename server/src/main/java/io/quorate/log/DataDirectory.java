@@ -210,6 +210,13 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
+  /** Replaces a small file. Has no effect after {@link #close}. */
+  synchronized void store(String name, ByteBuffer bytes) throws IOException {
+    if (!closed) {
+      replace(storage, name, bytes);
+    }
+  }
+
   /** The cluster that the data belongs to. */
   public ClusterIdentity cluster() throws CorruptionException, IOException {
     return ClusterFile.read(storage);

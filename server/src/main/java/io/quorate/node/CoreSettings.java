@@ -48,7 +48,7 @@ final class CoreSettings {
   }
 
   /** The initial membership, with the leader first. */
-  private static Membership cluster(NodeConfig config, String nodeUrl) {
+  static Membership cluster(NodeConfig config, String nodeUrl) {
     List<String> urls = new ArrayList<>();
     urls.add(nodeUrl);
     config.followerUrls().forEach(url -> urls.add(url.toString()));

@@ -9,6 +9,7 @@ import io.quorate.access.Credentials;
 import io.quorate.access.OwnName;
 import io.quorate.access.UnusableFileException;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.state.NodeState;
 import io.quorate.http.HttpServer;
 import io.quorate.http.exchange.HttpOptions;
@@ -23,6 +24,7 @@ import io.quorate.node.config.StoredMembers;
 import io.quorate.node.config.Variable;
 import io.quorate.node.control.CloneCheck;
 import io.quorate.node.control.DamageHandler;
+import io.quorate.node.control.ConfiguredSettings;
 import io.quorate.node.control.DataDirectoryMonitor;
 import io.quorate.node.control.SettingsPusher;
 import io.quorate.node.control.SpareController;
@@ -233,7 +235,7 @@ final class NodeRuntime {
       disk.start(driver::persisted);
     }
     new NodeLogContext(identity.id(), driver::epoch).install();
-    boolean ignoresList = StoredMembers.ignoresList(config, state);
+
     CloneCheck cloneCheck =
         new CloneCheck(identity, driver::unreachedUrl, toLeader, owner, Fatal::unusableData);
     Membership stored = state.membership();
@@ -244,20 +246,12 @@ final class NodeRuntime {
       // The start replaces the first node's stored URL with the configured one.
       cloneCheck.checkNow(stored.urls().get(stored.self()));
     }
+    if (config.role() == Role.LEADER && disk != null && !StoredMembers.ignoresList(config, state)) {
+      applyChangedVariables(config, addresses.forNodes(), state, disk, driver, toLeader, owner);
+    }
     driver.start().toCompletableFuture().join();
     startingResponses.cancel(false);
-    if (config.role() == Role.LEADER && disk != null && !ignoresList) {
-      new SettingsPusher(
-              config.settings(),
-              !config.availability().automaticDefault(),
-              config.followerUrls().size(),
-              addresses.forNodes(),
-              failover,
-              driver.services().leaderSearch(),
-              toLeader,
-              owner)
-          .schedulePush();
-    }
+
     if (disk != null) {
       cloneCheck.start();
     }
@@ -277,6 +271,49 @@ final class NodeRuntime {
       node.monitor.start();
     }
     return node;
+  }
+
+  /** Applies changed settings when this node is elected, or sends them to the node that is. */
+  private static void applyChangedVariables(
+      NodeConfig config,
+      String nodeUrl,
+      NodeState state,
+      NodeStorage disk,
+      NodeDriver driver,
+      LeaderConnections toLeader,
+      EventLoop owner)
+      throws CannotStartException {
+    ConfiguredSettings variables;
+    try {
+      variables =
+          new ConfiguredSettings(
+              CoreSettings.cluster(config, nodeUrl),
+              !config.availability().automaticDefault(),
+              disk.variables());
+    } catch (IOException unreadable) {
+      throw new CannotStartException("DATA_DIR: " + FileFailure.describe(unreadable));
+    }
+    SettingsOverride override =
+        variables.override(state.isUninitialised() ? null : state.membership());
+    if (override == null) {
+      variables.markApplied();
+      return;
+    }
+    driver.overrideSettings(override);
+    Runnable onDone =
+        () -> {
+          driver.overrideSettings(null);
+          new Thread(variables::markApplied, "variables").start();
+        };
+    new SettingsPusher(
+            override,
+            onDone,
+            nodeUrl,
+            disk.failover(),
+            driver.services().leaderSearch(),
+            toLeader,
+            owner)
+        .schedulePush();
   }
 
   private static void checkNotOwnFollower(NodeConfig config, Addresses addresses)

@@ -8,6 +8,7 @@ import io.quorate.log.ClusterStore;
 import io.quorate.log.DataDirectory;
 import io.quorate.log.Log;
 import io.quorate.log.LogThreads;
+import io.quorate.log.VariablesFile;
 import io.quorate.log.recovery.ReadProgress;
 import io.quorate.log.recovery.RecoverySummary;
 import io.quorate.log.storage.CorruptionException;
@@ -39,6 +40,7 @@ import org.slf4j.LoggerFactory;
  * @param earlierLeaseNanos the lease that an earlier process promised to a leader; 0 for none
  * @param failover whether failover is automatic
  * @param clock resumes from the cluster time that an earlier process stored
+ * @param variables the configured settings that an earlier process applied
  * @param persistence the log, which writes nothing before {@link #start}
  * @param events receives the log's callbacks
  */
@@ -48,6 +50,7 @@ record NodeStorage(
     long earlierLeaseNanos,
     Failover failover,
     MachineClock clock,
+    VariablesFile variables,
     Persistence persistence,
     Events events) {
 
@@ -158,6 +161,7 @@ record NodeStorage(
           earlierLeaseNanos,
           failover(config, directory),
           MachineClock.of(directory),
+          new VariablesFile(directory),
           persistence,
           events);
     } catch (CorruptionException damage) {

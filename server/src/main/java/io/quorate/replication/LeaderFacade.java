@@ -2,6 +2,7 @@ package io.quorate.replication;
 
 import io.netty.channel.EventLoop;
 import io.quorate.core.Node;
+import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.VersionWaitOutcome;
@@ -341,20 +342,37 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   }
 
   @Override
-  public CompletionStage<Change> change(Settings from, Settings to) {
-    return driver.onLoop(
+  public CompletionStage<Change> change(
+      Settings from, Settings to, boolean inherited, long timeoutNanos) {
+    CompletableFuture<Change> result = new CompletableFuture<>();
+    loop.execute(
         () -> {
           if (!isCurrent()) {
-            return Change.NOT_LEADING;
+            result.complete(Change.NOT_LEADING);
+          } else if (!settings.equals(from)) {
+            result.complete(Change.CONFLICT);
+          } else {
+            settings = to;
+            driver.links().change(to);
+            if (inherited) {
+              commit(to, timeoutNanos, result);
+            } else {
+              result.complete(Change.APPLIED);
+            }
           }
-          if (!settings.equals(from)) {
-            return Change.CONFLICT;
-          }
-          settings = to;
-          driver.links().change(to);
-          driver.core().changeSettings(to.writeQuorum(), to.minDelayNanos(), to.maxDelayNanos());
-          return Change.APPLIED;
         });
+    return result;
+  }
+
+  private void commit(Settings to, long timeoutNanos, CompletableFuture<Change> result) {
+    long now = System.nanoTime();
+    driver
+        .core()
+        .changeSettings(
+            new ClusterSettings(to.writeQuorum(), to.minDelayNanos(), to.maxDelayNanos()),
+            now + timeoutNanos,
+            committed -> result.complete(committed ? Change.APPLIED : Change.UNCOMMITTED),
+            now);
   }
 
   /** Whether this leadership is still the current one. Runs on the loop. */

@@ -6,6 +6,7 @@ import io.quorate.access.Credentials;
 import io.quorate.core.Node;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.role.RoleState.FollowerRole;
@@ -148,6 +149,11 @@ public final class NodeDriver {
           ticker.start();
         },
         loop);
+  }
+
+  /** As {@link Node#overrideSettings}. Any thread may call. */
+  public void overrideSettings(@Nullable SettingsOverride override) {
+    loop.execute(() -> core.overrideSettings(override));
   }
 
   private void onTransition() {

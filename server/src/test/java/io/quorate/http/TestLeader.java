@@ -113,6 +113,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   public long clusterMillis;
 
   public int minWriteQuorum = 1;
+  public boolean commitsSettings = true;
   public boolean automaticQuorum;
 
   /** The recorded calls of {@link #changeQuorums}, and its stubbed result. */
@@ -342,7 +343,8 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   }
 
   @Override
-  public CompletionStage<Change> change(Settings from, Settings to) {
+  public CompletionStage<Change> change(
+      Settings from, Settings to, boolean inherited, long timeoutNanos) {
     if (leadershipEnded) {
       return CompletableFuture.completedFuture(Change.NOT_LEADING);
     }
@@ -353,7 +355,8 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
     }
     boolean current = settings.equals(from);
     settings = current ? to : settings;
-    return CompletableFuture.completedFuture(current ? Change.APPLIED : Change.CONFLICT);
+    Change applied = inherited && !commitsSettings ? Change.UNCOMMITTED : Change.APPLIED;
+    return CompletableFuture.completedFuture(current ? applied : Change.CONFLICT);
   }
 
   @Override

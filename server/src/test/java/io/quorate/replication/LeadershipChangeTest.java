@@ -258,12 +258,15 @@ final class LeadershipChangeTest {
     Settings before = old.settings();
     Settings slower = new Settings(1, 0, 1_000_000, TIMEOUT_NANOS);
     join(old.switchOver("second", TIMEOUT_NANOS));
-    assertThat(join(old.change(before, slower))).isEqualTo(LeaderReplica.Change.NOT_LEADING);
+    assertThat(join(old.change(before, slower, false, 0)))
+        .isEqualTo(LeaderReplica.Change.NOT_LEADING);
     assertThat(old.settings()).isEqualTo(before);
     await().until(second::serves);
     Settings now = second.leader().settings();
-    assertThat(join(second.leader().change(slower, now))).isEqualTo(LeaderReplica.Change.CONFLICT);
-    assertThat(join(second.leader().change(now, slower))).isEqualTo(LeaderReplica.Change.APPLIED);
+    assertThat(join(second.leader().change(slower, now, false, 0)))
+        .isEqualTo(LeaderReplica.Change.CONFLICT);
+    assertThat(join(second.leader().change(now, slower, false, 0)))
+        .isEqualTo(LeaderReplica.Change.APPLIED);
     assertThat(second.status().maxDelayNanos()).isEqualTo(1_000_000);
   }
 

@@ -29,7 +29,7 @@ final class WriteSamplesTest {
   void slowFollowerAcknowledgesAWriteLater() {
     Map<Integer, Settings.Delay> slow = Map.of(1, new Settings.Delay(SLOW_NANOS, SLOW_NANOS));
     Settings own = new Settings(2, 0, 0, ThreeNodes.TIMEOUT_NANOS, slow);
-    ThreeNodes.join(nodes.first.leader().change(SETTINGS, own));
+    ThreeNodes.join(nodes.first.leader().change(SETTINGS, own, false, 0));
     assertThat(samples(-1)).isEqualTo(new Samples(0, List.of()));
     ThreeNodes.put(nodes.first, "key", "value");
 

@@ -1,5 +1,7 @@
 package io.quorate.it.failover;
 
+import java.util.Map;
+import io.quorate.it.support.process.ProcessNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -53,7 +55,7 @@ final class FailoverIT {
   }
 
   @Test
-  void currentLeaderAdoptsTheSettingsOfTheConfiguredLeaderWhenThatRestarts() {
+  void currentLeaderAdoptsOnlyTheChangedVariablesOfTheConfiguredLeader() {
     Cluster cluster =
         nodes.processes(ClusterPlan.withDisks(3).withElections().with("MAX_DELAY_MS", "2"));
     NodeHandle first = cluster.leader();
@@ -62,13 +64,12 @@ final class FailoverIT {
     assertThat(next.client().patchConfig("{\"write_quorum\":3,\"max_delay_ms\":7}").status())
         .isEqualTo(200);
 
-    first.start();
+((ProcessNode) first).setVariables(Map.of("MAX_DELAY_MS", "4"));
+first.start();
 
-    Eventually.asserted(
-        () -> {
-          JsonNode status = Leadership.status(next);
-          assertThat(status.path("write_quorum").asInt()).isEqualTo(1);
-          assertThat(status.path("max_delay_ms").asDouble()).isEqualTo(2);
+Eventually.asserted( () -> { JsonNode status = Leadership.status(next);
+assertThat(status.path("write_quorum").asInt()).isEqualTo(3);
+assertThat(status.path("max_delay_ms").asDouble()).isEqualTo(4);
         });
   }
 

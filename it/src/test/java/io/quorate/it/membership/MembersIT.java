@@ -1,5 +1,7 @@
 package io.quorate.it.membership;
 
+import java.util.Map;
+import io.quorate.it.support.process.ProcessNode;
 import static io.quorate.it.membership.Members.assertFollowers;
 import static io.quorate.it.membership.Members.change;
 import static io.quorate.it.membership.Members.planWithLongTimeouts;
@@ -132,8 +134,7 @@ final class MembersIT {
 
   @Test
   void defaultQuorumStaysAMajorityWhenTheFirstNodeRestarts() {
-    ClusterPlan plan = planWithLongTimeouts(3).with("WRITE_QUORUM", "majority");
-    Cluster first = nodes.processes(plan);
+    ClusterPlan plan = planWithLongTimeouts(3).with("WRITE_QUORUM", "1"); Cluster first = nodes.processes(plan);
     NodeHandle added = nodes.joiningNode(plan);
     change(first.leader(), "add=" + added.url());
     Cluster grown =
@@ -145,7 +146,8 @@ final class MembersIT {
     grown.awaitSettled();
 
     first.leader().kill();
-    first.leader().start();
+    ((ProcessNode) first.leader()).setVariables(Map.of("WRITE_QUORUM", "majority"));
+first.leader().start();
 
     Eventually.asserted(() -> assertThat(first.leader().printed()).contains("adopted this node"));
     assertThat(Leadership.status(added).path("write_quorum").asInt()).isEqualTo(3);

@@ -71,6 +71,15 @@ public record Membership(
         policy);
   }
 
+  /** A copy with other settings. The quorum is capped at the number of followers. */
+  public Membership with(ClusterSettings settings) {
+    return with(settings.writeQuorum(), settings.minDelayNanos(), settings.maxDelayNanos());
+  }
+
+  public ClusterSettings settings() {
+    return new ClusterSettings(writeQuorum, minDelayNanos, maxDelayNanos);
+  }
+
   /** A copy with another configuration. */
   public Membership with(JointConfig newConfig) {
     return new Membership(urls, self, writeQuorum, minDelayNanos, maxDelayNanos, newConfig, policy);

@@ -1,10 +1,12 @@
 package io.quorate.core.election;
 
+import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Disk;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.QuorumPolicy;
+import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.follower.Follower;
 import io.quorate.core.leader.LeaderSettings;
 import io.quorate.core.message.Outbox;
@@ -73,6 +75,10 @@ public final class Election {
   /** The newest quorum policy among the voters, under which their votes were enough. */
   private QuorumPolicy policy = QuorumPolicy.NONE;
 
+  /** The newest settings among those voters. */
+  private ClusterSettings inherited;
+
+  private @Nullable SettingsOverride override;
   private @Nullable VoteCollector voteCollector;
   private @Nullable StatePull statePull;
   private String reason;
@@ -96,10 +102,16 @@ public final class Election {
     this.stageSinceNanos = nowNanos;
     this.progressNanos = nowNanos;
     this.members = members;
+    this.inherited = members.settings();
     this.electorate = new Electorate(state, localVoter.process(), members, settings, numbers);
     this.preVote = new PreVote(settings, electorate, state, localVoter, limits, outbox, nowNanos);
     this.votes = preVote.votes();
     this.reason = preVote.reason();
+  }
+
+  /** Sets the configured settings that replace the inherited ones if this election is won. */
+  public void overrideSettings(@Nullable SettingsOverride configured) {
+    override = configured;
   }
 
   public Stage stage() {
@@ -263,7 +275,7 @@ public final class Election {
     electorate.recordPolicy(from, reply);
     boolean isNewer = theirs != null && theirs.config().epoch() > electorate.membersEpoch();
     if (expected && stage == Stage.PRE_VOTE && theirs != null && isNewer) {
-      state.storeMembership(theirs.with(electorate.policy()));
+      state.storeMembership(theirs.with(electorate.clusterSettings()).with(electorate.policy()));
       lose("the membership has changed");
     } else if (expected && stage == Stage.PRE_VOTE) {
       from.onPreVoteReply(reply, nowNanos);
@@ -357,6 +369,7 @@ public final class Election {
     if (enough ? (collector.allReachableVoted(nowNanos) || waited) : (settings.force() && waited)) {
       withoutQuorum = !enough;
       policy = electorate.policy();
+      inherited = electorate.clusterSettings();
       statePull = new StatePull(state, localVoter, leadership, voters, outbox);
       enter(Stage.PULLING, nowNanos);
       advancePull(nowNanos);
@@ -373,11 +386,11 @@ public final class Election {
       reason = pull.reason();
       return;
     }
-    Membership led = nextMembership().with(nextPolicy());
+    Membership led = nextMembership().with(inherited).with(nextPolicy());
     state.clusterIdentity().propose(leadership.epoch(), leadership.id());
     state.enterEpoch(
         new EpochState(leadership, startVersion(pull), true, isUnclean(), pull.ancestors()));
-    state.storeMembership(led);
+    state.storeMembership(override == null ? led : override.applyTo(led));
     enter(Stage.PERSISTING, nowNanos);
     persistence.afterPersisted(() -> stage = stage == Stage.PERSISTING ? Stage.WON : stage);
   }

@@ -1,5 +1,6 @@
 package io.quorate.core.election;
 
+import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
@@ -31,6 +32,9 @@ final class Electorate {
 
   /** The newest quorum policy that a voter has reported. */
   private QuorumPolicy reportedPolicy = QuorumPolicy.NONE;
+
+  /** The newest settings that a voter has reported. */
+  private @Nullable StoredSettings reportedSettings;
 
   /**
    * @param state this node's state
@@ -108,14 +112,34 @@ final class Electorate {
     return state.policy().orNewer(reportedPolicy);
   }
 
+  /** The newest settings of this node and the voters that have responded. */
+  ClusterSettings clusterSettings() {
+    Membership stored = state.membership();
+    // A membership change has adapted the default quorum to the new number of nodes.
+    Membership own =
+        stored == null || settings.cause() == ElectionSettings.Cause.MEMBERSHIP_CHANGE
+            ? members
+            : stored;
+    return new StoredSettings(
+            own.settings(), state.policy(), state.epochState().leadership().epoch())
+        .orNewer(reportedSettings)
+        .settings();
+  }
+
   /**
-   * Records the policy in a reply. A non-voter may belong to another cluster, so its policy is
-   * ignored.
+   * Records the policy and the settings in a reply. A non-voter may belong to another cluster, so
+   * its policy is ignored.
    */
   void recordPolicy(Peer from, Reply reply) {
     QuorumPolicy theirs = reply.policy();
     if (theirs != null && isVoter(from)) {
       reportedPolicy = reportedPolicy.orNewer(theirs);
+      ClusterSettings reported = reply.settings();
+      if (reported != null) {
+        reportedSettings =
+            new StoredSettings(reported, theirs, reply.leadership().epoch())
+                .orNewer(reportedSettings);
+      }
     }
   }
 

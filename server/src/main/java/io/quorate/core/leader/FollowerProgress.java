@@ -50,6 +50,12 @@ public final class FollowerProgress {
    */
   boolean supportsPolicy;
 
+  /**
+   * Whether the follower last accepted a heartbeat with a release that neither reports its settings
+   * to a candidate, nor takes them from its voters.
+   */
+  boolean keepsOwnSettings;
+
   /** Whether the follower is being removed. It then gets only heartbeats, which notify it. */
   boolean leaving;
 

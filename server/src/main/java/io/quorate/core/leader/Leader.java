@@ -51,6 +51,7 @@ public final class Leader {
   private final LeadershipClaim claim;
   private final Followers followers;
   private final MinimumQuorum minimum;
+  private final SettingsChanges settingsChanges;
   private final QuorumContact contact;
   private final Expirer expirer;
   private final Replicator replicator;
@@ -145,6 +146,8 @@ public final class Leader {
             limits.linkTimeoutNanos(),
             settings.minWriteQuorum());
     this.minimum = new MinimumQuorum(writes, followers, settings, nowNanos);
+    this.settingsChanges =
+        new SettingsChanges(writes, followers, minimum, limits.linkTimeoutNanos(), nowNanos);
     this.contact = new QuorumContact(settings, limits, writes, followers, minimum, nowNanos);
     this.replicator =
         new Replicator(
@@ -266,6 +269,7 @@ public final class Leader {
     }
     minimum.advance(nowNanos);
     writes.relaxTo(minimum.enforced());
+    settingsChanges.advance(nowNanos);
     if (!writes.isServing()
         && claim.hasEpoch()
         && followers.entered() >= servingQuorum()
@@ -366,6 +370,7 @@ public final class Leader {
     writes.store().setLeaderEpoch(0);
     writes.abandon();
     refusals.release(false, Long.MAX_VALUE);
+    settingsChanges.abandon();
   }
 
   /** Whether no write is waiting for its quorum. */
@@ -442,6 +447,10 @@ public final class Leader {
     return followers.isMembershipCommitted()
         ? minimum.awaitingPolicy()
         : followers.awaitingMembership();
+  }
+
+  public SettingsChanges settingsChanges() {
+    return settingsChanges;
   }
 
   public MinimumQuorum minimum() {

@@ -1,5 +1,6 @@
 package io.quorate.core.leader;
 
+import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.QuorumPolicy.Mode;
@@ -259,12 +260,23 @@ public final class MinimumQuorum {
     return settings.leaseNanos() == 0 ? 0 : ElectionQuorum.blocking(followers.size(), enforced());
   }
 
+  /** Issues the policy again with these settings, or the cluster's first policy. */
+  void issueWith(ClusterSettings inherited, long nowNanos) {
+    QuorumPolicy next = state.policy().next(epoch(), issued(), state.policy().mode());
+    store(Objects.requireNonNull(state.membership()).with(inherited).with(next), nowNanos);
+  }
+
   private void issue(int minimum, Mode mode, long nowNanos) {
     store(state.policy().next(epoch(), minimum, mode), nowNanos);
   }
 
   private void store(QuorumPolicy policy, long nowNanos) {
-    state.storeMembership(Objects.requireNonNull(state.membership()).with(policy));
+    store(Objects.requireNonNull(state.membership()).with(policy), nowNanos);
+  }
+
+  private void store(Membership members, long nowNanos) {
+    QuorumPolicy policy = members.policy();
+    state.storeMembership(members);
     issuedPosition = state.disk().position();
     ceiling = Math.max(ceiling, policy.minimum());
     followers.requestHeartbeats(nowNanos);

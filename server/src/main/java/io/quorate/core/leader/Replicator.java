@@ -275,6 +275,7 @@ final class Replicator {
   }
 
   private void recordPolicy(FollowerProgress follower, Reply reply) {
+    follower.keepsOwnSettings = reply.settings() == null;
     QuorumPolicy stored = reply.policy();
     if (stored != null && reply.hasIntactData() && stored.epoch() == claim.leadership().epoch()) {
       follower.storedPolicy = stored;

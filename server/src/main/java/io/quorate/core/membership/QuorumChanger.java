@@ -92,7 +92,7 @@ public final class QuorumChanger {
       pending = new Pending(leader, change, minimum.fixed(), deadlineNanos, callback);
       changeDefault(change, leader, nowNanos);
     } else {
-      // A fixed default takes effect at once, even while too few followers are left to store it.
+      // A fixed default is committed with its number, which follows in a change of the settings.
       changeDefault(change, leader, nowNanos);
       callback.accept(done(leader));
     }

@@ -1,5 +1,6 @@
 package io.quorate.core.message;
 
+import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param members the node's membership, if the requester's is out of date; else null
  * @param policy the node's quorum policy, in the reply to a heartbeat or a vote request; null in
  *     other replies, and if the node's release has no policies
+ * @param settings the settings that the node stores with that policy; null if it has none, and if
+ *     its release does not report them
  */
 public record Reply(
     Verdict verdict,
@@ -44,7 +47,8 @@ public record Reply(
     Install install,
     VersionRanges acknowledged,
     @Nullable Membership members,
-    @Nullable QuorumPolicy policy) {
+    @Nullable QuorumPolicy policy,
+    @Nullable ClusterSettings settings) {
 
   /** Describes a node that replied {@link Verdict#FULL}, worded to follow its name. */
   public static final String NO_CAPACITY = "has a full disk or store";
@@ -133,6 +137,7 @@ public record Reply(
         install,
         acknowledged,
         null,
+        null,
         null);
   }
 
@@ -156,19 +161,30 @@ public record Reply(
     return with(leading, candidate, removed, newer);
   }
 
-  /** A copy that includes the node's quorum policy. */
-  public Reply with(QuorumPolicy stored) {
-    return with(leading, candidate, removed, leaseLeftNanos, members, stored);
+  /**
+   * A copy that includes the quorum policy and the settings of the node's membership, if it has
+   * one.
+   */
+  public Reply withPolicyOf(@Nullable Membership stored) {
+    return with(
+        leading,
+        candidate,
+        removed,
+        leaseLeftNanos,
+        members,
+        stored == null ? QuorumPolicy.NONE : stored.policy(),
+        stored == null ? null : stored.settings());
   }
 
   /** A copy in which the node is not free to vote for at least this long. */
   public Reply boundFor(long nanos) {
-    return with(leading, candidate, removed, Math.max(leaseLeftNanos, nanos), members, policy);
+    return with(
+        leading, candidate, removed, Math.max(leaseLeftNanos, nanos), members, policy, settings);
   }
 
   private Reply with(
       boolean isLeader, boolean isCandidate, boolean isRemoved, @Nullable Membership newer) {
-    return with(isLeader, isCandidate, isRemoved, leaseLeftNanos, newer, policy);
+    return with(isLeader, isCandidate, isRemoved, leaseLeftNanos, newer, policy, settings);
   }
 
   private Reply with(
@@ -177,7 +193,8 @@ public record Reply(
       boolean isRemoved,
       long boundNanos,
       @Nullable Membership newer,
-      @Nullable QuorumPolicy stored) {
+      @Nullable QuorumPolicy stored,
+      @Nullable ClusterSettings storedSettings) {
     return new Reply(
         verdict,
         process,
@@ -193,7 +210,8 @@ public record Reply(
         install,
         acknowledged,
         newer,
-        stored);
+        stored,
+        storedSettings);
   }
 
   /** Whether the node holds nothing. */

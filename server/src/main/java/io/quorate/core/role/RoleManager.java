@@ -2,6 +2,7 @@ package io.quorate.core.role;
 
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.election.Election;
 import io.quorate.core.election.ElectionSchedule;
 import io.quorate.core.election.ElectionSettings.Cause;
@@ -50,6 +51,7 @@ public final class RoleManager {
   /** Why the last election for a membership change failed; empty if none has. */
   private String reconfigurationFailure = "";
 
+  private @Nullable SettingsOverride override;
   private boolean stopped;
 
   /**
@@ -87,9 +89,7 @@ public final class RoleManager {
 
   /** Chooses the first role. The stored role takes precedence over the configured one. */
   public void start(long nowNanos) {
-    StartupMembership members =
-        StartupMembership.of(
-            settings.configured(), settings.availability().automaticDefault(), state);
+    StartupMembership members = StartupMembership.of(settings.configured(), state);
     Membership configured = members.configured();
     Membership stored = members.stored();
     electionTimer.start(nowNanos);
@@ -103,9 +103,12 @@ public final class RoleManager {
         state.storeMembership(configured);
       }
       schedule.resume(isVoter(), nowNanos);
-    } else if (configured != null && stored != null && isAutomaticFailover()) {
-      state.storeMembership(stored); // they apply if this node is elected
     }
+  }
+
+  /** Sets the configured settings that apply if this node is elected; null for none. */
+  public void overrideSettings(@Nullable SettingsOverride configured) {
+    override = configured;
   }
 
   public void tick(long nowNanos) {
@@ -212,6 +215,7 @@ public final class RoleManager {
 
   private void startElection(Cause cause, boolean force, Membership members, long nowNanos) {
     Election election = factory.election(cause, force, schedule.resigned(), members, nowNanos);
+    election.overrideSettings(override);
     leaderLost |= cause == Cause.TIMEOUT;
     transitionTo(new CandidateRole(election));
     election.tick(nowNanos);

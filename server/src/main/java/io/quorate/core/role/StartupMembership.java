@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param configured the configured membership, corrected by the stored one; null unless the node is
  *     configured to lead
- * @param stored the stored membership with the configured settings; null if the node is new or
- *     freshly restored
+ * @param stored the stored membership; null if the node is new or freshly restored
  * @param readdressed the configured nodes, if they may be the stored ones at new addresses; else
  *     null
  */
@@ -19,35 +18,21 @@ record StartupMembership(
     @Nullable Membership stored,
     @Nullable Membership readdressed) {
 
-  /**
-   * @param keepsQuorum whether no write quorum is configured, so that the stored one stays
-   */
-  static StartupMembership of(
-      @Nullable Membership configured, boolean keepsQuorum, NodeState state) {
+  static StartupMembership of(@Nullable Membership configured, NodeState state) {
     boolean isNew = state.isUninitialised() || state.clusterIdentity().get().isFreshlyRestored();
     Membership stored = isNew ? null : state.membership();
     if (stored == null || configured == null) {
       return new StartupMembership(configured, stored, null);
     }
-    Membership updated =
-        keepsQuorum
-            ? stored.with(
-                stored.writeQuorum(), configured.minDelayNanos(), configured.maxDelayNanos())
-            : stored.withSettingsOf(configured);
     if (stored.config().epoch() > 0) {
-      return new StartupMembership(updated, updated, null);
+      return new StartupMembership(stored, stored, null);
     }
-    Membership listed =
-        configured
-            .with(updated.writeQuorum(), updated.minDelayNanos(), updated.maxDelayNanos())
-            .with(updated.policy());
+    Membership listed = configured.with(stored.settings()).with(stored.policy());
     if (stored.hasOthers(configured.others())) {
-      return new StartupMembership(listed, updated, null);
+      return new StartupMembership(listed, stored, null);
     }
-    // Other nodes use the stored list, so a different one could elect a second leader. A quorum
-    // that was configured for a list of another length is ignored along with that list.
-    return stored.urls().size() == configured.urls().size()
-        ? new StartupMembership(updated, updated, listed)
-        : new StartupMembership(stored, stored, null);
+    // Other nodes use the stored list, so a different one could elect a second leader.
+    return new StartupMembership(
+        stored, stored, stored.urls().size() == configured.urls().size() ? listed : null);
   }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 /** Reads and updates the settings of a running leader. */
 public final class ConfigActions {
 
-  /** How long a change of the minimum write quorum may take to settle. */
+  /** How long a change may take to be committed. */
   private static final long QUORUM_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final LeaderReplica leader;
@@ -63,13 +63,14 @@ public final class ConfigActions {
   private void changeSettings(Exchange exchange, byte[] patch, Problem.Outcome ifDeposed) {
     Settings before = leader.settings();
     ValidationErrors errors = new ValidationErrors();
-    Settings settings = SettingsPatch.apply(patch, before, leader, errors).settings();
+    SettingsPatch.Parsed parsed = SettingsPatch.apply(patch, before, leader, errors);
+    Settings settings = parsed.settings();
     if (errors.any()) {
       exchange.refuse(errors);
     } else {
       AsyncResponse.then(
           exchange,
-          leader.change(before, settings),
+          leader.change(before, settings, parsed.inherited(), QUORUM_TIMEOUT_NANOS),
           change -> onChangeResult(exchange, patch, change, settings, ifDeposed));
     }
   }
@@ -82,6 +83,12 @@ public final class ConfigActions {
       Problem.Outcome ifDeposed) {
     switch (change) {
       case APPLIED -> exchange.respond(toResponse(settings));
+      case UNCOMMITTED ->
+          exchange.respond(
+              Problem.unavailable(
+                      "the settings apply while this node leads, but too few followers have stored them, so the next leader may not; repeat the request when more nodes are up")
+                  .outcome(Problem.Outcome.UNKNOWN)
+                  .toResponse());
       // A concurrent patch won, so apply this one again on top of it.
       case CONFLICT -> changeSettings(exchange, patch, ifDeposed);
       case NOT_LEADING ->

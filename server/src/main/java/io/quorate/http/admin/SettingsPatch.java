@@ -41,8 +41,10 @@ final class SettingsPatch {
    * A valid patch.
    *
    * @param quorums to apply first, because a fixed minimum limits the default quorum
+   * @param inherited whether the patch names the default quorum or the common delay, which later
+   *     leaders inherit
    */
-  record Parsed(Settings settings, QuorumChange quorums) {}
+  record Parsed(Settings settings, QuorumChange quorums, boolean inherited) {}
 
   private final int followers;
   private final List<String> followerIds;
@@ -55,6 +57,7 @@ final class SettingsPatch {
   private String sentQuorumHint = "";
   private @Nullable Boolean automaticQuorum;
   private @Nullable Integer minimum;
+  private boolean namesDelay;
   private long minDelayNanos;
   private long maxDelayNanos;
   private long writeTimeoutNanos;
@@ -103,7 +106,8 @@ final class SettingsPatch {
             settings.maxDelayNanos,
             settings.writeTimeoutNanos,
             settings.ownDelays),
-        new QuorumChange(settings.minimum, automatic));
+        new QuorumChange(settings.minimum, automatic),
+        settings.namesDelay || settings.automaticQuorum != null);
   }
 
   /** Checks the default quorum against the minimum, both as they would be after the patch. */
@@ -167,10 +171,12 @@ final class SettingsPatch {
       case "min_write_quorum" -> minimum = minimum(parser, token);
       case "min_delay_ms" -> {
         minDelayNanos = delayNanos(parser, name, token);
+        namesDelay = true;
         ownDelays.clear();
       }
       case "max_delay_ms" -> {
         maxDelayNanos = delayNanos(parser, name, token);
+        namesDelay = true;
         ownDelays.clear();
       }
       case "write_timeout_ms" -> writeTimeoutNanos = timeoutNanos(parser, name, token);

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.data.Membership;
+import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.http.exchange.Paths;
 import io.quorate.http.forward.InternalRequest;
@@ -12,7 +13,6 @@ import io.quorate.http.text.JsonText;
 import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderSearch;
-import io.quorate.replication.api.Settings;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pushes the write quorum and delays that the configured leader was started with to the current
- * leader. Restarting the configured leader with new values thus changes them even if another node
- * has been elected. Confined to one event loop.
+ * Pushes the write quorum and delays whose variables were changed on the configured leader to the
+ * current leader. Restarting the configured leader with new values thus changes them even if
+ * another node has been elected. Confined to one event loop.
  */
 public final class SettingsPusher {
 
@@ -40,6 +40,7 @@ public final class SettingsPusher {
           HttpResponseStatus.UPGRADE_REQUIRED);
 
   private final String patch;
+  private final Runnable onDone;
   private final String ownUrl;
   private final Failover failover;
   private final LeaderSearch search;
@@ -47,30 +48,33 @@ public final class SettingsPusher {
   private final EventLoop loop;
 
   /**
-   * @param withQuorum whether a write quorum is configured; if not, the cluster keeps its own
-   * @param followers the configured number of followers; a majority of those is sent as "majority"
+   * @param onDone called once the settings are applied or refused
    * @param ownUrl where other nodes reach this one
    */
   public SettingsPusher(
-      Settings settings,
-      boolean withQuorum,
-      int followers,
+      SettingsOverride override,
+      Runnable onDone,
       String ownUrl,
       Failover failover,
       LeaderSearch search,
       LeaderConnections connections,
       EventLoop loop) {
+    Membership settings = override.configured();
+    this.onDone = onDone;
     this.patch =
         new String(
             JsonText.object(
                 json -> {
-                  if (withQuorum && Membership.isMajority(settings.writeQuorum(), followers)) {
+                  if (override.quorum()
+                      && Membership.isMajority(settings.writeQuorum(), settings.others().size())) {
                     json.writeStringField("write_quorum", "majority");
-                  } else if (withQuorum) {
+                  } else if (override.quorum()) {
                     json.writeNumberField("write_quorum", settings.writeQuorum());
                   }
-                  JsonText.millis(json, "min_delay_ms", settings.minDelayNanos());
-                  JsonText.millis(json, "max_delay_ms", settings.maxDelayNanos());
+                  if (override.delays()) {
+                    JsonText.millis(json, "min_delay_ms", settings.minDelayNanos());
+                    JsonText.millis(json, "max_delay_ms", settings.maxDelayNanos());
+                  }
                 }),
             StandardCharsets.UTF_8);
     this.ownUrl = ownUrl;
@@ -92,7 +96,14 @@ public final class SettingsPusher {
       return;
     }
     String url = found.get().peerUrl();
-    if (url != null && !HttpUrl.areSame(url, ownUrl) && failover.isAutomatic()) {
+    if (url != null && HttpUrl.areSame(url, ownUrl)) {
+      onDone.run();
+    } else if (url == null || !failover.isAutomatic()) {
+      LOG.warn(
+          "another node leads, so this node's settings are not applied; send it PATCH /v1/config with {}",
+          patch);
+      onDone.run();
+    } else {
       new InternalRequest(
               HttpMethod.PATCH,
               Paths.CONFIG,
@@ -105,10 +116,12 @@ public final class SettingsPusher {
   private void onResponse(String leaderUrl, HttpResponseStatus status, String body) {
     if (status.equals(HttpResponseStatus.OK)) {
       LOG.info("leader {} adopted this node's settings: {}", leaderUrl, body);
+      onDone.run();
     } else if (PERMANENT_FAILURES.contains(status)) {
       LOG.warn("leader {} refused this node's settings: {}", leaderUrl, body);
+      onDone.run();
     } else {
-      schedulePush(); // the target is no longer the leader
+      schedulePush(); // the target is no longer the leader, or could not commit them
     }
   }
 }

@@ -18,6 +18,8 @@ public interface LeaderReplica extends Replica {
   /** The outcome of a settings change. */
   enum Change {
     APPLIED,
+    /** The change applies on this leader, but too few nodes are known to have stored it. */
+    UNCOMMITTED,
     /** Nothing was changed: the settings to be replaced are no longer current. */
     CONFLICT,
     /** Nothing was changed: this leadership has ended, and its settings with it. */
@@ -123,8 +125,13 @@ public interface LeaderReplica extends Replica {
   /** The current settings. */
   Settings settings();
 
-  /** Replaces the settings from the next write on, if {@code from} are still current. */
-  CompletionStage<Change> change(Settings from, Settings to);
+  /**
+   * Replaces the settings from the next write on, if {@code from} are still current.
+   *
+   * @param inherited whether the request names a setting that later leaders inherit. If so, the
+   *     result waits until the settings are committed
+   */
+  CompletionStage<Change> change(Settings from, Settings to, boolean inherited, long timeoutNanos);
 
   /**
    * Transfers the leadership to another node. New writes wait meanwhile.

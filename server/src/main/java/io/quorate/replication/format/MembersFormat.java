@@ -4,6 +4,7 @@ import static io.quorate.replication.format.Bytes.check;
 import static io.quorate.replication.format.Bytes.need;
 
 import io.netty.buffer.ByteBuf;
+import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.QuorumPolicy;
@@ -15,8 +16,8 @@ import java.util.List;
  * URLs; the largest value of the field means none.
  *
  * <pre>
- *  members  i32 write quorum | i64 min delay ns | i64 max delay ns
- *           | u16 index of the receiver | u16 count | text node url ... | config
+ *  settings i32 write quorum | i64 min delay ns | i64 max delay ns
+ *  members  settings | u16 index of the receiver | u16 count | text node url ... | config
  *  config   i64 epoch | i64 incoming | i64 outgoing | u8 learner | u8 replaced
  *  policy   i64 epoch | i64 sequence | u8 minimum | u8 mode (0 fixed, 1 automatic, 2 lowered)
  *           | u8 automatic default
@@ -28,6 +29,7 @@ final class MembersFormat {
   private static final int CONFIG_BYTES = 26;
 
   private static final int POLICY_BYTES = 19;
+  private static final int SETTINGS_BYTES = 20;
 
   private MembersFormat() {}
 
@@ -48,10 +50,23 @@ final class MembersFormat {
   }
 
   static void write(ByteBuf out, Membership members) {
-    out.writeInt(members.writeQuorum());
-    out.writeLong(members.minDelayNanos()).writeLong(members.maxDelayNanos());
+    write(out, members.settings());
     writeUrls(out, members);
     write(out, members.config());
+  }
+
+  static void write(ByteBuf out, ClusterSettings settings) {
+    out.writeInt(settings.writeQuorum());
+    out.writeLong(settings.minDelayNanos()).writeLong(settings.maxDelayNanos());
+  }
+
+  static ClusterSettings readSettings(ByteBuf in) {
+    int writeQuorum = need(in, SETTINGS_BYTES).readInt();
+    long minDelayNanos = in.readLong();
+    long maxDelayNanos = in.readLong();
+    check(writeQuorum >= 0, "write quorum", writeQuorum);
+    check(minDelayNanos >= 0 && minDelayNanos <= maxDelayNanos, "min delay", minDelayNanos);
+    return new ClusterSettings(writeQuorum, minDelayNanos, maxDelayNanos);
   }
 
   /** Writes the receiver's index and the URLs of all nodes. */
@@ -73,11 +88,9 @@ final class MembersFormat {
 
   /** Reads what {@link #write(ByteBuf, Membership)} has written. */
   static Membership read(ByteBuf in) {
-    need(in, 20);
-    int writeQuorum = in.readInt();
-    long minDelayNanos = in.readLong();
-    long maxDelayNanos = in.readLong();
-    Membership members = readUrls(in, writeQuorum, minDelayNanos, maxDelayNanos);
+    ClusterSettings settings = readSettings(in);
+    Membership members =
+        readUrls(in, settings.writeQuorum(), settings.minDelayNanos(), settings.maxDelayNanos());
     return with(members, readConfig(in));
   }
 

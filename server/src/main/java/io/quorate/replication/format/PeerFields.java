@@ -4,6 +4,7 @@ import static io.quorate.replication.format.Bytes.checkEnd;
 import static io.quorate.replication.format.Bytes.need;
 
 import io.netty.buffer.ByteBuf;
+import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.QuorumPolicy;
@@ -14,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * The {@link Fields} of heartbeats, and of the replies to them and to vote requests: the cluster's
  * time when the message was sent ({@link io.quorate.core.Node#clusterMillis}), whether failover is
  * automatic, which member leads, whether the leader accepts only TLS connections, the voter
- * configuration of the nodes in the heartbeat, the sender's quorum policy, the leader's health,
- * and, in a reply to a node that has missed a membership change, the complete membership.
+ * configuration of the nodes in the heartbeat, the sender's quorum policy and settings, the
+ * leader's health, and, in a reply to a node that has missed a membership change, the complete
+ * membership.
  *
  * <pre>
  *  time      u8 1 | u16 8 | i64 milliseconds since 1970
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *  members   u8 6 | u16   | members, as documented in {@link MembersFormat}
  *  policy    u8 7 | u16 19 | policy, as documented in {@link MembersFormat}; since format 9
  *  health    u8 8 | u16 9  | i64 requested lease ns | u8 flags (1 stalled, 2 short of its quorum)
+ *  settings  u8 9 | u16 20 | settings, as documented in {@link MembersFormat}; only in replies
  * </pre>
  *
  * @param sentMillis 0 if the sender omits the field
@@ -35,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param config null if the cluster still has its initial membership
  * @param members null if the sender omits the field
  * @param policy null if the sender omits the field
+ * @param settings null if the sender omits the field
  */
 record PeerFields(
     long sentMillis,
@@ -44,7 +48,8 @@ record PeerFields(
     @Nullable JointConfig config,
     @Nullable Membership members,
     @Nullable QuorumPolicy policy,
-    LeaderHealth health) {
+    LeaderHealth health,
+    @Nullable ClusterSettings settings) {
 
   private static final int TIME = 1;
   private static final int FAILOVER = 2;
@@ -54,10 +59,24 @@ record PeerFields(
   private static final int MEMBERS = 6;
   private static final int POLICY = 7;
   private static final int HEALTH = 8;
+  private static final int SETTINGS = 9;
 
   private static final PeerFields NONE =
       new PeerFields(
           0, null, LeaderInfo.UNKNOWN_INDEX, false, null, null, null, LeaderHealth.UNREPORTED);
+
+  /** Fields without settings, which a heartbeat has in its body. */
+  PeerFields(
+      long sentMillis,
+      @Nullable Boolean automaticFailover,
+      int leader,
+      boolean encrypted,
+      @Nullable JointConfig config,
+      @Nullable Membership members,
+      @Nullable QuorumPolicy policy,
+      LeaderHealth health) {
+    this(sentMillis, automaticFailover, leader, encrypted, config, members, policy, health, null);
+  }
 
   /** Writes the fields that are set, if the format has fields. */
   void write(ByteBuf out, int format) {
@@ -89,6 +108,9 @@ record PeerFields(
       int flags = (health.stalled() ? 1 : 0) | (health.shortOfQuorum() ? 2 : 0);
       Fields.write(out, HEALTH, value -> value.writeLong(health.leaseNanos()).writeByte(flags));
     }
+    if (settings != null && format >= Formats.FIRST_WITH_POLICY) {
+      Fields.write(out, SETTINGS, value -> MembersFormat.write(value, settings));
+    }
   }
 
   /** Reads the rest of a message. */
@@ -106,7 +128,8 @@ record PeerFields(
         collector.votes,
         collector.members,
         collector.policy,
-        collector.health);
+        collector.health,
+        collector.settings);
   }
 
   private static LeaderHealth readHealth(ByteBuf in) {
@@ -124,6 +147,7 @@ record PeerFields(
     private @Nullable JointConfig votes;
     private @Nullable Membership members;
     private @Nullable QuorumPolicy policy;
+    private @Nullable ClusterSettings settings;
     private LeaderHealth health = LeaderHealth.UNREPORTED;
 
     @Override
@@ -136,6 +160,7 @@ record PeerFields(
         case CONFIG -> votes = MembersFormat.readConfig(value);
         case MEMBERS -> members = MembersFormat.read(value);
         case POLICY -> policy = MembersFormat.readPolicy(value);
+        case SETTINGS -> settings = MembersFormat.readSettings(value);
         case HEALTH -> health = readHealth(value);
         default -> {
           return; // a field of a later release

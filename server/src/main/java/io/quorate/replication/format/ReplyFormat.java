@@ -90,7 +90,8 @@ public final class ReplyFormat {
             null,
             reply.members(),
             reply.policy(),
-            LeaderHealth.UNREPORTED)
+            LeaderHealth.UNREPORTED,
+            reply.settings())
         .write(out, format);
   }
 
@@ -132,7 +133,8 @@ public final class ReplyFormat {
             install,
             acknowledged,
             fields.members(),
-            fields.policy()),
+            fields.policy(),
+            fields.settings()),
         nodeId,
         fields.sentMillis(),
         fields.automaticFailover());

@@ -71,6 +71,30 @@ final class AvailabilityMutants {
             "reportedPolicy = reportedPolicy.orNewer(theirs);",
             ""),
         Mutant.of(
+            "a candidate keeps its own settings",
+            Invariant.SETTINGS_INHERITED,
+            "Electorate.java",
+            "if (reported != null) {",
+            "if (false) {"),
+        Mutant.of(
+            "settings are reported before followers have stored them",
+            Invariant.SETTINGS_INHERITED,
+            "SettingsChanges.java",
+            "return stored &&",
+            "return"),
+        Mutant.of(
+            "settings are reported before the leader has persisted them",
+            Invariant.SETTINGS_INHERITED,
+            "SettingsChanges.java",
+            "&& writes.isPersisted(change.position)",
+            ""),
+        Mutant.of(
+            "settings change without a new policy",
+            Invariant.SETTINGS_INHERITED,
+            "SettingsChanges.java",
+            "minimum.issueWith(settings, nowNanos);",
+            "state.storeMembership(members().with(settings));"),
+        Mutant.of(
             "the lease quorum ignores a higher minimum",
             Invariant.LEASE,
             "MinimumQuorum.java",

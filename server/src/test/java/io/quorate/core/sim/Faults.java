@@ -36,6 +36,9 @@ final class Faults {
     recur("pause", 2, total, random -> pause(mostlyFirst(random), random));
     recur("pause of the leader", 1, total, random -> pause(world.leader(), random));
     recur("crash", 2, total, this::crash);
+    if (world.randomFor("changes settings").nextInt(4) == 0) {
+      recur("change of the settings", 1, 1, this::changeSettings);
+    }
     if (world.plan.durable()) {
       recur("copy of a state", 4, total, random -> disks.checkpoint(mostlyFirst(random)));
       recur("failing force", 1, total, random -> disks.failFsync(mostlyFirst(random)));
@@ -165,6 +168,13 @@ final class Faults {
       world.nodes.forEach(other -> cut(leader, other, true));
       world.timeline.after(
           drawDurationNanos(random), () -> world.nodes.forEach(other -> cut(leader, other, false)));
+    }
+  }
+
+  private void changeSettings(SplittableRandom random) {
+    SimNode leader = world.leader();
+    if (leader != null) {
+      world.oracle.settings.change(leader, random.nextInt(world.plan.nodes()));
     }
   }
 

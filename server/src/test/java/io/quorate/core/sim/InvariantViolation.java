@@ -65,6 +65,8 @@ final class InvariantViolation extends AssertionError {
     LEADER_STABILITY,
     /** Writes satisfy the highest minimum write quorum that any election could use. */
     MINIMUM_HOLDS,
+    /** Every later leadership begins with a committed change of the settings, or a newer one. */
+    SETTINGS_INHERITED,
     /** With default settings, service continues while a majority of the nodes is left. */
     AVAILABLE,
     /** An epoch has only one leadership. */

@@ -50,6 +50,7 @@ final class Oracle {
   final IdempotencyCheck idempotency;
   final MembershipCheck members = new MembershipCheck();
   final MinimumCheck minimum;
+  final SettingsCheck settings;
   final LeaseCheck leases;
   private final AppendedCheck appended;
   final ReadYourWritesCheck readYourWrites;
@@ -62,6 +63,7 @@ final class Oracle {
     this.floor = new ClientWrite[world.plan.keys()];
     this.readYourWrites = new ReadYourWritesCheck(world);
     this.minimum = new MinimumCheck(world);
+    this.settings = new SettingsCheck(world);
     this.leases = new LeaseCheck(world);
     this.expiries = new ExpiryCheck(world, this);
     this.idempotency = new IdempotencyCheck(world, this);
@@ -140,6 +142,7 @@ final class Oracle {
     LeadershipCheck.onBegin(world, begun, ledgers.values());
     minimum.onBegin(begun, ledgers.values());
     ledgers.put(epochState.leadership(), begun);
+    settings.onBegin(begun);
     atomicity.inherited(begun);
     idempotency.inherited(begun);
     if (!begun.unclean && world.plan.durable()) {

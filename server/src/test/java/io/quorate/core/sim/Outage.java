@@ -161,7 +161,7 @@ final class Outage {
   /** The default is all followers, and one fails. No other leader could serve either. */
   private void loseDefaultQuorum() {
     operator.changeQuorums(leader, new QuorumChange(null, false));
-    leader.run(() -> leader.node().changeSettings(followers.size(), 0, 0));
+    world.oracle.settings.change(leader, followers.size());
     fail(followers.get(0));
     requireSameLeader();
   }

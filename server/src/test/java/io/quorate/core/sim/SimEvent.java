@@ -48,6 +48,8 @@ enum SimEvent {
   REMOVAL_DETECTED("node learned that it was removed"),
   MINIMUM_RAISED("minimum write quorum raised"),
   MINIMUM_LOWERED("minimum write quorum lowered"),
+  SETTINGS_COMMITTED("change of the settings committed"),
+  SETTINGS_UNCOMMITTED("change of the settings not committed in time"),
   MINIMUM_CHANGED("operator's change of the minimum settled"),
   MINIMUM_REFUSED("operator's change of the minimum refused"),
   MINIMUM_UNCERTAIN("operator's change of the minimum with unknown outcome"),

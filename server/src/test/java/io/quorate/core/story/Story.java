@@ -10,6 +10,7 @@ import io.quorate.core.leader.WriteRequest;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.TestLimits;
+import io.quorate.core.store.EntityTags;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,6 +34,7 @@ import java.util.function.Predicate;
  * start n0 n1 n2                    the first is the leader
  * put a=1 w=2 at n0                 accepts several keys; id=x adds an idempotency key
  * put ttl=100 a=1 at n0             keys after the ttl expire in that many ms
+ * put if=absent a=1 at n0           keys after the condition must not exist
  * delete a w=2 at n0
  * read a at n1                      a confirmed read at the leader, a local read at a follower
  * promote n1                        also "promote n1 by force"
@@ -42,6 +44,7 @@ import java.util.function.Predicate;
  * replace n2 with n3 at n0
  * members at n0                     prints the configuration that the node has stored
  * minimum 2 at n0                   changes the minimum write quorum; also "minimum auto at n0"
+ * default 2 at n0                   changes a fixed default write quorum
  * quorums at n0                     prints the leader's quorums, and how many nodes may fail
  * deliver                           all messages, including those that they trigger
  * deliver n0 to n1 n2               the messages in flight; without "to", all from n0
@@ -142,6 +145,7 @@ final class Story {
                   rest.get(0).equals("auto")
                       ? MinimumQuorum.AUTOMATIC
                       : Integer.parseInt(rest.get(0)));
+      case "default" -> node(last).changeDefault(Integer.parseInt(rest.get(0)));
       case "quorums" -> node(last).printQuorums();
       case "tick" -> tick(Long.parseLong(rest.get(0)));
       case "run" -> run(Long.parseLong(rest.get(0)));
@@ -190,6 +194,7 @@ final class Story {
     List<Change> changes = new ArrayList<>();
     int required = 1;
     long ttlMillis = 0;
+    Condition condition = Condition.NONE;
     WriteRequest.Idempotency once = null;
     for (String argument : arguments.subList(0, arguments.size() - 2)) {
       int equals = argument.indexOf('=');
@@ -197,11 +202,12 @@ final class Story {
       String value = argument.substring(equals + 1);
       switch (name) {
         case "w" -> required = Integer.parseInt(value);
+        case "if" -> condition = new Condition(null, EntityTags.ANY);
         case "ttl" -> ttlMillis = Long.parseLong(value);
         case "id" -> once = new WriteRequest.Idempotency(value, new Receipt.Fingerprint(0, 0));
         default -> {
           byte[] bytes = equals < 0 ? null : value.getBytes(StandardCharsets.UTF_8);
-          changes.add(new Change(Key.of(name), bytes, Condition.NONE, ttlMillis));
+          changes.add(new Change(Key.of(name), bytes, condition, ttlMillis));
         }
       }
     }

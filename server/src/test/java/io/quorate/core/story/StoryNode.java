@@ -2,6 +2,7 @@ package io.quorate.core.story;
 
 import io.quorate.core.Cores;
 import io.quorate.core.Node;
+import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
@@ -209,6 +210,18 @@ final class StoryNode implements Waiter {
         outcome.kind() == TransitionOutcome.Kind.DONE
             ? "minimum changed"
             : "minimum not changed, " + outcome.reason());
+  }
+
+  void changeDefault(int quorum) {
+    long now = story.nowNanos();
+    run(
+        () ->
+            node()
+                .changeSettings(
+                    new ClusterSettings(quorum, 0, 0),
+                    now + 10 * limits.linkTimeoutNanos(),
+                    committed -> print(committed ? "default committed" : "default not committed"),
+                    now));
   }
 
   void printQuorums() {

@@ -30,6 +30,15 @@ final class QuorumPatchTest {
   }
 
   @Test
+  void inheritedSettingGets200OnlyOnceItIsCommitted() {
+    leader.commitsSettings = false;
+    assertThat(patch("{'write_quorum':1}").text()).contains("503", "unknown");
+    assertThat(patch("{'write_quorum':1}").status()).as("a retry").isEqualTo(503);
+    assertThat(patch("{'max_delay_ms':1}").status()).isEqualTo(503);
+    assertThat(patch("{'write_timeout_ms':9}").status()).isEqualTo(200);
+  }
+
+  @Test
   void bothQuorumsChangeInOneRequestInEitherDirection() {
     assertThat(patch("{'write_quorum':4,'min_write_quorum':4}").status()).isEqualTo(200);
     assertThat(leader.settings().writeQuorum()).isEqualTo(4);

@@ -1,0 +1,39 @@
+package io.quorate.log;
+
+import io.quorate.log.storage.StorageFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * The file {@code variables} of a data directory: the configured settings that this node last gave
+ * its cluster, as lines of ASCII text. Earlier releases ignore it.
+ */
+public final class VariablesFile {
+  private static final String FILE = "variables";
+  private static final int MAX_BYTES = 256;
+
+  private final DataDirectory directory;
+
+  public VariablesFile(DataDirectory directory) {
+    this.directory = directory;
+  }
+
+  /** The stored lines; none if there is no file. */
+  public List<String> read() throws IOException {
+    if (!directory.storage().list().contains(FILE)) {
+      return List.of();
+    }
+    ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES);
+    try (StorageFile file = directory.storage().openToRead(FILE)) {
+      file.read(bytes, 0);
+    }
+    return StandardCharsets.US_ASCII.decode(bytes.flip()).toString().lines().toList();
+  }
+
+  /** Has no effect once the directory is closed. */
+  public void write(List<String> lines) throws IOException {
+    directory.store(FILE, StandardCharsets.US_ASCII.encode(String.join("\n", lines) + "\n"));
+  }
+}
