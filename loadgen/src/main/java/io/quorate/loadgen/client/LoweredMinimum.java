@@ -6,7 +6,7 @@ import java.time.Duration;
 
 /**
  * Undoes a side effect of measuring: writes with a small {@code w} lower an automatic minimum write
- * quorum for some minutes, during which fewer nodes may fail.
+ * quorum for some seconds, during which fewer nodes may fail.
  */
 public final class LoweredMinimum {
 
@@ -39,7 +39,7 @@ public final class LoweredMinimum {
           .println(
               "the minimum write quorum is lowered to "
                   + now.minWriteQuorum()
-                  + ", and rises by itself in five minutes; raising it now failed: "
+                  + ", and rises by itself in five seconds; raising it now failed: "
                   + response.describe());
     }
   }

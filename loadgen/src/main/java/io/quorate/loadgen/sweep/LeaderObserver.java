@@ -46,12 +46,20 @@ final class LeaderObserver {
     this.longestDelay = Duration.ofNanos(Math.round(topology.maxMs() * 1e6));
   }
 
-  /** Call this before the first block of a load. */
+  /** Call this before the first block of a load, and after writes that are not measured. */
   void begin(Sweep.Load load) {
     observe(load);
   }
 
-  /** Call this after each block. */
+  /** Whether writes with this quorum would wait for more followers, because the minimum write quorum is higher. */
+boolean isBelowMinimum(int quorum) {
+NodeStatus before = status;
+if (quorum == 0 || before == null || quorum >= before.followers().size() / 2) { return false; }
+NodeStatus now = new StatusReader(client).status(leader);
+return now != null && now.minWriteQuorum() > quorum;
+}
+
+/** Call this after each block. */
   void endBlock(Pass pass) {
     NodeStatus statusBefore = status;
     ArrivalTracker.Report reportBefore = report;
