@@ -25,7 +25,7 @@ final class Faults {
     SplittableRandom suspension = world.randomFor("suspension");
     if (world.plan.durable() && suspension.nextInt(8) == 0) {
       // Never both: a wall clock that is set back can hide a suspension of the same length.
-      world.timeline.after(suspension.nextLong(300 * Plan.MILLI), () -> suspendLeader(suspension));
+      world.timeline.after(suspension.nextLong(100 * Plan.MILLI), () -> suspendLeader(suspension));
     } else {
       recur("clock", 1, 1, this::setClock);
     }
@@ -202,16 +202,21 @@ final class Faults {
     world.timeline.after(drawDurationNanos(random), node.mailbox()::resume);
   }
 
-  /** The leader wakes up to a read, and to the replies to its earlier heartbeats. */
+  /** The leader wakes up to a read, a tick, and the replies to its earlier heartbeats. */
   private void suspendLeader(SplittableRandom random) {
     SimNode leader = world.leader();
-    if (stopped || leader == null) {
+    if (stopped) {
+      return;
+    }
+    if (leader == null || !leader.holdsLease()) {
+      world.timeline.after(random.nextLong(5 * Plan.MILLI), () -> suspendLeader(random));
       return;
     }
     world.events.record(SimEvent.LEADER_SUSPENDED);
     world.trace(() -> leader + " is suspended");
     leader.suspend();
     leader.run(() -> world.oracle.readConfirmed(leader, 0));
+    leader.run(() -> leader.node().tick(leader.nowNanos()));
     world.timeline.after(drawDurationNanos(random), leader.mailbox()::resume);
   }
 
