@@ -92,7 +92,19 @@ class Client {
       }
       response = http.send(request.uri(leader).build(), BodyHandlers.ofString());
     }
+    if (!isFromNode(response)) {
+      throw new IllegalStateException(
+          "status " + response.statusCode() + " is not from a node: the outcome is unknown");
+    }
     return response;
+  }
+
+  /** A proxy's own page, even with status 200, has neither a revision nor a problem document. */
+  static boolean isFromNode(HttpResponse<String> response) {
+    var headers = response.headers();
+    return response.statusCode() == 200
+        ? headers.firstValue("ETag").orElse("").matches("(W/)?\"\\d+\\.\\d+\"")
+        : headers.firstValue("Content-Type").orElse("").startsWith("application/problem+json");
   }
 
   /** The flag's value, or else the variable's; null if neither is set. */

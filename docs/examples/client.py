@@ -7,6 +7,7 @@ QUORATE_TOKEN_FILE or QUORATE_TOKEN, QUORATE_CERT and QUORATE_KEY.
 import argparse
 import http.client
 import os
+import re
 import ssl
 from urllib.parse import urlsplit
 
@@ -32,6 +33,13 @@ def connect(parts):
     return http.client.HTTPConnection(parts.netloc, timeout=10)
 
 
+def from_node(response):
+    """A proxy's own page, even with status 200, has neither a revision nor a problem document."""
+    if response.status == 200:
+        return re.fullmatch(r'(W/)?"\d+\.\d+"', response.headers.get("ETag", ""))
+    return response.headers.get_content_type() == "application/problem+json"
+
+
 def send(method, url, body=None, headers={}):
     """Follows a redirect (307) to the leader, which urllib.request does not do for a PUT."""
     while True:
@@ -43,6 +51,8 @@ def send(method, url, body=None, headers={}):
             text = response.read().decode()
         finally:
             connection.close()
+        if not from_node(response):
+            raise RuntimeError(f"status {response.status} is not from a node: the outcome is unknown")
         if response.status != 307:
             return response, text
         url = response.headers["Location"]

@@ -3,7 +3,6 @@ package io.quorate.client;
 import io.quorate.client.cluster.LeaderSearch;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.cluster.Router.Route;
-import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.Response;
 import io.quorate.client.http.StreamedResponse;
@@ -12,7 +11,6 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +23,6 @@ final class Caller {
   /** How long after a node's own timeout its response may arrive. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
-  /** Statuses after which another attempt may succeed. */
-  private static final Set<Integer> TRANSIENT = Set.of(307, 408, 429, 500, 502, 503, 504);
-
   /** Sends one attempt. */
   interface Sender<T> {
     /** Returns the result, or else tells the attempt why there is none, and returns null. */
@@ -39,7 +34,7 @@ final class Caller {
     private final Route route;
     private final Retries retries;
     private final boolean forward;
-    private @Nullable Response failure;
+    private @Nullable DecodedResponse failure;
 
     private Attempt(Route route, Retries retries, boolean forward) {
       this.route = route;
@@ -48,8 +43,8 @@ final class Caller {
     }
 
     /** Sends the request. Returns its response if that is final, or else null. */
-    @Nullable Response send(Request request) throws IOException {
-      return ifFinal(exchange(request, true));
+    @Nullable DecodedResponse send(Request request, ResponseShape shape) throws IOException {
+      return ifFinal(shape.decode(exchange(request, true)));
     }
 
     /** Sends the request. One that is not repeatable gets all of the remaining time. */
@@ -62,8 +57,8 @@ final class Caller {
           timeout.plus(GRACE));
     }
 
-    @Nullable Response ifFinal(Response response) {
-      if (!TRANSIENT.contains(response.status())) {
+    @Nullable DecodedResponse ifFinal(DecodedResponse response) {
+      if (response.isFinal()) {
         return response;
       }
       failure = response;
@@ -71,19 +66,23 @@ final class Caller {
     }
 
     /** Opens a stream. Returns null if another attempt may succeed. */
-    @Nullable StreamedResponse open(Request request, Duration maxSilence) throws IOException {
+    @Nullable StreamedResponse open(Request request, String contentType, Duration maxSilence)
+        throws IOException {
       StreamedResponse stream = transport.stream(route.url(), request, maxSilence);
-      if (stream.head().status() == 200) {
+      if (stream.head().status() == 200
+          && stream.head().header("Content-Type").startsWith(contentType)) {
         return stream;
       }
       try (stream) {
-        Response refusal = ifFinal(stream.readAll());
+        // A foreign body with status 200 may be endless.
+        Response response = stream.head().status() == 200 ? stream.head() : stream.readAll();
+        DecodedResponse refusal = ifFinal(ResponseShape.STREAM.decode(response));
         if (refusal == null) {
           return null;
         }
         throw refusal.status() == 410
             ? new HistoryGoneException(refusal.describe())
-            : rejected(refusal);
+            : refusal.rejected();
       }
     }
 
@@ -126,13 +125,13 @@ final class Caller {
         if (result != null) {
           return result;
         }
-        Response failure = Objects.requireNonNull(attempt.failure);
+        DecodedResponse failure = Objects.requireNonNull(attempt.failure);
         problem = route.url() + ": " + failure.describe();
         redirected |= failure.status() == 307;
         if (failure.status() == 504) {
           retries.onTimeout();
         }
-        if (failure.status() != 429) {
+        if (failure.status() != 429 || !failure.fromNode()) {
           router.invalidate(route);
         }
       } catch (Router.NoRouteException none) {
@@ -177,18 +176,6 @@ final class Caller {
       router.invalidate(route);
     }
     return null;
-  }
-
-  /** The JSON of a successful response. */
-  static JsonObject body(Response response) {
-    if (response.status() != 200) {
-      throw rejected(response);
-    }
-    return response.json();
-  }
-
-  static RejectedException rejected(Response response) {
-    return new RejectedException(response.status(), response.describe());
   }
 
   void close() {

@@ -40,6 +40,9 @@ final class EventReader {
       if (name.equals("put") || name.equals("delete")) {
         JsonObject data =
             JsonObject.parse(fields.getOrDefault("data", "").getBytes(StandardCharsets.UTF_8));
+        if (!ResponseShape.isEntry(data, name.equals("put"))) {
+          throw new IOException("the watch has a malformed event");
+        }
         Event.Type deletion =
             data.getBoolean("expired", false) ? Event.Type.EXPIRE : Event.Type.DELETE;
         KeyValue entry = new KeyValue(data);
@@ -48,7 +51,11 @@ final class EventReader {
           return new Step(List.copyOf(events), entry.revision());
         }
       } else if (events.isEmpty() && fields.containsKey("id")) {
-        return new Step(List.of(), Revision.parse(fields.getOrDefault("id", "")));
+        String id = fields.getOrDefault("id", "");
+        if (!Revision.isValid(id)) {
+          throw new IOException("the watch has a malformed event ID");
+        }
+        return new Step(List.of(), Revision.parse(id));
       }
     }
   }

@@ -6,7 +6,6 @@ import io.quorate.client.http.Credentials;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
-import io.quorate.client.http.Response;
 import io.quorate.client.http.StreamedResponse;
 import io.quorate.client.http.Transport;
 import java.io.IOException;
@@ -43,6 +42,9 @@ public final class QuorateClient implements AutoCloseable {
   static final int MAX_PAGE = 1_000;
 
   private static final Duration FOLLOWER_TIMEOUT = Duration.ofSeconds(1);
+
+  /** The first bytes of a snapshot in every format. */
+  private static final String SNAPSHOT_MAGIC = "QUORSNAP";
 
   private final Router router;
   private final Caller caller;
@@ -109,7 +111,9 @@ public final class QuorateClient implements AutoCloseable {
 
   /** Returns once this many followers have the write. */
   public WriteResult write(Operation operation, Quorum quorum) {
-    return WriteResult.of(send(operation.toRequest(), quorum, index -> operation.failsForGood()));
+    return WriteResult.of(
+        send(
+            operation.toRequest(), ResponseShape.WRITE, quorum, index -> operation.failsForGood()));
   }
 
   public WriteResult batch(List<Operation> operations) {
@@ -121,6 +125,7 @@ public final class QuorateClient implements AutoCloseable {
     return WriteResult.of(
         send(
             Operation.toRequest(operations),
+            ResponseShape.WRITE,
             quorum,
             index -> operations.get(index).failsForGood()));
   }
@@ -139,7 +144,12 @@ public final class QuorateClient implements AutoCloseable {
     long deleted = 0;
     for (String after = ""; after != null; ) {
       try {
-        JsonObject step = send(request.withParameter("after", after), quorum, index -> false);
+        JsonObject step =
+            send(
+                request.withParameter("after", after),
+                ResponseShape.PREFIX_DELETE,
+                quorum,
+                index -> false);
         deleted += step.getLong("deleted", 0);
         after = step.getString("next");
       } catch (QuorateException failed) {
@@ -152,9 +162,11 @@ public final class QuorateClient implements AutoCloseable {
     return deleted;
   }
 
-  private JsonObject send(Request request, Quorum quorum, IntPredicate failsForGood) {
+  private JsonObject send(
+      Request request, ResponseShape shape, Quorum quorum, IntPredicate failsForGood) {
     return observe(
-        new WriteCall(quorum.applyTo(request), failsForGood, idempotencyKeys).run(caller, timeout));
+        new WriteCall(quorum.applyTo(request), shape, failsForGood, idempotencyKeys)
+            .run(caller, timeout));
   }
 
   private JsonObject observe(JsonObject json) {
@@ -217,7 +229,8 @@ public final class QuorateClient implements AutoCloseable {
 
   /** The newest confirmed value. Linearizable. */
   public Optional<KeyValue> get(String key) {
-    return keyValue(read(getRequest(key).withParameter("consistency", "confirmed")));
+    return keyValue(
+        read(getRequest(key).withParameter("consistency", "confirmed"), ResponseShape.VALUE));
   }
 
   /**
@@ -228,7 +241,8 @@ public final class QuorateClient implements AutoCloseable {
     Request request =
         getRequest(key)
             .withParameter("min_version", Objects.requireNonNull(newest.get()).toString());
-    Response response = caller.tryFollower(FOLLOWER_TIMEOUT, attempt -> attempt.send(request));
+    DecodedResponse response =
+        caller.tryFollower(FOLLOWER_TIMEOUT, attempt -> attempt.send(request, ResponseShape.VALUE));
     return response != null && (response.status() == 200 || isNotFound(response))
         ? keyValue(response)
         : get(key);
@@ -238,18 +252,18 @@ public final class QuorateClient implements AutoCloseable {
     return Request.ofKey("GET", key).withHeader("Accept", "application/json");
   }
 
-  private Response read(Request request) {
-    return caller.call(timeout, attempt -> attempt.send(request));
+  private DecodedResponse read(Request request, ResponseShape shape) {
+    return caller.call(timeout, attempt -> attempt.send(request, shape));
   }
 
-  private Optional<KeyValue> keyValue(Response response) {
+  private Optional<KeyValue> keyValue(DecodedResponse response) {
     return isNotFound(response)
         ? Optional.empty()
-        : Optional.of(new KeyValue(observe(Caller.body(response))));
+        : Optional.of(new KeyValue(observe(response.result())));
   }
 
-  private static boolean isNotFound(Response response) {
-    return response.status() == 404 && response.isProblem();
+  private static boolean isNotFound(DecodedResponse response) {
+    return response.status() == 404;
   }
 
   /**
@@ -273,21 +287,20 @@ public final class QuorateClient implements AutoCloseable {
    */
   public Page page(String prefix, String after, int limit, boolean values) {
     return Page.of(
-        Caller.body(
-            read(
+        read(
                 Request.get("/v1/kv?consistency=confirmed&limit=" + limit + "&values=" + values)
                     .withParameter("prefix", prefix)
-                    .withParameter("after", after))));
+                    .withParameter("after", after),
+                values ? ResponseShape.VALUE_PAGE : ResponseShape.KEY_PAGE)
+            .result());
   }
 
   /**
    * How far a write has been replicated; empty if the leader did not make it, or has forgotten it.
    */
   public Optional<WriteStatus> lookUp(Revision write) {
-    Response response = read(Request.get("/v1/writes/" + write));
-    return isNotFound(response)
-        ? Optional.empty()
-        : Optional.of(WriteStatus.of(Caller.body(response)));
+    DecodedResponse response = read(Request.get("/v1/writes/" + write), ResponseShape.WRITE_STATUS);
+    return isNotFound(response) ? Optional.empty() : Optional.of(WriteStatus.of(response.result()));
   }
 
   /** Watches the writes to keys with this prefix that are confirmed from now on. */
@@ -370,7 +383,15 @@ public final class QuorateClient implements AutoCloseable {
    */
   public boolean snapshot(OutputStream out) throws IOException {
     try (StreamedResponse response =
-        caller.call(timeout, attempt -> attempt.open(Request.get("/v1/snapshot"), timeout))) {
+        caller.call(
+            timeout,
+            attempt ->
+                attempt.open(Request.get("/v1/snapshot"), "application/octet-stream", timeout))) {
+      byte[] start = response.body().readNBytes(SNAPSHOT_MAGIC.length());
+      if (!new String(start, StandardCharsets.US_ASCII).equals(SNAPSHOT_MAGIC)) {
+        throw new UnavailableException("not a node's response: the download is not a snapshot");
+      }
+      out.write(start);
       response.body().transferTo(out);
       return response.head().header("Snapshot-May-Be-Behind").isEmpty();
     }

@@ -20,6 +20,10 @@ public record Revision(long epoch, long version) implements Comparable<Revision>
     return new Revision(Long.parseLong(parts.group(2)), Long.parseLong(parts.group(3)));
   }
 
+  static boolean isValid(String text) {
+    return TEXT.matcher(text).matches();
+  }
+
   static Revision of(JsonObject json) {
     return new Revision(json.getLong("epoch", 0), json.getLong("version", 0));
   }

@@ -137,6 +137,7 @@ public final class Watch implements AutoCloseable {
     StreamedResponse response =
         attempt.open(
             after == null ? request : request.withHeader("Last-Event-ID", after.toString()),
+            "text/event-stream",
             MAX_SILENCE);
     if (response == null) {
       return null;

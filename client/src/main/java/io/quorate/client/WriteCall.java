@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** One write, through all of its attempts. Decides what is known about its outcome. */
 final class WriteCall {
   private final Request request;
+  private final ResponseShape shape;
   private final IntPredicate failsForGood;
   private final IdempotencyKeys keys;
 
@@ -28,8 +29,9 @@ final class WriteCall {
    * @param failsForGood whether the condition of the operation at an index can never hold again
    *     once it has failed
    */
-  WriteCall(Request request, IntPredicate failsForGood, IdempotencyKeys keys) {
+  WriteCall(Request request, ResponseShape shape, IntPredicate failsForGood, IdempotencyKeys keys) {
     this.request = request;
+    this.shape = shape;
     this.failsForGood = failsForGood;
     this.keys = keys;
     this.idempotencyKey = keys.next();
@@ -37,7 +39,7 @@ final class WriteCall {
 
   /** Returns the body of the confirmation. */
   JsonObject run(Caller caller, Duration timeout) {
-    Response response;
+    DecodedResponse response;
     try {
       response = caller.call(timeout, this::send);
     } catch (NotAppliedException failed) {
@@ -53,14 +55,14 @@ final class WriteCall {
       throw new ConditionFailedException(response.describe(), index);
     }
     throw inDoubt
-        ? unknown("a retry was refused: " + response.describe())
-        : Caller.rejected(response);
+        ? unknown((response.fromNode() ? "a retry was refused: " : "") + response.describe())
+        : response.rejected();
   }
 
-  private @Nullable Response send(Caller.Attempt attempt) throws IOException {
-    Response response;
+  private @Nullable DecodedResponse send(Caller.Attempt attempt) throws IOException {
+    Response raw;
     try {
-      response =
+      raw =
           idempotencyKey == null
               ? attempt.exchange(request, false)
               : attempt.exchange(request.withHeader("Idempotency-Key", idempotencyKey), true);
@@ -70,9 +72,12 @@ final class WriteCall {
       doubt(attempt, Transport.reason(lost));
       throw lost;
     }
-    if (response.status() != 200) {
+    DecodedResponse response = shape.decode(raw);
+    if (!response.fromNode()) {
+      doubt(attempt, response.describe());
+    } else if (response.status() != 200) {
       JsonObject problem = response.json();
-      if (response.status() >= 500 && !problem.getString("outcome", "").equals("not_applied")) {
+      if (!problem.getString("outcome", "").equals("not_applied")) {
         doubt(attempt, response.describe());
       } else if (!inDoubt
           && idempotencyKey != null

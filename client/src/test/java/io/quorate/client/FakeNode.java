@@ -30,7 +30,7 @@ final class FakeNode implements AutoCloseable {
     }
   }
 
-  private record Reply(int status, String body) {}
+  private record Reply(int status, String type, String body) {}
 
   /** Every request, including those for the status. */
   final List<Received> all = new CopyOnWriteArrayList<>();
@@ -58,7 +58,14 @@ final class FakeNode implements AutoCloseable {
 
   /** Appends a reply. The last one is repeated. */
   FakeNode then(int code, String body) {
-    script.add(new Reply(code, body));
+    return body.contains("'detail'")
+        ? then(code, "application/problem+json", "{'status':" + code + "," + body.substring(1))
+        : then(code, body.startsWith(": ") ? "text/event-stream" : "application/json", body);
+  }
+
+  /** Appends a reply with exactly this content. */
+  FakeNode then(int code, String type, String body) {
+    script.add(new Reply(code, type, body));
     return this;
   }
 
@@ -77,15 +84,11 @@ final class FakeNode implements AutoCloseable {
       all.add(new Received(target, exchange.getRequestHeaders()));
       Reply reply =
           target.equals("/v1/status")
-              ? new Reply(statusCode, "{'incarnation':'1'," + status + "}")
+              ? new Reply(statusCode, "application/json", "{'incarnation':'1'," + status + "}")
               : Objects.requireNonNull(script.size() > 1 ? script.poll() : script.peek());
       if (reply.status() != HANG_UP) {
         byte[] body = reply.body().replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-        exchange
-            .getResponseHeaders()
-            .set(
-                "Content-Type",
-                reply.body().contains("'detail'") ? "application/problem+json" : "text/plain");
+        exchange.getResponseHeaders().set("Content-Type", reply.type());
         exchange.getResponseHeaders().set("Location", location);
         exchange.sendResponseHeaders(reply.status(), body.length);
         exchange.getResponseBody().write(body);

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lock whose cluster misbehaves. */
 final class FencedLockTest {
@@ -20,9 +22,10 @@ final class FencedLockTest {
     node.close();
   }
 
-  @Test
-  void lockEndsByItselfWhenItCannotBeRenewed() throws InterruptedException {
-    node.then(404, ABSENT).then(200, FakeNode.WRITTEN).thenProblem(503, "not_applied");
+  @ParameterizedTest
+  @ValueSource(ints = {200, 503})
+  void lockEndsByItselfWhenItCannotBeRenewed(int status) throws InterruptedException {
+    node.then(404, ABSENT).then(200, FakeNode.WRITTEN).thenProblem(status, "not_applied");
     FencedLock lock = client.lock("name", Duration.ofSeconds(3));
     assertThat(lock.token()).isEqualTo(7);
     lock.ended().join();
@@ -33,9 +36,9 @@ final class FencedLockTest {
   void fencedWriteFailsOnceAnotherClientHasTheLock() throws InterruptedException {
     node.then(404, ABSENT)
         .then(200, FakeNode.WRITTEN)
-        .then(412, "{'detail':'own condition','item':2}")
-        .then(412, "{'detail':'taken','item':1}")
-        .then(200, "{'value':'another'}");
+        .then(412, "{'detail':'own condition','outcome':'not_applied','item':2}")
+        .then(412, "{'detail':'taken','outcome':'not_applied','item':1}")
+        .then(200, "{'key':'name','value':'another','epoch':1,'version':8}");
     FencedLock lock = client.lock("name", Duration.ofHours(1));
     assertThatThrownBy(() -> lock.write(Operation.delete("k").ifPresent()))
         .isInstanceOfSatisfying(

@@ -74,8 +74,10 @@ final class RoutingTest {
   @Test
   void followerReadWaitsForOwnWritesOrTurnsToTheLeader() {
     seedFollowsOther();
-    other.then(200, FakeNode.WRITTEN).then(200, "{'key':'k','value':'leader'}");
-    seed.then(200, "{'key':'k','value':'follower'}").thenProblem(504, "");
+    other
+        .then(200, FakeNode.WRITTEN)
+        .then(200, "{'key':'k','epoch':1,'version':7,'value':'leader'}");
+    seed.then(200, "{'key':'k','epoch':1,'version':7,'value':'follower'}").thenProblem(504, "");
     client.put("k", "v");
     assertThat(client.getFromFollower("k").orElseThrow().text()).isEqualTo("follower");
     assertThat(client.getFromFollower("k").orElseThrow().text()).isEqualTo("leader");

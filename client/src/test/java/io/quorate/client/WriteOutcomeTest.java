@@ -59,7 +59,8 @@ final class WriteOutcomeTest {
 
   @Test
   void outdatedRevisionSettlesTheDoubt() {
-    node.then(FakeNode.HANG_UP, "").then(412, "{'detail':'outdated','item':2}");
+    node.then(FakeNode.HANG_UP, "")
+        .then(412, "{'detail':'outdated','outcome':'not_applied','item':2}");
     var batch = List.of(Operation.delete("a"), Operation.delete("b").ifMatch(new Revision(1, 1)));
     assertThatThrownBy(() -> client.batch(batch))
         .isInstanceOfSatisfying(
@@ -102,7 +103,7 @@ final class WriteOutcomeTest {
 
   @Test
   void onlyANodeCanSayThatAKeyIsAbsent() {
-    node.then(404, "{'detail':'no such key'}").then(404, "a proxy's page");
+    node.then(404, "{'detail':'no such key'}").then(403, "a proxy's page");
     assertThat(client.get("../a b?")).isEmpty();
     assertThatThrownBy(() -> client.get("..")).isInstanceOf(RejectedException.class);
     assertThat(node.requests())

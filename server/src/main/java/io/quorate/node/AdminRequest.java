@@ -7,6 +7,7 @@ import io.quorate.access.CommandCredentials;
 import io.quorate.access.TlsFailure;
 import io.quorate.access.UnusableFileException;
 import io.quorate.http.text.DurationParser;
+import io.quorate.http.text.Parameters;
 import io.quorate.node.config.OneLine;
 import io.quorate.replication.api.HttpUrl;
 import java.io.IOException;
@@ -15,6 +16,8 @@ import java.net.HttpURLConnection;
 import java.net.URL;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
@@ -96,7 +99,8 @@ final class AdminRequest {
     }
     try {
       CommandCredentials credentials = access.read(System.getenv());
-      return print(execute(method, new URL(node.get() + target.toString()), credentials), line);
+      return print(
+          execute(method, new URL(node.get() + target.toString()), credentials), method, line);
     } catch (UnusableFileException unusable) {
       line.getErr().println(unusable.getMessage());
       return NodeLauncher.EXIT_BAD_INPUT;
@@ -169,33 +173,54 @@ final class AdminRequest {
     }
   }
 
-  private static int print(Response response, CommandLine line) {
-    if (response.status() == OK) {
-      line.getOut().println(response.body());
+  private int print(Response response, String method, CommandLine line) {
+    String body = response.body();
+    Map<String, String> fields = fields(body);
+    // Every administrative result names its epoch.
+    if (response.status() == OK && Parameters.number(fields.getOrDefault("epoch", "")) >= 0) {
+      line.getOut().println(body);
       return 0;
     }
-    line.getErr().println(detail(response));
-    return response.status() == BAD_REQUEST
-        ? NodeLauncher.EXIT_BAD_INPUT
-        : NodeLauncher.EXIT_FAILED;
-  }
-
-  /** The {@code detail} of a problem document; otherwise the beginning of the body, as one line. */
-  private static String detail(Response response) {
-    String body = response.body();
-    try (JsonParser json = new JsonFactory().createParser(body)) {
-      int depth = 0;
-      for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
-        depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
-        if (depth == 1 && token == JsonToken.FIELD_NAME && json.currentName().equals("detail")) {
-          return String.valueOf(json.nextTextValue());
-        }
-      }
-    } catch (IOException notJson) {
-      // not a problem document: print the raw body below
+    boolean changes = method.equals("POST");
+    if (response.status() != OK
+        && fields.containsKey("detail")
+        && (!changes || fields.containsKey("outcome"))) {
+      line.getErr().println(fields.get("detail"));
+      return response.status() == BAD_REQUEST
+          ? NodeLauncher.EXIT_BAD_INPUT
+          : NodeLauncher.EXIT_FAILED;
     }
     String excerpt =
-        body.substring(0, Math.min(MAX_PRINTED_CHARS, body.length())).replaceAll("\\s+", " ");
-    return "responded with status " + response.status() + ": " + excerpt;
+        body.substring(0, Math.min(MAX_PRINTED_CHARS, body.length()))
+            .replaceAll("[\\s\\p{Cntrl}]+", " ");
+    line.getErr()
+        .println(
+            url
+                + " responded with status "
+                + response.status()
+                + ": "
+                + excerpt
+                + "; that is not a node's response"
+                + (changes ? ", so the outcome is unknown" : "")
+                + ": check the URL and any proxy");
+    return NodeLauncher.EXIT_FAILED;
+  }
+
+  /** The top-level fields of a JSON object, as text; none if the body is anything else. */
+  private static Map<String, String> fields(String body) {
+    Map<String, String> fields = new HashMap<>();
+    try (JsonParser json = new JsonFactory().createParser(body)) {
+      if (json.nextToken() != JsonToken.START_OBJECT) {
+        return Map.of();
+      }
+      for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+        json.nextToken();
+        fields.put(name, json.getText());
+        json.skipChildren();
+      }
+      return json.nextToken() == null ? fields : Map.of();
+    } catch (IOException notJson) {
+      return Map.of();
+    }
   }
 }

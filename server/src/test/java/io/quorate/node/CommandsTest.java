@@ -38,7 +38,7 @@ import picocli.CommandLine;
 final class CommandsTest {
 
   private static final String PROBLEM =
-      "{\"type\":\"about:blank\",\"x\":{\"detail\":\"not this\"},\"detail\":\"2 of 4 votes\"}";
+      "{\"outcome\":\"not_applied\",\"x\":{\"detail\":\"not this\"},\"detail\":\"2 of 4 votes\"}";
 
   /** A mock node: records requests and sends a canned response. */
   private final List<String> requests = new CopyOnWriteArrayList<>();
@@ -174,6 +174,14 @@ final class CommandsTest {
     assertThat(run((command + " " + url()).split(" "))).isEqualTo(exit);
     assertRefused("2 of 4 votes");
     assertThat(err.toString()).doesNotContain("{", "not this");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"<h1>Back soon</h1>", "{\"ok\":true}", "{\"epoch\":4"})
+  void pageOfAProxyIsNoSuccess(String page) {
+    body = page;
+    assertThat(run("promote", url())).isEqualTo(1);
+    assertRefused("not a node's response", "outcome is unknown");
   }
 
   @Test

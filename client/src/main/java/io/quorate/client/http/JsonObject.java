@@ -27,7 +27,9 @@ public final class JsonObject {
   /** The object in this text; one without fields if the text is anything else. */
   public static JsonObject parse(byte[] json) {
     try (JsonParser parser = FACTORY.createParser(json)) {
-      return parser.nextToken() == JsonToken.START_OBJECT ? readObject(parser) : new JsonObject();
+      JsonObject object =
+          parser.nextToken() == JsonToken.START_OBJECT ? readObject(parser) : new JsonObject();
+      return parser.nextToken() == null ? object : new JsonObject();
     } catch (IOException malformed) {
       return new JsonObject();
     }
@@ -42,6 +44,7 @@ public final class JsonObject {
         case VALUE_STRING -> object.fields.put(name, parser.getText());
         case VALUE_NUMBER_INT -> object.fields.put(name, parser.getLongValue());
         case VALUE_TRUE, VALUE_FALSE -> object.fields.put(name, parser.getBooleanValue());
+        case VALUE_NULL -> object.fields.put(name, JsonToken.VALUE_NULL);
         default -> {}
       }
     }
@@ -61,7 +64,16 @@ public final class JsonObject {
   }
 
   public boolean has(String name) {
-    return fields.containsKey(name);
+    return fields.containsKey(name) && !isNull(name);
+  }
+
+  /** Whether the field is an explicit null. */
+  public boolean isNull(String name) {
+    return fields.get(name) == JsonToken.VALUE_NULL;
+  }
+
+  public boolean isArray(String name) {
+    return fields.get(name) instanceof JsonObject[];
   }
 
   public @Nullable String getString(String name) {

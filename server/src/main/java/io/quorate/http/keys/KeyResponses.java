@@ -64,6 +64,7 @@ public final class KeyResponses {
   private static Response of(Exchange exchange, Key key, @Nullable Entry entry, Store store) {
     byte[] value = entry == null ? null : entry.value();
     if (entry == null || value == null) {
+      // The Java client recognizes an absent key by the words "no such key".
       return Problem.notFound("this node has no such key").toResponse().with(VARY);
     }
     boolean json = AcceptHeader.prefersJson(exchange.headers().getAll(HttpHeaderNames.ACCEPT));

@@ -42,6 +42,7 @@ public final class WriteReports implements Action {
         found -> toResponse(revision.get(), found.filter(report -> login.covers(report.key()))));
   }
 
+  /** The Java client recognizes an unknown write by the words "was never". */
   private static Response toResponse(Revision revision, Optional<WriteReport> found) {
     return found
         .map(report -> Response.json(json(report)))

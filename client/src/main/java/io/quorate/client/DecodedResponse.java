@@ -1,0 +1,43 @@
+package io.quorate.client;
+
+import io.quorate.client.http.JsonObject;
+import io.quorate.client.http.Response;
+import java.util.Set;
+
+/**
+ * A response with its parsed body.
+ *
+ * @param fromNode whether the response has the expected {@link ResponseShape}
+ */
+record DecodedResponse(Response raw, JsonObject json, boolean fromNode) {
+  /** A node's statuses after which another attempt may succeed. */
+  private static final Set<Integer> TRANSIENT = Set.of(307, 408, 429, 500, 502, 503, 504);
+
+  /** A proxy's statuses that every further attempt would get, too. */
+  private static final Set<Integer> PROXY_REFUSALS = Set.of(400, 401, 403, 407, 413, 414, 431);
+
+  int status() {
+    return raw.status();
+  }
+
+  /** Whether another attempt is pointless. */
+  boolean isFinal() {
+    return fromNode ? !TRANSIENT.contains(status()) : PROXY_REFUSALS.contains(status());
+  }
+
+  /** The body of a final response, unless that is a refusal. */
+  JsonObject result() {
+    if (status() != 200) {
+      throw rejected();
+    }
+    return json;
+  }
+
+  RejectedException rejected() {
+    return new RejectedException(status(), describe());
+  }
+
+  String describe() {
+    return fromNode ? raw.describe() : "not a node's response to this request: " + raw.describe();
+  }
+}
