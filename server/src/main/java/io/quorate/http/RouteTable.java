@@ -30,6 +30,7 @@ import io.quorate.http.keys.LeaderRead;
 import io.quorate.http.keys.LeaderWrite;
 import io.quorate.http.keys.PrefixDelete;
 import io.quorate.http.keys.RedirectToLeader;
+import io.quorate.http.keys.UnsupportedConditions;
 import io.quorate.http.keys.WriteReports;
 import io.quorate.http.page.FiguresAction;
 import io.quorate.http.page.Page;
@@ -95,12 +96,20 @@ final class RouteTable {
             HttpMethod.PATCH,
             Paths.CONFIG,
             Permission.ADMIN,
-            config::change,
+            UnsupportedConditions.refusedBefore(config::change),
             MAX_PATCH_BYTES,
             budgets.replicationBodies())
-        .on(HttpMethod.POST, Paths.SWITCHOVER, Permission.ADMIN, new SwitchoverAction(leader))
+        .on(
+            HttpMethod.POST,
+            Paths.SWITCHOVER,
+            Permission.ADMIN,
+            UnsupportedConditions.refusedBefore(new SwitchoverAction(leader)))
         .get(Paths.MEMBERS, Permission.METRICS, members::list)
-        .on(HttpMethod.POST, Paths.MEMBERS, Permission.ADMIN, members::change)
+        .on(
+            HttpMethod.POST,
+            Paths.MEMBERS,
+            Permission.ADMIN,
+            UnsupportedConditions.refusedBefore(members::change))
         .get(
             Paths.FIGURES,
             Permission.METRICS,
@@ -195,7 +204,11 @@ final class RouteTable {
             .get("/openapi.yaml", Permission.NOTHING, ApiDescription::serve)
             .at("/", Permission.METRICS, Page::serve)
             .get(Page.FILES, Permission.NOTHING, Page::serveFile)
-            .on(HttpMethod.POST, Paths.PROMOTE, Permission.ADMIN, new PromoteAction(replica))
+            .on(
+                HttpMethod.POST,
+                Paths.PROMOTE,
+                Permission.ADMIN,
+                UnsupportedConditions.refusedBefore(new PromoteAction(replica)))
             .get(Paths.SNAPSHOT, Permission.ADMIN, new SnapshotAction(replica, budgets.snapshots()))
             .get(
                 Paths.WATCH,

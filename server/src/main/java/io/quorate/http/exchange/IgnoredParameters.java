@@ -15,10 +15,16 @@ public final class IgnoredParameters {
 
   static final AsciiString NAME = AsciiString.cached("ignored-parameters");
 
-  private static final List<String> WRITE = List.of("w", "timeout", "ttl");
-  private static final List<String> BATCH = List.of("w", "timeout");
+  /** The parameters of a write of one key. */
+  public static final List<String> WRITE =
+      List.of("w", "timeout", "ttl", "if_match", "if_none_match", "cas");
+
+  /** The parameters of a batch. */
+  public static final List<String> BATCH = List.of("w", "timeout");
+
   private static final List<String> PREFIX_DELETE = List.of("w", "timeout", "prefix", "after");
-  private static final List<String> READ = List.of("consistency", "min_version", "timeout");
+  private static final List<String> READ =
+      List.of("consistency", "min_version", "timeout", "if_match", "if_none_match");
   private static final List<String> LIST =
       List.of("prefix", "after", "limit", "values", "consistency", "timeout");
   private static final List<String> WATCH = List.of("prefix", "key", "from", "after", "heartbeat");

@@ -19,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -194,7 +193,7 @@ final class BatchItemParser {
   private static @Nullable EntityTags tags(JsonParser parser, boolean weakComparison)
       throws IOException {
     if (parser.currentToken() == JsonToken.VALUE_STRING) {
-      return tags(parser.getText(), weakComparison);
+      return Conditions.revisionOrTags(parser.getText(), weakComparison);
     }
     if (parser.currentToken() != JsonToken.START_ARRAY) {
       return null;
@@ -203,7 +202,7 @@ final class BatchItemParser {
     boolean nonEmpty = false;
     boolean weak = false;
     while (parser.nextToken() == JsonToken.VALUE_STRING) {
-      EntityTags one = tags(parser.getText(), weakComparison);
+      EntityTags one = Conditions.revisionOrTags(parser.getText(), weakComparison);
       if (one == null || one.any()) {
         return null;
       }
@@ -214,13 +213,5 @@ final class BatchItemParser {
     return nonEmpty && parser.currentToken() == JsonToken.END_ARRAY
         ? new EntityTags(false, revisions, weak)
         : null;
-  }
-
-  /** Accepts a bare revision or an entity tag as it appears in responses. */
-  private static @Nullable EntityTags tags(String text, boolean weakComparison) {
-    Optional<Revision> revision = Parameters.revision(text);
-    return revision.isPresent()
-        ? new EntityTags(false, List.of(revision.get()))
-        : Conditions.tags(text, weakComparison);
   }
 }

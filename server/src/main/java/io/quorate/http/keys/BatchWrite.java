@@ -1,6 +1,5 @@
 package io.quorate.http.keys;
 
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.quorate.core.leader.Change;
 import io.quorate.http.access.AccessControl;
 import io.quorate.http.exchange.Action;
@@ -62,12 +61,8 @@ public final class BatchWrite implements Action {
   }
 
   private WriteOptions parseHead(Exchange exchange, ValidationErrors errors) {
-    if (exchange.headers().contains(HttpHeaderNames.IF_MATCH)
-        || exchange.headers().contains(HttpHeaderNames.IF_NONE_MATCH)) {
-      errors.badRequest(
-          "If-Match and If-None-Match apply to a single key; in a batch, use if_match and"
-              + " if_none_match of the items");
-    }
+    UnsupportedConditions.refuseAll(
+        exchange, "in a batch, use if_match and if_none_match of the items", errors);
     return WriteOptions.of(exchange, leader, errors);
   }
 }

@@ -8,14 +8,17 @@ import io.quorate.core.store.EntityTags;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
+import io.quorate.http.text.Query;
 import io.quorate.http.text.ValidationErrors;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses {@code If-Match} and {@code If-None-Match} (RFC 9110, section 13.1). A well-formed entity
- * tag that this store never creates is accepted, and matches nothing.
+ * Parses {@code If-Match} and {@code If-None-Match} (RFC 9110, section 13.1), and their equivalents
+ * in the query. A well-formed entity tag that this store never creates is accepted, and matches
+ * nothing.
  *
  * <pre>
  *  field = "*" / [ tag ] *( "," [ tag ] ), with at least one tag
@@ -27,16 +30,80 @@ final class Conditions {
   private static final String WEAK = "W/";
   private static final String QUOTE = "\"";
 
+  /** A query with only these has no condition, which one pass over it shows. */
+  private static final List<String> COMMON_PARAMETERS =
+      List.of("w", "timeout", "ttl", "consistency", "min_version");
+
   private Conditions() {}
 
+  /** Returns the condition of a request for one key. */
   static Condition of(Exchange exchange, ValidationErrors errors) {
     HttpHeaders headers = exchange.headers();
-    if (headers.isEmpty()) {
+    Query query = exchange.query();
+    if (headers.isEmpty() && query.namesExcept(COMMON_PARAMETERS).isEmpty()) {
       return Condition.NONE;
     }
-    EntityTags match = tags(headers, HttpHeaderNames.IF_MATCH, false, errors);
-    EntityTags noneMatch = tags(headers, HttpHeaderNames.IF_NONE_MATCH, true, errors);
+    EntityTags match =
+        agreed(
+            tags(headers, HttpHeaderNames.IF_MATCH, false, errors),
+            tags(query, "if_match", false, errors),
+            errors);
+    EntityTags noneMatch =
+        agreed(
+            tags(headers, HttpHeaderNames.IF_NONE_MATCH, true, errors),
+            tags(query, "if_none_match", true, errors),
+            errors);
+    if (exchange.isWrite()) {
+      noneMatch = agreed(noneMatch, cas(query, errors), errors);
+      UnsupportedConditions.refuseOthers(exchange, errors);
+    }
     return match == null && noneMatch == null ? Condition.NONE : new Condition(match, noneMatch);
+  }
+
+  /** Merges two spellings of one condition, which must not differ. */
+  private static @Nullable EntityTags agreed(
+      @Nullable EntityTags one, @Nullable EntityTags other, ValidationErrors errors) {
+    if (one != null && other != null && !one.equals(other)) {
+      errors.badRequest(
+          "a condition occurs twice with different values; send only one of If-Match and if_match,"
+              + " and one of If-None-Match, if_none_match and cas");
+    }
+    return one == null ? other : one;
+  }
+
+  /** Consul's {@code cas=0} is {@code If-None-Match: *}. Other numbers lack the epoch. */
+  private static @Nullable EntityTags cas(Query query, ValidationErrors errors) {
+    String text = query.parameter("cas", errors);
+    if (!text.isEmpty() && !text.equals("0")) {
+      UnsupportedConditions.refuse("cas=" + text, UnsupportedConditions.KEY_REMEDY, errors);
+    }
+    return text.isEmpty() ? null : EntityTags.ANY;
+  }
+
+  /** Parses a bare revision or a header value. Returns null if the text is neither. */
+  static @Nullable EntityTags revisionOrTags(String text, boolean weakComparison) {
+    Optional<Revision> revision = Parameters.revision(text);
+    return revision.isPresent()
+        ? new EntityTags(false, List.of(revision.get()))
+        : tags(text, weakComparison);
+  }
+
+  /** Returns the tags of a parameter, or null if the parameter is missing. */
+  private static @Nullable EntityTags tags(
+      Query query, String name, boolean weakComparison, ValidationErrors errors) {
+    String text = query.parameter(name, errors);
+    if (text.isEmpty()) {
+      return null;
+    }
+    EntityTags tags = revisionOrTags(text, weakComparison);
+    if (tags == null) {
+      errors.badRequest(
+          name
+              + "="
+              + PercentEncoding.excerpt(text)
+              + ": it takes *, a revision such as 1.42, or entity tags in quotation marks");
+    }
+    return tags;
   }
 
   /**
@@ -68,7 +135,7 @@ final class Conditions {
    *
    * @param weakComparison whether a weak tag matches like the strong one
    */
-  static @Nullable EntityTags tags(String text, boolean weakComparison) {
+  private static @Nullable EntityTags tags(String text, boolean weakComparison) {
     return text.equals("*") ? EntityTags.ANY : list(text, weakComparison);
   }
 

@@ -50,9 +50,8 @@ public final class PrefixDelete implements Action {
     if (prefix.bytes().length == 0) {
       errors.badRequest("prefix is missing or empty; it takes what the keys to delete begin with");
     }
-    if (!Conditions.of(exchange, errors).equals(Condition.NONE)) {
-      errors.badRequest("If-Match and If-None-Match apply to a single key, not to a prefix");
-    }
+    UnsupportedConditions.refuseAll(
+        exchange, "use If-Match on a single key, or if_match in the items of a batch", errors);
     if (errors.any()) {
       exchange.refuse(errors);
       return;

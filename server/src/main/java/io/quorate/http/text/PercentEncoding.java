@@ -53,7 +53,7 @@ public final class PercentEncoding {
   }
 
   /** Decodes text. Returns {@code encoded} unchanged if it is malformed. */
-  static String text(String encoded) {
+  public static String text(String encoded) {
     byte[] bytes = encoded.indexOf('%') < 0 ? null : decode(encoded);
     return bytes == null ? encoded : new String(bytes, StandardCharsets.UTF_8);
   }

@@ -396,4 +396,11 @@ final class ForwardToLeaderTest {
     follower.node.leaderSearch.next.complete(follower.node.leaderSearch.found);
     await().until(() -> call(narrow, "PUT", "/v1/kv/k", "v".repeat(30_000)).status() == 200);
   }
+
+  @Test
+  void conditionInTheQueryReachesTheLeader() throws IOException {
+    assertThat(call(port, "PUT", "/v1/kv/k?cas=0", "v").status()).isEqualTo(200);
+    call(port, "PUT", "/v1/kv/k?cas=0", "v").assertNotApplied(412);
+    assertThat(call(port, "PUT", "/v1/kv/k?if_match=%221.1%22", "v").status()).isEqualTo(200);
+  }
 }

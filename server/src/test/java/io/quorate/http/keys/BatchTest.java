@@ -207,7 +207,7 @@ final class BatchTest {
   @Test
   void conditionsInHeaderFieldsAreRefused() {
     assertRefused(
-        wire.callWithBody("POST", BATCH, TWO, "If-Match: *"), "If-Match and If-None-Match");
+        wire.callWithBody("POST", BATCH, TWO, "If-Match: *"), "If-Match: this condition is not supported");
   }
 
   @ParameterizedTest

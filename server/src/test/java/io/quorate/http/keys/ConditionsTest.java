@@ -235,4 +235,100 @@ final class ConditionsTest {
     }
     assertThat(wire.put("/v1/kv/k", "w", "If-Match: \"1.9\"").text()).doesNotContain("weak");
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cas=0",
+        "if_match=9.9",
+        "IF%5FMatch=%229.9%22",
+        "if_none_match=*",
+        "w=1&if_none_match=1.1"
+      })
+  void unmetConditionInTheQueryRefusesEveryWrite(String query) {
+    wire.put(KEY, "first");
+    assertUnmet(wire.put(KEY + "?" + query, "second"), "\"1.1\"");
+    assertUnmet(wire.call("DELETE", KEY + "?" + query), "\"1.1\"");
+    assertUnmet(wire.call("PATCH", KEY + "?ttl=1h&" + query), "\"1.1\"");
+  }
+
+  @Test
+  void conditionInTheQueryEqualsItsHeaderInARetry() {
+    String id = "Idempotency-Key: once";
+    assertThat(wire.put(KEY + "?cas=0", "v", id).header("Ignored-Parameters")).isEmpty();
+    assertThat(wire.put(KEY, "v", id, "If-None-Match: *").header("Idempotency-Replayed"))
+        .isEqualTo("true");
+    wire.put(KEY, "v", id).assertNotApplied(422);
+  }
+
+  @Test
+  void queryAndHeadersBothApply() {
+    wire.put(KEY, "first");
+    wire.put(KEY + "?if_match=1.1", "v", "If-Match: \"9.9\"").assertNotApplied(400);
+    wire.put(KEY + "?if_match=1.1", "v", "If-None-Match: *").assertNotApplied(412);
+    assertThat(wire.put(KEY + "?if_match=1.1", "v", "If-Match: \"1.1\"").status()).isEqualTo(200);
+  }
+
+  @Test
+  void readHonoursAConditionInTheQuery() {
+    wire.put(KEY, "v");
+    assertThat(wire.call("GET", KEY + "?if_match=9.9", "If-Modified-Since: 0").status())
+        .isEqualTo(412);
+    assertThat(wire.call("GET", KEY + "?if_none_match=1.1").status()).isEqualTo(304);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cas=7",
+        "if-match=1.1",
+        "ifNoneMatch=*",
+        "prevExist=false",
+        "prev%49ndex=3",
+        "nx",
+        "version=3",
+        "overwrite=false",
+        "if_match=7",
+        "if_match=",
+        "if_match=%zz",
+        "if_match=*&if_match=1.1",
+        "If-Unmodified-Since: 0",
+        "If_Match: *",
+        "X-Goog-If-Generation-Match: 0"
+      })
+  void otherSpellingIsRefusedWithTheRightOne(String condition) {
+    ReceivedResponse refused =
+        condition.contains(": ")
+            ? wire.put(KEY, "v", condition)
+            : wire.put(KEY + "?" + condition, "v");
+    refused.assertNotApplied(400);
+    assertThat(refused.text()).contains("if_match");
+  }
+
+  @Test
+  void similarNamesAreNoConditions() {
+    String target = KEY + "?iframe=1&preview=1&case=2&prev_kv=true&overwrite=true";
+    assertThat(wire.put(target, "v", "X-Version: 2", "X-CAS-User: me").status()).isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "POST, /v1/batch",
+    "DELETE, /v1/kv",
+    "PATCH, /v1/config",
+    "POST, /v1/members",
+    "POST, /v1/switchover",
+    "POST, /v1/promote"
+  })
+  void routeWithoutConditionsRefusesThem(String method, String path) {
+    String target = path + "?prefix=k";
+    for (ReceivedResponse refused :
+        List.of(
+            wire.call(method, target + "&cas=0"),
+            wire.call(method, target + "&if_match=1.1"),
+            wire.call(method, target, "If-None-Match: *"))) {
+      refused.assertNotApplied(400);
+      assertThat(refused.text()).contains("condition is not supported");
+    }
+  }
 }
