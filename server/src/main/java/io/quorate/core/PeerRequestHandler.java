@@ -84,6 +84,11 @@ final class PeerRequestHandler {
     Reply reply = withCandidacy(follower.onHeartbeat(heartbeat, nowNanos));
     if (reply.votedFor().equals(heartbeat.leadership())) {
       follower.setLeaderAddress(address);
+      if (follower.hasEnteredEpoch()) {
+        state.quorumEvidence().onHeartbeat(heartbeat, address.peerUrl());
+      } else {
+        reply = reply.with(state.quorumEvidence().marks());
+      }
 
       roles.onFollowing(heartbeat, nowNanos);
       switchover.onFollowing(heartbeat.leadership(), address, nowNanos);

@@ -127,9 +127,7 @@ final class AppendedWrites {
       request.waiter().refused(Refusal.payloadMismatch(idempotency.id(), original.revision()));
       return true;
     }
-    boolean waits =
-        write != null
-            || (inherited && duplicates.lacksQuorum(original, followers, state.epochState()));
+    boolean waits = write != null || (inherited && duplicates.lacksQuorum(original));
     if (waits && waiting() >= limits.waitingWrites()) {
       request.waiter().refused(Admission.tooManyWaiting(waiting()));
       return true;
@@ -153,8 +151,8 @@ final class AppendedWrites {
   }
 
   /** Records which followers hold all inherited writes: bit f is set for follower f. */
-  void setPriorEpochAckMask(long followers) {
-    duplicates.setPriorEpochAckMask(followers);
+  void updateInherited(long followers) {
+    duplicates.updateInherited(followers, state.quorumEvidence().marks());
   }
 
   /**

@@ -1,10 +1,8 @@
 package io.quorate.core.leader;
 
-import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Mutation;
-import io.quorate.core.data.Revision;
+import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.state.Deadlines;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,10 +11,8 @@ import java.util.Set;
  * Requests whose idempotency key matches an earlier write. A duplicate is never executed: it waits
  * for the original write and shares its outcome, unless its own deadline passes first.
  *
- * <p>If the original was inherited from an earlier epoch, this leader does not know whether it was
- * confirmed. The write is presumed confirmed unless too many followers were found to lack it. In
- * that case it reaches its quorum once that many followers are in the current epoch at the same
- * time, since they all have it.
+ * <p>If the original was inherited from an earlier epoch, the duplicate succeeds only once the
+ * {@link QuorumMarks} show that the write has reached its quorum.
  */
 final class DuplicateRequests {
 
@@ -38,14 +34,10 @@ final class DuplicateRequests {
   /** Inherited writes that have not reached their quorum. One duplicate waits for each. */
   private final Set<Write> inherited = new LinkedHashSet<>();
 
-  /** Inherited writes that were reported as confirmed to a duplicate. */
-  private final Set<Revision> confirmed = new HashSet<>();
-
   /** The followers that currently hold all inherited writes: bit f is set for follower f. */
   private long priorEpochAckMask;
 
-  /** The largest number of followers that have held them at one time. */
-  private int maxHolders;
+  private QuorumMarks marks = QuorumMarks.NONE;
 
   int size() {
     return deadlines.size();
@@ -63,26 +55,9 @@ final class DuplicateRequests {
     request.waiter().completed(confirmed, Waiter.Outcome.CONFIRMED);
   }
 
-  /**
-   * Whether an inherited write is known to lack its quorum. A write that was once reported as
-   * confirmed stays confirmed, and the leader of an intermediate epoch may have reported it.
-   */
-  boolean lacksQuorum(Mutation original, Followers followers, EpochState epochState) {
-    boolean lacks =
-        !isHeld(original)
-            && !confirmed.contains(original.revision())
-            && followers.missedQuorum(original)
-            && epochState.ancestors().stream()
-                .noneMatch(earlier -> earlier.leadership().epoch() > original.epoch());
-    if (!lacks) {
-      confirmed.add(original.revision());
-    }
-    return lacks;
-  }
-
-  /** Whether the inherited write has reached its quorum in this epoch. */
-  private boolean isHeld(Mutation original) {
-    return original.attributes().required() <= maxHolders;
+  /** Whether an inherited write is not known to have reached its quorum. */
+  boolean lacksQuorum(Mutation original) {
+    return !marks.hasReached(original.revision(), original.attributes().required());
   }
 
   /** Waits until the inherited write reaches its quorum in this epoch. */
@@ -99,16 +74,16 @@ final class DuplicateRequests {
   }
 
   /** Records which followers hold all inherited writes: bit f is set for follower f. */
-  void setPriorEpochAckMask(long followers) {
-    if (followers != priorEpochAckMask) {
+  void updateInherited(long followers, QuorumMarks reached) {
+    if (followers != priorEpochAckMask || !reached.equals(marks)) {
       priorEpochAckMask = followers;
-      maxHolders = Math.max(maxHolders, Long.bitCount(followers));
+      marks = reached;
       List.copyOf(inherited).forEach(this::updateAcknowledgements);
     }
   }
 
   private void updateAcknowledgements(Write write) {
-    boolean held = isHeld(write.last());
+    boolean held = !lacksQuorum(write.last());
     write.setAckMask(priorEpochAckMask, held);
     if (held) {
       onCompleted(write, Waiter.Outcome.CONFIRMED);

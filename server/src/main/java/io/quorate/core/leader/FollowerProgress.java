@@ -149,11 +149,6 @@ public final class FollowerProgress {
         || (lastReply != null && other.sharesDataWith(lastReply.process()));
   }
 
-  /** Whether the follower is known not to have acknowledged this write of an earlier epoch. */
-  boolean joinedWithout(Revision write) {
-    return initialRevision != null && initialRevision.compareTo(write) < 0;
-  }
-
   /**
    * When the follower's lease expires; {@link Long#MIN_VALUE} if it has given none. Not before the
    * lease began, so that reads wait for its renewal however far the wall clock was set.

@@ -1,7 +1,6 @@
 package io.quorate.core.leader;
 
 import io.quorate.core.data.JointConfig;
-import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.state.ElectionQuorum;
@@ -114,21 +113,6 @@ public final class Followers {
       holders |= holds ? 1L << follower.index : 0;
     }
     return holders;
-  }
-
-  /**
-   * Whether a write of an earlier epoch cannot have been confirmed, because too many followers
-   * joined this epoch without it. A follower that is being removed may have acknowledged it. A
-   * quorum above the number of followers included nodes that have since been removed.
-   */
-  boolean missedQuorum(Mutation write) {
-    long possibleHolders =
-        all.stream()
-            .filter(follower -> follower.voter || follower.outgoingVoter)
-            .filter(follower -> !follower.joinedWithout(write.revision()))
-            .count();
-    int required = write.attributes().required();
-    return required <= size() && possibleHolders < required;
   }
 
   /** How many voters have entered the leader's epoch. */

@@ -53,6 +53,7 @@ public final class Leader {
   private final MinimumQuorum minimum;
   private final SettingsChanges settingsChanges;
   private final QuorumContact contact;
+  private final QuorumTracker quorums;
   private final Expirer expirer;
   private final Replicator replicator;
   private final Admission admission;
@@ -145,6 +146,7 @@ public final class Leader {
             writes,
             limits.linkTimeoutNanos(),
             settings.minWriteQuorum());
+    this.quorums = new QuorumTracker(state, followers);
     this.minimum = new MinimumQuorum(writes, followers, settings, nowNanos);
     this.settingsChanges =
         new SettingsChanges(writes, followers, minimum, limits.linkTimeoutNanos(), nowNanos);
@@ -278,7 +280,8 @@ public final class Leader {
       leaveJointConfig();
       writes.startServing(claim.leadership().epoch());
     }
-    writes.setPriorEpochAckMask(followers.ackMaskOf(settings.startVersion()));
+    quorums.update(claim.leadership());
+    writes.updateInherited(followers.ackMaskOf(settings.startVersion()));
   }
 
   private int servingQuorum() {
@@ -297,6 +300,7 @@ public final class Leader {
 
   /** Handles the reply to a heartbeat. */
   public void onHeartbeatReply(int follower, long heartbeatNumber, Reply reply, long nowNanos) {
+    quorums.merge(reply.marks());
     replicator.onHeartbeatReply(follower, heartbeatNumber, reply, nowNanos);
     advance(nowNanos);
   }
@@ -366,6 +370,7 @@ public final class Leader {
 
   /** Stops leading. Waiting writes complete with an unknown outcome, and later ones are refused. */
   public void stop() {
+    quorums.update(claim.leadership());
     stopped = true;
     writes.store().setLeaderEpoch(0);
     writes.abandon();

@@ -120,7 +120,8 @@ final class Replicator {
         retention.receiptFloor(),
         settings.minWriteQuorum(),
         settings.leaseNanos(),
-        health);
+        health,
+        writes.state().quorumEvidence().marks());
   }
 
   /**

@@ -21,6 +21,7 @@ import io.quorate.core.data.ProcessIdentity;
  * @param minWriteQuorum the minimum write quorum with which the cluster was created
  * @param leaseNanos the cluster's full lease; 0 without disks
  * @param health the leader's contact with its followers, and the lease that it requests
+ * @param marks how far each write quorum has been reached
  */
 public record Heartbeat(
     Leadership leadership,
@@ -34,7 +35,8 @@ public record Heartbeat(
     long receiptFloor,
     int minWriteQuorum,
     long leaseNanos,
-    LeaderHealth health) {
+    LeaderHealth health,
+    QuorumMarks marks) {
   /** A heartbeat that reports nothing about the leader's health. */
   public Heartbeat(
       Leadership leadership,
@@ -60,10 +62,15 @@ public record Heartbeat(
         receiptFloor,
         minWriteQuorum,
         leaseNanos,
-        LeaderHealth.UNREPORTED);
+        LeaderHealth.UNREPORTED,
+        QuorumMarks.NONE);
   }
 
   public Heartbeat with(LeaderHealth reported) {
+    return with(reported, marks);
+  }
+
+  public Heartbeat with(LeaderHealth reported, QuorumMarks reached) {
     return new Heartbeat(
         leadership,
         process,
@@ -76,7 +83,8 @@ public record Heartbeat(
         receiptFloor,
         minWriteQuorum,
         leaseNanos,
-        reported);
+        reported,
+        reached);
   }
 
   /** How long after its reply the receiver votes for no other node. */

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     other replies, and if the node's release has no policies
  * @param settings the settings that the node stores with that policy; null if it has none, and if
  *     its release does not report them
+ * @param marks the node's quorum marks, in the reply to a leader whose epoch it has not entered
  */
 public record Reply(
     Verdict verdict,
@@ -48,7 +49,8 @@ public record Reply(
     VersionRanges acknowledged,
     @Nullable Membership members,
     @Nullable QuorumPolicy policy,
-    @Nullable ClusterSettings settings) {
+    @Nullable ClusterSettings settings,
+    QuorumMarks marks) {
 
   /** Describes a node that replied {@link Verdict#FULL}, worded to follow its name. */
   public static final String NO_CAPACITY = "has a full disk or store";
@@ -138,7 +140,8 @@ public record Reply(
         acknowledged,
         null,
         null,
-        null);
+        null,
+        QuorumMarks.NONE);
   }
 
   /** A copy that marks the node as a leader. */
@@ -173,18 +176,31 @@ public record Reply(
         leaseLeftNanos,
         members,
         stored == null ? QuorumPolicy.NONE : stored.policy(),
-        stored == null ? null : stored.settings());
+        stored == null ? null : stored.settings(),
+        marks);
+  }
+
+  /** A copy that includes the node's quorum marks. */
+  public Reply with(QuorumMarks reached) {
+    return with(leading, candidate, removed, leaseLeftNanos, members, policy, settings, reached);
   }
 
   /** A copy in which the node is not free to vote for at least this long. */
   public Reply boundFor(long nanos) {
     return with(
-        leading, candidate, removed, Math.max(leaseLeftNanos, nanos), members, policy, settings);
+        leading,
+        candidate,
+        removed,
+        Math.max(leaseLeftNanos, nanos),
+        members,
+        policy,
+        settings,
+        marks);
   }
 
   private Reply with(
       boolean isLeader, boolean isCandidate, boolean isRemoved, @Nullable Membership newer) {
-    return with(isLeader, isCandidate, isRemoved, leaseLeftNanos, newer, policy, settings);
+    return with(isLeader, isCandidate, isRemoved, leaseLeftNanos, newer, policy, settings, marks);
   }
 
   private Reply with(
@@ -194,7 +210,8 @@ public record Reply(
       long boundNanos,
       @Nullable Membership newer,
       @Nullable QuorumPolicy stored,
-      @Nullable ClusterSettings storedSettings) {
+      @Nullable ClusterSettings storedSettings,
+      QuorumMarks reached) {
     return new Reply(
         verdict,
         process,
@@ -211,7 +228,8 @@ public record Reply(
         acknowledged,
         newer,
         stored,
-        storedSettings);
+        storedSettings,
+        reached);
   }
 
   /** Whether the node holds nothing. */

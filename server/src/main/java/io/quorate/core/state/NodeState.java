@@ -29,6 +29,7 @@ public final class NodeState {
   private final Store store;
 
   private final StoredIdentity clusterIdentity = new StoredIdentity();
+  private final QuorumEvidence quorumEvidence = new QuorumEvidence();
   private final History history;
 
   private final Capacity capacity;
@@ -397,6 +398,10 @@ public final class NodeState {
   /** The identity of the cluster that the data belongs to, which is stored beside the log. */
   public StoredIdentity clusterIdentity() {
     return clusterIdentity;
+  }
+
+  public QuorumEvidence quorumEvidence() {
+    return quorumEvidence;
   }
 
   public Disk disk() {

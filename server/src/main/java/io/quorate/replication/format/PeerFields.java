@@ -6,9 +6,14 @@ import static io.quorate.replication.format.Bytes.need;
 import io.netty.buffer.ByteBuf;
 import io.quorate.core.data.ClusterSettings;
 import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.QuorumPolicy;
+import io.quorate.core.data.Revision;
 import io.quorate.core.message.LeaderHealth;
+import io.quorate.core.message.QuorumMarks;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *  policy    u8 7 | u16 19 | policy, as documented in {@link MembersFormat}; since format 9
  *  health    u8 8 | u16 9  | i64 requested lease ns | u8 flags (1 stalled, 2 short of its quorum)
  *  settings  u8 9 | u16 20 | settings, as documented in {@link MembersFormat}; only in replies
+ *  marks     u8 10 | u16   | leadership | (i64 epoch | i64 version) for w = 1, 2, ...
  * </pre>
  *
  * @param sentMillis 0 if the sender omits the field
@@ -39,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param members null if the sender omits the field
  * @param policy null if the sender omits the field
  * @param settings null if the sender omits the field
+ * @param marks empty if the sender omits the field
  */
 record PeerFields(
     long sentMillis,
@@ -49,7 +56,8 @@ record PeerFields(
     @Nullable Membership members,
     @Nullable QuorumPolicy policy,
     LeaderHealth health,
-    @Nullable ClusterSettings settings) {
+    @Nullable ClusterSettings settings,
+    QuorumMarks marks) {
 
   private static final int TIME = 1;
   private static final int FAILOVER = 2;
@@ -60,10 +68,19 @@ record PeerFields(
   private static final int POLICY = 7;
   private static final int HEALTH = 8;
   private static final int SETTINGS = 9;
+  private static final int MARKS = 10;
 
   private static final PeerFields NONE =
       new PeerFields(
-          0, null, LeaderInfo.UNKNOWN_INDEX, false, null, null, null, LeaderHealth.UNREPORTED);
+          0,
+          null,
+          LeaderInfo.UNKNOWN_INDEX,
+          false,
+          null,
+          null,
+          null,
+          LeaderHealth.UNREPORTED,
+          QuorumMarks.NONE);
 
   /** Fields without settings, which a heartbeat has in its body. */
   PeerFields(
@@ -74,8 +91,19 @@ record PeerFields(
       @Nullable JointConfig config,
       @Nullable Membership members,
       @Nullable QuorumPolicy policy,
-      LeaderHealth health) {
-    this(sentMillis, automaticFailover, leader, encrypted, config, members, policy, health, null);
+      LeaderHealth health,
+      QuorumMarks marks) {
+    this(
+        sentMillis,
+        automaticFailover,
+        leader,
+        encrypted,
+        config,
+        members,
+        policy,
+        health,
+        null,
+        marks);
   }
 
   /** Writes the fields that are set, if the format has fields. */
@@ -111,6 +139,25 @@ record PeerFields(
     if (settings != null && format >= Formats.FIRST_WITH_POLICY) {
       Fields.write(out, SETTINGS, value -> MembersFormat.write(value, settings));
     }
+    if (!marks.isEmpty()) {
+      Fields.write(out, MARKS, this::writeMarks);
+    }
+  }
+
+  private void writeMarks(ByteBuf out) {
+    Bytes.writeLeadership(out, marks.leadership());
+    for (Revision mark : marks.through()) {
+      out.writeLong(mark.epoch()).writeLong(mark.version());
+    }
+  }
+
+  private static QuorumMarks readMarks(ByteBuf in) {
+    Leadership leadership = Bytes.readLeadership(in);
+    List<Revision> through = new ArrayList<>();
+    while (in.isReadable()) {
+      through.add(new Revision(need(in, 2 * Long.BYTES).readLong(), in.readLong()));
+    }
+    return new QuorumMarks(leadership, through);
   }
 
   /** Reads the rest of a message. */
@@ -129,7 +176,8 @@ record PeerFields(
         collector.members,
         collector.policy,
         collector.health,
-        collector.settings);
+        collector.settings,
+        collector.marks);
   }
 
   private static LeaderHealth readHealth(ByteBuf in) {
@@ -149,6 +197,7 @@ record PeerFields(
     private @Nullable QuorumPolicy policy;
     private @Nullable ClusterSettings settings;
     private LeaderHealth health = LeaderHealth.UNREPORTED;
+    private QuorumMarks marks = QuorumMarks.NONE;
 
     @Override
     public void read(int tag, ByteBuf value) {
@@ -162,6 +211,7 @@ record PeerFields(
         case POLICY -> policy = MembersFormat.readPolicy(value);
         case SETTINGS -> settings = MembersFormat.readSettings(value);
         case HEALTH -> health = readHealth(value);
+        case MARKS -> marks = readMarks(value);
         default -> {
           return; // a field of a later release
         }

@@ -111,7 +111,8 @@ public final class ReplicationFormat {
             members.config().epoch() == 0 ? null : members.config(),
             null,
             members.policy().isSet() ? members.policy() : null,
-            heartbeat.health())
+            heartbeat.health(),
+            heartbeat.marks())
         .write(out, format);
   }
 
@@ -148,7 +149,7 @@ public final class ReplicationFormat {
     Membership configured = config == null ? members : MembersFormat.with(members, config);
     QuorumPolicy policy = fields.policy();
     return new HeartbeatMessage(
-        heartbeat.with(fields.health()),
+        heartbeat.with(fields.health(), fields.marks()),
         new LeaderInfo(
             id,
             url,

@@ -91,7 +91,8 @@ public final class ReplyFormat {
             reply.members(),
             reply.policy(),
             LeaderHealth.UNREPORTED,
-            reply.settings())
+            reply.settings(),
+            reply.marks())
         .write(out, format);
   }
 
@@ -134,7 +135,8 @@ public final class ReplyFormat {
             acknowledged,
             fields.members(),
             fields.policy(),
-            fields.settings()),
+            fields.settings(),
+            fields.marks()),
         nodeId,
         fields.sentMillis(),
         fields.automaticFailover());

@@ -12,9 +12,11 @@ import io.quorate.core.data.Mutation;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Refusal;
+import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Outbox;
+import io.quorate.core.message.QuorumMarks;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.ClusterClock;
@@ -236,13 +238,15 @@ final class LeaderTest {
   }
 
   @Test
-  void retryStaysConfirmedWhenFollowersTurnOutToLackItsWrite() {
-    applyInherited("all", 3, 1);
+  void retryCountsNeitherSilentFollowersNorTheMarksOfAnotherLineage() {
+    applyInherited("two", 2, 1);
+    Revision later = new Revision(1, 9);
+    state.quorumEvidence().setMarks(new QuorumMarks(new Leadership(1, -1), List.of(later, later)));
     Leader leader = lead();
     enters(leader, 0, 1);
-    assertThat(retry(leader, "all", 10).outcomes).containsExactly("CONFIRMED 1.1, 3 of 3");
-    replyToHeartbeat(leader, 1, 1, EARLIER, 0);
-    assertThat(retry(leader, "all", 10).outcomes).containsExactly("CONFIRMED 1.1, 3 of 3");
+    RecordingWaiter retry = retry(leader, "two", 10);
+    passMillis(leader, 10);
+    assertThat(retry.outcomes).containsExactly("UNCONFIRMED 1.1, 1 of 2");
   }
 
   @Test

@@ -114,7 +114,7 @@ final class ClientRequest implements Waiter {
     ClientWrite known = appended;
     if (idempotency != null) {
       node.pendingRequests.remove(this);
-      appended = oracle.idempotency.completed(this, revision, newOutcome);
+      appended = oracle.idempotency.completed(this, revision, newOutcome, write.acknowledgements());
     } else if (known == null || !known.last().revision.equals(revision)) {
       throw new InvariantViolation(
           Invariant.RESPONSES, this + " completed with the wrong revision " + revision);

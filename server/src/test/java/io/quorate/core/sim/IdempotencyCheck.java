@@ -11,17 +11,29 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.store.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a write with an idempotency key is applied once in each leadership that holds it,
- * however often it is retried before its receipt expires. A retry gets the original result.
+ * however often it is retried before its receipt expires. A retry gets the original result, and
+ * counts no copy that never existed.
  */
 final class IdempotencyCheck {
 
-  private record Appended(ClientWrite last, Receipt receipt, long atNanos) {}
+  /**
+   * @param inheritedBy the leaderships that began with the write's receipt
+   * @param confirmedBy the leaderships that have reported the write as confirmed
+   */
+  private record Appended(
+      ClientWrite last,
+      Receipt receipt,
+      long atNanos,
+      Set<Ledger> inheritedBy,
+      Set<Ledger> confirmedBy) {}
 
   private final SimWorld world;
   private final Oracle oracle;
@@ -63,7 +75,11 @@ final class IdempotencyCheck {
     if (kept > world.plan.limits().receipts()) {
       throw new InvariantViolation(Invariant.LIMITS, kept + " receipts kept with that of " + last);
     }
-    of(receipt.id()).add(0, new Appended(last, receipt, world.timeline.nowNanos()));
+    of(receipt.id())
+        .add(
+            0,
+            new Appended(
+                last, receipt, world.timeline.nowNanos(), new HashSet<>(), new HashSet<>()));
   }
 
   /**
@@ -71,7 +87,8 @@ final class IdempotencyCheck {
    *
    * @return the write whose revision is in the response
    */
-  ClientWrite completed(ClientRequest request, Revision revision, Waiter.Outcome outcome) {
+  ClientWrite completed(
+      ClientRequest request, Revision revision, Waiter.Outcome outcome, int acks) {
     WriteRequest.Idempotency idempotency = request.idempotency;
     for (Appended appended : idempotency == null ? List.<Appended>of() : of(idempotency.id())) {
       if (appended.last().revision.equals(revision)) {
@@ -82,14 +99,18 @@ final class IdempotencyCheck {
               request + " got the result of another payload: " + appended.last());
         }
         Ledger ledger = oracle.ledgerOf(request.node);
+        if (ledger != null && ledger != appended.last().ledger) {
+          requireCopies(appended, acks);
+        }
         if (outcome == Waiter.Outcome.CONFIRMED && ledger != null) {
+          appended.confirmedBy().add(ledger);
           recordEvent(appended, request, ledger);
           requireHeld(appended.last(), ledger);
         } else if (ledger != null
             && ledger != appended.last().ledger
             && outcome == Waiter.Outcome.UNCONFIRMED) {
           world.events.record(SimEvent.RETRY_LACKED_QUORUM);
-          if (appended.last().reportedConfirmed && ledger.holds(appended.last())) {
+          if (acks >= appended.last().required || appended.confirmedBy().contains(ledger)) {
             throw new InvariantViolation(
                 Invariant.IDEMPOTENCY, request + " did not get the result of " + appended.last());
           }
@@ -99,6 +120,27 @@ final class IdempotencyCheck {
     }
     throw new InvariantViolation(
         Invariant.IDEMPOTENCY, request + " completed with the unknown revision " + revision);
+  }
+
+  /** Checks that this many nodes, besides the leader that appended the write, have held it. */
+  private static void requireCopies(Appended appended, int acks) {
+    ClientWrite write = appended.last();
+    Set<Integer> holders = new HashSet<>();
+    for (int node : write.ledger.entered) {
+      if (write.ledger.persistedThrough[node] >= write.revision.version()) {
+        holders.add(node);
+      }
+    }
+    for (Ledger later : appended.inheritedBy()) {
+      holders.add(later.leader.index);
+      holders.addAll(later.entered);
+    }
+    holders.remove(write.ledger.leader.index);
+    if (acks > Math.max(holders.size(), write.maxHolders)) {
+      throw new InvariantViolation(
+          Invariant.IDEMPOTENCY,
+          "a retry of " + write + " has " + acks + " acks, but copies only on " + holders);
+    }
   }
 
   private void recordEvent(Appended appended, ClientRequest request, Ledger ledger) {
@@ -194,11 +236,16 @@ final class IdempotencyCheck {
 
   /** Checks that a new leadership has the receipt of each write that it inherited. */
   void inherited(Ledger begun) {
+    Map<String, Revision> found = receipts(begun.leader.node().state());
+    found.forEach(
+        (id, revision) ->
+            of(id).stream()
+                .filter(appended -> appended.last().revision.equals(revision))
+                .forEach(appended -> appended.inheritedBy().add(begun)));
     if (oracle.hasDuplicateEpochs()) {
       return;
     }
     long sinceEpoch = begun.partialBatchesBelowEpoch();
-    Map<String, Revision> found = receipts(begun.leader.node().state());
     for (List<Appended> all : byId.values()) {
       for (Appended appended : all) {
         ClientWrite last = appended.last();

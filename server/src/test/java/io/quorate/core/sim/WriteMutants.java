@@ -169,11 +169,11 @@ final class WriteMutants {
                 + "followers.ackMaskOf(original.version()), request);",
             "      return false;"),
         Mutant.of(
-            "a retry of a confirmed write waits for failed followers",
+            "a retry presumes the quorum of an inherited write",
             Invariant.IDEMPOTENCY,
             "DuplicateRequests.java",
-            "&& followers.missedQuorum(original)",
-            ""),
+            "return !marks.hasReached(",
+            "return marks.isEmpty() && !marks.hasReached("),
         Mutant.of(
             "a retry completes before its write is confirmed",
             Invariant.CONFIRMED_IS_HELD,

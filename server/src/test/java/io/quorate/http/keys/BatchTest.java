@@ -207,7 +207,8 @@ final class BatchTest {
   @Test
   void conditionsInHeaderFieldsAreRefused() {
     assertRefused(
-        wire.callWithBody("POST", BATCH, TWO, "If-Match: *"), "If-Match: this condition is not supported");
+        wire.callWithBody("POST", BATCH, TWO, "If-Match: *"),
+        "If-Match: this condition is not supported");
   }
 
   @ParameterizedTest

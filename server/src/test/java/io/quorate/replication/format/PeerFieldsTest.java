@@ -1,6 +1,7 @@
 package io.quorate.replication.format;
 
 import static io.quorate.core.message.LeaderHealth.UNREPORTED;
+import static io.quorate.core.message.QuorumMarks.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,9 +9,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.QuorumPolicy;
+import io.quorate.core.data.Revision;
 import io.quorate.core.message.LeaderHealth;
+import io.quorate.core.message.QuorumMarks;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class PeerFieldsTest {
 
   private static final PeerFields EMPTY =
-      new PeerFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, null, null, null, UNREPORTED);
+      new PeerFields(0, null, LeaderInfo.UNKNOWN_INDEX, false, null, null, null, UNREPORTED, NONE);
 
   private static final JointConfig CONFIG = new JointConfig(9, -1, Long.MIN_VALUE, 63, 0);
 
@@ -38,13 +42,14 @@ final class PeerFieldsTest {
   void fieldsAreReadAsTheyWereWritten() {
     for (PeerFields fields :
         List.of(
-            new PeerFields(1_800_000_000_000L, true, 0, false, null, null, null, UNREPORTED),
-            new PeerFields(-1, false, 63, true, null, null, null, UNREPORTED),
-            new PeerFields(7, null, LeaderInfo.UNKNOWN_INDEX, false, null, null, null, UNREPORTED),
+            new PeerFields(1_800_000_000_000L, true, 0, false, null, null, null, UNREPORTED, NONE),
+            new PeerFields(-1, false, 63, true, null, null, null, UNREPORTED, NONE),
             new PeerFields(
-                0, null, LeaderInfo.UNKNOWN_INDEX, false, CONFIG, null, null, UNREPORTED),
+                7, null, LeaderInfo.UNKNOWN_INDEX, false, null, null, null, UNREPORTED, NONE),
             new PeerFields(
-                0, null, LeaderInfo.UNKNOWN_INDEX, false, null, MEMBERS, null, UNREPORTED),
+                0, null, LeaderInfo.UNKNOWN_INDEX, false, CONFIG, null, null, UNREPORTED, NONE),
+            new PeerFields(
+                0, null, LeaderInfo.UNKNOWN_INDEX, false, null, MEMBERS, null, UNREPORTED, NONE),
             new PeerFields(
                 0,
                 null,
@@ -53,8 +58,9 @@ final class PeerFieldsTest {
                 null,
                 MEMBERS.seenBy("http://c"),
                 null,
-                UNREPORTED),
-            new PeerFields(7, true, 2, true, CONFIG, MEMBERS, null, UNREPORTED),
+                UNREPORTED,
+                NONE),
+            new PeerFields(7, true, 2, true, CONFIG, MEMBERS, null, UNREPORTED, NONE),
             EMPTY)) {
       assertThat(PeerFields.read(written(fields, 7), 7)).isEqualTo(fields);
     }
@@ -65,11 +71,11 @@ final class PeerFieldsTest {
     QuorumPolicy policy = new QuorumPolicy(7, 3, 63, QuorumPolicy.Mode.LOWERED, true);
     for (LeaderHealth health :
         List.of(new LeaderHealth(500, true, false), new LeaderHealth(0, false, true))) {
-      PeerFields fields = new PeerFields(1, true, 0, false, CONFIG, null, policy, health);
+      PeerFields fields = new PeerFields(1, true, 0, false, CONFIG, null, policy, health, NONE);
 
       assertThat(PeerFields.read(written(fields, 9), 9)).isEqualTo(fields);
       assertThat(PeerFields.read(written(fields, 8), 8))
-          .isEqualTo(new PeerFields(1, true, 0, false, CONFIG, null, null, health));
+          .isEqualTo(new PeerFields(1, true, 0, false, CONFIG, null, null, health, NONE));
     }
   }
 
@@ -80,17 +86,18 @@ final class PeerFieldsTest {
 
   @Test
   void earlierFormatHasNoFields() {
-    ByteBuf out = written(new PeerFields(1, true, 0, false, CONFIG, MEMBERS, null, UNREPORTED), 6);
+    ByteBuf out =
+        written(new PeerFields(1, true, 0, false, CONFIG, MEMBERS, null, UNREPORTED, NONE), 6);
     assertThat(out.isReadable()).isFalse();
     assertThat(PeerFields.read(out, 6)).isEqualTo(EMPTY);
   }
 
   @Test
   void fieldsOfALaterReleaseAreSkipped() {
-    ByteBuf out = written(new PeerFields(1, true, 0, false, null, null, null, UNREPORTED), 7);
+    ByteBuf out = written(new PeerFields(1, true, 0, false, null, null, null, UNREPORTED, NONE), 7);
     Fields.write(out, 99, value -> value.writeLong(1));
     assertThat(PeerFields.read(out, 7))
-        .isEqualTo(new PeerFields(1, true, 0, false, null, null, null, UNREPORTED));
+        .isEqualTo(new PeerFields(1, true, 0, false, null, null, null, UNREPORTED, NONE));
   }
 
   @Test
@@ -110,9 +117,9 @@ final class PeerFieldsTest {
     for (PeerFields fields :
         List.of(
             new PeerFields(
-                0, null, LeaderInfo.UNKNOWN_INDEX, false, CONFIG, null, null, UNREPORTED),
+                0, null, LeaderInfo.UNKNOWN_INDEX, false, CONFIG, null, null, UNREPORTED, NONE),
             new PeerFields(
-                0, null, LeaderInfo.UNKNOWN_INDEX, false, null, MEMBERS, null, UNREPORTED))) {
+                0, null, LeaderInfo.UNKNOWN_INDEX, false, null, MEMBERS, null, UNREPORTED, NONE))) {
       ByteBuf field = written(fields, 8);
       int tag = field.readUnsignedByte();
       ByteBuf complete = field.readSlice(field.readUnsignedShort());
@@ -135,7 +142,16 @@ final class PeerFieldsTest {
   @CsvSource({"2, -1", "-2, -1", "-1, 2", "-1, -128"})
   void nodeOutsideTheMembersIsRefused(int learner, int replaced) {
     Membership wrong = MEMBERS.with(new JointConfig(7, 0b11, 0b11, learner, replaced));
-    ByteBuf out = written(new PeerFields(0, null, 0, false, null, wrong, null, UNREPORTED), 8);
+    ByteBuf out =
+        written(new PeerFields(0, null, 0, false, null, wrong, null, UNREPORTED, NONE), 8);
     assertThatThrownBy(() -> PeerFields.read(out, 8)).isInstanceOf(CorruptedFrameException.class);
+  }
+
+  @Test
+  void quorumMarksNeedNoNewFormat() {
+    var marks =
+        new QuorumMarks(new Leadership(3, 9), List.of(new Revision(3, 8), new Revision(1, 2)));
+    PeerFields fields = new PeerFields(1, true, 0, false, null, null, null, UNREPORTED, marks);
+    assertThat(PeerFields.read(written(fields, 7), 7)).isEqualTo(fields);
   }
 }
