@@ -27,6 +27,19 @@ public final class Key implements Comparable<Key> {
     return bytes;
   }
 
+  /**
+   * Whether no client can name this key, because it begins with 0xfe or 0xff, which UTF-8 lacks. A
+   * delete of such a key replicates the receipt of a request that changed nothing. Listings and
+   * watches omit it.
+   */
+  public boolean isInternal() {
+    return bytes.length > 0 && isInternal(bytes[0]);
+  }
+
+  static boolean isInternal(byte first) {
+    return Byte.toUnsignedInt(first) >= 0xfe;
+  }
+
   public boolean startsWith(Key prefix) {
     int length = prefix.bytes.length;
     return bytes.length >= length && Arrays.equals(bytes, 0, length, prefix.bytes, 0, length);

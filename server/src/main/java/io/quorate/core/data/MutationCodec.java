@@ -96,9 +96,9 @@ public final class MutationCodec {
     return new Key(key);
   }
 
-  /** Whether the key of the mutation at this index begins with these bytes. */
+  /** Whether the key of the mutation at this index begins with these bytes, and is not internal. */
   public static boolean keyStartsWith(ByteBuffer in, int at, byte[] prefix) {
-    if (keyLength(in, at) < prefix.length) {
+    if (keyLength(in, at) < prefix.length || Key.isInternal(in.get(at + HEADER_BYTES))) {
       return false;
     }
     for (int i = 0; i < prefix.length; i++) {

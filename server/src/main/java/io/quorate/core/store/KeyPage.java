@@ -171,7 +171,7 @@ public record KeyPage(List<Item> items, @Nullable Key next, Revision revision) {
 
     @Override
     public boolean test(Key key) {
-      if (!beginsWithPrefix(key.bytes())) {
+      if (!beginsWithPrefix(key.bytes()) || key.isInternal()) {
         return false;
       }
       if (items.size() == limit || scanned == MAX_SCANNED) {

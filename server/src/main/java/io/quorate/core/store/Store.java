@@ -225,6 +225,9 @@ public final class Store {
   }
 
   private long sizeBytes(Key key, int valueBytes, boolean expires) {
+    if (key.isInternal()) {
+      return 0; // a full store must accept a delete by prefix that finds nothing
+    }
     return ENTRY_OVERHEAD_BYTES
         + key.bytes().length
         + regions.footprint(valueBytes)

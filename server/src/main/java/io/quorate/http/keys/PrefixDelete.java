@@ -22,11 +22,27 @@ import io.quorate.http.text.Parameters.Consistency;
 import io.quorate.http.text.ValidationErrors;
 import io.quorate.replication.api.LeaderReplica;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** DELETE by prefix on the leader: deletes one page of a confirmed listing in one batch. */
+/**
+ * DELETE by prefix on the leader: deletes one page of a confirmed listing in one batch.
+ *
+ * <p>With an idempotency key, an empty page needs a receipt too, or a retry would delete keys that
+ * were created since. The request then deletes an {@link Key#isInternal internal key}, which nodes
+ * of every release replicate, and which records the result:
+ *
+ * <pre>
+ *  0xfe                            the page was the last one
+ *  0xff | next, without the prefix
+ * </pre>
+ */
 public final class PrefixDelete implements Action {
+  private static final byte LAST_PAGE = (byte) 0xfe;
+  private static final byte HAS_NEXT = (byte) 0xff;
+
   private final LeaderReplica leader;
   private final HttpCounts counts;
   private final int maxBatchBytes;
@@ -74,30 +90,55 @@ public final class PrefixDelete implements Action {
   }
 
   private void delete(Exchange exchange, KeyListRequest read, WriteOptions options, KeyPage page) {
-    List<Change> changes =
-        page.items().stream().map(item -> new Change(item.key(), null, Condition.NONE, 0)).toList();
+
     var idempotency =
         IdempotencyKey.withDigest(options.idempotencyKey(), read.prefix(), read.after());
-    if (changes.isEmpty() && idempotency == null) {
-      exchange.respond(nothingDeleted(page.next()));
+    if (page.items().isEmpty() && idempotency == null) {
+      exchange.respond(Response.json(nothingDeleted(page.next())));
       return;
     }
+    List<Key> keys =
+        page.items().isEmpty()
+            ? List.of(encodeEmptyPage(read.prefix(), page.next()))
+            : page.items().stream().map(KeyPage.Item::key).toList();
+    List<Change> changes =
+        keys.stream().map(key -> new Change(key, null, Condition.NONE, 0)).toList();
     long now = exchange.startNanos(System.nanoTime());
-    Responder responder = new Responder(exchange, options, page, now);
-    // Without keys, this request only looks for an earlier one with its idempotency key.
-    int quorum = changes.isEmpty() ? WriteOptions.IMPOSSIBLE : options.required();
+    Responder responder = new Responder(exchange, options, read.prefix(), page, now);
+
     leader.write(
         new WriteRequest(
             changes,
             idempotency,
-            quorum,
+            options.required(),
             options.skipsLog(),
             now + options.timeoutNanos(),
             responder));
   }
 
-  private static Response nothingDeleted(@Nullable Key next) {
-    return Response.json(JsonText.object(json -> writeProgress(json, 0, next)));
+  private static Key encodeEmptyPage(Key prefix, @Nullable Key next) {
+    if (next == null) {
+      return new Key(new byte[] {LAST_PAGE});
+    }
+    byte[] bytes = Arrays.copyOfRange(next.bytes(), prefix.bytes().length - 1, next.bytes().length);
+    bytes[0] = HAS_NEXT;
+    return new Key(bytes);
+  }
+
+  private static @Nullable Key decodeNext(Key prefix, Key emptyPage) {
+    byte[] bytes = emptyPage.bytes();
+    int rest = bytes.length - 1;
+    return bytes[0] == LAST_PAGE
+        ? null
+        : new Key(
+            ByteBuffer.allocate(prefix.bytes().length + rest)
+                .put(prefix.bytes())
+                .put(bytes, 1, rest)
+                .array());
+  }
+
+  private static byte[] nothingDeleted(@Nullable Key next) {
+    return JsonText.object(json -> writeProgress(json, 0, next));
   }
 
   private static void writeProgress(JsonGenerator json, int deleted, @Nullable Key next)
@@ -108,18 +149,16 @@ public final class PrefixDelete implements Action {
 
   /** Responds for the deleted page, or for the page that an earlier copy of the request deleted. */
   private final class Responder implements Waiter, WriteResponder.ResponseFormat {
-    private final Exchange exchange;
+    private final Key prefix;
     private final int keys;
     private final @Nullable Key next;
     private final WriteResponder responder;
-    private final boolean findsNothing;
     private boolean replayed;
 
-    Responder(Exchange exchange, WriteOptions options, KeyPage page, long startNanos) {
-      this.exchange = exchange;
+    Responder(Exchange exchange, WriteOptions options, Key prefix, KeyPage page, long startNanos) {
+      this.prefix = prefix;
       this.keys = page.items().size();
       this.next = page.next();
-      this.findsNothing = page.items().isEmpty() && options.badQuorum() == null;
       this.responder =
           new WriteResponder(exchange, options.responses(this), counts, startNanos, redispatch);
     }
@@ -137,11 +176,7 @@ public final class PrefixDelete implements Action {
 
     @Override
     public void refused(Refusal refusal) {
-      if (findsNothing && refusal.kind() == Refusal.Kind.IMPOSSIBLE_QUORUM) {
-        exchange.respond(nothingDeleted(next));
-      } else {
-        responder.refused(refusal);
-      }
+      responder.refused(refusal);
     }
 
     @Override
@@ -151,6 +186,9 @@ public final class PrefixDelete implements Action {
 
     @Override
     public byte[] confirmed(Write write) {
+      if (write.last().key().isInternal()) {
+        return nothingDeleted(decodeNext(prefix, write.last().key()));
+      }
       Receipt receipt = write.last().attributes().receipt();
       return JsonText.object(
           json -> {

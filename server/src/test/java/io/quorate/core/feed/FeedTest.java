@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.core.Writes;
 import io.quorate.core.data.Key;
+import io.quorate.core.data.Mutation;
 import io.quorate.core.data.Revision;
 import io.quorate.core.state.History;
 import io.quorate.core.store.Store;
@@ -161,5 +162,13 @@ final class FeedTest {
     }
     assertThat(feed.reachesBackTo(last)).isTrue();
     assertThat(feed.headroomBytes(last)).isBetween(4_000L, 5_000L);
+  }
+
+  @Test
+  void feedHidesInternalKeys() {
+    history.append(new Mutation(new Key(new byte[] {(byte) 0xfe}), null, 1, ++appended), 1);
+    append("a");
+    feed.publish(2);
+    assertThat(revisions(feed.next(Revision.NONE, ALL, 1000))).containsExactly(revision(2));
   }
 }

@@ -2,6 +2,7 @@ package io.quorate.http.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.state.TestLimits;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -32,8 +33,6 @@ final class PrefixDeleteTest {
         .startsWith("{\"deleted\":2,\"next\":null,\"epoch\":1,\"version\":6,");
     assertThat(wire.call("GET", "/v1/kv").text()).contains("\"a\"", "\"b\"").doesNotContain("a/");
     assertThat(delete("prefix=a/").text()).isEqualTo("{\"deleted\":0,\"next\":null}");
-    assertThat(delete("prefix=a/", "Idempotency-Key: new").text())
-        .isEqualTo("{\"deleted\":0,\"next\":null}");
     assertThat(leader.lastVersion()).isEqualTo(6);
   }
 
@@ -55,6 +54,42 @@ final class PrefixDeleteTest {
         .isEqualTo("true");
     assertThat(wire.call("GET", "/v1/kv/a/1").status()).isEqualTo(200);
     delete("prefix=a", "Idempotency-Key: once").assertNotApplied(422);
+  }
+
+  @Test
+  void retryOfADeleteThatFoundNothingDeletesNothingNew() {
+    String first = delete("prefix=a/", "Idempotency-Key: once").text();
+    put("a/1");
+    ReceivedResponse retry = delete("prefix=a/", "Idempotency-Key: once");
+    assertThat(retry.text()).isEqualTo(first).isEqualTo("{\"deleted\":0,\"next\":null}");
+    assertThat(retry.header("Idempotency-Replayed")).isEqualTo("true");
+    assertThat(wire.call("GET", "/v1/kv?limit=1").text()).contains("\"a/1\"", "\"next\":null");
+    delete("prefix=b", "Idempotency-Key: once").assertNotApplied(422);
+  }
+
+  @Test
+  void retryOfAnEmptyPageContinuesAtTheSameKey() {
+    IntStream.rangeClosed(1000, 5000).forEach(number -> wire.call("DELETE", "/v1/kv/k/" + number));
+    String first = delete("prefix=k/", "Idempotency-Key: once").text();
+    put("k/0");
+    assertThat(delete("prefix=k/", "Idempotency-Key: once").text())
+        .isEqualTo(first)
+        .isEqualTo("{\"deleted\":0,\"next\":\"k/4999\"}");
+  }
+
+  @Test
+  void fullStoreAcceptsADeleteThatFindsNothing() {
+    Wire full = new Wire(new TestLeader(1, new TestLimits().storeBytes(1).make()));
+    assertThat(full.call("DELETE", "/v1/kv?prefix=a", "Idempotency-Key: once").status())
+        .isEqualTo(200);
+  }
+
+  @Test
+  void retryOfADeleteOfAnAbsentKeyDeletesNothingNew() {
+    wire.call("DELETE", "/v1/kv/a", "Idempotency-Key: once");
+    put("a");
+    assertThat(wire.call("DELETE", "/v1/kv/a", "Idempotency-Key: once").status()).isEqualTo(200);
+    assertThat(wire.call("GET", "/v1/kv/a").status()).isEqualTo(200);
   }
 
   @Test
