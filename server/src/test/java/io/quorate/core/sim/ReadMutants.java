@@ -26,8 +26,9 @@ final class ReadMutants {
             "a reader gets a lease from a heartbeat that was sent before a suspension",
             Invariant.LEASE,
             "Replicator.java",
-            "follower.heartbeatOffsetMillis));",
-            "followers.wallOffsetMillis()));"),
+            "follower.heartbeatInFlight = false;",
+            "follower.heartbeatInFlight = false;"
+                + " follower.heartbeatOffsetMillis = followers.wallOffsetMillis();"),
         Mutant.of(
             "a condition, unlike a reader, needs no lease to fail",
             Invariant.CONDITIONS,
