@@ -18,7 +18,6 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.quorate.access.Credentials;
-import io.quorate.core.Cores;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.state.AvailabilitySettings;
@@ -169,7 +168,7 @@ final class LoopbackNode {
                 0,
                 AvailabilitySettings.FIXED,
                 LIMITS,
-                Cores.WALL,
+                nowNanos -> System.currentTimeMillis(),
                 random::nextLong),
             Credentials.UNSECURED,
             Failover.configured(false),
