@@ -2,10 +2,8 @@ package io.quorate.core.store;
 
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Mutation;
+import java.lang.invoke.VarHandle;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Predicate;
 
 /**
@@ -18,19 +16,23 @@ final class ChangedKeys {
   static final int CAPACITY = 4_096;
 
   /** Change number n is at n modulo {@link #CAPACITY}. */
-  private final AtomicReferenceArray<Key> ring = new AtomicReferenceArray<>(CAPACITY);
+  private final Key[] ring = new Key[CAPACITY];
 
-  private final AtomicLong recorded = new AtomicLong();
-  private final AtomicInteger readers = new AtomicInteger();
+  /** Written by the owner, after the ring. */
+  private volatile long recorded;
+
+  /** Written under this object's lock, which the owner does not take to record. */
+  private volatile int readers;
 
   /** Invariant: while this is false, at most one key has changed and is not recorded yet. */
   private volatile boolean inBatch;
 
   void record(Key key) {
-    if (readers.get() > 0) {
-      long number = recorded.get();
-      ring.setRelease((int) (number % CAPACITY), key);
-      recorded.setRelease(number + 1);
+    if (readers > 0) {
+      long number = recorded;
+      VarHandle.storeStoreFence();
+      ring[(int) (number % CAPACITY)] = key;
+      recorded = number + 1;
     }
   }
 
@@ -40,7 +42,7 @@ final class ChangedKeys {
   }
 
   void endBatch(List<Mutation> batch) {
-    for (int i = 0; i < batch.size() && readers.get() > 0; i++) {
+    for (int i = 0; i < batch.size() && readers > 0; i++) {
       record(batch.get(i).key());
     }
     inBatch = false;
@@ -48,8 +50,12 @@ final class ChangedKeys {
 
   /** Follows the changes from now on. Any thread may call this method. */
   Cursor open() {
-    readers.incrementAndGet();
-    return new Cursor(recorded.get());
+    addReaders(1);
+    return new Cursor(recorded);
+  }
+
+  private synchronized void addReaders(int count) {
+    readers += count;
   }
 
   /** One reader's position. */
@@ -70,16 +76,17 @@ final class ChangedKeys {
      */
     boolean catchUp(Predicate<Key> reread) {
       boolean consistent = !inBatch;
-      long end = Math.min(recorded.get(), start + CAPACITY);
+      long end = Math.min(recorded, start + CAPACITY);
       for (; next < end; next++) {
-        consistent &= !reread.test(ring.get((int) (next % CAPACITY)));
+        consistent &= !reread.test(ring[(int) (next % CAPACITY)]);
       }
-      return consistent && recorded.get() - start < CAPACITY;
+      VarHandle.acquireFence();
+      return consistent && recorded - start < CAPACITY;
     }
 
     @Override
     public void close() {
-      readers.decrementAndGet();
+      addReaders(-1);
     }
   }
 }

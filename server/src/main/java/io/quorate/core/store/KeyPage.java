@@ -73,7 +73,6 @@ public record KeyPage(List<Item> items, @Nullable Key next, Revision revision) {
         if (changes.catchUp(reader::reread)) {
           return reader.page();
         }
-        Thread.onSpinWait();
       }
     }
     return null;
