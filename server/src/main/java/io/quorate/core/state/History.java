@@ -43,6 +43,9 @@ public final class History {
   /** Some writes through this version were missed, so the history begins there or later. */
   private long gapThrough;
 
+  /** The epoch of the latest {@link #advance}. No write after the applied version is older. */
+  private long enteredEpoch;
+
   /** How often the history was restarted. */
   private long restarts;
 
@@ -152,8 +155,13 @@ public final class History {
       append(dropAhead(), 0);
     }
     skip(epoch, through);
-    if (epoch > newest().epoch()) {
-      spans.add(new Span(epoch, through));
+    enteredEpoch = epoch;
+    beginEnteredEpoch(through);
+  }
+
+  private void beginEnteredEpoch(long base) {
+    if (enteredEpoch > newest().epoch()) {
+      spans.add(new Span(enteredEpoch, base));
     }
   }
 
@@ -169,11 +177,13 @@ public final class History {
   void truncateAfter(long version) {
     if (version < backlog.first() - 1) {
       restart(revisionAt(version).epoch(), version);
+      beginEnteredEpoch(version);
     } else if (version < backlog.last()) {
       backlog.truncateAfter(version);
       while (spans.size() > 1 && newest().base() >= version) {
         spans.remove(spans.size() - 1);
       }
+      beginEnteredEpoch(version);
     }
   }
 

@@ -135,6 +135,18 @@ final class HistoryTest {
   }
 
   @Test
+  void gapAfterAnAbandonedSnapshotBelongsToTheEnteredEpoch() {
+    history.advance(1, 4);
+    history.advance(2, 4);
+    history.append(put(2, 5), 0);
+    history.truncateAfter(4);
+    history.markGap(68);
+    history.advance(2, 68);
+    assertThat(history.beginning()).isEqualTo(new Revision(2, 68));
+    assertThat(history.reachesBackTo(new Revision(1, 70))).isFalse();
+  }
+
+  @Test
   void longGapOfMissingVersionsUsesNoMemory() {
     history.advance(1, 0);
     applied(1, 1, 1);
