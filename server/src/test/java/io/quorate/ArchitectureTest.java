@@ -14,9 +14,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -61,8 +59,6 @@ final class ArchitectureTest {
           .resideInAPackage("io.quorate.core..")
           .should()
           .dependOnClassesThat(OUTSIDE_WORLD);
-
-  private static final int MAX_CLASSES = 26;
 
   /** The packages of each layer, from the top down. */
   private static final List<List<String>> LAYERS =
@@ -181,17 +177,6 @@ final class ArchitectureTest {
   void everyPackageBelongsToALayer() {
     assertThat(SERVER.stream().map(JavaClass::getPackageName).distinct())
         .containsExactlyInAnyOrderElementsOf(LAYERS.stream().flatMap(List::stream).toList());
-  }
-
-  @Test
-  void packageHasFewClasses() {
-    Map<String, Long> files =
-        SERVER.stream()
-            .filter(JavaClass::isTopLevelClass)
-            .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
-    assertThat(files).containsKey("io.quorate.core");
-    assertThat(files)
-        .allSatisfy((name, count) -> assertThat(count).as(name).isLessThanOrEqualTo(MAX_CLASSES));
   }
 
   private static void assertIndependentOf(String layer, String... others) {

@@ -1,7 +1,5 @@
 package io.quorate.it.failover;
 
-import java.util.Map;
-import io.quorate.it.support.process.ProcessNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,7 +12,9 @@ import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.process.FakeWallClock;
+import io.quorate.it.support.process.ProcessNode;
 import io.quorate.it.support.util.Eventually;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
@@ -64,12 +64,14 @@ final class FailoverIT {
     assertThat(next.client().patchConfig("{\"write_quorum\":3,\"max_delay_ms\":7}").status())
         .isEqualTo(200);
 
-((ProcessNode) first).setVariables(Map.of("MAX_DELAY_MS", "4"));
-first.start();
+    ((ProcessNode) first).setVariables(Map.of("MAX_DELAY_MS", "4"));
+    first.start();
 
-Eventually.asserted( () -> { JsonNode status = Leadership.status(next);
-assertThat(status.path("write_quorum").asInt()).isEqualTo(3);
-assertThat(status.path("max_delay_ms").asDouble()).isEqualTo(4);
+    Eventually.asserted(
+        () -> {
+          JsonNode status = Leadership.status(next);
+          assertThat(status.path("write_quorum").asInt()).isEqualTo(3);
+          assertThat(status.path("max_delay_ms").asDouble()).isEqualTo(4);
         });
   }
 

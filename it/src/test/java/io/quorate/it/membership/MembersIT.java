@@ -1,7 +1,5 @@
 package io.quorate.it.membership;
 
-import java.util.Map;
-import io.quorate.it.support.process.ProcessNode;
 import static io.quorate.it.membership.Members.assertFollowers;
 import static io.quorate.it.membership.Members.change;
 import static io.quorate.it.membership.Members.planWithLongTimeouts;
@@ -17,6 +15,7 @@ import io.quorate.it.support.cluster.ClusterView;
 import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.cluster.Replicas;
+import io.quorate.it.support.process.ProcessNode;
 import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.workload.ClusterClient;
 import io.quorate.it.support.workload.HistoryAssertions;
@@ -25,6 +24,7 @@ import io.quorate.it.support.workload.RecordingWriter;
 import io.quorate.it.support.workload.WriteLoad;
 import io.quorate.loadgen.history.History;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -134,7 +134,8 @@ final class MembersIT {
 
   @Test
   void defaultQuorumStaysAMajorityWhenTheFirstNodeRestarts() {
-    ClusterPlan plan = planWithLongTimeouts(3).with("WRITE_QUORUM", "1"); Cluster first = nodes.processes(plan);
+    ClusterPlan plan = planWithLongTimeouts(3).with("WRITE_QUORUM", "1");
+    Cluster first = nodes.processes(plan);
     NodeHandle added = nodes.joiningNode(plan);
     change(first.leader(), "add=" + added.url());
     Cluster grown =
@@ -147,7 +148,7 @@ final class MembersIT {
 
     first.leader().kill();
     ((ProcessNode) first.leader()).setVariables(Map.of("WRITE_QUORUM", "majority"));
-first.leader().start();
+    first.leader().start();
 
     Eventually.asserted(() -> assertThat(first.leader().printed()).contains("adopted this node"));
     assertThat(Leadership.status(added).path("write_quorum").asInt()).isEqualTo(3);

@@ -1,10 +1,9 @@
 package io.quorate.loadgen.sweep;
 
-import java.util.concurrent.locks.LockSupport;
-import io.quorate.loadgen.load.PassRecording;
 import io.quorate.charts.Sweep;
 import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.load.Pass;
+import io.quorate.loadgen.load.PassRecording;
 import io.quorate.loadgen.load.Quota;
 import io.quorate.loadgen.load.RunResult;
 import io.quorate.loadgen.load.Traffic;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,10 +27,12 @@ final class InterleavedLoad {
   /** How often the results so far are saved. Saving disturbs the next block. */
   private static final Duration SAVE_INTERVAL = Duration.ofSeconds(30);
 
-  /** How long the heartbeats that commit a lower minimum may lag behind the write that lowered it. */
-private static final Duration COMMIT_PAUSE = Duration.ofMillis(50);
+  /**
+   * How long the heartbeats that commit a lower minimum may lag behind the write that lowered it.
+   */
+  private static final Duration COMMIT_PAUSE = Duration.ofMillis(50);
 
-private final SweepSettings settings;
+  private final SweepSettings settings;
   private final LoadRunner runner;
   private final LeaderObserver observer;
   private final SweepReport report;
@@ -94,10 +96,14 @@ private final SweepSettings settings;
   private @Nullable String block(Traffic traffic, PassBlocks blocks, Quota quota) {
     Pass pass = blocks.pass();
     String failure = runner.setDelay(pass.delay());
-if (failure == null && observer.isBelowMinimum(pass.quorum())) { failure = lowerMinimum(traffic, pass);
-if (failure == null && observer.isBelowMinimum(pass.quorum())) {
-blocks.cancel("not measured, because the leader keeps a higher minimum write quorum while nodes are missing");
-return null; } }
+    if (failure == null && observer.isBelowMinimum(pass.quorum())) {
+      failure = lowerMinimum(traffic, pass);
+      if (failure == null && observer.isBelowMinimum(pass.quorum())) {
+        blocks.cancel(
+            "not measured, because the leader keeps a higher minimum write quorum while nodes are missing");
+        return null;
+      }
+    }
     if (failure != null) {
       return failure;
     }
@@ -122,20 +128,25 @@ return null; } }
   }
 
   /**
- * Has the leader lower its minimum write quorum with a write that is not measured.
- *
- * @return why the sweep cannot continue, or null
- */
-private @Nullable String lowerMinimum(Traffic traffic, Pass pass) {
-PassRecording unmeasured = new PassRecording();
-String cutShort = runner.await(runner.start(traffic, pass, null, Quota.ofWrites(1), unmeasured), unmeasured, pass.label(), seconds -> progress());
-runner.recordFailures(pass.label(), unmeasured);
-LockSupport.parkNanos(COMMIT_PAUSE.toNanos());
-observer.begin(load);
-return cutShort;
-}
+   * Has the leader lower its minimum write quorum with a write that is not measured.
+   *
+   * @return why the sweep cannot continue, or null
+   */
+  private @Nullable String lowerMinimum(Traffic traffic, Pass pass) {
+    PassRecording unmeasured = new PassRecording();
+    String cutShort =
+        runner.await(
+            runner.start(traffic, pass, null, Quota.ofWrites(1), unmeasured),
+            unmeasured,
+            pass.label(),
+            seconds -> progress());
+    runner.recordFailures(pass.label(), unmeasured);
+    LockSupport.parkNanos(COMMIT_PAUSE.toNanos());
+    observer.begin(load);
+    return cutShort;
+  }
 
-private String progress() {
+  private String progress() {
     int all = cycles * passes.size();
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     return String.format(

@@ -51,15 +51,20 @@ final class LeaderObserver {
     observe(load);
   }
 
-  /** Whether writes with this quorum would wait for more followers, because the minimum write quorum is higher. */
-boolean isBelowMinimum(int quorum) {
-NodeStatus before = status;
-if (quorum == 0 || before == null || quorum >= before.followers().size() / 2) { return false; }
-NodeStatus now = new StatusReader(client).status(leader);
-return now != null && now.minWriteQuorum() > quorum;
-}
+  /**
+   * Whether writes with this quorum would wait for more followers, because the minimum write quorum
+   * is higher.
+   */
+  boolean isBelowMinimum(int quorum) {
+    NodeStatus before = status;
+    if (quorum == 0 || before == null || quorum >= before.followers().size() / 2) {
+      return false;
+    }
+    NodeStatus now = new StatusReader(client).status(leader);
+    return now != null && now.minWriteQuorum() > quorum;
+  }
 
-/** Call this after each block. */
+  /** Call this after each block. */
   void endBlock(Pass pass) {
     NodeStatus statusBefore = status;
     ArrivalTracker.Report reportBefore = report;

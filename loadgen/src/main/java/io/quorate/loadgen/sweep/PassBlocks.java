@@ -78,8 +78,10 @@ final class PassBlocks {
     return recording.count() + recording.failed() == 0;
   }
 
-/** Ends the pass without a further block. */
-void cancel(String reason) { cutShort = reason; }
+  /** Ends the pass without a further block. */
+  void cancel(String reason) {
+    cutShort = reason;
+  }
 
   /**
    * An overload shows in every block, a stall of the machine in one. So most blocks must have kept

@@ -126,11 +126,12 @@ final class SimLink {
         request,
         (node, respond) -> {
           if (node.guard().checkMembership(sender, sentMembers, target.nowNanos()) != null) {
-if (node.state().isUninitialised() && world.plan.spares() > 0) {
-// An empty node refuses to found a cluster without the members that were added later.
-world.network.send(target.index, owner.index, () -> fail(request));
-return; }
-throw new InvariantViolation(
+            if (node.state().isUninitialised() && world.plan.spares() > 0) {
+              // An empty node refuses to found a cluster without the members that were added later.
+              world.network.send(target.index, owner.index, () -> fail(request));
+              return;
+            }
+            throw new InvariantViolation(
                 Invariant.CONVERGENCE, target + " refuses the list " + sentMembers);
           }
           long now = target.nowNanos();

@@ -1,6 +1,5 @@
 package io.quorate.it.support.container;
 
-import io.quorate.it.support.cluster.ClusterPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
@@ -8,6 +7,7 @@ import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState
 import com.github.dockerjava.api.command.WaitContainerResultCallback;
 import io.quorate.it.support.client.Access;
 import io.quorate.it.support.client.NodeClient;
+import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.util.Eventually;
 import java.io.IOException;
