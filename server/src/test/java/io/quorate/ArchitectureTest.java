@@ -10,11 +10,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethod;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.quorate.core.FailStop;
+import io.quorate.core.Node;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -187,6 +192,27 @@ final class ArchitectureTest {
         .dependOnClassesThat()
         .resideInAnyPackage(others)
         .check(SERVER);
+  }
+
+  @Test
+  void everyStepOfTheCoreStopsTheNodeIfItThrows() {
+    assertThat(SERVER.get(Node.class).getMethods())
+        .filteredOn(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
+        .filteredOn(
+            method ->
+                method.getRawReturnType().isEquivalentTo(void.class)
+                    || method.getRawParameterTypes().stream().anyMatch(named(Consumer.class)))
+        .isNotEmpty()
+        .allMatch(ArchitectureTest::usesFailStop);
+    assertThat(usesFailStop(SERVER.get(Node.class).getMethod("role"))).isFalse();
+  }
+
+  private static boolean usesFailStop(JavaMethod method) {
+    return method.getMethodCallsFromSelf().stream()
+        .anyMatch(
+            call ->
+                call.getTargetOwner().isEquivalentTo(FailStop.class)
+                    || call.getName().equals("step"));
   }
 
   @Test

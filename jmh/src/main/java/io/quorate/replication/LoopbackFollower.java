@@ -1,5 +1,6 @@
 package io.quorate.replication;
 
+import io.quorate.replication.api.Fatal;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.quorate.access.Credentials;
@@ -60,7 +61,7 @@ public final class LoopbackFollower {
             new Settings(0, 0, 0, second),
             1,
             1,
-            published::add)
+            published::add, Fatal::internalError)
         .start();
     channel.runPendingTasks();
     return (FollowerReplica) published.get(0);

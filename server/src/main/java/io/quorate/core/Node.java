@@ -31,6 +31,7 @@ import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
+import io.quorate.core.role.NodeListener;
 import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.role.RoleFactory;
 import io.quorate.core.role.RoleManager;
@@ -57,6 +58,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All times are nanoseconds of the caller's monotonic clock. A reply is sent only once every
  * record that it depends on is persisted.
+ *
+ * <p>Every method that may change the state runs inside {@link FailStop}, which {@code
+ * ArchitectureTest} checks. Callbacks run in the middle of a step, and must not throw.
  */
 public final class Node {
 
@@ -74,18 +78,18 @@ public final class Node {
   private final PeerRequestHandler peerRequests;
   private final CommitNotifier notifier;
   private final ClusterIdGuard guard;
+  private final FailStop failStop;
 
   /**
    * Creates a node that is idle until {@link #start}.
    *
    * @param state the state recovered from disk, or an empty one
-   * @param roleChanged called after each role transition. When a leader steps down, the call comes
-   *     before the store stops serving confirmed values and before any other node can notice
    */
   public Node(
-      NodeSettings settings, NodeState state, Outbox outbox, Runnable roleChanged, long nowNanos) {
+      NodeSettings settings, NodeState state, Outbox outbox, NodeListener listener, long nowNanos) {
     this.settings = settings;
     this.state = state;
+    this.failStop = new FailStop(listener::onFailure);
     this.clock = new ClusterClock(settings.wall(), state.store(), nowNanos);
     this.persistence = new PersistenceWaits(state.disk());
     this.follower =
@@ -99,7 +103,8 @@ public final class Node {
     VersionWaits waits = new VersionWaits(settings.limits().waitingWrites());
     RoleFactory factory =
         new RoleFactory(settings, state, follower, persistence, outbox, clock, waits);
-    this.roles = new RoleManager(settings, state, factory, persistence, outbox, roleChanged);
+    this.roles = new RoleManager(settings, state, factory, persistence, outbox, listener);
+    follower.setVoteListener(roles::reportVote);
     this.notifier = new CommitNotifier(state, follower, roles, waits);
     this.guard = new ClusterIdGuard(settings, state, roles, persistence);
     this.gate = new WriteGate(roles, slot, follower, settings.limits());
@@ -114,8 +119,11 @@ public final class Node {
 
   /** Assumes the initial role. A stored role takes precedence over the configured one. */
   public void start(long nowNanos) {
-    guard.start(nowNanos);
-    roles.start(nowNanos);
+    failStop.run(
+        () -> {
+          guard.start(nowNanos);
+          roles.start(nowNanos);
+        });
   }
 
   /**
@@ -123,8 +131,15 @@ public final class Node {
    * a change of leadership the write is held, and no later write with the same quorum overtakes it.
    */
   public void propose(WriteRequest request, long nowNanos) {
-    gate.propose(request, nowNanos);
-    advance(nowNanos);
+    failStop.enter();
+    try {
+      gate.propose(request, nowNanos);
+      advance(nowNanos);
+      failStop.exit();
+    } catch (Throwable bug) {
+      failStop.fail(bug);
+      throw bug;
+    }
   }
 
   /**
@@ -136,7 +151,17 @@ public final class Node {
    */
   public Runnable awaitVersion(
       Revision revision, long deadlineNanos, Consumer<VersionWaitOutcome> callback, long nowNanos) {
-    return notifier.await(revision, deadlineNanos, callback, nowNanos);
+    Runnable cancel =
+        failStop.call(() -> notifier.await(revision, deadlineNanos, callback, nowNanos));
+    return () -> failStop.run(cancel);
+  }
+
+  private void step(long nowNanos, Runnable action) {
+    failStop.run(
+        () -> {
+          action.run();
+          advance(nowNanos);
+        });
   }
 
   /**
@@ -157,19 +182,22 @@ public final class Node {
 
   /** Runs the timers. Call it every few milliseconds to tens of milliseconds. */
   public void tick(long nowNanos) {
-    if (!roles.isStopped()) {
-      clock.poll(nowNanos);
-      gate.expire(nowNanos);
-      roles.tick(nowNanos);
-      if (!roles.current().isLeader()) {
-        state.collectTombstones();
-      }
-      switchover.tick(nowNanos);
-      change.tick(nowNanos);
-      gate.deleteExpired(nowNanos);
-      advance(nowNanos);
-      notifier.expire(nowNanos);
-    }
+    failStop.run(
+        () -> {
+          if (!roles.isStopped()) {
+            clock.poll(nowNanos);
+            gate.expire(nowNanos);
+            roles.tick(nowNanos);
+            if (!roles.current().isLeader()) {
+              state.collectTombstones();
+            }
+            switchover.tick(nowNanos);
+            change.tick(nowNanos);
+            gate.deleteExpired(nowNanos);
+            advance(nowNanos);
+            notifier.expire(nowNanos);
+          }
+        });
   }
 
   /**
@@ -181,8 +209,7 @@ public final class Node {
    */
   public void promote(
       boolean force, long deadlineNanos, Consumer<PromotionOutcome> callback, long nowNanos) {
-    roles.promote(force, deadlineNanos, callback, nowNanos);
-    advance(nowNanos);
+    step(nowNanos, () -> roles.promote(force, deadlineNanos, callback, nowNanos));
   }
 
   /**
@@ -193,8 +220,7 @@ public final class Node {
    */
   public void switchOver(
       int to, long deadlineNanos, Consumer<TransitionOutcome> callback, long nowNanos) {
-    switchover.begin(to, deadlineNanos, callback, nowNanos);
-    advance(nowNanos);
+    step(nowNanos, () -> switchover.begin(to, deadlineNanos, callback, nowNanos));
   }
 
   /**
@@ -208,13 +234,16 @@ public final class Node {
       long deadlineNanos,
       Consumer<TransitionOutcome> callback,
       long nowNanos) {
-    if (quorums.isInProgress()) {
-      callback.accept(
-          TransitionOutcome.refused("a change of the minimum write quorum is under way"));
-      return;
-    }
-    change.begin(request, deadlineNanos, callback, nowNanos);
-    advance(nowNanos);
+    failStop.run(
+        () -> {
+          if (quorums.isInProgress()) {
+            callback.accept(
+                TransitionOutcome.refused("a change of the minimum write quorum is under way"));
+            return;
+          }
+          change.begin(request, deadlineNanos, callback, nowNanos);
+          advance(nowNanos);
+        });
   }
 
   /**
@@ -227,8 +256,9 @@ public final class Node {
       long deadlineNanos,
       Consumer<TransitionOutcome> callback,
       long nowNanos) {
-    quorums.begin(request, change.isInProgress(), deadlineNanos, callback, nowNanos);
-    advance(nowNanos);
+    step(
+        nowNanos,
+        () -> quorums.begin(request, change.isInProgress(), deadlineNanos, callback, nowNanos));
   }
 
   /**
@@ -245,15 +275,17 @@ public final class Node {
 
   /** On a leader, deletes this key's value ahead of the others if it has expired. */
   public void deleteIfExpired(Key key, long nowNanos) {
-    gate.deleteIfExpired(key, nowNanos);
-    advance(nowNanos);
+    step(nowNanos, () -> gate.deleteIfExpired(key, nowNanos));
   }
 
   /** A connection on which this leadership sent heartbeats has closed. */
   public void onDisconnected(Leadership leadership) {
-    if (follower.follows(leadership)) {
-      roles.onLeaderDisconnected();
-    }
+    failStop.run(
+        () -> {
+          if (follower.follows(leadership)) {
+            roles.onLeaderDisconnected();
+          }
+        });
   }
 
   /** Why this membership change would be refused now; null if it would be accepted. */
@@ -268,11 +300,14 @@ public final class Node {
    */
   public void changeSettings(
       ClusterSettings inherited, long deadlineNanos, Consumer<Boolean> callback, long nowNanos) {
-    if (roles.current() instanceof LeaderRole leading && !roles.isStopped()) {
-      leading.leader().settingsChanges().begin(inherited, deadlineNanos, callback, nowNanos);
-    } else {
-      callback.accept(false);
-    }
+    failStop.run(
+        () -> {
+          if (roles.current() instanceof LeaderRole leading && !roles.isStopped()) {
+            leading.leader().settingsChanges().begin(inherited, deadlineNanos, callback, nowNanos);
+          } else {
+            callback.accept(false);
+          }
+        });
   }
 
   /**
@@ -280,13 +315,12 @@ public final class Node {
    * none.
    */
   public void overrideSettings(@Nullable SettingsOverride override) {
-    roles.overrideSettings(override);
+    failStop.run(() -> roles.overrideSettings(override));
   }
 
   /** Handles the reply of the transfer target to TimeoutNow. */
   public void onTimeoutNowReply(Reply reply, long nowNanos) {
-    switchover.onTimeoutNowReply(reply);
-    advance(nowNanos);
+    step(nowNanos, () -> switchover.onTimeoutNowReply(reply));
   }
 
   /**
@@ -304,7 +338,7 @@ public final class Node {
    */
   public void onClusterTime(Leadership leadership, long clusterMillis, long nowNanos) {
     if (clusterMillis != 0 && !roles.current().isLeader() && follower.follows(leadership)) {
-      clock.syncToLeader(clusterMillis, nowNanos);
+      failStop.run(() -> clock.syncToLeader(clusterMillis, nowNanos));
     }
   }
 
@@ -315,14 +349,13 @@ public final class Node {
    */
   public void onClusterTime(Reply reply, long clusterMillis, long nowNanos) {
     if (clusterMillis != 0 && reply.hasIntactData()) {
-      clock.syncIfUncertain(clusterMillis, nowNanos);
+      failStop.run(() -> clock.syncIfUncertain(clusterMillis, nowNanos));
     }
   }
 
   /** Handles the leader's invitation to take over: the equivalent of Raft's TimeoutNow. */
   public void onTimeoutNow(Leadership from, Consumer<Reply> callback, long nowNanos) {
-    peerRequests.onTimeoutNow(from, callback, nowNanos);
-    advance(nowNanos);
+    step(nowNanos, () -> peerRequests.onTimeoutNow(from, callback, nowNanos));
   }
 
   /**
@@ -337,91 +370,115 @@ public final class Node {
       @Nullable Membership members,
       Consumer<Reply> callback,
       long nowNanos) {
-    peerRequests.onHeartbeat(heartbeat, address, members, callback, nowNanos);
-    advance(nowNanos);
+    step(nowNanos, () -> peerRequests.onHeartbeat(heartbeat, address, members, callback, nowNanos));
   }
 
   /** Applies the leader's mutations, and replies once they, or newer ones, are persisted. */
   public void onAppend(Append append, Consumer<Reply> callback, long nowNanos) {
-    peerRequests.onAppend(append, callback, nowNanos);
-    advance(nowNanos);
+    failStop.enter();
+    try {
+      peerRequests.onAppend(append, callback, nowNanos);
+      advance(nowNanos);
+      failStop.exit();
+    } catch (Throwable bug) {
+      failStop.fail(bug);
+      throw bug;
+    }
   }
 
   /** Receives a chunk of the leader's snapshot, and replies once it is persisted. */
   public void onSnapshot(SnapshotChunk chunk, Consumer<Reply> callback, long nowNanos) {
-    peerRequests.onSnapshot(chunk, callback, nowNanos);
-    advance(nowNanos);
+    step(nowNanos, () -> peerRequests.onSnapshot(chunk, callback, nowNanos));
   }
 
   /** Handles a candidate's vote request. A leader that votes steps down. */
   public void onVoteRequest(VoteRequest request, Consumer<Reply> callback, long nowNanos) {
-    peerRequests.onVoteRequest(request, callback, nowNanos);
-    advance(nowNanos);
+    step(nowNanos, () -> peerRequests.onVoteRequest(request, callback, nowNanos));
   }
 
   /** Sends a chunk of this node's state to the candidate that it voted for; others get null. */
   public void onPull(Pull pull, Consumer<@Nullable SnapshotChunk> callback, long nowNanos) {
-    peerRequests.onPull(pull, callback, nowNanos);
+    failStop.run(() -> peerRequests.onPull(pull, callback, nowNanos));
   }
 
   /** Handles the reply to a heartbeat or a pre-vote request. */
   public void onHeartbeatReply(int peer, long number, Reply reply, long nowNanos) {
-    RoleState role = roles.current();
-    role.onHeartbeatReply(peer, number, reply, nowNanos);
-    if (role.isLeader()) {
-      switchover.onHeartbeatReply(peer, reply);
-    }
-    advance(nowNanos);
+    step(
+        nowNanos,
+        () -> {
+          RoleState role = roles.current();
+          role.onHeartbeatReply(peer, number, reply, nowNanos);
+          if (role.isLeader()) {
+            switchover.onHeartbeatReply(peer, reply);
+          }
+        });
   }
 
   /** Handles the reply to a vote request. */
   public void onVoteReply(int peer, long number, Reply reply, long nowNanos) {
-    roles.current().onVoteReply(peer, number, reply, nowNanos);
-    advance(nowNanos);
+    step(nowNanos, () -> roles.current().onVoteReply(peer, number, reply, nowNanos));
   }
 
   /** Handles the reply to a pull. */
   public void onPullReply(int peer, long number, @Nullable SnapshotChunk chunk, long nowNanos) {
-    roles.current().onPullReply(peer, number, chunk, nowNanos);
-    advance(nowNanos);
+    step(nowNanos, () -> roles.current().onPullReply(peer, number, chunk, nowNanos));
   }
 
   /** Handles the reply to an append. */
   public void onAppendReply(int peer, Reply reply, long nowNanos) {
-    roles.current().onAppendReply(peer, reply, nowNanos);
-    advance(nowNanos);
+    failStop.enter();
+    try {
+      roles.current().onAppendReply(peer, reply, nowNanos);
+      advance(nowNanos);
+      failStop.exit();
+    } catch (Throwable bug) {
+      failStop.fail(bug);
+      throw bug;
+    }
   }
 
   /** Handles the reply to a snapshot chunk. */
   public void onSnapshotReply(int peer, SnapshotChunk chunk, Reply reply, long nowNanos) {
-    roles.current().onSnapshotReply(peer, chunk, reply, nowNanos);
-    advance(nowNanos);
+    step(nowNanos, () -> roles.current().onSnapshotReply(peer, chunk, reply, nowNanos));
   }
 
   /** A request of this session failed or timed out. */
   public void onRequestFailed(int peer, long session, long nowNanos) {
-    guard.onRequestFailed(peer);
-    roles.current().onRequestFailed(peer, session, nowNanos);
-    advance(nowNanos);
+    step(
+        nowNanos,
+        () -> {
+          guard.onRequestFailed(peer);
+          roles.current().onRequestFailed(peer, session, nowNanos);
+        });
   }
 
   /** The log is persisted through this position. */
   public void onPersisted(long position, long nowNanos) {
-    persistence.onPersisted(position);
-    roles.current().onPersisted(position);
-    advance(nowNanos);
+    failStop.enter();
+    try {
+      persistence.onPersisted(position);
+      roles.current().onPersisted(position);
+      advance(nowNanos);
+      failStop.exit();
+    } catch (Throwable bug) {
+      failStop.fail(bug);
+      throw bug;
+    }
   }
 
   /**
    * Stops the node. Waiting writes complete with an unknown outcome, and later ones are refused.
    */
   public void stop() {
-    switchover.stop();
-    change.stop();
-    roles.stop();
-    quorums.advance(Long.MAX_VALUE);
-    gate.expire(Long.MAX_VALUE);
-    notifier.expire(Long.MAX_VALUE);
+    failStop.run(
+        () -> {
+          switchover.stop();
+          change.stop();
+          roles.stop();
+          quorums.advance(Long.MAX_VALUE);
+          gate.expire(Long.MAX_VALUE);
+          notifier.expire(Long.MAX_VALUE);
+        });
   }
 
   public RoleState role() {
@@ -477,6 +534,14 @@ public final class Node {
   /** Checks the messages of other nodes before they are passed to this one. */
   public ClusterIdGuard guard() {
     return guard;
+  }
+
+  /**
+   * For callers that use the {@link #feed} or the {@link #guard}, or that may be callbacks of a
+   * step.
+   */
+  public FailStop failStop() {
+    return failStop;
   }
 
   public NodeState state() {

@@ -62,7 +62,7 @@ final class PeerRequestHandler {
     boolean isPreVote = heartbeat.leadership().equals(Leadership.NONE);
     boolean newer = !isPreVote && heartbeat.leadership().epoch() > state.votedFor().epoch();
     if (newer && heartbeat.elected()) {
-      roles.stepDown(nowNanos);
+      roles.stepDown("another node leads epoch " + heartbeat.leadership().epoch(), nowNanos);
     }
     if (isPreVote) {
       Reply progress = preVoteReply(heartbeat, nowNanos);
@@ -183,7 +183,7 @@ final class PeerRequestHandler {
     boolean newer = request.proposed().epoch() > state.votedFor().epoch();
     Reply reply = follower.onVoteRequest(request, nowNanos).withPolicyOf(state.membership());
     if (newer && reply.verdict() == Reply.Verdict.ACCEPTED) {
-      roles.stepDown(nowNanos);
+      roles.stepDown("it has voted for " + request.proposed(), nowNanos);
     }
     if (reply.verdict() == Reply.Verdict.ACCEPTED) {
       roles.onCandidate(nowNanos);

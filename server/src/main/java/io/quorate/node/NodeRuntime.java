@@ -46,6 +46,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +104,15 @@ final class NodeRuntime {
    */
   static NodeRuntime start(NodeConfig config)
       throws CannotStartException, InvalidVariableException {
+    return start(config, Fatal::internalError);
+  }
+
+  /**
+   * Starts a node that shares its JVM. After an exception in the core, the node calls the handler
+   * instead of halting, and closes its port and connections. {@link #stop} then releases its files.
+   */
+  static NodeRuntime start(NodeConfig config, Consumer<Throwable> failureHandler)
+      throws CannotStartException, InvalidVariableException {
     long startedNanos = System.nanoTime();
     Transport transport =
         Transport.choose(config.transport())
@@ -126,7 +136,16 @@ final class NodeRuntime {
     Channel listening = listen(config, transport, loops, http);
     try {
       NodeRuntime node =
-          start(config, transport, loops, http, credentials, toLeader, listening, startedNanos);
+          start(
+              config,
+              transport,
+              loops,
+              http,
+              credentials,
+              toLeader,
+              listening,
+              startedNanos,
+              failureHandler);
       LOG.info(
           "connections are served by {}, EVENT_LOOPS={}", transport.name(), config.eventLoops());
       if (credentials.tls() != Credentials.Tls.OFF) {
@@ -162,7 +181,8 @@ final class NodeRuntime {
       Credentials credentials,
       LeaderConnections toLeader,
       Channel listening,
-      long startedNanos)
+      long startedNanos,
+      Consumer<Throwable> failureHandler)
       throws CannotStartException, InvalidVariableException {
     int port = ((InetSocketAddress) listening.localAddress()).getPort();
     Addresses addresses = Addresses.of(config, port);
@@ -206,6 +226,7 @@ final class NodeRuntime {
             incarnation,
             startedNanos);
     Failover failover = disk == null ? Failover.inMemory() : disk.failover();
+    AtomicBoolean stopping = new AtomicBoolean();
     NodeDriver driver =
         new NodeDriver(
             identity,
@@ -226,8 +247,16 @@ final class NodeRuntime {
             config.settings(),
             config.linkConnections(),
             random.nextLong(),
-            http::serve);
-    AtomicBoolean stopping = new AtomicBoolean();
+            http::serve,
+            bug -> {
+              stopping.set(true);
+              try {
+                failureHandler.accept(bug);
+              } finally {
+                loops.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
+              }
+            });
+
     for (EventExecutor loop : loops) {
       loop.terminationFuture().addListener(terminated -> onLoopTerminated(stopping));
     }
@@ -379,9 +408,14 @@ final class NodeRuntime {
    * unknown.
    */
   void stop() {
-    stopping.set(true);
+    boolean failed = stopping.getAndSet(true);
     if (monitor != null) {
       monitor.stop();
+    }
+    if (failed) {
+      close(loops);
+      closeDisk();
+      return;
     }
     if (config.transfersLeadershipOnStop()) {
       awaitCompletion(

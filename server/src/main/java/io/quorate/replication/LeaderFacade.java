@@ -173,7 +173,7 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
 
   @Override
   public void write(WriteRequest request) {
-    if (loop.inEventLoop()) {
+    if (loop.inEventLoop() && !driver.core().failStop().isInStep()) {
       put(request, System.nanoTime());
     } else {
       loop.execute(() -> put(request, System.nanoTime()));
@@ -421,6 +421,11 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   }
 
   private void switchOver(String to, long timeoutNanos, CompletableFuture<Transition> result) {
+    if (!isCurrent()) {
+      // A later leadership may number its followers differently.
+      result.complete(new Transition.Refused(ServingState.Basic.STEPPED_DOWN.describe()));
+      return;
+    }
     int follower = reports.isAmbiguous(to) ? -1 : followerOf(to);
     if (follower < 0) {
       result.complete(new Transition.UnknownTarget(reports.unknownFollowerMessage(to)));

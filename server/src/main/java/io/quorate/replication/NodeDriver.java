@@ -5,10 +5,13 @@ import io.netty.channel.EventLoop;
 import io.quorate.access.Credentials;
 import io.quorate.core.Node;
 import io.quorate.core.data.JointConfig;
+import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.message.Heartbeat;
+import io.quorate.core.message.VoteRequest;
+import io.quorate.core.role.NodeListener;
 import io.quorate.core.role.RoleState.FollowerRole;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.NodeSettings;
@@ -17,7 +20,6 @@ import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
 import io.quorate.core.view.FaultTolerance;
 import io.quorate.replication.api.Failover;
-import io.quorate.replication.api.Fatal;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Identity;
 import io.quorate.replication.api.NodeServices;
@@ -32,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +88,7 @@ public final class NodeDriver {
    * @param settings used if the node is configured to lead, and for links before it leads
    * @param seed for the injected delays
    * @param subscriber receives the role that serves clients, at the start and at every change
+   * @param failureHandler receives the exception that has stopped the core, once, on the loop
    */
   public NodeDriver(
       Identity identity,
@@ -98,7 +102,8 @@ public final class NodeDriver {
       Settings settings,
       int linkConnections,
       long seed,
-      Consumer<Replica> subscriber) {
+      Consumer<Replica> subscriber,
+      Consumer<Throwable> failureHandler) {
     this.identity = identity;
     this.loop = loop;
     this.ticker = new Ticker(loop, this::tick);
@@ -119,7 +124,8 @@ public final class NodeDriver {
             settings,
             seed);
 
-    this.core = new Node(nodeSettings, state, links, this::onTransition, System.nanoTime());
+    this.core =
+        new Node(nodeSettings, state, links, new CoreListener(failureHandler), System.nanoTime());
     this.digests = new Digests(loop, core);
     this.export = new StateExport(loop, core, nodeSettings.minWriteQuorum());
     this.watches = new Watches(loop, core);
@@ -156,9 +162,45 @@ public final class NodeDriver {
     loop.execute(() -> core.overrideSettings(override));
   }
 
-  private void onTransition() {
-    ticker.setIdle(false);
-    publisher.onTransition();
+  private final class CoreListener implements NodeListener {
+
+    private final Consumer<Throwable> failureHandler;
+
+    CoreListener(Consumer<Throwable> failureHandler) {
+      this.failureHandler = failureHandler;
+    }
+
+    @Override
+    public void onTransition() {
+      ticker.setIdle(false);
+      publisher.onTransition();
+    }
+
+    @Override
+    public void onVote(VoteRequest request, boolean forSelf) {
+      RoleLog.logVote(request, forSelf);
+    }
+
+    @Override
+    public void onStepDown(Leadership ending, String reason) {
+      RoleLog.logStepDown(ending, reason);
+    }
+
+    @Override
+    public void onFailure(Throwable bug) {
+      if (bug instanceof RejectedExecutionException && loop.isShuttingDown()) {
+        return; // the last tasks of a loop cannot schedule others
+      }
+      try {
+        // Other threads go on reading while the failure is logged.
+        if (publisher.published() instanceof LeaderFacade leading) {
+          leading.stopServing(ServingState.Basic.STOPPING);
+        }
+        ticker.stop();
+      } finally {
+        failureHandler.accept(bug);
+      }
+    }
   }
 
   /** Updates what other threads read of the core. Runs on the loop. */
@@ -202,9 +244,7 @@ public final class NodeDriver {
       ticker.setIdle(isIdle(now));
       tickedVersion = core.state().lastVersion();
     } catch (Throwable bug) {
-      // A periodic task that throws never runs again, and then no deadline would ever expire.
-      Fatal.check(bug);
-      LOG.error("the node's tick failed", bug);
+      core.failStop().fail(bug);
     }
   }
 

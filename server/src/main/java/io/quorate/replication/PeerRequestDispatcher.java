@@ -11,6 +11,7 @@ import io.quorate.core.identity.ClusterHeader;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.replication.api.Failover;
+import io.quorate.replication.api.Fatal;
 import io.quorate.replication.api.Identity;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeServices.ReplicationResponse;
@@ -93,7 +94,7 @@ final class PeerRequestDispatcher {
     long now = System.nanoTime();
     try {
       ClusterHeader sender = parse(cluster);
-      String conflict = core.guard().checkRequest(sender);
+      String conflict = checkCluster(sender);
       if (conflict != null) {
         return misdirected(conflict, now);
       }
@@ -113,7 +114,11 @@ final class PeerRequestDispatcher {
         case ReplicationFormat.HEARTBEAT -> {
           HeartbeatMessage message = ReplicationFormat.readHeartbeat(body);
           String wrongList =
-              core.guard().checkMembership(sender, message.leaderInfo().members(), now);
+              core.failStop()
+                  .call(
+                      () ->
+                          core.guard()
+                              .checkMembership(sender, message.leaderInfo().members(), now));
           if (wrongList != null) {
             return misdirected(wrongList, now);
           }
@@ -159,6 +164,15 @@ final class PeerRequestDispatcher {
       return refused(malformed);
     } finally {
       body.release();
+    }
+  }
+
+  private @Nullable String checkCluster(@Nullable ClusterHeader sender) {
+    try {
+      return core.guard().checkRequest(sender);
+    } catch (Throwable bug) {
+      core.failStop().fail(bug);
+      throw bug;
     }
   }
 
@@ -215,7 +229,7 @@ final class PeerRequestDispatcher {
     Leadership leadership = message.heartbeat().leadership();
     core.onHeartbeat(message.heartbeat(), leaderInfo.address(), leaderInfo.members(), onReply, now);
     core.onClusterTime(leadership, message.sentMillis(), now);
-    core.guard().onHeartbeat(sender, leadership);
+    core.failStop().run(() -> core.guard().onHeartbeat(sender, leadership));
     if (sender != null && sender.isBlank() && core.state().isUninitialised()) {
       problems.checkCandidate(leaderInfo.id(), leaderInfo.members(), now);
     }
@@ -270,7 +284,16 @@ final class PeerRequestDispatcher {
 
     @Override
     public void accept(Reply reply) {
-      ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
+      ByteBuf body = Unpooled.EMPTY_BUFFER;
+      try {
+        body = ByteBufAllocator.DEFAULT.buffer();
+        respond(reply, body);
+      } catch (RuntimeException | OutOfMemoryError failure) {
+        fail(body, failure);
+      }
+    }
+
+    private void respond(Reply reply, ByteBuf body) {
       long sentMillis = isElectionRequest ? core.clusterMillis(System.nanoTime()) : 0;
       ReplyFormat.write(
           body,
@@ -291,9 +314,21 @@ final class PeerRequestDispatcher {
         response.complete(new ReplicationResponse(409, Unpooled.EMPTY_BUFFER));
         return;
       }
-      ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
-      ReplicationFormat.writeSnapshot(body, format, chunk);
-      response.complete(new ReplicationResponse(200, body));
+      ByteBuf body = Unpooled.EMPTY_BUFFER;
+      try {
+        body = ByteBufAllocator.DEFAULT.buffer();
+        ReplicationFormat.writeSnapshot(body, format, chunk);
+        response.complete(new ReplicationResponse(200, body));
+      } catch (RuntimeException | OutOfMemoryError failure) {
+        fail(body, failure);
+      }
+    }
+
+    /** Fails only this request. An exception that reached the calling core would stop the node. */
+    private void fail(ByteBuf body, Throwable cause) {
+      Fatal.check(cause);
+      body.release();
+      response.completeExceptionally(cause);
     }
   }
 }

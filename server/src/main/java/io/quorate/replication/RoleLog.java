@@ -2,6 +2,8 @@ package io.quorate.replication;
 
 import io.quorate.core.Node;
 import io.quorate.core.data.EpochState;
+import io.quorate.core.data.Leadership;
+import io.quorate.core.message.VoteRequest;
 import io.quorate.core.role.RoleState;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.view.FaultTolerance;
@@ -12,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs that the node leads and how many nodes may fail, or why it does not serve although it is
- * leader or candidate.
+ * Logs votes and step-downs, and that the node leads and how many nodes may fail, or why it does
+ * not serve although it is leader or candidate.
  */
 final class RoleLog {
 
@@ -60,6 +62,19 @@ final class RoleLog {
           current.failures() == 1 ? "node" : "nodes",
           current.reason());
     }
+  }
+
+  static void logVote(VoteRequest request, boolean forSelf) {
+    LOG.info(
+        "voted for {} in epoch {} (candidate {}){}",
+        forSelf ? "itself" : "another node",
+        request.proposed().epoch(),
+        request.proposed(),
+        request.force() ? ", in a forced promotion" : "");
+  }
+
+  static void logStepDown(Leadership ending, String reason) {
+    LOG.info("this node steps down as leader of epoch {}: {}", ending.epoch(), reason);
   }
 
   /**

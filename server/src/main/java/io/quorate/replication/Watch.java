@@ -9,6 +9,7 @@ import io.quorate.core.feed.FeedBatch;
 import io.quorate.core.feed.FeedWaits;
 import io.quorate.core.feed.WatchedKeys;
 import io.quorate.replication.api.EventTexts;
+import io.quorate.replication.api.Fatal;
 import io.quorate.replication.api.StreamAbortedException;
 import io.quorate.replication.api.WatchPart;
 import io.quorate.replication.api.WatchStream;
@@ -154,7 +155,7 @@ final class Watch implements WatchStream {
       bestMargin = 0;
     }
     if (partial != null) {
-      sendNextPiece(partial);
+      sendPiece(partial);
     } else if (watches.isLost(start)) {
       cutAtStart();
     } else if (endReason != null) {
@@ -199,12 +200,17 @@ final class Watch implements WatchStream {
     Revision last = after;
     for (Revision event : found.events()) {
       boolean more = !keys.exact() && feed.batchContinues(event, keys.prefix());
-      EventTexts.Text text = texts.of(event, more, feed);
+      EventTexts.Text text;
+      try {
+        text = texts.of(event, more, feed);
+      } catch (RuntimeException | OutOfMemoryError failure) {
+        fail(failure);
+        return;
+      }
       byte[] bytes = text.bytes();
       if (bytes == null || bytes.length > freeBytes) {
         if (part.isEmpty()) {
-          begin(text);
-          sendNextPiece(text);
+          sendPiece(text);
         } else {
           sendEvents(part, last);
         }
@@ -227,6 +233,18 @@ final class Watch implements WatchStream {
     partial = text;
     sentBytes = 0;
     pieces = texts.pieces(text);
+  }
+
+  /** Begins or continues a large event. A failure to encode the event ends only this watch. */
+  private void sendPiece(EventTexts.Text text) {
+    try {
+      if (partial == null) {
+        begin(text);
+      }
+      sendNextPiece(text);
+    } catch (RuntimeException | OutOfMemoryError failure) {
+      fail(failure);
+    }
   }
 
   /** Sends the next piece of the event in progress. */
@@ -301,6 +319,7 @@ final class Watch implements WatchStream {
 
   /** Fails the watch at its current position. A partly sent event is treated as unsent. */
   void fail(Throwable cause) {
+    Fatal.check(cause);
     CompletableFuture<WatchPart> reader = requested;
     requested = null;
     if (reader != null) {

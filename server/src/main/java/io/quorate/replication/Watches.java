@@ -8,7 +8,6 @@ import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.view.LeaderStatus;
 import io.quorate.replication.api.EventTexts;
-import io.quorate.replication.api.Fatal;
 import io.quorate.replication.api.WatchStart;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -70,7 +69,8 @@ final class Watches {
    */
   CompletionStage<WatchStart> begin(
       @Nullable Revision after, WatchedKeys keys, long heartbeatNanos, EventTexts shared) {
-    return CompletableFuture.supplyAsync(() -> beginNow(after, keys, heartbeatNanos, shared), loop);
+    return CompletableFuture.supplyAsync(
+        () -> core.failStop().call(() -> beginNow(after, keys, heartbeatNanos, shared)), loop);
   }
 
   private WatchStart beginNow(
@@ -136,15 +136,12 @@ final class Watches {
     }
   }
 
-  /**
-   * A watch that fails may have missed something: it ends, and its client resumes from its last id.
-   * The other watches continue. The caller of {@link Watch#next} logs the cause.
-   */
-  private static void step(Watch watch) {
+  /** A watch handles its own encoding failures, so any other exception is the feed's. */
+  private void step(Watch watch) {
     try {
       watch.step();
     } catch (Throwable bug) {
-      Fatal.check(bug);
+      core.failStop().fail(bug);
       watch.fail(bug);
     }
   }

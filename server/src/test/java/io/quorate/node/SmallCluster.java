@@ -13,10 +13,12 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * A leader and two followers with disks and certificates, in this process. The nodes also accept
@@ -27,6 +29,7 @@ final class SmallCluster implements AutoCloseable {
   private final HttpClient client = HttpClient.newHttpClient();
   private final List<NodeRuntime> nodes = new ArrayList<>();
   private final Path disks;
+  private final List<Throwable> failures = new CopyOnWriteArrayList<>();
 
   /** Starts the nodes, and waits until both followers can confirm writes. */
   SmallCluster(Path disks) throws Exception {
@@ -35,9 +38,10 @@ final class SmallCluster implements AutoCloseable {
     NodeRuntime one = start("ROLE", "follower");
     NodeRuntime two = start("ROLE", "follower");
     start("ROLE", "leader", "FOLLOWER_URLS", one.url() + "," + two.url(), "WRITE_QUORUM", "2");
-    await().until(() -> get(leader(), "/readyz").statusCode() == 200);
-    await().until(() -> get(follower(), "/readyz").statusCode() == 200);
-    await().until(() -> get(leader(), "/v1/status").body().split("\"streaming\"", -1).length == 3);
+    var started = await().atMost(Duration.ofMinutes(1));
+    started.until(() -> get(leader(), "/readyz").statusCode() == 200);
+    started.until(() -> get(follower(), "/readyz").statusCode() == 200);
+    started.until(() -> get(leader(), "/v1/status").body().split("\"streaming\"", -1).length == 3);
   }
 
   private NodeRuntime start(String... variables) throws Exception {
@@ -53,7 +57,8 @@ final class SmallCluster implements AutoCloseable {
     for (int i = 0; i < variables.length; i += 2) {
       environment.put(variables[i], variables[i + 1]);
     }
-    NodeRuntime node = NodeRuntime.start(NodeConfig.read(new Environment(environment)));
+    NodeRuntime node =
+        NodeRuntime.start(NodeConfig.read(new Environment(environment)), failures::add);
     nodes.add(node);
     return node;
   }
@@ -89,5 +94,8 @@ final class SmallCluster implements AutoCloseable {
   @Override
   public void close() {
     nodes.forEach(NodeRuntime::stop);
+    if (!failures.isEmpty()) {
+      throw new AssertionError("a node stopped after an internal error", failures.get(0));
+    }
   }
 }

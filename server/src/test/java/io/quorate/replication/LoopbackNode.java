@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,9 @@ final class LoopbackNode {
   private final Observer observer;
   private final Channel listening;
   private final SplittableRandom random;
+
+  /** Completes with the exception that has stopped the core. */
+  final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
   private volatile @Nullable NodeDriver driver;
 
@@ -177,7 +181,8 @@ final class LoopbackNode {
             settings,
             LINK_CONNECTIONS,
             random.nextLong(),
-            this::publish);
+            this::publish,
+            failure::complete);
     driver = created;
     created.start().toCompletableFuture().join();
     return this;

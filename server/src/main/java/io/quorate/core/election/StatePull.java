@@ -127,6 +127,7 @@ final class StatePull {
     Part part = parts.peek();
     return part != null
         && chunk.number() == nextNumber
+        && (nextNumber == 0 || state.incoming().isInProgress())
         && chunk.head().attempt() == attempt
         && (!mergesPlanned || chunk.head().since() == part.since());
   }

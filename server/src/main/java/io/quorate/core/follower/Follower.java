@@ -17,6 +17,7 @@ import io.quorate.core.state.NodeState;
 import io.quorate.core.state.SnapshotInstall;
 import io.quorate.core.store.Store;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,8 @@ public final class Follower {
   private long caughtUpVersion = UNKNOWN;
 
   private boolean caughtUp;
+
+  private Consumer<VoteRequest> voteListener = request -> {};
 
   /**
    * @param minWriteQuorum the minimum write quorum with which the cluster was created, the same on
@@ -263,6 +266,7 @@ public final class Follower {
       }
       state.voteFor(request.proposed());
       lastVote = request.proposed();
+      voteListener.accept(request);
     }
     return reply(Reply.Verdict.ACCEPTED, nowNanos);
   }
@@ -320,6 +324,11 @@ public final class Follower {
 
   public ArrivalOrder arrivals() {
     return arrivals;
+  }
+
+  /** The listener receives each request that this node casts a new vote for. */
+  public void setVoteListener(Consumer<VoteRequest> listener) {
+    voteListener = listener;
   }
 
   public ProcessIdentity process() {

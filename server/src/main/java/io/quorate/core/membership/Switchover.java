@@ -93,6 +93,9 @@ public final class Switchover {
       return roles.servingState().describe();
     }
     Followers followers = leading.leader().followers();
+    if (to < 0 || to >= followers.views(nowNanos).size()) {
+      return "the follower is not a member of this cluster";
+    }
     if (!followers.isConnected(to, nowNanos)) {
       return "the follower is out of reach";
     }

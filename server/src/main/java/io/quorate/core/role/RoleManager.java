@@ -1,5 +1,6 @@
 package io.quorate.core.role;
 
+import io.quorate.core.data.Disk;
 import io.quorate.core.data.Leadership;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
@@ -11,6 +12,7 @@ import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.LeaderHealth;
 import io.quorate.core.message.Outbox;
+import io.quorate.core.message.VoteRequest;
 import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.role.RoleState.FollowerRole;
 import io.quorate.core.role.RoleState.LeaderRole;
@@ -33,7 +35,7 @@ public final class RoleManager {
   private final RoleFactory factory;
   private final PersistenceWaits persistence;
   private final Outbox outbox;
-  private final Runnable listener;
+  private final NodeListener listener;
   private final ElectionTimer electionTimer;
   private final LeaderMonitor monitor;
   private final ElectionSchedule schedule;
@@ -54,16 +56,13 @@ public final class RoleManager {
   private @Nullable SettingsOverride override;
   private boolean stopped;
 
-  /**
-   * @param listener called after each transition
-   */
   public RoleManager(
       NodeSettings settings,
       NodeState state,
       RoleFactory factory,
       PersistenceWaits persistence,
       Outbox outbox,
-      Runnable listener) {
+      NodeListener listener) {
     this.settings = settings;
     this.state = state;
     this.factory = factory;
@@ -84,7 +83,7 @@ public final class RoleManager {
       throw new IllegalStateException("no transition from " + role + " to " + next);
     }
     role = next;
-    listener.run();
+    listener.onTransition();
   }
 
   /** Chooses the first role. The stored role takes precedence over the configured one. */
@@ -122,7 +121,9 @@ public final class RoleManager {
         monitor.reset(nowNanos);
       }
       if (isAutomaticFailover() && isDiskStalled(leading.leader(), nowNanos)) {
-        stepDown(nowNanos);
+        stepDown(
+            "its disk " + (state.disk().isLost() ? Disk.problem(state.disk()) : "has stalled"),
+            nowNanos);
       } else {
         leading.leader().tick(nowNanos);
       }
@@ -189,7 +190,7 @@ public final class RoleManager {
     if (role instanceof LeaderRole leading) {
       Leader leader = leading.leader();
       if (leader.settings().elected() && leader.newerLeadership() != null) {
-        stepDown(nowNanos);
+        stepDown("a follower has voted for " + leader.newerLeadership(), nowNanos);
       } else if (promotion.isPending() && leader.isServing()) {
         promotion.complete(PromotionOutcome.done(state.epochState()));
       }
@@ -244,8 +245,9 @@ public final class RoleManager {
   }
 
   /** Stops leading, if this node leads. Waiting writes complete with an unknown outcome. */
-  public void stepDown(long nowNanos) {
+  public void stepDown(String reason, long nowNanos) {
     if (role instanceof LeaderRole leading) {
+      listener.onStepDown(leading.leader().leadership(), reason);
       electionTimer.reset(nowNanos);
       schedule.onSteppedDown(isAutomaticFailover(), nowNanos);
       outbox.close();
@@ -263,7 +265,7 @@ public final class RoleManager {
   public void reconfigure(Membership members, long nowNanos) {
     if (role instanceof LeaderRole leading) {
       Leadership ending = leading.leader().leadership();
-      stepDown(nowNanos);
+      stepDown("a membership change needs a new epoch", nowNanos);
       schedule.onResigned(ending, nowNanos);
       startElection(Cause.MEMBERSHIP_CHANGE, false, members, nowNanos);
     }
@@ -280,12 +282,15 @@ public final class RoleManager {
       callback.accept(PromotionOutcome.refused(rejection, 0, 0));
       return;
     }
-    stepDown(nowNanos);
+    stepDown("an operator promotes it to a new epoch", nowNanos);
     promotion.begin(deadlineNanos, callback);
     startElection(Cause.PROMOTION_OR_TRANSFER, force, nowNanos);
   }
 
   private @Nullable String promotionRejection(boolean force) {
+    if (stopped) {
+      return ServingState.Basic.STOPPING.describe();
+    }
     if (role instanceof LeaderRole leading
         && leading.leader().hasEpoch()
         && !(force && leading.leader().hasFollowerOutsideEpoch())) {
@@ -402,6 +407,14 @@ public final class RoleManager {
     }
   }
 
+  /** Reports a vote that this node has just cast. */
+  public void reportVote(VoteRequest request) {
+    listener.onVote(
+        request,
+        role instanceof CandidateRole candidate
+            && candidate.election().runsFor(request.proposed()));
+  }
+
   /** This node may have voted for another node. If so, its own election is lost. */
   public void onVoted() {
     Leadership vote = state.votedFor();
@@ -417,6 +430,7 @@ public final class RoleManager {
   public void stop() {
     stopped = true;
     if (role instanceof LeaderRole leading) {
+      listener.onStepDown(leading.leader().leadership(), "it is stopping");
       leading.leader().stop();
     }
     outbox.close();

@@ -7,7 +7,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -268,8 +267,8 @@ public final class Backlog {
         : MutationCodec.readAttributes(owner.bytes, offsets[slot(version)]).mutationsAfter();
   }
 
-  /** This mutation and the ones after it in the same write. All of them must be held. */
-  public List<Mutation> write(Mutation first) {
+  /** This mutation and the ones after it in the same write; null unless all are held. */
+  public @Nullable List<Mutation> write(Mutation first) {
     int rest = first.attributes().mutationsAfter();
     if (rest == 0) {
       return List.of(first);
@@ -277,7 +276,11 @@ public final class Backlog {
     List<Mutation> write = new ArrayList<>();
     write.add(first);
     for (long version = first.version() + 1; version <= first.version() + rest; version++) {
-      write.add(Objects.requireNonNull(get(version)));
+      Mutation next = get(version);
+      if (next == null) {
+        return null;
+      }
+      write.add(next);
     }
     return write;
   }

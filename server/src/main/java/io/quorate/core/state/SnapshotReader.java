@@ -143,8 +143,8 @@ public final class SnapshotReader {
       if (mutation != null) {
         mutations.add(mutation);
         bytes += mutation.sizeBytes();
-        rest = mutation.attributes().mutationsAfter();
       }
+      rest = mutation == null ? 0 : mutation.attributes().mutationsAfter();
     }
     SnapshotChunk chunk = new SnapshotChunk(head, process, number() + 1, !hasNext(), mutations);
     latest = chunk;

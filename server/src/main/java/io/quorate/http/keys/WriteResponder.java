@@ -7,6 +7,7 @@ import io.quorate.http.exchange.Action;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.HttpCounts;
 import io.quorate.http.exchange.Problem;
+import io.quorate.replication.api.Fatal;
 import org.jspecify.annotations.Nullable;
 
 /** Responds to a write once its outcome is known. Owned by the leader's event loop. */
@@ -68,17 +69,31 @@ final class WriteResponder implements Waiter {
 
   @Override
   public void completed(Write write, Waiter.Outcome outcome) {
-    counts.recordWrite(write.writeQuorum(), System.nanoTime() - startNanos);
-    var response = WriteResponses.completed(write, outcome, format);
-    exchange.respond(replayed ? response.with(WriteResponses.REPLAYED) : response);
+    try {
+      counts.recordWrite(write.writeQuorum(), System.nanoTime() - startNanos);
+      var response = WriteResponses.completed(write, outcome, format);
+      exchange.respond(replayed ? response.with(WriteResponses.REPLAYED) : response);
+    } catch (RuntimeException | OutOfMemoryError failure) {
+      fail(failure);
+    }
   }
 
   @Override
   public void refused(Refusal refusal) {
-    if (refusal.kind() == Refusal.Kind.MOVED && redispatch != null) {
-      exchange.loop().execute(redispatch);
-    } else {
-      exchange.refuse(format.refused(refusal, exchange));
+    try {
+      if (refusal.kind() == Refusal.Kind.MOVED && redispatch != null) {
+        exchange.loop().execute(redispatch);
+      } else {
+        exchange.refuse(format.refused(refusal, exchange));
+      }
+    } catch (RuntimeException | OutOfMemoryError failure) {
+      fail(failure);
     }
+  }
+
+  /** Fails only this request. An exception that reached the calling core would stop the node. */
+  private void fail(Throwable cause) {
+    Fatal.check(cause);
+    exchange.fail(cause);
   }
 }

@@ -263,7 +263,12 @@ public final class HttpPipeliningHandler extends ChannelDuplexHandler implements
   public void complete(Exchange exchange, Response response) {
     ChannelHandlerContext ctx = context();
     if (ctx.executor().inEventLoop()) {
-      completeInLoop(ctx, exchange, response);
+      try {
+        completeInLoop(ctx, exchange, response);
+      } catch (RuntimeException | OutOfMemoryError failure) {
+        // The caller may be the core, in the middle of a step. Only this connection fails.
+        ctx.fireExceptionCaught(failure);
+      }
       return;
     }
     try {

@@ -2,6 +2,7 @@ package io.quorate.replication.api;
 
 import io.netty.util.internal.OutOfDirectMemoryError;
 import io.quorate.logging.StandardError;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,9 +31,15 @@ public final class Fatal {
     }
   }
 
+  /** Halts the process with status 3, and logs the stack trace. */
+  public static void internalError(Throwable bug) {
+    halt(
+        bug instanceof VirtualMachineError ? "the JVM failed" : "internal error", bug, EXIT_BROKEN);
+  }
+
   /** Halts the process with status 3. */
   public static void halt(String reason) {
-    halt(reason, EXIT_BROKEN);
+    halt(reason, null, EXIT_BROKEN);
   }
 
   /**
@@ -40,18 +47,18 @@ public final class Fatal {
    * unknown, and a retry may succeed without having written the data.
    */
   public static void diskFailed(String reason) {
-    halt("its disk failed: " + reason, EXIT_DISK_FAILED);
+    halt("its disk failed: " + reason, null, EXIT_DISK_FAILED);
   }
 
   /** Halts the process with status 1, like one that cannot start with its data. */
   public static void unusableData(String reason) {
-    halt(reason, EXIT_UNUSABLE_DATA);
+    halt(reason, null, EXIT_UNUSABLE_DATA);
   }
 
-  private static void halt(String reason, int status) {
+  private static void halt(String reason, @Nullable Throwable cause, int status) {
     try {
       StandardError.INSTANCE.keepAll();
-      LOG.error("halting this node: {}", reason);
+      LOG.error("halting this node: {}", reason, cause);
       StandardError.INSTANCE.drain();
     } finally {
       Runtime.getRuntime().halt(status);

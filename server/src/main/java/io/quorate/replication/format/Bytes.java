@@ -30,7 +30,17 @@ import java.util.List;
  */
 public final class Bytes {
 
+  /** The limit of epochs, versions and durations, so that arithmetic on them cannot overflow. */
+  private static final long MAX_NUMBER = 1L << 61;
+
   private Bytes() {}
+
+  /** Reads an epoch, a version or a duration. */
+  static long readNumber(ByteBuf in, String what) {
+    long number = in.readLong();
+    check(number >= 0 && number <= MAX_NUMBER, what, number);
+    return number;
+  }
 
   public static void writeText(ByteBuf out, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -77,7 +87,7 @@ public final class Bytes {
   /** Reads a leadership. Returns {@code known} if that is equal, to avoid an allocation. */
   static Leadership readLeadership(ByteBuf in, Leadership known) {
     need(in, 16);
-    long epoch = in.readLong();
+    long epoch = readNumber(in, "epoch");
     long id = in.readLong();
     return epoch == known.epoch() && id == known.id() ? known : new Leadership(epoch, id);
   }
@@ -120,6 +130,14 @@ public final class Bytes {
       Mutation mutation = readMutation(in);
       int following = mutation.attributes().mutationsAfter();
       check(following == rest - 1 || rest == 0, "mutations that follow in a write", following);
+      if (rest > 0) {
+        Mutation previous = mutations.get(i - 1);
+        check(mutation.epoch() == previous.epoch(), "epoch within a write", mutation.epoch());
+        check(
+            mutation.version() == previous.version() + 1,
+            "version within a write",
+            mutation.version());
+      }
       rest = following;
       mutations.add(mutation);
     }
@@ -129,8 +147,8 @@ public final class Bytes {
 
   private static Mutation readMutation(ByteBuf in) {
     need(in, MutationCodec.HEADER_BYTES);
-    long epoch = in.readLong();
-    long version = in.readLong();
+    long epoch = readNumber(in, "epoch");
+    long version = readNumber(in, "version");
     int keyField = in.readUnsignedShort();
     int keyLength = keyField & ~MutationCodec.WITH_ATTRIBUTES;
     int valueLength = in.readInt();
@@ -149,10 +167,20 @@ public final class Bytes {
     int length = need(in, Short.BYTES).readUnsignedShort();
     ByteBuffer bytes = ByteBuffer.wrap(readBytes(in, length));
     try {
-      return AttributeCodec.read(bytes, 0, length);
+      Attributes attributes = AttributeCodec.read(bytes, 0, length);
+      checkQuorum(attributes.required());
+      check(
+          attributes.receipt() == null || attributes.mutationsAfter() == 0,
+          "mutations that follow a receipt",
+          attributes.mutationsAfter());
+      return attributes;
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {
       throw new CorruptedFrameException("replication format: attributes", malformed);
     }
+  }
+
+  static void checkQuorum(int quorum) {
+    check(quorum >= 0 && quorum < Long.SIZE, "write quorum", quorum);
   }
 
   public static byte[] readBytes(ByteBuf in, int length) {

@@ -39,8 +39,8 @@ final class MembersFormat {
   }
 
   static QuorumPolicy readPolicy(ByteBuf in) {
-    long epoch = need(in, POLICY_BYTES).readLong();
-    long sequence = in.readLong();
+    long epoch = Bytes.readNumber(need(in, POLICY_BYTES), "epoch");
+    long sequence = Bytes.readNumber(in, "sequence of the policy");
     int minimum = in.readUnsignedByte();
     check(minimum < Long.SIZE && (minimum > 0 || epoch == 0), "minimum write quorum", minimum);
     int mode = in.readUnsignedByte();
@@ -62,10 +62,10 @@ final class MembersFormat {
 
   static ClusterSettings readSettings(ByteBuf in) {
     int writeQuorum = need(in, SETTINGS_BYTES).readInt();
-    long minDelayNanos = in.readLong();
-    long maxDelayNanos = in.readLong();
-    check(writeQuorum >= 0, "write quorum", writeQuorum);
-    check(minDelayNanos >= 0 && minDelayNanos <= maxDelayNanos, "min delay", minDelayNanos);
+    Bytes.checkQuorum(writeQuorum);
+    long minDelayNanos = Bytes.readNumber(in, "minimum delay");
+    long maxDelayNanos = Bytes.readNumber(in, "maximum delay");
+    check(minDelayNanos <= maxDelayNanos, "minimum delay", minDelayNanos);
     return new ClusterSettings(writeQuorum, minDelayNanos, maxDelayNanos);
   }
 
@@ -83,14 +83,12 @@ final class MembersFormat {
   static JointConfig readConfig(ByteBuf in) {
     need(in, CONFIG_BYTES);
     return new JointConfig(
-        in.readLong(), in.readLong(), in.readLong(), in.readByte(), in.readByte());
+        Bytes.readNumber(in, "epoch"), in.readLong(), in.readLong(), in.readByte(), in.readByte());
   }
 
   /** Reads what {@link #write(ByteBuf, Membership)} has written. */
   static Membership read(ByteBuf in) {
-    ClusterSettings settings = readSettings(in);
-    Membership members =
-        readUrls(in, settings.writeQuorum(), settings.minDelayNanos(), settings.maxDelayNanos());
+    Membership members = readUrls(in, readSettings(in));
     return with(members, readConfig(in));
   }
 
@@ -99,23 +97,34 @@ final class MembersFormat {
     for (int node : new int[] {config.learner(), config.replaced()}) {
       check(node >= JointConfig.NO_NODE && node < members.urls().size(), "node index", node);
     }
+    long all = JointConfig.initial(members.urls().size()).incoming();
+    for (long voters : new long[] {config.incoming(), config.outgoing()}) {
+      check(voters != 0 && (voters & ~all) == 0, "set of voters", voters);
+    }
+    check(
+        !JointConfig.contains(config.incoming(), config.learner()),
+        "voting learner",
+        config.learner());
     return members.with(config);
   }
 
   /** Reads what {@link #writeUrls} has written. */
-  static Membership readUrls(ByteBuf in, int writeQuorum, long minDelayNanos, long maxDelayNanos) {
+  static Membership readUrls(ByteBuf in, ClusterSettings settings) {
     int self = need(in, 4).readUnsignedShort();
     int count = in.readUnsignedShort();
     check(self < count || self == NO_NODE, "node index", self);
+    check(count > 0 && count <= Long.SIZE, "number of nodes", count);
     List<String> urls = new ArrayList<>();
     for (int left = count; left > 0; left--) {
-      urls.add(Bytes.readText(in));
+      String url = Bytes.readText(in);
+      check(url.contains("://"), "index of a URL without a scheme", urls.size());
+      urls.add(url);
     }
     return new Membership(
         urls,
         self == NO_NODE ? JointConfig.NO_NODE : self,
-        writeQuorum,
-        minDelayNanos,
-        maxDelayNanos);
+        settings.writeQuorum(),
+        settings.minDelayNanos(),
+        settings.maxDelayNanos());
   }
 }

@@ -125,7 +125,7 @@ public final class ReplicationFormat {
     Leadership leadership = Bytes.readLeadership(in);
     ProcessIdentity process = Bytes.readProcess(in);
     need(in, 53);
-    long base = in.readLong();
+    long base = Bytes.readNumber(in, "start version");
     int flags = in.readByte();
     Heartbeat heartbeat =
         new Heartbeat(
@@ -134,16 +134,15 @@ public final class ReplicationFormat {
             base,
             (flags & 1) != 0,
             (flags & 2) != 0,
-            in.readLong(),
-            in.readLong(),
-            in.readLong(),
-            in.readLong(),
+            Bytes.readNumber(in, "last version"),
+            Bytes.readNumber(in, "confirmed version"),
+            Bytes.readNumber(in, "tombstone floor"),
+            Bytes.readNumber(in, "receipt floor"),
             in.readInt(),
             in.readLong());
     String id = Bytes.readText(in);
     String url = Bytes.readText(in);
-    need(in, 20);
-    Membership members = MembersFormat.readUrls(in, in.readInt(), in.readLong(), in.readLong());
+    Membership members = MembersFormat.readUrls(in, MembersFormat.readSettings(in));
     PeerFields fields = PeerFields.read(in, format);
     JointConfig config = fields.config();
     Membership configured = config == null ? members : MembersFormat.with(members, config);
@@ -175,8 +174,8 @@ public final class ReplicationFormat {
     Leadership leadership = Bytes.readLeadership(body(in));
     ProcessIdentity process = Bytes.readProcess(in);
     need(in, 16);
-    long confirmedVersion = in.readLong();
-    long tombstoneFloor = in.readLong();
+    long confirmedVersion = Bytes.readNumber(in, "confirmed version");
+    long tombstoneFloor = Bytes.readNumber(in, "tombstone floor");
     Append append =
         new Append(leadership, process, confirmedVersion, tombstoneFloor, Bytes.readMutations(in));
     checkEnd(in);
@@ -221,9 +220,9 @@ public final class ReplicationFormat {
     Leadership leadership = Bytes.readLeadership(in);
     need(in, 33);
     long attempt = in.readLong();
-    long version = in.readLong();
-    long since = in.readLong();
-    long tombstoneFloor = in.readLong();
+    long version = Bytes.readNumber(in, "version");
+    long since = Bytes.readNumber(in, "base version");
+    long tombstoneFloor = Bytes.readNumber(in, "tombstone floor");
     boolean everyWrite = in.readByte() != 0;
     return new SnapshotHead(
         leadership, attempt, version, since, tombstoneFloor, readEpochState(in), everyWrite);
@@ -232,7 +231,7 @@ public final class ReplicationFormat {
   private static EpochState readEpochState(ByteBuf in) {
     Leadership leadership = Bytes.readLeadership(in);
     need(in, 10);
-    long base = in.readLong();
+    long base = Bytes.readNumber(in, "start version");
     int flags = in.readByte();
     int count = in.readUnsignedByte();
     check(count <= EpochState.MAX_ANCESTORS, "ancestors", count);
@@ -281,7 +280,9 @@ public final class ReplicationFormat {
     Leadership leadership = Bytes.readLeadership(body(in));
     ProcessIdentity process = Bytes.readProcess(in);
     need(in, 20);
-    Pull pull = new Pull(leadership, process, in.readLong(), in.readInt(), in.readLong());
+    Pull pull =
+        new Pull(
+            leadership, process, in.readLong(), in.readInt(), Bytes.readNumber(in, "base version"));
     checkEnd(in);
     return pull;
   }

@@ -110,8 +110,8 @@ public final class ReplyFormat {
     Leadership entered = Bytes.readLeadership(in, before.leadership());
     Leadership votedFor = Bytes.readLeadership(in, before.votedFor());
     need(in, 41);
-    long appliedVersion = in.readLong();
-    long lastVersion = in.readLong();
+    long appliedVersion = Bytes.readNumber(in, "applied version");
+    long lastVersion = Bytes.readNumber(in, "last version");
     int flags = in.readByte();
     long leaseLeftNanos = in.readLong();
     Reply.Install install = readInstall(in, before.install());

@@ -213,10 +213,14 @@ public final class FollowerLink {
   }
 
   void pull(long number, Pull pull) {
-    ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
-    ReplicationFormat.writePull(body, format.next(), pull);
-    sentBytes += body.readableBytes();
-    pool.send(ReplicationFormat.PULL, body, new PullExchange(session, number));
+    try {
+      ByteBuf body = ByteBufAllocator.DEFAULT.buffer();
+      ReplicationFormat.writePull(body, format.next(), pull);
+      sentBytes += body.readableBytes();
+      pool.send(ReplicationFormat.PULL, body, new PullExchange(session, number));
+    } catch (RuntimeException | OutOfMemoryError noBuffer) {
+      couldNotSend(noBuffer);
+    }
   }
 
   void invite(Leadership ending) {
@@ -267,6 +271,11 @@ public final class FollowerLink {
   private void onLost(long requestSession, Throwable cause) {
     // The core itself ends a session, and must not be called back in the middle of that step.
     if (requestSession != session || session == CLOSED) {
+      return;
+    }
+    if (core.failStop().isInStep()) {
+      // A write to a closed connection fails at once, while the core is still sending.
+      couldNotSend(cause);
       return;
     }
     Optional<String> tls = TlsFailure.describe(cause).map(failure -> "is unreachable: " + failure);
@@ -352,7 +361,10 @@ public final class FollowerLink {
       if (session == CLOSED) {
         return;
       }
-      String conflict = checksCluster ? conflict(response.cluster(), message.reply()) : null;
+      String conflict =
+          checksCluster
+              ? core.failStop().call(() -> conflict(response.cluster(), message.reply()))
+              : null;
       if (conflict != null) {
         onLost(requestSession, new ForeignNodeException(conflict));
         return;

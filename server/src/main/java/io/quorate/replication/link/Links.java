@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Links implements Outbox {
 
+  /** Replaces a malformed URL in a membership from a peer. Such a member is never contacted. */
+  private static final HttpUrl INVALID_URL = new HttpUrl("http", "malformed-url.invalid", 0, "");
+
   private final EventLoop loop;
   private final Class<? extends Channel> channelType;
   private final int connectionsPerLink;
@@ -142,10 +145,7 @@ public final class Links implements Outbox {
     flushes = turns;
     LanePriority priority = new LanePriority();
     for (String text : urls) {
-      HttpUrl url =
-          HttpUrl.parse(text)
-              .map(this::withRequiredTls)
-              .orElseThrow(() -> new IllegalStateException("invalid node URL: " + text));
+      HttpUrl url = HttpUrl.parse(text).map(this::withRequiredTls).orElse(INVALID_URL);
       links.add(
           new FollowerLink(
               links.size(),
@@ -169,7 +169,7 @@ public final class Links implements Outbox {
               priority,
               failover,
               timeoutNanos));
-      links.get(links.size() - 1).cut(cut.contains(url));
+      links.get(links.size() - 1).cut(cut.contains(url) || url.equals(INVALID_URL));
     }
   }
 

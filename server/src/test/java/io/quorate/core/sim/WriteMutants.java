@@ -48,7 +48,7 @@ final class WriteMutants {
             "a follower ignores its leader's time",
             Invariant.CONVERGENCE,
             "Node.java",
-            "clock.syncToLeader(clusterMillis, nowNanos);",
+            "failStop.run(() -> clock.syncToLeader(clusterMillis, nowNanos));",
             ""),
         Mutant.of(
             "a leader without the cluster time ignores that of its peers",

@@ -2,6 +2,9 @@ package io.quorate.http.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.AbstractByteBufAllocator;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.TestLimits;
 import io.quorate.http.ReceivedResponse;
@@ -17,6 +20,32 @@ final class FailedWritesTest {
 
   private final TestLeader leader = new TestLeader(5);
   private final Wire wire = new Wire(leader);
+
+  @Test
+  void responseWithoutABufferFailsOnlyItsConnection() {
+    wire.channel
+        .config()
+        .setAllocator(
+            new AbstractByteBufAllocator() {
+              @Override
+              protected ByteBuf newHeapBuffer(int initial, int max) {
+                return Unpooled.buffer(initial, max);
+              }
+
+              @Override
+              protected ByteBuf newDirectBuffer(int initial, int max) {
+                throw new IllegalStateException("no direct memory");
+              }
+
+              @Override
+              public boolean isDirectBufferPooled() {
+                return false;
+              }
+            });
+    wire.send(Wire.request("PUT", "/v1/kv/k?w=0", "v"));
+    assertThat(wire.isOpen()).isFalse();
+    assertThat(wire.another().put("/v1/kv/k", "v").header("ETag")).isEqualTo("\"1.2\"");
+  }
 
   @Test
   void missedDeadlineIsReportedAsUnconfirmedWithALocation() {
