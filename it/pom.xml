@@ -71,6 +71,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Lists the tests that a tier selects. -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
@@ -225,7 +231,7 @@
     <profile>
       <id>ci</id>
       <properties>
-        <tags.plain>smoke | !soak</tags.plain>
+        <tags.plain>smoke | !(soak | tls-only)</tags.plain>
         <skipTls>false</skipTls>
       </properties>
     </profile>

@@ -49,6 +49,7 @@ final class SmallCluster implements AutoCloseable {
         new HashMap<>(Map.of("BIND_ADDRESS", "127.0.0.1", "PORT", "0", "TRANSPORT", "nio"));
     environment.put("DATA_DIR", disks.resolve("node-" + nodes.size()).toString());
     environment.put("EVENT_LOOPS", "3");
+    environment.put("LEASE_MS", "10000"); // no election on a busy machine
     environment.put("MAX_VALUE_BYTES", "1000");
     environment.put("SEGMENT_BYTES", "4194304");
     environment.put("TLS", "optional");

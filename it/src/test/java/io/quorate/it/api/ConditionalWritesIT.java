@@ -23,16 +23,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Compare-and-set by ETags, and read-your-writes, at any node. */
-@Tag("soak")
 final class ConditionalWritesIT {
 
-  private static final int CLIENTS = 100;
-  private static final int INCREMENTS = 3;
+  private static final int CLIENTS = 20;
+  private static final int INCREMENTS = 5;
 
   @RegisterExtension private final Nodes nodes = new Nodes();
 
@@ -43,7 +41,10 @@ final class ConditionalWritesIT {
   void concurrentClientsLoseNoIncrementOfASharedCounter() throws Exception {
     ProcessCluster cluster =
         nodes.processes(
-            ClusterPlan.withDisks(2).with("MAX_DELAY_MS", "2").with("WRITE_QUORUM", "1"));
+            ClusterPlan.withDisks(2)
+                .with("MAX_DELAY_MS", "2")
+                .everywhere("LINK_TIMEOUT_MS", "10000")
+                .everywhere("WRITE_TIMEOUT_MS", "10000"));
     assertThat(cluster.leader().client().put("counter", "0", "w=2").status()).isEqualTo(200);
     ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
     try {

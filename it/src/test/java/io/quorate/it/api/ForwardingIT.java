@@ -14,12 +14,10 @@ import io.quorate.it.support.workload.WriteLoad;
 import io.quorate.loadgen.history.History;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Any node accepts any request, so clients need not follow redirects. */
-@Tag("soak")
 final class ForwardingIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();

@@ -12,12 +12,10 @@ import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.util.Eventually;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Retried requests are applied once, whatever happened in between. */
-@Tag("soak")
 final class IdempotencyIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();

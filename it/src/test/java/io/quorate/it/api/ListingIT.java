@@ -21,12 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Paginated key listings from real nodes. */
-@Tag("soak")
 final class ListingIT {
 
   private static final int STABLE_KEYS = 300;

@@ -13,12 +13,10 @@ import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.util.Eventually;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Values expire on all nodes, whoever leads by then. */
-@Tag("soak")
 final class TimeToLiveIT {
 
   /**

@@ -13,13 +13,11 @@ import io.quorate.it.support.process.FakeWallClock;
 import io.quorate.it.support.process.ProcessCluster;
 import io.quorate.it.support.util.Eventually;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader that started before its machine's wall clock was corrected. */
-@Tag("soak")
 final class WallClockIT {
 
   private static final long DAYS = 1_000;

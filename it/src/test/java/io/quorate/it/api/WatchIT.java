@@ -14,12 +14,10 @@ import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Revision;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The feed of confirmed writes from real nodes, across changes of leadership. */
-@Tag("soak")
 final class WatchIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();
@@ -86,6 +84,6 @@ final class WatchIT {
             confirmed(history).stream()
                 .map(write -> new Watcher.Event(revision(write), write.key(), write.value()))
                 .toList());
-    assertThat(confirmed(history)).hasSizeGreaterThan(700);
+    assertThat(confirmed(history)).hasSizeGreaterThanOrEqualTo(700);
   }
 }

@@ -23,14 +23,12 @@ import io.quorate.it.support.workload.WriteLoad;
 import io.quorate.loadgen.history.History;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disks that are full, that fail, or that are damaged. */
-@Tag("soak")
 final class DiskFaultsIT {
 
   private static final int DISK_MEGABYTES = 40;

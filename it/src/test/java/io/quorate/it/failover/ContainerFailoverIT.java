@@ -1,14 +1,18 @@
 package io.quorate.it.failover;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.it.Nodes;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
+import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.cluster.Replicas;
 import io.quorate.it.support.container.ContainerCluster;
 import io.quorate.it.support.container.ContainerNode;
 import io.quorate.it.support.container.EngineNetwork;
 import io.quorate.it.support.container.OnContainers;
+import io.quorate.it.support.util.Eventually;
 import io.quorate.it.support.workload.ClusterClient;
 import io.quorate.it.support.workload.HistoryAssertions;
 import io.quorate.it.support.workload.ReadLoad;
@@ -32,11 +36,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * choices.
  */
 @OnContainers
-@Tag("soak")
+@Tag("tls")
 @Tag("tls-only")
 final class ContainerFailoverIT {
 
-  private static final int ROUNDS = Integer.getInteger("quorate.rounds", 20);
+  private static final int ROUNDS = Integer.getInteger("quorate.rounds", 6);
   private static final int WRITES_BEFORE = 50;
 
   /**
@@ -96,8 +100,10 @@ final class ContainerFailoverIT {
         ReadLoad readers = ReadLoad.ofAnyLeader(cluster, shape, history)) {
       for (int round = 1; round <= ROUNDS; round++) {
         load.awaitConfirmed(WRITES_BEFORE);
-        Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
-        boolean leads = random.nextInt(3) > 0;
+        // The first rounds replace the leader by each fault, so that a short run covers them all.
+        boolean scripted = round <= Fault.values().length;
+        Fault fault = Fault.values()[scripted ? round - 1 : random.nextInt(Fault.values().length)];
+        boolean leads = scripted || random.nextInt(3) > 0;
         ContainerNode victim =
             (ContainerNode) (leads ? current.leader() : current.follower(1 + random.nextInt(2)));
         EngineNetwork peerNetwork = cluster.peerNetworks().get(0);
@@ -108,6 +114,9 @@ final class ContainerFailoverIT {
           if (leads) {
             recoveries.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
           }
+        } else if (scripted) {
+          List<NodeHandle> others = current.followers();
+          Eventually.asserted(() -> assertThat(others).anyMatch(Leadership::isReadyLeader));
         } else {
           LockSupport.parkNanos(random.nextLong(LONGEST_FAULT_NANOS));
         }

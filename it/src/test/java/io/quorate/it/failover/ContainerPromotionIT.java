@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A leader in a container is killed, or cut off while clients still reach it, and replaced. */
 @OnContainers
-@Tag("soak")
+@Tag("tls")
 @Tag("tls-only")
 final class ContainerPromotionIT {
 

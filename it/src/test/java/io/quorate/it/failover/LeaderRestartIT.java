@@ -26,7 +26,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** When a leader without a disk begins to lead, and when it refuses to. */
 @Tag("tls")
-@Tag("soak")
 final class LeaderRestartIT {
 
   private static final int WRITES = 10;

@@ -22,12 +22,10 @@ import io.quorate.loadgen.history.Violation.Promise;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A follower takes over leadership from a leader that is gone. */
-@Tag("soak")
 final class PromotionIT {
 
   private static final String TIMEOUT = "timeout=20s";

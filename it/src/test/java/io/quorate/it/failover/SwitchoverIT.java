@@ -20,12 +20,10 @@ import io.quorate.it.support.workload.ReadLoad;
 import io.quorate.it.support.workload.WriteLoad;
 import io.quorate.loadgen.history.History;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Leadership is handed over on request. */
-@Tag("soak")
 final class SwitchoverIT {
 
   private static final String TIMEOUT = "timeout=10s";

@@ -87,6 +87,36 @@ final class ClusterIdentityIT {
   }
 
   @Test
+  @Tag("smoke")
+  void singleNodeGrowsIntoAClusterOnlyThroughABackup() throws Exception {
+    List<ProcessNode> all = nodesWithClusterUrls("node");
+    ProcessNode single = all.get(1);
+    single.setVariables(Map.of("ROLE", "leader", "CLUSTER_URLS", ""));
+    single.start();
+    Eventually.asserted(
+        () -> assertThat(single.client().put("key", "value", "").status()).isEqualTo(200));
+    single.kill();
+
+    single.setVariables(Map.of("ROLE", "", "CLUSTER_URLS", urls(all)));
+    single.spawn();
+    assertThat(single.awaitExit()).isOne();
+    assertThat(single.printedSinceStart()).contains("single-node cluster", "backup --data-dir");
+
+    String backup = nodes.directory().resolve("backup").toString();
+    assertThat(run("backup", "--data-dir", single.disk().path().toString(), backup).exitStatus())
+        .isZero();
+    single.wipe();
+    for (ProcessNode node : all) {
+      assertThat(run("restore", backup, "--data-dir", node.disk().path().toString()).exitStatus())
+          .isZero();
+      node.start();
+    }
+    NodeClient leader = cluster(all).awaitSettled().leader().client();
+    assertThat(leader.get("key", "").map(VersionedValue::value)).contains("value");
+    assertThat(leader.status().path("write_quorum").asInt()).isOne();
+  }
+
+  @Test
   void allNodesMoveToNewAddresses() {
     List<ProcessNode> before = startWithClusterUrls("before");
     Cluster current =

@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the convergence check reports for replicas that differ. */
 @Tag("tls")
-@Tag("soak")
 final class ConvergenceIT {
 
   private static final int KEYS = 50;

@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower that is killed or paused while clients write to a cluster of three followers. */
 @Tag("tls")
-@Tag("soak")
 final class FollowerFaultsIT {
 
   @RegisterExtension private final Nodes nodes = new Nodes();

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * deletes are not in the snapshot, but must reach the follower all the same.
  */
 @Tag("tls")
-@Tag("soak")
 final class SnapshotIT {
 
   private static final int VALUE_BYTES = 32 << 10;

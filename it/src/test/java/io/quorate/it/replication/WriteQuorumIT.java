@@ -24,7 +24,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A leader with five followers, two of which are paused. */
 @Tag("tls")
-@Tag("soak")
 final class WriteQuorumIT {
 
   private static final String KEY = "account/7";

@@ -11,9 +11,8 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * The server jars of releases b189245 and c5182e6. If one is missing, the tests that need them are
- * skipped with a message. With {@code -Dit.docker=required}, as in {@code .ci/run}, those tests
- * fail instead.
+ * The server jars of earlier releases. If one is missing, the tests that need them are skipped with
+ * a message. With {@code -Dit.docker=required}, as in {@code .ci/run}, those tests fail instead.
  */
 final class ReleasedJars implements ExecutionCondition {
 
@@ -39,8 +38,7 @@ final class ReleasedJars implements ExecutionCondition {
       case RUN -> ConditionEvaluationResult.enabled("the released jars exist");
       case FAIL -> throw new AssertionError(unavailable.orElseThrow());
       case SKIP -> {
-        String line =
-            "tests with releases b189245 and c5182e6 are skipped: " + unavailable.orElseThrow();
+        String line = "tests with earlier releases are skipped: " + unavailable.orElseThrow();
         System.out.println(line);
         yield ConditionEvaluationResult.disabled(line);
       }

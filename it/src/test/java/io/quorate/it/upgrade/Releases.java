@@ -7,6 +7,7 @@ import io.quorate.it.support.client.Response;
 import io.quorate.it.support.cluster.Cluster;
 import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.ClusterView;
+import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.process.DiskDirectory;
 import io.quorate.it.support.process.ProcessNode;
@@ -14,7 +15,6 @@ import io.quorate.it.support.util.Jars;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** A cluster with disks, in which each node runs this release or an earlier one. */
@@ -23,12 +23,19 @@ final class Releases {
   /** Which jar a node is run from. */
   enum Release {
     /** Has neither elections nor membership changes. */
-    B189245,
-    C5182E6,
-    THIS;
+    B189245("b189245"),
+    C5182E6("c5182e6"),
+    R5DEFEF1("5defef1"),
+    THIS("");
+
+    private final String commit;
+
+    Release(String commit) {
+      this.commit = commit;
+    }
 
     Path jar() {
-      return this == THIS ? Jars.SERVER : ReleasedJars.of(name().toLowerCase(Locale.ROOT));
+      return this == THIS ? Jars.SERVER : ReleasedJars.of(commit);
     }
   }
 
@@ -78,21 +85,22 @@ final class Releases {
     assertThat(follower.awaitExit()).as("exit status of %s", follower.name()).isZero();
     runFrom(follower, release);
     follower.start();
-    cluster.awaitStreaming();
+    cluster.awaitReady();
+    cluster.awaitSettled();
   }
 
   /**
    * Rolls all nodes to that release, one by one. The leader is restarted last, after a switchover.
    */
   static Cluster changeAll(Cluster cluster, Release release) {
-    cluster.followers().forEach(follower -> change(cluster, follower, release));
-    NodeHandle last = cluster.leader();
-    NodeHandle next = cluster.follower(1);
-    Response switchover = last.client().switchover(next.id(), "timeout=10s");
-    assertThat(switchover.status()).as("%s", switchover).isEqualTo(200);
-    Cluster current = cluster.ledBy(next);
-    current.awaitStreaming();
-    change(current, last, release);
-    return current;
+    Cluster before = cluster.awaitSettled();
+    before.followers().forEach(follower -> change(before, follower, release));
+    NodeHandle last = before.leader();
+    if (Leadership.isLeader(last)) { // a busy machine may have caused an election
+      Response switchover = last.client().switchover(before.follower(1).id(), "timeout=10s");
+      assertThat(switchover.status()).as("%s", switchover).isEqualTo(200);
+    }
+    change(before.awaitSettled(), last, release);
+    return before.awaitSettled();
   }
 }

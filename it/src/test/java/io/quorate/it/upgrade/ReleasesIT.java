@@ -8,6 +8,7 @@ import io.quorate.it.support.client.NodeClient;
 import io.quorate.it.support.client.Response;
 import io.quorate.it.support.client.VersionedValue;
 import io.quorate.it.support.cluster.Cluster;
+import io.quorate.it.support.cluster.ClusterPlan;
 import io.quorate.it.support.cluster.Leadership;
 import io.quorate.it.support.cluster.NodeHandle;
 import io.quorate.it.support.cluster.Replicas;
@@ -18,6 +19,7 @@ import io.quorate.it.support.workload.ReadLoad;
 import io.quorate.it.support.workload.WriteLoad;
 import io.quorate.it.upgrade.Releases.Release;
 import io.quorate.loadgen.history.History;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -76,6 +78,41 @@ final class ReleasesIT {
     HistoryAssertions.assertConsistent(current, history);
   }
 
+  /** Default settings give the cluster a quorum policy and an ID, which both releases must keep. */
+  @Test
+  void clusterOf5defef1WithDefaultSettingsIsUpgradedAndDowngradedUnderLoad() {
+    Cluster current = Releases.start(nodes, Release.R5DEFEF1, Release.R5DEFEF1, ClusterPlan.of(2));
+    WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4).withDeletes(20);
+    History history = new History();
+    try (WriteLoad load = WriteLoad.start(ClusterClient.of(current), shape, history);
+        ReadLoad readers = ReadLoad.ofAnyLeader(current, shape, history)) {
+      load.awaitConfirmed(200);
+      JsonNode before = current.awaitSettled().leader().client().status();
+      for (Release release : List.of(Release.THIS, Release.R5DEFEF1)) {
+        current = Releases.changeAll(current, release);
+        load.awaitConfirmed(200);
+        current = current.awaitSettled();
+        JsonNode after = current.leader().client().status();
+        for (String field :
+            List.of(
+                "cluster_id",
+                "write_quorum",
+                "write_quorum_mode",
+                "min_write_quorum_mode",
+                "failover",
+                "unclean")) {
+          assertThat(after.required(field))
+              .as("%s under %s", field, release)
+              .isEqualTo(before.required(field));
+        }
+      }
+      load.stop();
+      readers.stop();
+    }
+    Replicas.assertConverged(current);
+    HistoryAssertions.assertConsistent(current, history);
+  }
+
   /** The earlier release's default is a majority of the followers, which is both of them. */
   @Test
   void upgradedClusterKeepsItsQuorumsUntilAnOperatorMakesThemAutomatic() {
@@ -116,7 +153,14 @@ final class ReleasesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"B189245, THIS", "THIS, B189245", "C5182E6, THIS", "THIS, C5182E6"})
+  @CsvSource({
+    "B189245, THIS",
+    "THIS, B189245",
+    "C5182E6, THIS",
+    "THIS, C5182E6",
+    "R5DEFEF1, THIS",
+    "THIS, R5DEFEF1"
+  })
   void mixedClusterSupportsAllOperationsWhicheverReleaseLeads(Release leading, Release following) {
     Cluster cluster = Releases.start(nodes, leading, following);
     NodeClient leader = cluster.leader().client();

@@ -1,12 +1,12 @@
 package io.quorate.it.support.workload;
 
+import io.quorate.client.http.NotSentException;
 import io.quorate.it.support.client.WriteResult;
 import io.quorate.it.support.client.WriteTarget;
 import io.quorate.loadgen.history.History;
 import io.quorate.loadgen.history.Operation.Outcome;
 import io.quorate.loadgen.history.Revision;
 import java.io.UncheckedIOException;
-import java.net.ConnectException;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ public final class RecordingWriter {
     try {
       response = write.get();
     } catch (UncheckedIOException noResponse) {
-      boolean sent = !(noResponse.getCause() instanceof ConnectException);
+      boolean sent = !(noResponse.getCause() instanceof NotSentException);
       response = sent ? WriteResult.noResponse() : WriteResult.unsent();
     }
     Outcome outcome = outcome(response);

@@ -37,7 +37,7 @@ public final class WriteLoad implements AutoCloseable {
    * What is written.
    *
    * @param writes of all clients together
-   * @param quorums each write picks one at random
+   * @param quorums each write picks one at random; if there are none, the default applies
    * @param deletePercent the percentage of writes that are deletes
    * @param seed of keys, quorums and deletes
    */
@@ -60,6 +60,11 @@ public final class WriteLoad implements AutoCloseable {
     /** A random one of the keys. */
     String key(SplittableRandom random) {
       return keyPrefix + random.nextInt(keys);
+    }
+
+    /** The query of a write with a random one of the quorums. */
+    String query(SplittableRandom random) {
+      return quorums.isEmpty() ? "" : "w=" + quorums.get(random.nextInt(quorums.size()));
     }
 
     public Shape withWrites(long count) {
@@ -110,7 +115,7 @@ public final class WriteLoad implements AutoCloseable {
         return;
       }
       String key = shape.key(random);
-      String query = "w=" + shape.quorums().get(random.nextInt(shape.quorums().size()));
+      String query = shape.query(random);
       if (random.nextInt(100) < shape.deletePercent()) {
         recordResult(key, leader.delete(key, query), Optional.empty());
       } else {
