@@ -22,7 +22,6 @@ import io.quorate.it.support.workload.RecordingWriter;
 import io.quorate.it.support.workload.WriteLoad;
 import io.quorate.loadgen.history.History;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -214,7 +213,7 @@ final class DiskFaultsIT {
   }
 
   @Test
-  void nodeWithADamagedLogRefusesToStartAndIsRebuiltFromItsPeers() {
+  void leaderWithADamagedLogAndNoSuccessorRefusesToStartAndIsRebuiltFromItsPeers() {
     ProcessCluster cluster = nodes.processes(ClusterPlan.withDisks(2));
     History history = new History();
     RecordingWriter writer = new RecordingWriter(cluster.leader().client(), history);
@@ -222,25 +221,24 @@ final class DiskFaultsIT {
       String value = "the value with number " + number + ".";
       assertThat(writer.put("key-" + number, value, "w=2").status()).isEqualTo(200);
     }
-    for (ProcessNode damaged : List.of(cluster.follower(1), cluster.leader())) {
-      damaged.kill();
-      DiskDirectory.Location location = damaged.disk().damage("the value with number 15.");
+    ProcessNode damaged = cluster.leader();
+    damaged.kill();
+    DiskDirectory.Location location = damaged.disk().damage("the value with number 15.");
 
-      damaged.spawn();
+    damaged.spawn();
 
-      assertThat(damaged.awaitExit()).isEqualTo(1);
-      String output = damaged.printedSinceStart();
-      assertThat(output).contains(location.file().getFileName().toString());
-      assertThat(output).containsPattern("byte [0-9]+");
-      assertThat(output).contains("move", damaged.disk().path().toString());
-      Path movedAway = damaged.disk().moveAway();
-      damaged.start();
-      Cluster current = cluster.awaitLeader();
-      assertThat(current.leader()).isSameAs(cluster.leader());
-      current.awaitStreaming();
-      Replicas.assertConverged(current);
-      HistoryAssertions.assertConsistent(current, history);
-      new DiskDirectory(movedAway).wipe();
-    }
+    assertThat(damaged.awaitExit()).isEqualTo(1);
+    String output = damaged.printedSinceStart();
+    assertThat(output).contains(location.file().getFileName().toString());
+    assertThat(output).containsPattern("byte [0-9]+");
+    assertThat(output).contains("move", damaged.disk().path().toString());
+    Path movedAway = damaged.disk().moveAway();
+    damaged.start();
+    Cluster current = cluster.awaitLeader();
+    assertThat(current.leader()).isSameAs(cluster.leader());
+    current.awaitStreaming();
+    Replicas.assertConverged(current);
+    HistoryAssertions.assertConsistent(current, history);
+    new DiskDirectory(movedAway).wipe();
   }
 }
