@@ -14,7 +14,6 @@ import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.load.Flags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -199,7 +198,7 @@ final class BenchCommand implements Callable<Integer> {
   /** Runs first, so that no hours are spent on results that cannot be written. */
   private static void createDirectory(Path directory) throws CommandException {
     try {
-      Files.createDirectories(directory);
+      AtomicFile.createDirectories(directory);
     } catch (IOException failed) {
       throw CommandException.badInput(
           "--out: cannot create the directory " + directory + ": " + failed);

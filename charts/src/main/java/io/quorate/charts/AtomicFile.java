@@ -1,11 +1,14 @@
 package io.quorate.charts;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 
-/** Writes files atomically. */
+/** Writes files atomically and durably. */
 public final class AtomicFile {
   private AtomicFile() {}
 
@@ -18,13 +21,41 @@ public final class AtomicFile {
     if (directory == null) {
       throw new IOException(target + " is not a file's name");
     }
-    Files.createDirectories(directory);
+    createDirectories(directory);
     Path unfinished = directory.resolve(target.getFileName() + ".unfinished");
     try {
       Files.write(unfinished, content);
-      Files.move(unfinished, target, StandardCopyOption.REPLACE_EXISTING);
+      fsync(unfinished);
+      Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
+      fsyncDirectory(directory);
     } finally {
       Files.deleteIfExists(unfinished);
+    }
+  }
+
+  /** Creates a directory and its missing parents, and makes their names durable. */
+  public static void createDirectories(Path directory) throws IOException {
+    Path parent = directory.toAbsolutePath().getParent();
+    if (parent != null && !Files.isDirectory(directory)) {
+      createDirectories(parent);
+      Files.createDirectories(directory);
+      fsyncDirectory(parent);
+    }
+  }
+
+  /** Makes a file's content durable, but not its name. */
+  public static void fsync(Path file) throws IOException {
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      channel.force(true);
+    }
+  }
+
+  /** Windows cannot open a directory, nor can a user who may not read it. */
+  private static void fsyncDirectory(Path directory) throws IOException {
+    if (File.separatorChar != '\\' && Files.isReadable(directory)) {
+      try (FileChannel channel = FileChannel.open(directory)) {
+        channel.force(true);
+      }
     }
   }
 }

@@ -3,6 +3,7 @@ package io.quorate.cli;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.http.Transport;
 import io.quorate.log.Verify;
+import io.quorate.log.storage.SavedFile;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -51,9 +52,12 @@ final class BackupCommand extends ClientCommand {
       long bytes = Files.size(partial);
       if (piped) {
         Files.copy(partial, terminal.out());
+        terminal.out().flush();
+        SavedFile.fsyncStandardOutput();
         return ExitStatus.OK;
       }
       Files.move(partial, file);
+      SavedFile.fsync(file);
       if (json) {
         terminal.printJson(
             out -> {

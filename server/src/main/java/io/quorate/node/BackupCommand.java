@@ -9,6 +9,7 @@ import io.quorate.log.snapshot.SnapshotFile;
 import io.quorate.log.storage.CorruptionException;
 import io.quorate.log.storage.OwnerOnly;
 import io.quorate.log.storage.RefusedException;
+import io.quorate.log.storage.SavedFile;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -61,10 +62,7 @@ final class BackupCommand implements Callable<Integer> {
     }
     try {
       OfflineBackup backup = OfflineBackup.read(from);
-      SnapshotFile.Summary summary =
-          piped
-              ? backup.writeTo(new FileOutputStream(FileDescriptor.out).getChannel())
-              : save(backup);
+      SnapshotFile.Summary summary = piped ? stream(backup) : save(backup);
       (piped ? line.getErr() : line.getOut())
           .println("saved " + RestoreCommand.describe(summary) + (piped ? "" : " to " + file));
       return 0;
@@ -74,6 +72,13 @@ final class BackupCommand implements Callable<Integer> {
       line.getErr().println("no backup was made: " + FileFailure.describe(failed));
     }
     return NodeLauncher.EXIT_FAILED;
+  }
+
+  private static SnapshotFile.Summary stream(OfflineBackup backup) throws IOException {
+    SnapshotFile.Summary summary =
+        backup.writeTo(new FileOutputStream(FileDescriptor.out).getChannel());
+    SavedFile.fsyncStandardOutput();
+    return summary;
   }
 
   /** Writes a temporary file, fsyncs it and renames it, so that the target is never partial. */
@@ -86,6 +91,7 @@ final class BackupCommand implements Callable<Integer> {
         out.force(true);
       }
       Files.move(partial, file);
+      SavedFile.fsync(file);
       return summary;
     } finally {
       Files.deleteIfExists(partial);

@@ -5,6 +5,7 @@ import io.quorate.access.FileText;
 import io.quorate.access.Role;
 import io.quorate.access.Secrets;
 import io.quorate.access.UnusableFileException;
+import io.quorate.log.storage.SavedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -73,6 +74,7 @@ final class TokenCommand implements Callable<Integer> {
         line.getOut().println("line for AUTH_FILE:          " + account);
       } else {
         FileText.appendLine(file, account);
+        SavedFile.fsync(file);
         line.getOut().println(token);
       }
       return 0;

@@ -1,5 +1,6 @@
 package io.quorate.loadgen.sweep;
 
+import io.quorate.charts.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@code .hlog} of a sweep: one line for each operation of each round of each pass, tagged with
  * the name of the result that it belongs to. Histograms are in nanoseconds; the maximum next to
- * each is in milliseconds, as HdrHistogram's own tools expect. Each line is in the file before the
+ * each is in milliseconds, as HdrHistogram's own tools expect. Each line is on the disk before the
  * next load begins.
  */
 final class HistogramLog implements AutoCloseable {
@@ -39,6 +40,7 @@ final class HistogramLog implements AutoCloseable {
     tagged.setStartTimeStamp(startedMillis);
     tagged.setEndTimeStamp(startedMillis + Math.round(seconds * 1e3));
     to.outputIntervalHistogram(tagged);
+    AtomicFile.fsync(file);
   }
 
   @Override

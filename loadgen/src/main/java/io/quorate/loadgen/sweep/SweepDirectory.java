@@ -1,9 +1,11 @@
 package io.quorate.loadgen.sweep;
 
+import io.quorate.charts.AtomicFile;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.report.Report;
 import io.quorate.loadgen.client.CommandException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +69,7 @@ public final class SweepDirectory implements AutoCloseable {
    */
   public void create() throws CommandException {
     try {
-      Files.createDirectories(path);
+      AtomicFile.createDirectories(path);
     } catch (IOException failed) {
       throw CommandException.flag(
           FLAG, path.toString(), "a directory that can be created: " + failed);
@@ -84,10 +86,11 @@ public final class SweepDirectory implements AutoCloseable {
     String name = SweepResults.name(round.pass(), operation);
     PassOutcome.Measured measured = round.of(operation);
     Path file = path.resolve(histogramFile(name));
-    try (PrintStream out =
-        new PrintStream(Files.newOutputStream(file), false, StandardCharsets.UTF_8)) {
+    var percentiles = new ByteArrayOutputStream();
+    try (PrintStream out = new PrintStream(percentiles, false, StandardCharsets.UTF_8)) {
       total.outputPercentileDistribution(out, TICKS_PER_HALF_DISTANCE, NANOS_PER_MILLISECOND);
       log.add(name, Block.merge(measured.blocks()), round.startedMillis(), measured.seconds());
+      AtomicFile.write(file, percentiles.toByteArray()); // also makes the log's name durable
     } catch (IOException failed) {
       throw cannotWrite(file, failed);
     }
