@@ -51,12 +51,14 @@ public record DiskDirectory(Path path) {
 
   /**
    * Zeroes the file that holds this text from there to its end, so that the last writes are lost.
+   * Also deletes the seal, which would not cover a write that a crash interrupted.
    */
   public Location tear(String text) {
     Location location = locate(text);
     try {
       byte[] bytes = Files.readAllBytes(location.file());
       Arrays.fill(bytes, location.offset(), bytes.length, (byte) 0);
+      Files.deleteIfExists(path.resolve("seal"));
       Files.write(location.file(), bytes);
       return location;
     } catch (IOException failed) {
