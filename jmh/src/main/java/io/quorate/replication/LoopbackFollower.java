@@ -1,6 +1,5 @@
 package io.quorate.replication;
 
-import io.quorate.replication.api.Fatal;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.quorate.access.Credentials;
@@ -11,6 +10,7 @@ import io.quorate.core.state.NodeSettings;
 import io.quorate.core.state.NodeState;
 import io.quorate.jmh.BenchmarkLimits;
 import io.quorate.replication.api.Failover;
+import io.quorate.replication.api.Fatal;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.Identity;
 import io.quorate.replication.api.Replica;
@@ -61,7 +61,8 @@ public final class LoopbackFollower {
             new Settings(0, 0, 0, second),
             1,
             1,
-            published::add, Fatal::internalError)
+            published::add,
+            Fatal::internalError)
         .start();
     channel.runPendingTasks();
     return (FollowerReplica) published.get(0);

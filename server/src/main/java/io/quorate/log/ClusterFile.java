@@ -63,7 +63,7 @@ final class ClusterFile {
         storage, FILE, US_ASCII.encode(withChecksum(ClusterHeader.of(identity).text())));
   }
 
-  private static String withChecksum(String text) {
+  static String withChecksum(String text) {
     ByteBuffer bytes = US_ASCII.encode(text);
     return String.format(Locale.ROOT, "%s %08x\n", text, Checksum.of(bytes, 0, bytes.limit()));
   }

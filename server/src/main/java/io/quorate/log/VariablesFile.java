@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * The file {@code variables} of a data directory: the configured settings that this node last gave
- * its cluster, as lines of ASCII text. Earlier releases ignore it.
+ * its cluster, as lines of ASCII text. The last ends in the checksum of all, as in {@link
+ * ClusterFile}. Earlier releases ignore it.
  */
 public final class VariablesFile {
   private static final String FILE = "variables";
@@ -20,7 +21,7 @@ public final class VariablesFile {
     this.directory = directory;
   }
 
-  /** The stored lines; none if there is no file. */
+  /** The stored lines; none if the file is missing or damaged. */
   public List<String> read() throws IOException {
     if (!directory.storage().list().contains(FILE)) {
       return List.of();
@@ -29,11 +30,14 @@ public final class VariablesFile {
     try (StorageFile file = directory.storage().openToRead(FILE)) {
       file.read(bytes, 0);
     }
-    return StandardCharsets.US_ASCII.decode(bytes.flip()).toString().lines().toList();
+    String stored = StandardCharsets.US_ASCII.decode(bytes.flip()).toString();
+    String text = stored.substring(0, Math.max(0, stored.lastIndexOf(' ')));
+    return stored.equals(ClusterFile.withChecksum(text)) ? text.lines().toList() : List.of();
   }
 
   /** Has no effect once the directory is closed. */
   public void write(List<String> lines) throws IOException {
-    directory.store(FILE, StandardCharsets.US_ASCII.encode(String.join("\n", lines) + "\n"));
+    directory.store(
+        FILE, StandardCharsets.US_ASCII.encode(ClusterFile.withChecksum(String.join("\n", lines))));
   }
 }

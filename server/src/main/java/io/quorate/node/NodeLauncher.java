@@ -7,6 +7,7 @@ import io.quorate.node.config.Environment;
 import io.quorate.node.config.HeapBudget;
 import io.quorate.node.config.InvalidVariableException;
 import io.quorate.node.config.NodeConfig;
+import io.quorate.replication.api.Role;
 import java.security.Security;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,7 +84,7 @@ final class NodeLauncher {
 
   /** Describes in one line where the node stores its data, and what a crash may lose. */
   static String describePersistence(NodeConfig config) {
-    boolean asynchronous = config.settings().writeQuorum() == 0 && !config.followerUrls().isEmpty();
+    boolean clustered = config.role() == Role.FOLLOWER || config.expectsPeers();
     return config
         .dataDirectory()
         .map(
@@ -94,7 +95,7 @@ final class NodeLauncher {
                     + config.log().fsync()
                     + "; may lose: "
                     + config.log().fsync().mayLose()
-                    + (asynchronous ? ", and with WRITE_QUORUM=0 any write in a failover" : ""))
+                    + (clustered ? ", and with a default quorum of 0 any write in a failover" : ""))
         .orElse(
             "keeps its data in memory only: nothing is on disk, and after a restart it is empty");
   }

@@ -107,7 +107,9 @@ final class Expirer {
    */
   private int quorumFor(Entry.Expiring value) {
     int reachable = Math.min(value.required(), followers.streaming());
-    return value.required() == 0
+    // A value from a single node's backup has a quorum of 0, although its write was promised.
+    boolean restored = value.epoch() < writes.state().clusterIdentity().get().firstEpoch();
+    return value.required() == 0 && !restored
         ? 0
         : Math.min(
             Math.max(reachable, Math.max(minimum.enforced(), minimum.fixed())), followers.size());

@@ -149,7 +149,7 @@ public final class Leader {
     this.quorums = new QuorumTracker(state, followers);
     this.minimum = new MinimumQuorum(writes, followers, settings, nowNanos);
     this.settingsChanges =
-        new SettingsChanges(writes, followers, minimum, limits.linkTimeoutNanos(), nowNanos);
+        new SettingsChanges(writes, followers, minimum, limits.linkTimeoutNanos());
     this.contact = new QuorumContact(settings, limits, writes, followers, minimum, nowNanos);
     this.replicator =
         new Replicator(

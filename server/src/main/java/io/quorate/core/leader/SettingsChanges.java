@@ -1,20 +1,21 @@
 package io.quorate.core.leader;
 
 import io.quorate.core.data.ClusterSettings;
+import io.quorate.core.data.Disk;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.state.NodeState;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Changes the settings that later leaders inherit. A change applies on this leader at once, and is
  * <em>committed</em> with the policy that is issued for it. Owned by {@link Leader}.
  *
  * <p>A candidate of an earlier release keeps its own settings. So while a follower runs such a
- * release, a change is committed only once all followers have stored it.
+ * release, or the cluster has no policy, a change is committed only once all followers have stored
+ * it.
  */
 public final class SettingsChanges {
   /** A change whose outcome is not reported yet. */
@@ -41,21 +42,16 @@ public final class SettingsChanges {
   private final Followers followers;
   private final MinimumQuorum minimum;
   private final long linkTimeoutNanos;
-  private final long leadingSinceNanos;
+
   private final ArrayDeque<Pending> oldestFirst = new ArrayDeque<>();
 
   SettingsChanges(
-      AppendedWrites writes,
-      Followers followers,
-      MinimumQuorum minimum,
-      long linkTimeoutNanos,
-      long nowNanos) {
+      AppendedWrites writes, Followers followers, MinimumQuorum minimum, long linkTimeoutNanos) {
     this.state = writes.state();
     this.writes = writes;
     this.followers = followers;
     this.minimum = minimum;
     this.linkTimeoutNanos = linkTimeoutNanos;
-    this.leadingSinceNanos = nowNanos;
   }
 
   /**
@@ -89,13 +85,13 @@ public final class SettingsChanges {
   /** Reports the changes that are committed or have timed out. */
   void advance(long nowNanos) {
     for (Pending change = oldestFirst.peek(); change != null; change = oldestFirst.peek()) {
-      if (!state.policy().isSet() && mayIssueFirstPolicy(nowNanos)) {
+      if (!state.policy().isSet() && mayIssueFirstPolicy()) {
         minimum.issueWith(members().settings(), nowNanos);
       }
       if (!change.policy.isSet() && state.policy().isSet()) {
         awaitLatestPolicy(change);
       }
-      boolean committed = isCommitted(change, nowNanos);
+      boolean committed = isCommitted(change);
       if (!committed && !hasTimedOut(change, nowNanos)) {
         return;
       }
@@ -104,52 +100,35 @@ public final class SettingsChanges {
     }
   }
 
-  /**
-   * A policy locks out releases without policies, so a new leader gives its followers time to
-   * respond.
-   */
-  private boolean mayIssueFirstPolicy(long nowNanos) {
-    return writes.isServing()
-        && !isPolicyImpossible()
-        && followers.responding(nowNanos, linkTimeoutNanos) >= minimum.commitQuorum()
-        && (followers.withoutPolicySupport() == null
-            || nowNanos - leadingSinceNanos > linkTimeoutNanos);
+  /** A policy locks out releases without policies, so every follower must be known to have them. */
+  private boolean mayIssueFirstPolicy() {
+    return writes.isServing() && followers.size() > 0 && followers.withoutPolicySupport() == null;
   }
 
-  private boolean isPolicyImpossible() {
-    return followers.size() == 0
-        || anyFollower(follower -> follower.keepsOwnSettings && !follower.supportsPolicy);
-  }
-
-  private boolean anyFollower(Predicate<FollowerProgress> condition) {
-    return followers.all().stream().filter(follower -> !follower.leaving).anyMatch(condition);
-  }
-
-  private boolean isCommitted(Pending change, long nowNanos) {
-    boolean stored =
+  private boolean isCommitted(Pending change) {
+    int storing =
         change.policy.isSet()
-            ? followers.storing(change.policy) >= followersNeeded(nowNanos)
-            : isPolicyImpossible()
-                && followers.respondedSince(change.sinceNanos + 1, null) == followers.size();
+            ? followers.storing(change.policy)
+            : followers.respondedSince(change.sinceNanos + 1, null);
+    boolean stored = storing >= followersNeeded();
     return stored && writes.isPersisted(change.position);
   }
 
   /**
-   * With the leader, a majority. If exactly half of the nodes are up, those do: every election
-   * needs one of them.
+   * With the leader, a majority; or all, if a candidate might not recognize the newest settings.
+   * Without disks, a promotion may lose anything, so a majority always does.
    */
-  private int followersNeeded(long nowNanos) {
-    if (anyFollower(follower -> follower.keepsOwnSettings)) {
-      return followers.size();
-    }
-    int majority = (followers.size() + 1) / 2;
-    return followers.available(nowNanos) >= majority ? majority : minimum.commitQuorum();
+  private int followersNeeded() {
+    boolean ordered =
+        state.policy().isSet()
+            && followers.all().stream().noneMatch(each -> each.voter && each.keepsOwnSettings);
+    return ordered || state.disk() == Disk.NONE ? (followers.size() + 1) / 2 : followers.size();
   }
 
   private boolean hasTimedOut(Pending change, long nowNanos) {
     return nowNanos >= change.deadlineNanos
         || (nowNanos - change.sinceNanos > linkTimeoutNanos
-            && followers.responding(nowNanos, linkTimeoutNanos) < followersNeeded(nowNanos));
+            && followers.responding(nowNanos, linkTimeoutNanos) < followersNeeded());
   }
 
   /** Reports all waiting changes as not committed. */

@@ -41,8 +41,8 @@ final class SettingsPatch {
    * A valid patch.
    *
    * @param quorums to apply first, because a fixed minimum limits the default quorum
-   * @param inherited whether the patch names the default quorum or the common delay, which later
-   *     leaders inherit
+   * @param inherited whether the patch names a quorum or the common delay, which later leaders
+   *     inherit
    */
   record Parsed(Settings settings, QuorumChange quorums, boolean inherited) {}
 
@@ -107,7 +107,7 @@ final class SettingsPatch {
             settings.writeTimeoutNanos,
             settings.ownDelays),
         new QuorumChange(settings.minimum, automatic),
-        settings.namesDelay || settings.automaticQuorum != null);
+        settings.namesDelay || settings.automaticQuorum != null || settings.minimum != null);
   }
 
   /** Checks the default quorum against the minimum, both as they would be after the patch. */

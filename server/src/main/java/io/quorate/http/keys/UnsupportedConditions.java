@@ -23,7 +23,7 @@ public final class UnsupportedConditions {
   /** Names that are conditions as headers and as parameters. */
   private static final String NAMES =
       "(?:only[-_]?)?if(?:[^a-z].*|(?:none?|not?|un)?[-_]?"
-          + "(?:match|exist|absent|present|missing|modified|changed|version|rev|etag|value|eq"
+          + "(?:match|exist|absent|present|missing|modified|changed|version|rev|etag|value|d?eq|d?ne"
           + "|generation|metageneration|seq|primary).*)?"
           + "|(?:prev|previous|expect|expected|old|match)[-_]?"
           + "(?:exists?|index|value|version|rev|revision|etag)"
@@ -36,7 +36,7 @@ public final class UnsupportedConditions {
   private static final Pattern PARAMETER =
       Pattern.compile(
           NAMES
-              + "|nx|xx|setnx|etag|rev|revision|version|acquire|release|expect|expected"
+              + "|nx|xx|absent|create|index|setnx|etag|rev|revision|version|acquire|release|expect|expected"
               + "|(?:none[-_]?)?match|(?:pre)?condition|(?:must[-_]?)?(?:not[-_]?)?exists?"
               + "|(?:create|update)[-_]?only|(?:mod|modify)[-_]?(?:index|revision)"
               + "|(?:no[-_]?)?overwrite|cas[^a-z].*",

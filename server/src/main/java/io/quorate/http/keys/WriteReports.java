@@ -39,7 +39,10 @@ public final class WriteReports implements Action {
     AsyncResponse.respond(
         exchange,
         leader.find(revision.get()),
-        found -> toResponse(revision.get(), found.filter(report -> login.covers(report.key()))));
+        found ->
+            toResponse(
+                revision.get(),
+                found.filter(report -> report.key().isInternal() || login.covers(report.key()))));
   }
 
   /** The Java client recognizes an unknown write by the words "was never". */
@@ -60,7 +63,7 @@ public final class WriteReports implements Action {
         json -> {
           json.writeNumberField("version", report.version());
           json.writeNumberField("epoch", report.epoch());
-          json.writeStringField("key", report.key().toString());
+          json.writeStringField("key", report.key().isInternal() ? "" : report.key().toString());
           json.writeNumberField("required", report.required());
           json.writeNumberField("acks", report.acknowledgements());
           json.writeBooleanField("confirmed", report.confirmed());

@@ -29,8 +29,7 @@ public final class ConfiguredSettings {
     this.configured = configured;
     this.hasQuorum = hasQuorum;
     this.file = file;
-    List<String> stored = file.read();
-    this.applied = stored.isEmpty() ? List.of(quorumLine("auto"), delaysLine(0, 0)) : stored;
+    this.applied = file.read();
   }
 
   /**
@@ -45,7 +44,15 @@ public final class ConfiguredSettings {
             configured,
             hasQuorum && !applied.contains(quorumLine()),
             !applied.contains(delaysLine()));
-    return stored == null || override.applyTo(stored).equals(stored) ? null : override;
+    if (stored == null || override.applyTo(stored).equals(stored)) {
+      return null;
+    }
+    if (applied.isEmpty()) {
+      LOG.warn(
+          "WRITE_QUORUM or the delays differ from the cluster's settings, which stay, because DATA_DIR does not say whether the variables have changed; to change the settings, use PATCH /v1/config");
+      return null;
+    }
+    return override;
   }
 
   /** Records that later starts must not apply the same values again. Blocks. */
@@ -63,18 +70,10 @@ public final class ConfiguredSettings {
   }
 
   private String quorumLine() {
-    return quorumLine(hasQuorum ? Integer.toString(configured.writeQuorum()) : "auto");
-  }
-
-  private static String quorumLine(String quorum) {
-    return "write_quorum " + quorum;
+    return "write_quorum " + (hasQuorum ? Integer.toString(configured.writeQuorum()) : "auto");
   }
 
   private String delaysLine() {
-    return delaysLine(configured.minDelayNanos(), configured.maxDelayNanos());
-  }
-
-  private static String delaysLine(long minNanos, long maxNanos) {
-    return "delay_ns " + minNanos + " " + maxNanos;
+    return "delay_ns " + configured.minDelayNanos() + " " + configured.maxDelayNanos();
   }
 }

@@ -14,6 +14,7 @@ import io.quorate.core.data.Receipt;
 import io.quorate.core.data.Refusal;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
+import io.quorate.core.identity.ClusterIdentity;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.QuorumMarks;
@@ -199,6 +200,18 @@ final class LeaderTest {
             Key.of(key), new byte[valueBytes], Condition.NONE, 1, nowNanos + MILLI, waiter),
         nowNanos);
     return waiter;
+  }
+
+  @Test
+  void restoredValueOfASingleNodeIsDeletedWithTheMinimumQuorum() {
+    applyExpired("lock", 0, 1);
+    ClusterIdentity.Backup backup = new ClusterIdentity.Backup(EARLIER.id(), new Revision(1, 1));
+    state.clusterIdentity().attach(new ClusterIdentity(5, 0, backup, CURRENT.epoch()), any -> true);
+    Leader leader = lead();
+    enters(leader, 0, 1);
+    leader.deleteExpired(nowNanos);
+    assertThat(isDeleted("lock")).isTrue();
+    assertThat(leader.largestQuorum()).isEqualTo(1);
   }
 
   /** Records the outcomes of its writes. */

@@ -178,8 +178,8 @@ final class WriteMutants {
             "a retry completes before its write is confirmed",
             Invariant.CONFIRMED_IS_HELD,
             "AppendedWrites.java",
-            "if (write != null) { duplicates",
-            "if (write != null && request.writeQuorum() < 0) { duplicates"),
+            "inherited ? null : withoutQuorum(original.version());",
+            "null;"),
         Mutant.of(
             "the payload of a retry is not compared",
             Invariant.IDEMPOTENCY,

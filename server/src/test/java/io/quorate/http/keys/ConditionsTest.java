@@ -286,6 +286,8 @@ final class ConditionsTest {
         "prevExist=false",
         "prev%49ndex=3",
         "nx",
+        "ifne=1",
+        "absent=true",
         "version=3",
         "overwrite=false",
         "if_match=7",

@@ -7,6 +7,7 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.log.DataDirectory;
 import io.quorate.log.VariablesFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,11 @@ final class ConfiguredSettingsTest {
   }
 
   @Test
-  void directoryOfAnEarlierReleaseAppliesOnlyVariablesThatAreSet() throws Exception {
-    assertThat(start(1, 0, PATCHED)).isEqualTo(new ClusterSettings(1, 7, 8));
+  void neitherAnUpgradeNorADamagedFileUndoesAPatch() throws Exception {
+    assertThat(start(1, 0, PATCHED)).isEqualTo(PATCHED.settings());
+    Path file = path.resolve("variables");
+    Files.writeString(file, Files.readString(file).replace("quorum 1", "quorum 2"));
+    assertThat(start(1, 0, PATCHED)).isEqualTo(PATCHED.settings());
+    assertThat(start(2, 0, PATCHED).writeQuorum()).isEqualTo(2);
   }
 }
