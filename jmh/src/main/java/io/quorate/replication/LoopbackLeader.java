@@ -199,7 +199,8 @@ public final class LoopbackLeader implements LeaderReplica {
   }
 
   @Override
-  public CompletionStage<LeaderReplica.Change> change(Settings from, Settings to) {
+  public CompletionStage<LeaderReplica.Change> change(
+      Settings from, Settings to, boolean inherited, long timeoutNanos) {
     throw new UnsupportedOperationException();
   }
 

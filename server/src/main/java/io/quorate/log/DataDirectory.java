@@ -326,7 +326,7 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Whether the checksum matches with a known format number, whichever number the file has. */
   private static boolean isOfKnownFormat(ByteBuffer identity) {
-    ByteBuffer copy = ByteBuffer.wrap(identity.array().clone());
+    ByteBuffer copy = ByteBuffer.allocate(identity.limit()).put(0, identity, 0, identity.limit());
     int crcOffset = identity.limit() - Integer.BYTES;
     for (int format = FORMAT; format <= FORMAT_WITH_POLICY; format++) {
       if (identity.getInt(crcOffset)

@@ -17,7 +17,7 @@ record StoredSettings(ClusterSettings settings, QuorumPolicy policy, long entere
   }
 
   private boolean isNewerThan(StoredSettings other) {
-    return policy.isSet() || other.policy.isSet()
+    return (policy.isSet() || other.policy.isSet())
         ? policy.isNewerThan(other.policy)
         : enteredEpoch > other.enteredEpoch;
   }
