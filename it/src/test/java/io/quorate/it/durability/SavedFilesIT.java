@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,8 +95,10 @@ final class SavedFilesIT {
     Path file = top.resolve(name);
     assertThat(calls).containsPattern(fsyncOf(file));
     assertThat(calls.substring(calls.lastIndexOf(" rename") + 1))
-        .containsPattern(fsyncOf(file.getParent()) + ">");
-    for (Path parent = file.getParent(); parent.startsWith(top); parent = parent.getParent()) {
+        .containsPattern(fsyncOf(Objects.requireNonNull(file.getParent())) + ">");
+    for (Path parent = file.getParent();
+        parent != null && parent.startsWith(top);
+        parent = parent.getParent()) {
       assertThat(calls).containsPattern(fsyncOf(parent) + ">");
     }
   }
