@@ -13,7 +13,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,10 +37,9 @@ final class SmallCluster implements AutoCloseable {
     NodeRuntime one = start("ROLE", "follower");
     NodeRuntime two = start("ROLE", "follower");
     start("ROLE", "leader", "FOLLOWER_URLS", one.url() + "," + two.url(), "WRITE_QUORUM", "2");
-    var started = await().atMost(Duration.ofMinutes(1));
-    started.until(() -> get(leader(), "/readyz").statusCode() == 200);
-    started.until(() -> get(follower(), "/readyz").statusCode() == 200);
-    started.until(() -> get(leader(), "/v1/status").body().split("\"streaming\"", -1).length == 3);
+    await().until(() -> get(leader(), "/readyz").statusCode() == 200);
+    await().until(() -> get(follower(), "/readyz").statusCode() == 200);
+    await().until(() -> get(leader(), "/v1/status").body().split("\"streaming\"", -1).length == 3);
   }
 
   private NodeRuntime start(String... variables) throws Exception {

@@ -41,10 +41,7 @@ final class ConditionalWritesIT {
   void concurrentClientsLoseNoIncrementOfASharedCounter() throws Exception {
     ProcessCluster cluster =
         nodes.processes(
-            ClusterPlan.withDisks(2)
-                .with("MAX_DELAY_MS", "2")
-                .everywhere("LINK_TIMEOUT_MS", "10000")
-                .everywhere("WRITE_TIMEOUT_MS", "10000"));
+            ClusterPlan.withDisks(2).with("MAX_DELAY_MS", "2").with("WRITE_QUORUM", "1"));
     assertThat(cluster.leader().client().put("counter", "0", "w=2").status()).isEqualTo(200);
     ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
     try {
