@@ -4,12 +4,13 @@
 
   <groupId>io.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>1.0.0</version>
+  <version>1.1.0</version>
   <packaging>pom</packaging>
   <name>Quorate</name>
   <description>A replicated key-value store over plain HTTP with a write quorum per write.</description>
 
   <modules>
+    <module>core</module>
     <module>server</module>
     <module>client</module>
     <module>charts</module>
@@ -64,6 +65,11 @@
         <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>core</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>

@@ -5,17 +5,21 @@
   <parent>
     <groupId>io.quorate</groupId>
     <artifactId>quorate</artifactId>
-    <version>1.0.0</version>
+    <version>1.1.0</version>
   </parent>
 
   <artifactId>server</artifactId>
   <name>Quorate server</name>
-  <description>A node, leader or follower: the replication core, its Netty shell, the HTTP pipeline.</description>
+  <description>A node, leader or follower: the log, the Netty shell around the core, and the HTTP pipeline.</description>
 
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>core</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
@@ -70,8 +74,10 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
+      <groupId>io.quorate</groupId>
+      <artifactId>core</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>

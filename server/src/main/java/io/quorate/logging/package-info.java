@@ -1,4 +1,4 @@
-/** Where log lines go. Any layer but the core may use it. */
+/** Logging to standard error, as text or JSON, through a queue that never blocks a node. */
 @NullMarked
 package io.quorate.logging;
 

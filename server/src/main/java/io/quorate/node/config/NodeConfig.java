@@ -7,6 +7,7 @@ import io.quorate.core.state.AvailabilitySettings;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.http.exchange.HttpOptions;
 import io.quorate.log.LogSettings;
+import io.quorate.logging.LogFormat;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.Role;
 import io.quorate.replication.api.Settings;
@@ -121,7 +122,10 @@ public record NodeConfig(
             || !followerUrls.isEmpty()
             || !spareFor.isEmpty()
             || (role == Role.FOLLOWER && environment.get(Variable.ROLE).isPresent());
-    LogFormat.read(environment);
+    String logFormat = environment.text(Variable.LOG_FORMAT);
+    if (LogFormat.parse(logFormat).isEmpty()) {
+      throw new InvalidVariableException(Variable.LOG_FORMAT, logFormat);
+    }
     return new NodeConfig(
         role,
         bindAddress(environment),

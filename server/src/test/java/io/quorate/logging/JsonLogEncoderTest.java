@@ -1,4 +1,4 @@
-package io.quorate.node.logs;
+package io.quorate.logging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -67,7 +67,7 @@ final class SimulationTest {
     } catch (RuntimeException | AssertionError failure) {
       failures.add(
           failure
-              + " (again: ./mvnw -pl server test -Dtest=SimulationTest#promisesHoldInEverySeed"
+              + " (again: ./mvnw -pl core test -Dtest=SimulationTest#promisesHoldInEverySeed"
               + " -Dquorate.trace=true -Dquorate.seed="
               + seed
               + ")");

@@ -1,4 +1,4 @@
-package io.quorate.node.logs;
+package io.quorate.logging;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;

@@ -1,4 +1,4 @@
-package io.quorate.node.logs;
+package io.quorate.logging;
 
 import ch.qos.logback.core.Context;
 import java.util.function.LongSupplier;

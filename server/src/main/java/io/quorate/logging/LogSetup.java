@@ -1,4 +1,4 @@
-package io.quorate.node.logs;
+package io.quorate.logging;
 
 import ch.qos.logback.classic.ClassicConstants;
 import ch.qos.logback.classic.Level;
@@ -9,10 +9,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.EncoderBase;
 import ch.qos.logback.core.spi.ContextAwareBase;
-import io.quorate.logging.StandardError;
-import io.quorate.node.config.Environment;
-import io.quorate.node.config.InvalidVariableException;
-import io.quorate.node.config.LogFormat;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
@@ -29,7 +25,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     if (hasFile(LogSetup.class.getClassLoader())) {
       return ExecutionStatus.INVOKE_NEXT_IF_ANY;
     }
-    EncoderBase<ILoggingEvent> lines = encoder(new Environment(System.getenv()));
+    EncoderBase<ILoggingEvent> lines = encoder(System.getenv().getOrDefault("LOG_FORMAT", ""));
     lines.setContext(context);
     lines.start();
     OutputStreamAppender<ILoggingEvent> stderr = new OutputStreamAppender<>();
@@ -48,15 +44,11 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
    * Falls back to text if the variable is invalid; the node refuses it later, when it reads all
    * variables.
    */
-  static EncoderBase<ILoggingEvent> encoder(Environment environment) {
-    try {
-      return switch (LogFormat.read(environment)) {
-        case TEXT -> new TextLogEncoder();
-        case JSON -> new JsonLogEncoder();
-      };
-    } catch (InvalidVariableException refusedLater) {
-      return new TextLogEncoder();
-    }
+  static EncoderBase<ILoggingEvent> encoder(String format) {
+    return switch (LogFormat.parse(format).orElse(LogFormat.TEXT)) {
+      case TEXT -> new TextLogEncoder();
+      case JSON -> new JsonLogEncoder();
+    };
   }
 
   static boolean hasFile(ClassLoader loader) {

@@ -1,4 +1,4 @@
-package io.quorate.node.logs;
+package io.quorate.logging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,14 +44,14 @@ final class LogSetupTest {
 
   @Test
   void environmentChoosesTheLogFormat() {
-    assertThat(LogSetup.encoder(environment(""))).isInstanceOf(TextLogEncoder.class);
-    assertThat(LogSetup.encoder(environment("TEXT"))).isInstanceOf(TextLogEncoder.class);
-    assertThat(LogSetup.encoder(environment("json"))).isInstanceOf(JsonLogEncoder.class);
+    assertThat(LogSetup.encoder("")).isInstanceOf(TextLogEncoder.class);
+    assertThat(LogSetup.encoder("TEXT")).isInstanceOf(TextLogEncoder.class);
+    assertThat(LogSetup.encoder("json")).isInstanceOf(JsonLogEncoder.class);
   }
 
   @Test
   void invalidFormatIsRefusedWithTheOtherVariables() {
-    assertThat(LogSetup.encoder(environment("xml"))).isInstanceOf(TextLogEncoder.class);
+    assertThat(LogSetup.encoder("xml")).isInstanceOf(TextLogEncoder.class);
     assertThatThrownBy(() -> NodeConfig.read(environment("xml")))
         .hasMessage("LOG_FORMAT: got \"xml\"; takes text or json");
   }
