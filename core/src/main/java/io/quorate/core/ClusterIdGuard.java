@@ -283,7 +283,7 @@ public final class ClusterIdGuard {
 
   /** Enough followers that every later election includes one of them or this node. */
   private int bindingQuorum(Leader serving) {
-    int minimum = Math.min(settings.minWriteQuorum(), serving.followers().size());
+    int minimum = Math.min(settings.initialMinimum(), serving.followers().size());
     return state.policy().isSet() ? serving.minimum().commitQuorum() : minimum;
   }
 }

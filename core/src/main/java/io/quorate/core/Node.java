@@ -17,13 +17,13 @@ import io.quorate.core.follower.Follower;
 import io.quorate.core.follower.LeaderAddress;
 import io.quorate.core.follower.PullServer;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.MembershipChange;
 import io.quorate.core.membership.MembershipChangeRequest;
 import io.quorate.core.membership.MembershipRules;
 import io.quorate.core.membership.QuorumChange;
 import io.quorate.core.membership.QuorumChanger;
 import io.quorate.core.membership.Switchover;
-import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.message.Append;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.Outbox;
@@ -31,6 +31,7 @@ import io.quorate.core.message.Pull;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
+import io.quorate.core.role.ClusterChangeSlot;
 import io.quorate.core.role.NodeListener;
 import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.role.RoleFactory;
@@ -38,7 +39,6 @@ import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState;
 import io.quorate.core.role.RoleState.CandidateRole;
 import io.quorate.core.role.RoleState.LeaderRole;
-import io.quorate.core.role.TransitionSlot;
 import io.quorate.core.role.WriteGate;
 import io.quorate.core.state.ClusterClock;
 import io.quorate.core.state.NodeSettings;
@@ -70,7 +70,7 @@ public final class Node {
   private final PersistenceWaits persistence;
   private final Follower follower;
   private final RoleManager roles;
-  private final TransitionSlot slot = new TransitionSlot();
+  private final ClusterChangeSlot slot = new ClusterChangeSlot();
   private final WriteGate gate;
   private final Switchover switchover;
   private final MembershipChange change;
@@ -96,7 +96,7 @@ public final class Node {
         new Follower(
             settings.process(),
             state,
-            settings.minWriteQuorum(),
+            settings.initialMinimum(),
             settings.leaseNanos(),
             settings.priorLeaseNanos(),
             nowNanos);
@@ -109,7 +109,7 @@ public final class Node {
     this.guard = new ClusterIdGuard(settings, state, roles, persistence);
     this.gate = new WriteGate(roles, slot, follower, settings.limits());
     this.switchover = new Switchover(roles, state, slot, outbox, settings.limits());
-    MembershipRules rules = new MembershipRules(settings.durable(), settings.minWriteQuorum());
+    MembershipRules rules = new MembershipRules(settings.durable(), settings.initialMinimum());
     this.change = new MembershipChange(state, roles, slot, switchover, rules, settings.limits());
     this.quorums = new QuorumChanger(roles, state, settings.durable());
     PullServer pulls = new PullServer(state, settings.process(), settings.limits().chunkBytes());
@@ -219,7 +219,7 @@ public final class Node {
    * @param callback called once, with the outcome
    */
   public void switchOver(
-      int to, long deadlineNanos, Consumer<TransitionOutcome> callback, long nowNanos) {
+      int to, long deadlineNanos, Consumer<ClusterChangeOutcome> callback, long nowNanos) {
     step(nowNanos, () -> switchover.begin(to, deadlineNanos, callback, nowNanos));
   }
 
@@ -232,13 +232,13 @@ public final class Node {
   public void changeMembers(
       MembershipChangeRequest request,
       long deadlineNanos,
-      Consumer<TransitionOutcome> callback,
+      Consumer<ClusterChangeOutcome> callback,
       long nowNanos) {
     failStop.run(
         () -> {
           if (quorums.isInProgress()) {
             callback.accept(
-                TransitionOutcome.refused("a change of the minimum write quorum is under way"));
+                ClusterChangeOutcome.refused("a change of the minimum write quorum is under way"));
             return;
           }
           change.begin(request, deadlineNanos, callback, nowNanos);
@@ -254,7 +254,7 @@ public final class Node {
   public void changeQuorums(
       QuorumChange request,
       long deadlineNanos,
-      Consumer<TransitionOutcome> callback,
+      Consumer<ClusterChangeOutcome> callback,
       long nowNanos) {
     step(
         nowNanos,
@@ -353,7 +353,7 @@ public final class Node {
     }
   }
 
-  /** Handles the leader's invitation to take over: the equivalent of Raft's TimeoutNow. */
+  /** Handles the leader's transfer of its leadership: the equivalent of Raft's TimeoutNow. */
   public void onTimeoutNow(Leadership from, Consumer<Reply> callback, long nowNanos) {
     step(nowNanos, () -> peerRequests.onTimeoutNow(from, callback, nowNanos));
   }
@@ -496,7 +496,7 @@ public final class Node {
         roles.isAutomaticFailover(),
         roles.isElectionFor(ElectionSettings.Cause.TIMEOUT),
         roles.wantsToLead(),
-        slot.pending() == TransitionSlot.Transition.MEMBERSHIP_CHANGE,
+        slot.pending() == ClusterChangeSlot.Kind.MEMBERSHIP_CHANGE,
         slot.isOccupied() || roles.expectsLeader(),
         follower.confirmedVersion());
   }
@@ -515,7 +515,7 @@ public final class Node {
   }
 
   public QuorumStatus quorums() {
-    return QuorumStatus.of(state.policy(), settings.minWriteQuorum());
+    return QuorumStatus.of(state.policy(), settings.initialMinimum());
   }
 
   /** As {@link ClusterClock#originNanos}. */

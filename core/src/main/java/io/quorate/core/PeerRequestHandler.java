@@ -56,7 +56,7 @@ final class PeerRequestHandler {
       @Nullable Membership members,
       Consumer<Reply> respond,
       long nowNanos) {
-    if (refuseOnMismatch(heartbeat.minWriteQuorum(), heartbeat.leaseNanos(), respond, nowNanos)) {
+    if (refuseOnMismatch(heartbeat.initialMinimum(), heartbeat.leaseNanos(), respond, nowNanos)) {
       return;
     }
     boolean isPreVote = heartbeat.leadership().equals(Leadership.NONE);
@@ -142,8 +142,8 @@ final class PeerRequestHandler {
    * @return whether the sender was refused
    */
   private boolean refuseOnMismatch(
-      int minWriteQuorum, long leaseNanos, Consumer<Reply> respond, long nowNanos) {
-    Reply.Verdict mismatch = follower.settingsMismatch(minWriteQuorum, leaseNanos);
+      int initialMinimum, long leaseNanos, Consumer<Reply> respond, long nowNanos) {
+    Reply.Verdict mismatch = follower.settingsMismatch(initialMinimum, leaseNanos);
     if (mismatch != null) {
       Reply reply = reply(mismatch, nowNanos);
       persistence.afterPersisted(() -> respond.accept(reply));
@@ -171,7 +171,7 @@ final class PeerRequestHandler {
   }
 
   void onVoteRequest(VoteRequest request, Consumer<Reply> respond, long nowNanos) {
-    if (refuseOnMismatch(request.minWriteQuorum(), request.leaseNanos(), respond, nowNanos)) {
+    if (refuseOnMismatch(request.initialMinimum(), request.leaseNanos(), respond, nowNanos)) {
       return;
     }
     Membership members = state.membership();

@@ -49,7 +49,7 @@ final class SettingsMismatchTest {
           0);
   private final List<Reply> replies = new ArrayList<>();
 
-  private Reply.Verdict heartbeat(Leadership leadership, int minWriteQuorum, long leaseNanos) {
+  private Reply.Verdict heartbeat(Leadership leadership, int initialMinimum, long leaseNanos) {
     Heartbeat heartbeat =
         new Heartbeat(
             leadership,
@@ -61,15 +61,15 @@ final class SettingsMismatchTest {
             0,
             0,
             0,
-            minWriteQuorum,
+            initialMinimum,
             leaseNanos);
     node.onHeartbeat(heartbeat, new LeaderAddress("http://leader", null), null, replies::add, 0);
     return replies.get(replies.size() - 1).verdict();
   }
 
-  private Reply.Verdict requestVote(int minWriteQuorum, long leaseNanos) {
+  private Reply.Verdict requestVote(int initialMinimum, long leaseNanos) {
     node.onVoteRequest(
-        new VoteRequest(SECOND, Leadership.NONE, false, minWriteQuorum, leaseNanos, 0),
+        new VoteRequest(SECOND, Leadership.NONE, false, initialMinimum, leaseNanos, 0),
         replies::add,
         0);
     return replies.get(replies.size() - 1).verdict();

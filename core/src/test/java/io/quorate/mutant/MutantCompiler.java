@@ -1,8 +1,6 @@
 package io.quorate.mutant;
 
-import io.quorate.core.data.Key;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -25,9 +23,7 @@ import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
  * Compiles the sources of one layer with a mutant's edits in memory, and loads that layer and its
@@ -96,7 +92,14 @@ final class MutantCompiler {
     DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
     JavaFileManager files = inMemory(compiler, compiled);
     List<String> options =
-        List.of("--release", "17", "-proc:none", "-nowarn", "-implicit:none", "-cp", classPath());
+        List.of(
+            "--release",
+            "17",
+            "-proc:none",
+            "-nowarn",
+            "-implicit:none",
+            "-cp",
+            System.getProperty("java.class.path"));
     List<SimpleJavaFileObject> units =
         edited.entrySet().stream().map(file -> source(file.getKey(), file.getValue())).toList();
     if (!compiler.getTask(null, files, diagnostics, options, null, units).call()) {
@@ -117,16 +120,6 @@ final class MutantCompiler {
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
-  }
-
-  private static String classPath() {
-    return Stream.of(Key.class, NullMarked.class, Logger.class)
-        .map(type -> pathOf(type).toString())
-        .collect(Collectors.joining(File.pathSeparator));
-  }
-
-  private static Path pathOf(Class<?> type) {
-    return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
   }
 
   private static SimpleJavaFileObject source(String file, String text) {

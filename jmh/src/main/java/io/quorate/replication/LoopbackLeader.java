@@ -10,11 +10,12 @@ import io.quorate.core.data.ProcessIdentity;
 import io.quorate.core.data.Revision;
 import io.quorate.core.data.VersionRanges;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.message.Reply;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.store.Store;
+import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.Convergence;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderReplica;
@@ -22,7 +23,6 @@ import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Settings;
-import io.quorate.replication.api.Transition;
 import io.quorate.replication.api.WriteReport;
 import io.quorate.replication.format.Formats;
 import io.quorate.replication.link.BatchEncoder;
@@ -255,7 +255,8 @@ public final class LoopbackLeader implements LeaderReplica {
   }
 
   @Override
-  public CompletionStage<TransitionOutcome> changeQuorums(QuorumChange change, long timeoutNanos) {
+  public CompletionStage<ClusterChangeOutcome> changeQuorums(
+      QuorumChange change, long timeoutNanos) {
     throw new UnsupportedOperationException();
   }
 
@@ -265,7 +266,7 @@ public final class LoopbackLeader implements LeaderReplica {
   }
 
   @Override
-  public CompletionStage<Transition> switchOver(String to, long timeoutNanos) {
+  public CompletionStage<ClusterChangeResult> switchOver(String to, long timeoutNanos) {
     throw new UnsupportedOperationException();
   }
 
@@ -275,7 +276,7 @@ public final class LoopbackLeader implements LeaderReplica {
   }
 
   @Override
-  public CompletionStage<Transition> changeMembers(
+  public CompletionStage<ClusterChangeResult> changeMembers(
       @Nullable HttpUrl add, @Nullable String remove, long timeoutNanos) {
     throw new UnsupportedOperationException();
   }

@@ -8,8 +8,8 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.role.RoleState.LeaderRole;
 import io.quorate.core.state.ReadLease;
 import io.quorate.core.state.ServingState;
@@ -17,6 +17,7 @@ import io.quorate.core.store.Entry;
 import io.quorate.core.store.Presence;
 import io.quorate.core.store.Store;
 import io.quorate.replication.api.Background;
+import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.Convergence;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderReplica;
@@ -24,7 +25,6 @@ import io.quorate.replication.api.Measures;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Settings;
-import io.quorate.replication.api.Transition;
 import io.quorate.replication.api.WriteReport;
 import io.quorate.replication.convergence.ComparedNodes;
 import io.quorate.replication.convergence.ConvergenceCheck;
@@ -225,8 +225,9 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   }
 
   @Override
-  public CompletionStage<TransitionOutcome> changeQuorums(QuorumChange change, long timeoutNanos) {
-    CompletableFuture<TransitionOutcome> result = new CompletableFuture<>();
+  public CompletionStage<ClusterChangeOutcome> changeQuorums(
+      QuorumChange change, long timeoutNanos) {
+    CompletableFuture<ClusterChangeOutcome> result = new CompletableFuture<>();
     loop.execute(
         () -> {
           long now = System.nanoTime();
@@ -414,21 +415,22 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   }
 
   @Override
-  public CompletionStage<Transition> switchOver(String to, long timeoutNanos) {
-    CompletableFuture<Transition> result = new CompletableFuture<>();
+  public CompletionStage<ClusterChangeResult> switchOver(String to, long timeoutNanos) {
+    CompletableFuture<ClusterChangeResult> result = new CompletableFuture<>();
     loop.execute(() -> switchOver(to, timeoutNanos, result));
     return result;
   }
 
-  private void switchOver(String to, long timeoutNanos, CompletableFuture<Transition> result) {
+  private void switchOver(
+      String to, long timeoutNanos, CompletableFuture<ClusterChangeResult> result) {
     if (!isCurrent()) {
       // A later leadership may number its followers differently.
-      result.complete(new Transition.Refused(ServingState.Basic.STEPPED_DOWN.describe()));
+      result.complete(new ClusterChangeResult.Refused(ServingState.Basic.STEPPED_DOWN.describe()));
       return;
     }
     int follower = reports.isAmbiguous(to) ? -1 : followerOf(to);
     if (follower < 0) {
-      result.complete(new Transition.UnknownTarget(reports.unknownFollowerMessage(to)));
+      result.complete(new ClusterChangeResult.UnknownTarget(reports.unknownFollowerMessage(to)));
       return;
     }
     String id = links.get(follower).nodeId();
@@ -440,20 +442,22 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
             now + timeoutNanos,
             outcome -> {
               driver.refreshRole();
-              result.complete(toTransition(outcome, follower, id));
+              result.complete(toResult(outcome, follower, id));
             },
             now);
   }
 
-  private Transition toTransition(TransitionOutcome outcome, int follower, String id) {
+  private ClusterChangeResult toResult(ClusterChangeOutcome outcome, int follower, String id) {
     return switch (outcome.kind()) {
       case DONE ->
-          new Transition.Transferred(
+          new ClusterChangeResult.Transferred(
               driver.identity().id(), id, outcome.epoch(), outcome.pausedNanos());
       case REFUSED ->
-          new Transition.Refused(id + ": " + outcome.reason() + describeFollower(follower));
+          new ClusterChangeResult.Refused(
+              id + ": " + outcome.reason() + describeFollower(follower));
       case UNKNOWN ->
-          new Transition.TimedOut(id + ": " + outcome.reason() + describeFollower(follower));
+          new ClusterChangeResult.TimedOut(
+              id + ": " + outcome.reason() + describeFollower(follower));
     };
   }
 
@@ -468,9 +472,9 @@ final class LeaderFacade implements LeaderReplica, PublishedRole {
   }
 
   @Override
-  public CompletionStage<Transition> changeMembers(
+  public CompletionStage<ClusterChangeResult> changeMembers(
       @Nullable HttpUrl add, @Nullable String remove, long timeoutNanos) {
-    CompletableFuture<Transition> result = new CompletableFuture<>();
+    CompletableFuture<ClusterChangeResult> result = new CompletableFuture<>();
     loop.execute(() -> membershipRequests.submit(add, remove, timeoutNanos, result));
     return result;
   }

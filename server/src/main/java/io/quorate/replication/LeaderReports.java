@@ -253,7 +253,7 @@ final class LeaderReports {
             : "; choose " + String.join(" or ", ids));
   }
 
-  /** Why a follower cannot take over, worded to follow the follower's name. */
+  /** Why a follower cannot become the leader, worded to follow the follower's name. */
   String describeFollower(int follower, long nowNanos) {
     FollowerView view = leader.followers().views(nowNanos).get(follower);
     String problem = problem(view, links.get(follower));

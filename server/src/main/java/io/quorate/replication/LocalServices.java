@@ -9,13 +9,13 @@ import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.store.Store;
+import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderSearch;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.SnapshotStream;
 import io.quorate.replication.api.StoreDigest;
-import io.quorate.replication.api.Transition;
 import io.quorate.replication.api.WatchStart;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -46,8 +46,8 @@ final class LocalServices implements NodeServices {
   }
 
   @Override
-  public CompletionStage<Transition> promote(boolean force, long timeoutNanos) {
-    CompletableFuture<Transition> result = new CompletableFuture<>();
+  public CompletionStage<ClusterChangeResult> promote(boolean force, long timeoutNanos) {
+    CompletableFuture<ClusterChangeResult> result = new CompletableFuture<>();
     loop.execute(
         () -> {
           long now = System.nanoTime();
@@ -56,7 +56,7 @@ final class LocalServices implements NodeServices {
               now + timeoutNanos,
               outcome -> {
                 driver.refreshRole();
-                result.complete(transition(outcome));
+                result.complete(toResult(outcome));
               },
               now);
           driver.refreshRole();
@@ -64,16 +64,17 @@ final class LocalServices implements NodeServices {
     return result;
   }
 
-  private Transition transition(PromotionOutcome outcome) {
+  private ClusterChangeResult toResult(PromotionOutcome outcome) {
     return switch (outcome.kind()) {
       case DONE ->
-          new Transition.Promoted(
+          new ClusterChangeResult.Promoted(
               driver.identity().id(),
               outcome.epochState().leadership().epoch(),
               outcome.epochState().startVersion(),
               outcome.epochState().unclean());
-      case REFUSED -> new Transition.Refused(outcome.reason(), outcome.votes(), outcome.needed());
-      case TIMED_OUT -> new Transition.TimedOut(outcome.reason());
+      case REFUSED ->
+          new ClusterChangeResult.Refused(outcome.reason(), outcome.votes(), outcome.needed());
+      case TIMED_OUT -> new ClusterChangeResult.TimedOut(outcome.reason());
     };
   }
 

@@ -1,10 +1,10 @@
 package io.quorate.replication;
 
 import io.quorate.core.leader.Leader;
+import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.MembershipChangeRequest;
-import io.quorate.core.membership.TransitionOutcome;
+import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.HttpUrl;
-import io.quorate.replication.api.Transition;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -40,11 +40,11 @@ final class MembershipRequests {
       @Nullable HttpUrl add,
       @Nullable String remove,
       long timeoutNanos,
-      CompletableFuture<Transition> result) {
+      CompletableFuture<ClusterChangeResult> result) {
     String removedUrl = remove == null ? null : reports.urlOf(remove);
     long now = System.nanoTime();
     if (remove != null && removedUrl == null) {
-      result.complete(new Transition.UnknownTarget(reports.unknownMemberMessage(remove)));
+      result.complete(new ClusterChangeResult.UnknownTarget(reports.unknownMemberMessage(remove)));
       return;
     }
     MembershipChangeRequest request =
@@ -57,7 +57,7 @@ final class MembershipRequests {
           .schedule(
               () -> submit(add, remove, timeoutNanos, result), RETRY_MILLIS, TimeUnit.MILLISECONDS);
     } else if (rejection != null) {
-      result.complete(new Transition.Refused(rejection));
+      result.complete(new ClusterChangeResult.Refused(rejection));
     } else if (add == null) {
       changeMembers(request, now + timeoutNanos, result);
     } else {
@@ -69,7 +69,7 @@ final class MembershipRequests {
                 if (problem.isEmpty()) {
                   changeMembers(request, now + timeoutNanos, result);
                 } else {
-                  result.complete(new Transition.Refused(add + " " + problem.get()));
+                  result.complete(new ClusterChangeResult.Refused(add + " " + problem.get()));
                 }
               });
     }
@@ -83,7 +83,9 @@ final class MembershipRequests {
   }
 
   private void changeMembers(
-      MembershipChangeRequest request, long deadlineNanos, CompletableFuture<Transition> result) {
+      MembershipChangeRequest request,
+      long deadlineNanos,
+      CompletableFuture<ClusterChangeResult> result) {
     driver
         .core()
         .changeMembers(
@@ -91,16 +93,16 @@ final class MembershipRequests {
             deadlineNanos,
             outcome -> {
               driver.refreshRole();
-              result.complete(toTransition(outcome));
+              result.complete(toResult(outcome));
             },
             System.nanoTime());
   }
 
-  private static Transition toTransition(TransitionOutcome outcome) {
+  private static ClusterChangeResult toResult(ClusterChangeOutcome outcome) {
     return switch (outcome.kind()) {
-      case DONE -> new Transition.Reconfigured(outcome.epoch(), outcome.pausedNanos());
-      case REFUSED -> new Transition.Refused(outcome.reason());
-      case UNKNOWN -> new Transition.TimedOut(outcome.reason());
+      case DONE -> new ClusterChangeResult.Reconfigured(outcome.epoch(), outcome.pausedNanos());
+      case REFUSED -> new ClusterChangeResult.Refused(outcome.reason());
+      case UNKNOWN -> new ClusterChangeResult.TimedOut(outcome.reason());
     };
   }
 }

@@ -127,7 +127,7 @@ public final class NodeDriver {
     this.core =
         new Node(nodeSettings, state, links, new CoreListener(failureHandler), System.nanoTime());
     this.digests = new Digests(loop, core);
-    this.export = new StateExport(loop, core, nodeSettings.minWriteQuorum());
+    this.export = new StateExport(loop, core, nodeSettings.initialMinimum());
     this.watches = new Watches(loop, core);
     this.problems = new PeerProblems(identity);
     this.requests =
@@ -296,7 +296,7 @@ public final class NodeDriver {
 
   /**
    * Transfers the leadership to a follower that has caught up, if automatic failover is on.
-   * Completes when another node leads, or when none can take over now.
+   * Completes when another node leads, or when none can become the leader now.
    */
   public CompletionStage<Void> transferLeadership() {
     CompletableFuture<Void> result = new CompletableFuture<>();
@@ -396,7 +396,7 @@ public final class NodeDriver {
    * cannot join. Runs on the loop.
    */
   CompletionStage<Optional<String>> probeJoiningNode(HttpUrl joiningUrl, long deadlineNanos) {
-    Heartbeat probe = Heartbeat.probe(nodeSettings.minWriteQuorum(), nodeSettings.leaseNanos());
+    Heartbeat probe = Heartbeat.probe(nodeSettings.initialMinimum(), nodeSettings.leaseNanos());
     return links.probeJoiningNode(joiningUrl, probe, deadlineNanos);
   }
 

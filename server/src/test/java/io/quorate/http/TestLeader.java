@@ -12,8 +12,8 @@ import io.quorate.core.data.Revision;
 import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.message.Heartbeat;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.state.LeaderLimits;
@@ -26,6 +26,7 @@ import io.quorate.core.view.QuorumStatus;
 import io.quorate.core.view.WriteView;
 import io.quorate.http.text.QuorumRange;
 import io.quorate.metrics.Durations;
+import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.Convergence;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderReplica;
@@ -34,7 +35,6 @@ import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Role;
 import io.quorate.replication.api.Settings;
-import io.quorate.replication.api.Transition;
 import io.quorate.replication.api.WriteReport;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -82,7 +82,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   /** The recorded calls of {@link #switchOver}, and its stubbed result. */
   public final List<String> switchovers = new ArrayList<>();
 
-  public CompletionStage<Transition> switchover = new CompletableFuture<>();
+  public CompletionStage<ClusterChangeResult> switchover = new CompletableFuture<>();
 
   /** What {@link #members} returns. */
   public Members members = new Members(1, List.of());
@@ -90,7 +90,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   /** The recorded calls of {@link #changeMembers}, and its stubbed result. */
   public final List<String> changes = new ArrayList<>();
 
-  public CompletionStage<Transition> change = new CompletableFuture<>();
+  public CompletionStage<ClusterChangeResult> change = new CompletableFuture<>();
 
   /** Controls the result of {@link #confirmedReadState}; the hook below runs first. */
   public boolean leaseExpired;
@@ -119,8 +119,8 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   /** The recorded calls of {@link #changeQuorums}, and its stubbed result. */
   public final List<QuorumChange> quorumChanges = new ArrayList<>();
 
-  public TransitionOutcome quorumOutcome =
-      new TransitionOutcome(TransitionOutcome.Kind.DONE, "", 1, 0);
+  public ClusterChangeOutcome quorumOutcome =
+      new ClusterChangeOutcome(ClusterChangeOutcome.Kind.DONE, "", 1, 0);
 
   public final TestNode node =
       new TestNode(this::store) {
@@ -151,7 +151,8 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
 
   public TestLeader(int followers, LeaderLimits limits) {
     node.promotion =
-        CompletableFuture.completedFuture(new Transition.Refused("this node leads already"));
+        CompletableFuture.completedFuture(
+            new ClusterChangeResult.Refused("this node leads already"));
     this.followers =
         IntStream.range(0, followers)
             .mapToObj(i -> Cores.follower(new ProcessIdentity(i + 1, i + 1)))
@@ -412,7 +413,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   }
 
   @Override
-  public CompletionStage<Transition> switchOver(String to, long timeoutNanos) {
+  public CompletionStage<ClusterChangeResult> switchOver(String to, long timeoutNanos) {
     switchovers.add(to + " " + timeoutNanos);
     return switchover;
   }
@@ -423,7 +424,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   }
 
   @Override
-  public CompletionStage<Transition> changeMembers(
+  public CompletionStage<ClusterChangeResult> changeMembers(
       @Nullable HttpUrl add, @Nullable String remove, long timeoutNanos) {
     changes.add(add + " for " + remove + " " + timeoutNanos);
     return change;
@@ -465,10 +466,10 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
   }
 
   @Override
-  public CompletionStage<TransitionOutcome> changeQuorums(
+  public CompletionStage<ClusterChangeOutcome> changeQuorums(
       QuorumChange requested, long timeoutNanos) {
     quorumChanges.add(requested);
-    if (quorumOutcome.kind() == TransitionOutcome.Kind.DONE) {
+    if (quorumOutcome.kind() == ClusterChangeOutcome.Kind.DONE) {
       minWriteQuorum = Objects.requireNonNullElse(requested.minimum(), minWriteQuorum);
       automaticQuorum = Objects.requireNonNullElse(requested.automaticDefault(), automaticQuorum);
     }

@@ -8,13 +8,13 @@ import io.quorate.core.feed.VersionWaitOutcome;
 import io.quorate.core.feed.WatchedKeys;
 import io.quorate.core.store.FaultInjector;
 import io.quorate.core.store.Store;
+import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.EventTexts;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderSearch;
 import io.quorate.replication.api.NodeServices;
 import io.quorate.replication.api.SnapshotStream;
 import io.quorate.replication.api.StoreDigest;
-import io.quorate.replication.api.Transition;
 import io.quorate.replication.api.WatchStart;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ public class TestNode implements NodeServices {
   /** The recorded calls of {@link #promote}, and its stubbed result. */
   public final List<String> promotions = new ArrayList<>();
 
-  public CompletionStage<Transition> promotion = new CompletableFuture<>();
+  public CompletionStage<ClusterChangeResult> promotion = new CompletableFuture<>();
 
   public SnapshotStream snapshot = new TestSnapshot();
 
@@ -104,7 +104,7 @@ public class TestNode implements NodeServices {
   }
 
   @Override
-  public CompletionStage<Transition> promote(boolean force, long timeoutNanos) {
+  public CompletionStage<ClusterChangeResult> promote(boolean force, long timeoutNanos) {
     promotions.add(force + " " + timeoutNanos);
     return promotion;
   }

@@ -15,7 +15,7 @@ import io.quorate.core.leader.Condition;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.Write;
 import io.quorate.core.leader.WriteRequest;
-import io.quorate.core.membership.TransitionOutcome;
+import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.replication.api.Settings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -126,13 +126,13 @@ final class CoreFailureTest {
 
   @Test
   void switchoverToAFollowerThatIsGoneIsRefused() {
-    CompletableFuture<TransitionOutcome> outcome = new CompletableFuture<>();
+    CompletableFuture<ClusterChangeOutcome> outcome = new CompletableFuture<>();
     NodeDriver driver = leader.driver();
     driver
         .loop()
         .execute(() -> driver.core().switchOver(1, 0, outcome::complete, System.nanoTime()));
 
-    assertThat(join(outcome).kind()).isEqualTo(TransitionOutcome.Kind.REFUSED);
+    assertThat(join(outcome).kind()).isEqualTo(ClusterChangeOutcome.Kind.REFUSED);
   }
 
   @Test

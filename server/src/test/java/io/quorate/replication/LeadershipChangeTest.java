@@ -12,12 +12,12 @@ import io.quorate.core.data.Leadership;
 import io.quorate.core.message.Reply;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.core.store.Entry;
+import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.Convergence;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Replica;
 import io.quorate.replication.api.Settings;
-import io.quorate.replication.api.Transition;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -91,9 +91,9 @@ final class LeadershipChangeTest {
   void switchoverToAnUnreachableFollowerNamesItsProblem() {
     third.cutOff();
     await().until(() -> problemOf("third") != null);
-    Transition refused = join(first.leader().switchOver(third.url(), SHORT_NANOS));
-    assertThat(refused).isInstanceOf(Transition.Refused.class);
-    assertThat(((Transition.Refused) refused).reason())
+    ClusterChangeResult refused = join(first.leader().switchOver(third.url(), SHORT_NANOS));
+    assertThat(refused).isInstanceOf(ClusterChangeResult.Refused.class);
+    assertThat(((ClusterChangeResult.Refused) refused).reason())
         .startsWith("third: ")
         .contains("it is not connected and is unreachable: ")
         .doesNotContain("\n");
@@ -137,7 +137,7 @@ final class LeadershipChangeTest {
 
   private static void transferLeadership(LoopbackNode from, LoopbackNode to) {
     assertThat(join(from.leader().switchOver(to.id(), TIMEOUT_NANOS)))
-        .isInstanceOf(Transition.Transferred.class);
+        .isInstanceOf(ClusterChangeResult.Transferred.class);
     await().until(() -> to.serves() && to.leader().notReadyReason().isEmpty());
   }
 
@@ -226,9 +226,9 @@ final class LeadershipChangeTest {
   }
 
   private String unknown(String to) {
-    Transition refused = join(first.leader().switchOver(to, TIMEOUT_NANOS));
-    assertThat(refused).isInstanceOf(Transition.UnknownTarget.class);
-    return ((Transition.UnknownTarget) refused).reason();
+    ClusterChangeResult refused = join(first.leader().switchOver(to, TIMEOUT_NANOS));
+    assertThat(refused).isInstanceOf(ClusterChangeResult.UnknownTarget.class);
+    return ((ClusterChangeResult.UnknownTarget) refused).reason();
   }
 
   @Test
@@ -238,8 +238,8 @@ final class LeadershipChangeTest {
     LeaderReplica leader = first.leader();
     leader.write(ThreeNodes.request("k", "v", 2, outcome));
     await().until(() -> holds(second, "k", "v"));
-    Transition refused = join(leader.switchOver("second", SHORT_NANOS));
-    assertThat(((Transition.Refused) refused).reason())
+    ClusterChangeResult refused = join(leader.switchOver("second", SHORT_NANOS));
+    assertThat(((ClusterChangeResult.Refused) refused).reason())
         .startsWith("second: ")
         .endsWith("; it has caught up, and write 1.1 waits for its quorum");
   }
@@ -276,7 +276,7 @@ final class LeadershipChangeTest {
     put(first, "k", "v", 1);
     CompletionStage<Convergence> pending = first.leader().convergence(TimeUnit.HOURS.toNanos(1));
     assertThat(join(second.published().node().promote(false, TIMEOUT_NANOS)))
-        .isInstanceOf(Transition.Promoted.class);
+        .isInstanceOf(ClusterChangeResult.Promoted.class);
     Convergence found = join(pending);
     assertThat(found.converged()).isNull();
     assertThat(found.reason()).isEqualTo("the leadership of epoch 1 has ended");

@@ -8,12 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.core.data.Key;
+import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.NodeStatus;
 import io.quorate.replication.api.Role;
 import io.quorate.replication.api.Settings;
-import io.quorate.replication.api.Transition;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -62,9 +62,9 @@ final class NodeDriverTest {
   void promotionMovesTheLeadershipAndTheOldLeaderFollows() {
     put(first, "k", "v");
     long epoch = first.status().epoch();
-    Transition promoted = join(second.published().node().promote(false, TIMEOUT_NANOS));
-    assertThat(promoted).isInstanceOf(Transition.Promoted.class);
-    Transition.Promoted done = (Transition.Promoted) promoted;
+    ClusterChangeResult promoted = join(second.published().node().promote(false, TIMEOUT_NANOS));
+    assertThat(promoted).isInstanceOf(ClusterChangeResult.Promoted.class);
+    ClusterChangeResult.Promoted done = (ClusterChangeResult.Promoted) promoted;
     assertThat(done.id()).isEqualTo("second");
     assertThat(done.epoch()).isGreaterThan(epoch);
     assertThat(done.unclean()).isTrue();
@@ -75,16 +75,16 @@ final class NodeDriverTest {
   @Test
   void promotionOfTheLeaderIsRefusedAndChangesNothing() {
     assertThat(join(first.published().node().promote(true, TIMEOUT_NANOS)))
-        .isInstanceOf(Transition.Refused.class);
+        .isInstanceOf(ClusterChangeResult.Refused.class);
     put(first, "k", "v");
   }
 
   @Test
   void promotionOfAnIsolatedFollowerIsRefusedNamingMissingNodes() {
     stopListening(first, third);
-    Transition refused = join(second.published().node().promote(false, TIMEOUT_NANOS));
-    assertThat(refused).isInstanceOf(Transition.Refused.class);
-    Transition.Refused refusal = (Transition.Refused) refused;
+    ClusterChangeResult refused = join(second.published().node().promote(false, TIMEOUT_NANOS));
+    assertThat(refused).isInstanceOf(ClusterChangeResult.Refused.class);
+    ClusterChangeResult.Refused refusal = (ClusterChangeResult.Refused) refused;
     assertThat(refusal.reason()).contains(authority(first)).contains(authority(third));
     assertThat(refusal.votes()).isEqualTo(1);
     assertThat(refusal.needed()).isEqualTo(2);
@@ -95,9 +95,9 @@ final class NodeDriverTest {
   void switchoverMovesTheLeadershipToItsTarget() {
     put(first, "k", "v");
     long epoch = first.status().epoch();
-    Transition moved = join(first.leader().switchOver("second", TIMEOUT_NANOS));
-    assertThat(moved).isInstanceOf(Transition.Transferred.class);
-    Transition.Transferred to = (Transition.Transferred) moved;
+    ClusterChangeResult moved = join(first.leader().switchOver("second", TIMEOUT_NANOS));
+    assertThat(moved).isInstanceOf(ClusterChangeResult.Transferred.class);
+    ClusterChangeResult.Transferred to = (ClusterChangeResult.Transferred) moved;
     assertThat(to.from()).isEqualTo("first");
     assertThat(to.to()).isEqualTo("second");
     assertThat(to.epoch()).isGreaterThan(epoch);
@@ -109,14 +109,14 @@ final class NodeDriverTest {
   @Test
   void switchoverAcceptsTheUrlOfItsTarget() {
     assertThat(join(first.leader().switchOver(second.url(), TIMEOUT_NANOS)))
-        .isInstanceOf(Transition.Transferred.class);
+        .isInstanceOf(ClusterChangeResult.Transferred.class);
     expectLedBySecond();
   }
 
   @Test
   void switchoverToAnUnknownNodeChangesNothing() {
     assertThat(join(first.leader().switchOver("fourth", TIMEOUT_NANOS)))
-        .isInstanceOf(Transition.UnknownTarget.class);
+        .isInstanceOf(ClusterChangeResult.UnknownTarget.class);
     put(first, "k", "v");
   }
 
@@ -124,19 +124,19 @@ final class NodeDriverTest {
   void switchoverToAnUnreachableFollowerLeavesTheLeaderLeading() {
     stopListening(third);
     put(first, "k", "v", 1);
-    Transition refused =
+    ClusterChangeResult refused =
         join(first.leader().switchOver("third", TimeUnit.MILLISECONDS.toNanos(200)));
-    assertThat(refused).isInstanceOf(Transition.Refused.class);
+    assertThat(refused).isInstanceOf(ClusterChangeResult.Refused.class);
     put(first, "k", "w", 1);
   }
 
   @Test
   void writeDuringASwitchoverIsRedirectedToTheNewLeader() {
     LeaderReplica old = first.leader();
-    CompletionStage<Transition> moved = old.switchOver("second", TIMEOUT_NANOS);
+    CompletionStage<ClusterChangeResult> moved = old.switchOver("second", TIMEOUT_NANOS);
     ThreeNodes.RecordingWaiter during = new ThreeNodes.RecordingWaiter();
     old.write(ThreeNodes.request("k", "v", 1, during));
-    assertThat(join(moved)).isInstanceOf(Transition.Transferred.class);
+    assertThat(join(moved)).isInstanceOf(ClusterChangeResult.Transferred.class);
     assertThat(join(during.result)).isEqualTo("MOVED " + second.url());
     assertThat(old.store().newest(Key.of("k"))).isNull();
   }
@@ -177,7 +177,8 @@ final class NodeDriverTest {
   void endedLeadershipRefusesASwitchover() {
     LeaderReplica old = first.leader();
     join(old.switchOver("second", TIMEOUT_NANOS));
-    assertThat(join(old.switchOver("third", TIMEOUT_NANOS))).isInstanceOf(Transition.Refused.class);
+    assertThat(join(old.switchOver("third", TIMEOUT_NANOS)))
+        .isInstanceOf(ClusterChangeResult.Refused.class);
   }
 
   private void expectLedBySecond() {

@@ -475,7 +475,7 @@ public final class Election {
         state.epochState().startVersion(),
         true,
         state.epochState().unclean(),
-        settings.minWriteQuorum(),
+        settings.initialMinimum(),
         settings.leaseNanos(),
         settings.availability(),
         withoutQuorum,

@@ -20,8 +20,8 @@ public final class ElectionSchedule {
 
   private final LeaderLimits limits;
 
-  /** Whether the node led last, and so runs again without waiting for an election timeout. */
-  private boolean ledLast;
+  /** Whether this former leader runs again without waiting for an election timeout. */
+  private boolean seeksReelection;
 
   /** No election starts by itself before this time. */
   private long notBeforeNanos;
@@ -53,12 +53,12 @@ public final class ElectionSchedule {
 
   /** The node led before it restarted, and starts an election at once if it is still a voter. */
   public void resume(boolean voter, long nowNanos) {
-    ledLast = voter;
+    seeksReelection = voter;
     notBeforeNanos = nowNanos;
   }
 
-  public boolean ledLast() {
-    return ledLast;
+  public boolean seeksReelection() {
+    return seeksReelection;
   }
 
   public Leadership resigned() {
@@ -80,7 +80,7 @@ public final class ElectionSchedule {
 
   public void onWon() {
     resigned = Leadership.NONE;
-    ledLast = true;
+    seeksReelection = true;
     readdressedMembers = null;
   }
 
@@ -90,34 +90,36 @@ public final class ElectionSchedule {
     if (cause == Cause.ADDRESS_CHANGE) {
       nextAddressChangeNanos = nowNanos + ADDRESS_CHANGE_PAUSE_TIMEOUTS * limits.linkTimeoutNanos();
     }
-    ledLast = (cause == Cause.LED_LAST || ledLast) && !election.isReplaced();
+    seeksReelection = (cause == Cause.REELECTION || seeksReelection) && !election.isReplaced();
     long pauseNanos = cause.isUrgent() ? limits.heartbeatNanos() : limits.linkTimeoutNanos();
     // Jitter keeps two candidates from splitting the vote again (Raft, section 5.2).
-    long jitterNanos = cause == Cause.LED_LAST ? election.jitter(pauseNanos) : 0;
+    long jitterNanos = cause == Cause.REELECTION ? election.jitter(pauseNanos) : 0;
     notBeforeNanos = Math.max(notBeforeNanos, nowNanos + pauseNanos + jitterNanos);
   }
 
   public void onSteppedDown(boolean automaticFailover, long nowNanos) {
-    ledLast = !automaticFailover;
+    seeksReelection = !automaticFailover;
     notBeforeNanos =
-        ledLast ? nowNanos + REELECTION_DELAY_TIMEOUTS * limits.linkTimeoutNanos() : nowNanos;
+        seeksReelection
+            ? nowNanos + REELECTION_DELAY_TIMEOUTS * limits.linkTimeoutNanos()
+            : nowNanos;
   }
 
   /** The node gave up this epoch for a membership change, and runs again if the change fails. */
   public void onResigned(Leadership ended, long nowNanos) {
     resigned = ended;
-    ledLast = true;
+    seeksReelection = true;
     notBeforeNanos = nowNanos;
   }
 
   /** The node no longer runs just because it led last. */
   public void cancelReelection() {
-    ledLast = false;
+    seeksReelection = false;
   }
 
   public void onFollowing() {
     readdressedMembers = null;
-    ledLast = false;
+    seeksReelection = false;
     resigned = Leadership.NONE;
   }
 }

@@ -14,7 +14,7 @@ import io.quorate.core.state.LeaderLimits;
  *     Leadership#NONE}
  * @param leadershipId random
  * @param durable whether the nodes have disks; without them, confirmed writes may always be lost
- * @param minWriteQuorum the minimum write quorum with which the cluster was created
+ * @param initialMinimum the minimum write quorum with which the cluster was created
  * @param leaseNanos how long a vote stays valid after it was requested. A node that loses its data
  *     after voting is admitted to an older epoch only after that time
  */
@@ -24,7 +24,7 @@ public record ElectionSettings(
     Leadership resigned,
     long leadershipId,
     boolean durable,
-    int minWriteQuorum,
+    int initialMinimum,
     long leaseNanos,
     AvailabilitySettings availability) {
 
@@ -35,7 +35,7 @@ public record ElectionSettings(
     /** The leader gave up its epoch to begin the next one with another membership. */
     MEMBERSHIP_CHANGE,
     /** The node led last. It retries, but yields to a node that leads now or has led since. */
-    LED_LAST,
+    REELECTION,
     /** The election timeout elapsed. The node retries, but yields to a node that leads now. */
     TIMEOUT,
     /**
@@ -65,7 +65,7 @@ public record ElectionSettings(
 
   /** At most this many voters may be missing: every confirmed write is on more nodes. */
   int maxMissingVoters(QuorumPolicy policy) {
-    return cause == Cause.ADDRESS_CHANGE ? 0 : policy.minimumOr(minWriteQuorum);
+    return cause == Cause.ADDRESS_CHANGE ? 0 : policy.minimumOr(initialMinimum);
   }
 
   /** The first policy of a new cluster; none if both quorums are configured. */
@@ -73,13 +73,13 @@ public record ElectionSettings(
     QuorumPolicy.Mode mode =
         availability.automaticMinimum() ? QuorumPolicy.Mode.AUTOMATIC : QuorumPolicy.Mode.FIXED;
     return durable && (availability.automaticMinimum() || availability.automaticDefault())
-        ? new QuorumPolicy(epoch, 1, minWriteQuorum, mode, availability.automaticDefault())
+        ? new QuorumPolicy(epoch, 1, initialMinimum, mode, availability.automaticDefault())
         : QuorumPolicy.NONE;
   }
 
   /** Whether the node retries this election without an operator. */
   boolean retriesUnattended() {
-    return cause == Cause.LED_LAST || cause == Cause.TIMEOUT;
+    return cause == Cause.REELECTION || cause == Cause.TIMEOUT;
   }
 
   /** Whether the candidate has waited long enough for peers that do not respond. */

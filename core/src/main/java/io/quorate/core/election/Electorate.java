@@ -155,7 +155,7 @@ final class Electorate {
    * quorum.
    */
   boolean canTakeOver() {
-    int needed = Math.max(members.writeQuorum(), policy().minimumOr(settings.minWriteQuorum()));
+    int needed = Math.max(members.writeQuorum(), policy().minimumOr(settings.initialMinimum()));
     return leader() != null
         && eligiblePeers(peer -> peer.preVoteReply, reply -> true).size() >= needed;
   }

@@ -81,7 +81,7 @@ final class PreVote {
         outbox.heartbeat(
             peer.index,
             peer.requestNumber,
-            Heartbeat.probe(settings.minWriteQuorum(), settings.leaseNanos())
+            Heartbeat.probe(settings.initialMinimum(), settings.leaseNanos())
                 .with(new LeaderHealth(0, false, isTakeover())));
       }
     }
@@ -95,7 +95,7 @@ final class PreVote {
     Peer successor =
         switch (settings.cause()) {
           case PROMOTION_OR_TRANSFER, TAKEOVER -> null;
-          case LED_LAST, MEMBERSHIP_CHANGE -> electorate.successor();
+          case REELECTION, MEMBERSHIP_CHANGE -> electorate.successor();
           case TIMEOUT, ADDRESS_CHANGE -> electorate.leader();
         };
     if (successor != null && successor.preVoteReply != null) {

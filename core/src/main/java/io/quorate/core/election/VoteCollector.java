@@ -85,7 +85,7 @@ final class VoteCollector {
         proposed,
         resigned,
         settings.force(),
-        settings.minWriteQuorum(),
+        settings.initialMinimum(),
         settings.leaseNanos(),
         electorate.membersEpoch());
   }

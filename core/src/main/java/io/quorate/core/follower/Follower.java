@@ -34,7 +34,7 @@ public final class Follower {
 
   private final ProcessIdentity process;
   private final NodeState state;
-  private final int minWriteQuorum;
+  private final int initialMinimum;
   private final long leaseNanos;
   private final Lease lease;
   private final ArrivalOrder arrivals = new ArrivalOrder();
@@ -60,7 +60,7 @@ public final class Follower {
   private Consumer<VoteRequest> voteListener = request -> {};
 
   /**
-   * @param minWriteQuorum the minimum write quorum with which the cluster was created, the same on
+   * @param initialMinimum the minimum write quorum with which the cluster was created, the same on
    *     all nodes
    * @param leaseNanos the longest lease that a reply gives the leader, the same on all nodes
    * @param priorLeaseNanos how long a lease that an earlier process gave may still run
@@ -69,17 +69,17 @@ public final class Follower {
   public Follower(
       ProcessIdentity process,
       NodeState state,
-      int minWriteQuorum,
+      int initialMinimum,
       long leaseNanos,
       long priorLeaseNanos,
       long startNanos) {
     this.process = process;
     this.state = state;
-    this.minWriteQuorum = minWriteQuorum;
+    this.initialMinimum = initialMinimum;
     this.leaseNanos = leaseNanos;
-    boolean ledLast =
+    boolean wasLeader =
         state.epochState().ledBySelf() && state.epochState().leadership().equals(state.votedFor());
-    this.lease = new Lease(priorLeaseNanos, startNanos, !state.isUninitialised() && !ledLast);
+    this.lease = new Lease(priorLeaseNanos, startNanos, !state.isUninitialised() && !wasLeader);
   }
 
   /** Follows the heartbeat's leadership if allowed, and replies with this node's progress. */
@@ -103,7 +103,7 @@ public final class Follower {
 
   /** Compares the settings that all nodes must share; null if they match. */
   public Reply.@Nullable Verdict settingsMismatch(int otherQuorum, long otherLeaseNanos) {
-    if (otherQuorum != minWriteQuorum) {
+    if (otherQuorum != initialMinimum) {
       return Reply.Verdict.MIN_WRITE_QUORUM_MISMATCH;
     }
     return otherLeaseNanos == leaseNanos ? null : Reply.Verdict.LEASE_MISMATCH;

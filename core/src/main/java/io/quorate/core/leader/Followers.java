@@ -35,7 +35,7 @@ public final class Followers {
   private final long linkTimeoutNanos;
 
   /** The minimum write quorum unless the cluster has a policy. */
-  private final int minWriteQuorum;
+  private final int initialMinimum;
 
   /** The wall clock's offset by which leases are measured, see {@link ReadLease}. */
   private long wallOffsetMillis;
@@ -45,8 +45,8 @@ public final class Followers {
       int membershipQuorum,
       AppendedWrites writes,
       long linkTimeoutNanos,
-      int minWriteQuorum) {
-    this.minWriteQuorum = minWriteQuorum;
+      int initialMinimum) {
+    this.initialMinimum = initialMinimum;
     this.all = List.copyOf(all);
     this.membershipQuorum = membershipQuorum;
     this.voters = all.stream().filter(follower -> follower.voter).toList();
@@ -327,7 +327,7 @@ public final class Followers {
       }
     }
     return available
-        - ElectionQuorum.needed(voterCount, writes.state().policy().minimumOr(minWriteQuorum));
+        - ElectionQuorum.needed(voterCount, writes.state().policy().minimumOr(initialMinimum));
   }
 
   /** How many voters are connected and have entered the epoch. */

@@ -67,7 +67,7 @@ public final class Leader {
    * @param names one for each follower, at most {@link #MAX_FOLLOWERS}
    * @param leadershipId random
    * @param startQuorum how many followers must have responded before the claim, if there are any
-   * @param minWriteQuorum the minimum write quorum
+   * @param initialMinimum the minimum write quorum
    */
   public static Leader inMemory(
       NodeState state,
@@ -75,7 +75,7 @@ public final class Leader {
       List<String> names,
       long leadershipId,
       int startQuorum,
-      int minWriteQuorum,
+      int initialMinimum,
       LeaderLimits limits,
       ClusterClock clock,
       Outbox outbox,
@@ -86,7 +86,7 @@ public final class Leader {
         state,
         progress,
         new LeadershipClaim(progress, leadershipId, startQuorum),
-        LeaderSettings.inMemory(process, minWriteQuorum),
+        LeaderSettings.inMemory(process, initialMinimum),
         limits,
         clock,
         outbox,
@@ -145,7 +145,7 @@ public final class Leader {
             settings.membershipQuorum(state.membership()),
             writes,
             limits.linkTimeoutNanos(),
-            settings.minWriteQuorum());
+            settings.initialMinimum());
     this.quorums = new QuorumTracker(state, followers);
     this.minimum = new MinimumQuorum(writes, followers, settings, nowNanos);
     this.settingsChanges =
@@ -467,7 +467,7 @@ public final class Leader {
         followers.size() + 1,
         followers.available(nowNanos) + 1,
         minimum.defaultQuorum(),
-        QuorumStatus.of(state.policy(), settings.minWriteQuorum()));
+        QuorumStatus.of(state.policy(), settings.initialMinimum()));
   }
 
   /** What this leader knows about its followers. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param startVersion the version at which the leadership began
  * @param elected whether the leader won an election, rather than finding its followers empty
  * @param unclean whether confirmed writes of earlier epochs may have been lost
- * @param minWriteQuorum the minimum write quorum with which the cluster was created
+ * @param initialMinimum the minimum write quorum with which the cluster was created
  * @param leaseNanos the longest time that a reply to a heartbeat allows confirmed reads; 0 if they
  *     need no lease
  * @param forced whether the election lacked a quorum
@@ -27,16 +27,16 @@ public record LeaderSettings(
     long startVersion,
     boolean elected,
     boolean unclean,
-    int minWriteQuorum,
+    int initialMinimum,
     long leaseNanos,
     AvailabilitySettings availability,
     boolean forced,
     Set<Long> merged) {
 
   /** For a leader that begins empty, with empty followers. */
-  static LeaderSettings inMemory(ProcessIdentity process, int minWriteQuorum) {
+  static LeaderSettings inMemory(ProcessIdentity process, int initialMinimum) {
     return new LeaderSettings(
-        process, 0, false, false, minWriteQuorum, 0, AvailabilitySettings.FIXED, false, Set.of());
+        process, 0, false, false, initialMinimum, 0, AvailabilitySettings.FIXED, false, Set.of());
   }
 
   boolean containsDataOf(ProcessIdentity process) {
@@ -63,7 +63,7 @@ public record LeaderSettings(
     int blocking =
         members.policy().isSet()
             ? ElectionQuorum.blockingAnyMajority(followers)
-            : ElectionQuorum.blocking(followers, minWriteQuorum);
+            : ElectionQuorum.blocking(followers, initialMinimum);
     return blocking + (isLeaderNew ? 1 : 0);
   }
 }

@@ -87,7 +87,7 @@ public final class MinimumQuorum {
 
   /** The minimum of the latest policy, which this node would use as a candidate. */
   int issued() {
-    return state.policy().minimumOr(settings.minWriteQuorum());
+    return state.policy().minimumOr(settings.initialMinimum());
   }
 
   /** The minimum that writes and leases must satisfy now. */

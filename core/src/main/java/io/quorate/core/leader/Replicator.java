@@ -104,7 +104,7 @@ final class Replicator {
     return claim.hasEpoch()
         ? leaderHeartbeat(
             process == null ? ProcessIdentity.NONE : process, contact.health(follower, nowNanos))
-        : Heartbeat.probe(settings.minWriteQuorum(), settings.leaseNanos());
+        : Heartbeat.probe(settings.initialMinimum(), settings.leaseNanos());
   }
 
   private Heartbeat leaderHeartbeat(ProcessIdentity process, LeaderHealth health) {
@@ -118,7 +118,7 @@ final class Replicator {
         writes.announcedConfirmedVersion(),
         retention.tombstoneFloor(),
         retention.receiptFloor(),
-        settings.minWriteQuorum(),
+        settings.initialMinimum(),
         settings.leaseNanos(),
         health,
         writes.state().quorumEvidence().marks());
@@ -233,7 +233,7 @@ final class Replicator {
   private @Nullable String describeMismatch(Reply.Verdict verdict) {
     return switch (verdict) {
       case MIN_WRITE_QUORUM_MISMATCH ->
-          "has a different MIN_WRITE_QUORUM from this leader's " + settings.minWriteQuorum();
+          "has a different MIN_WRITE_QUORUM from this leader's " + settings.initialMinimum();
       case LEASE_MISMATCH ->
           settings.leaseNanos() == 0
               ? "has a DATA_DIR, and this leader has none"

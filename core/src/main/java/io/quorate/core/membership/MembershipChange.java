@@ -3,10 +3,10 @@ package io.quorate.core.membership;
 import io.quorate.core.data.JointConfig;
 import io.quorate.core.data.Membership;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.role.ClusterChangeSlot;
+import io.quorate.core.role.ClusterChangeSlot.Kind;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
-import io.quorate.core.role.TransitionSlot;
-import io.quorate.core.role.TransitionSlot.Transition;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import java.util.Objects;
@@ -55,11 +55,13 @@ public final class MembershipChange {
   }
 
   private record PendingRequest(
-      MembershipChangeRequest request, long deadlineNanos, Consumer<TransitionOutcome> callback) {}
+      MembershipChangeRequest request,
+      long deadlineNanos,
+      Consumer<ClusterChangeOutcome> callback) {}
 
   private final RoleManager roles;
   private final NodeState state;
-  private final TransitionSlot slot;
+  private final ClusterChangeSlot slot;
   private final Switchover switchover;
   private final LeaderLimits limits;
   private final MembershipRules rules;
@@ -84,7 +86,7 @@ public final class MembershipChange {
   public MembershipChange(
       NodeState state,
       RoleManager roles,
-      TransitionSlot slot,
+      ClusterChangeSlot slot,
       Switchover switchover,
       MembershipRules rules,
       LeaderLimits limits) {
@@ -123,12 +125,12 @@ public final class MembershipChange {
   public void begin(
       MembershipChangeRequest request,
       long deadlineNanos,
-      Consumer<TransitionOutcome> callback,
+      Consumer<ClusterChangeOutcome> callback,
       long nowNanos) {
     String rejection = rejection(request, nowNanos);
     Membership members = state.membership();
     if (members == null || rejection != null) {
-      callback.accept(TransitionOutcome.refused(String.valueOf(rejection)));
+      callback.accept(ClusterChangeOutcome.refused(String.valueOf(rejection)));
       return;
     }
     pending = new PendingRequest(request, deadlineNanos, callback);
@@ -155,7 +157,7 @@ public final class MembershipChange {
         || !leading.isServing()
         || members == null) {
       endStep(nowNanos);
-      complete(TransitionOutcome.unknown("this node no longer leads"));
+      complete(ClusterChangeOutcome.unknown("this node no longer leads"));
       return;
     }
     String shortfall =
@@ -166,11 +168,11 @@ public final class MembershipChange {
     if (shortfall == null) {
       stage = Stage.DRAINING;
       sinceNanos = nowNanos;
-      slot.occupy(Transition.MEMBERSHIP_CHANGE);
+      slot.occupy(Kind.MEMBERSHIP_CHANGE);
     } else if (nowNanos - sinceNanos > limits.linkTimeoutNanos()) {
       endStep(nowNanos);
       if (next.mustCatchUp() == JointConfig.NO_NODE) {
-        complete(TransitionOutcome.refused(shortfall));
+        complete(ClusterChangeOutcome.refused(shortfall));
       }
     }
   }
@@ -178,7 +180,7 @@ public final class MembershipChange {
   private void endStep(long nowNanos) {
     if (stage != Stage.CHECKING) {
       pausedNanos += nowNanos - sinceNanos;
-      slot.release(Transition.MEMBERSHIP_CHANGE);
+      slot.release(Kind.MEMBERSHIP_CHANGE);
     }
     stage = Stage.IDLE;
     step = null;
@@ -200,7 +202,7 @@ public final class MembershipChange {
       evaluateStep(current, nowNanos);
     } else if (!serving && (stage == Stage.DRAINING || roles.isRemoved())) {
       endStep(nowNanos);
-      complete(TransitionOutcome.unknown("this node no longer leads"));
+      complete(ClusterChangeOutcome.unknown("this node no longer leads"));
     } else if (stage == Stage.DRAINING
         && roles.current() instanceof LeaderRole leading
         && isReady(current, leading.leader(), nowNanos)) {
@@ -226,10 +228,10 @@ public final class MembershipChange {
       return;
     }
     if (waiting.request().isDone(members)) {
-      complete(TransitionOutcome.done(state.epochState().leadership().epoch(), pausedNanos));
+      complete(ClusterChangeOutcome.done(state.epochState().leadership().epoch(), pausedNanos));
     } else if (finished.mustCatchUp() == JointConfig.NO_NODE
         && !members.hasSameNodes(finished.members())) {
-      complete(TransitionOutcome.refused(roles.reconfigurationFailure()));
+      complete(ClusterChangeOutcome.refused(roles.reconfigurationFailure()));
     }
     notBeforeNanos = nowNanos;
   }
@@ -290,13 +292,13 @@ public final class MembershipChange {
         : Step.of(members, waiting.request()::firstStep, JointConfig.NO_NODE);
   }
 
-  private static TransitionOutcome timedOut(
+  private static ClusterChangeOutcome timedOut(
       MembershipChangeRequest request, @Nullable Membership members) {
     boolean hasLearner =
         request.add() != null
             && members != null
             && members.config().learner() != JointConfig.NO_NODE;
-    return TransitionOutcome.unknown(
+    return ClusterChangeOutcome.unknown(
         hasLearner
             ? request.add() + " has not caught up yet, and becomes a voter once it has"
             : "the next epoch has not begun in time, but the change may still complete");
@@ -307,15 +309,15 @@ public final class MembershipChange {
     if (stage != Stage.IDLE) {
       endStep(nowNanos);
     }
-    complete(TransitionOutcome.unknown("another node leads now"));
+    complete(ClusterChangeOutcome.unknown("another node leads now"));
   }
 
   /** This node stops. */
   public void stop() {
-    complete(TransitionOutcome.unknown("this node is stopping"));
+    complete(ClusterChangeOutcome.unknown("this node is stopping"));
   }
 
-  private void complete(TransitionOutcome outcome) {
+  private void complete(ClusterChangeOutcome outcome) {
     PendingRequest completed = pending;
     pending = null;
     if (completed != null) {

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * Decides which membership changes are allowed.
  *
  * @param durable whether the nodes have disks
- * @param minWriteQuorum the minimum write quorum unless the cluster has a policy
+ * @param initialMinimum the minimum write quorum unless the cluster has a policy
  */
-public record MembershipRules(boolean durable, int minWriteQuorum) {
+public record MembershipRules(boolean durable, int initialMinimum) {
 
   static final String UNDER_WAY = "another membership change is under way";
 
@@ -58,7 +58,7 @@ public record MembershipRules(boolean durable, int minWriteQuorum) {
   private @Nullable String checkRemoval(
       Membership members, int leaving, Leader leader, long nowNanos) {
     int followers = members.config().size() - 2;
-    int minimum = members.policy().minimumOr(minWriteQuorum);
+    int minimum = members.policy().minimumOr(initialMinimum);
     if (followers < minimum) {
       return followers
           + (followers == 1 ? " follower" : " followers")
@@ -97,7 +97,7 @@ public record MembershipRules(boolean durable, int minWriteQuorum) {
               spare,
               responded
                   - ElectionQuorum.needed(
-                      Long.bitCount(voters) - 1, current.policy().minimumOr(minWriteQuorum)));
+                      Long.bitCount(voters) - 1, current.policy().minimumOr(initialMinimum)));
     }
     return checkElectionQuorum(spare);
   }

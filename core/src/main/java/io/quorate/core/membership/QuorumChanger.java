@@ -24,7 +24,7 @@ public final class QuorumChanger {
       QuorumChange change,
       int previous,
       long deadlineNanos,
-      Consumer<TransitionOutcome> callback) {}
+      Consumer<ClusterChangeOutcome> callback) {}
 
   private final RoleManager roles;
   private final NodeState state;
@@ -50,10 +50,10 @@ public final class QuorumChanger {
       QuorumChange change,
       boolean changingMembers,
       long deadlineNanos,
-      Consumer<TransitionOutcome> callback,
+      Consumer<ClusterChangeOutcome> callback,
       long nowNanos) {
     if (!(roles.current() instanceof LeaderRole leading) || !leading.isServing()) {
-      callback.accept(TransitionOutcome.unknown(roles.servingState().describe()));
+      callback.accept(ClusterChangeOutcome.unknown(roles.servingState().describe()));
       return;
     }
     Leader leader = leading.leader();
@@ -78,7 +78,7 @@ public final class QuorumChanger {
       rejection = "another change of the quorums is under way";
     }
     if (rejection != null) {
-      callback.accept(TransitionOutcome.refused(rejection));
+      callback.accept(ClusterChangeOutcome.refused(rejection));
       return;
     }
     if (endsLowering) {
@@ -109,8 +109,8 @@ public final class QuorumChanger {
     }
   }
 
-  private static TransitionOutcome done(Leader leader) {
-    return TransitionOutcome.done(leader.leadership().epoch(), 0);
+  private static ClusterChangeOutcome done(Leader leader) {
+    return ClusterChangeOutcome.done(leader.leadership().epoch(), 0);
   }
 
   /** Why this cluster cannot have a policy; null if it can. */
@@ -159,7 +159,7 @@ public final class QuorumChanger {
     if (!current.leader().isServing()) {
       complete(
           current,
-          TransitionOutcome.unknown(
+          ClusterChangeOutcome.unknown(
               "this node no longer leads, and the change may or may not last"));
     } else if (minimum.isSettled()) {
       changeDefault(current.change(), current.leader(), nowNanos);
@@ -169,15 +169,15 @@ public final class QuorumChanger {
     } else if (nowNanos >= current.deadlineNanos() && minimum.isIssued()) {
       complete(
           current,
-          TransitionOutcome.unknown(
+          ClusterChangeOutcome.unknown(
               "too few followers have stored the change in time, but it may still complete"));
     } else if (nowNanos >= current.deadlineNanos()) {
       minimum.choose(current.previous(), nowNanos);
-      complete(current, TransitionOutcome.refused("too few followers caught up in time"));
+      complete(current, ClusterChangeOutcome.refused("too few followers caught up in time"));
     }
   }
 
-  private void complete(Pending completed, TransitionOutcome outcome) {
+  private void complete(Pending completed, ClusterChangeOutcome outcome) {
     pending = null;
     completed.callback().accept(outcome);
   }

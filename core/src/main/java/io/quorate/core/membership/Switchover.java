@@ -7,10 +7,10 @@ import io.quorate.core.leader.Followers;
 import io.quorate.core.leader.Leader;
 import io.quorate.core.message.Outbox;
 import io.quorate.core.message.Reply;
+import io.quorate.core.role.ClusterChangeSlot;
+import io.quorate.core.role.ClusterChangeSlot.Kind;
 import io.quorate.core.role.RoleManager;
 import io.quorate.core.role.RoleState.LeaderRole;
-import io.quorate.core.role.TransitionSlot;
-import io.quorate.core.role.TransitionSlot.Transition;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeState;
 import java.util.function.Consumer;
@@ -37,11 +37,11 @@ public final class Switchover {
       Leadership from,
       long startedNanos,
       long deadlineNanos,
-      Consumer<TransitionOutcome> callback) {}
+      Consumer<ClusterChangeOutcome> callback) {}
 
   private final RoleManager roles;
   private final NodeState state;
-  private final TransitionSlot slot;
+  private final ClusterChangeSlot slot;
   private final Outbox outbox;
   private final LeaderLimits limits;
   private @Nullable Transfer transfer;
@@ -59,7 +59,11 @@ public final class Switchover {
   private @Nullable Long unreachableSinceNanos;
 
   public Switchover(
-      RoleManager roles, NodeState state, TransitionSlot slot, Outbox outbox, LeaderLimits limits) {
+      RoleManager roles,
+      NodeState state,
+      ClusterChangeSlot slot,
+      Outbox outbox,
+      LeaderLimits limits) {
     this.roles = roles;
     this.state = state;
     this.slot = slot;
@@ -68,10 +72,10 @@ public final class Switchover {
   }
 
   public void begin(
-      int to, long deadlineNanos, Consumer<TransitionOutcome> callback, long nowNanos) {
+      int to, long deadlineNanos, Consumer<ClusterChangeOutcome> callback, long nowNanos) {
     String rejection = rejection(to, nowNanos);
     if (rejection != null) {
-      callback.accept(TransitionOutcome.refused(rejection));
+      callback.accept(ClusterChangeOutcome.refused(rejection));
     } else {
       transfer =
           new Transfer(
@@ -80,7 +84,7 @@ public final class Switchover {
       targetIsCandidate = false;
       nonCandidateReplies = 0;
       unreachableSinceNanos = null;
-      slot.occupy(Transition.SWITCHOVER);
+      slot.occupy(Kind.SWITCHOVER);
       tick(nowNanos);
     }
   }
@@ -122,14 +126,14 @@ public final class Switchover {
       // Writes are held until this node or another one leads.
       roles.reclaimLeadership(nowNanos >= current.deadlineNanos(), nowNanos);
     } else if (role.leader().leadership().epoch() > current.from().epoch()) {
-      complete(current, TransitionOutcome.refused("the follower was not elected"));
+      complete(current, ClusterChangeOutcome.refused("the follower was not elected"));
       return;
     } else if (isUnreachable(role.leader(), current.to(), nowNanos)) {
       complete(
           current,
           invited
-              ? TransitionOutcome.unknown("the follower is out of reach, and may yet take over")
-              : TransitionOutcome.refused("the follower is out of reach"));
+              ? ClusterChangeOutcome.unknown("the follower is out of reach, and may yet take over")
+              : ClusterChangeOutcome.refused("the follower is out of reach"));
       return;
     } else if (!invited
         && role.leader().isDrained()
@@ -138,10 +142,10 @@ public final class Switchover {
       outbox.timeoutNow(current.to(), current.from());
     }
     if (nowNanos >= current.deadlineNanos()) {
-      TransitionOutcome outcome =
+      ClusterChangeOutcome outcome =
           invited
-              ? TransitionOutcome.unknown("the follower has not taken over in time, and may yet")
-              : TransitionOutcome.refused("the follower could not catch up in time");
+              ? ClusterChangeOutcome.unknown("the follower has not taken over in time, and may yet")
+              : ClusterChangeOutcome.refused("the follower could not catch up in time");
       complete(current, outcome);
     }
   }
@@ -164,7 +168,7 @@ public final class Switchover {
   public void stop() {
     Transfer current = transfer;
     if (current != null) {
-      complete(current, TransitionOutcome.unknown("this node is stopping"));
+      complete(current, ClusterChangeOutcome.unknown("this node is stopping"));
     }
   }
 
@@ -194,7 +198,7 @@ public final class Switchover {
   private void abort(String why) {
     Transfer current = transfer;
     if (current != null && roles.current().isLeader()) {
-      complete(current, TransitionOutcome.refused(why));
+      complete(current, ClusterChangeOutcome.refused(why));
     }
   }
 
@@ -209,13 +213,13 @@ public final class Switchover {
     complete(
         current,
         isOther
-            ? TransitionOutcome.refused("another node was elected: " + leader.clientUrl())
-            : TransitionOutcome.done(leadership.epoch(), nowNanos - current.startedNanos()));
+            ? ClusterChangeOutcome.refused("another node was elected: " + leader.clientUrl())
+            : ClusterChangeOutcome.done(leadership.epoch(), nowNanos - current.startedNanos()));
   }
 
-  private void complete(Transfer completed, TransitionOutcome outcome) {
+  private void complete(Transfer completed, ClusterChangeOutcome outcome) {
     transfer = null;
-    slot.release(Transition.SWITCHOVER);
+    slot.release(Kind.SWITCHOVER);
     completed.callback().accept(outcome);
   }
 }

@@ -18,7 +18,7 @@ import io.quorate.core.data.ProcessIdentity;
  * @param confirmedVersion all versions through this one are confirmed
  * @param tombstoneFloor tombstones at or below this version may be removed
  * @param receiptFloor receipts at or below this version have expired
- * @param minWriteQuorum the minimum write quorum with which the cluster was created
+ * @param initialMinimum the minimum write quorum with which the cluster was created
  * @param leaseNanos the cluster's full lease; 0 without disks
  * @param health the leader's contact with its followers, and the lease that it requests
  * @param marks how far each write quorum has been reached
@@ -33,7 +33,7 @@ public record Heartbeat(
     long confirmedVersion,
     long tombstoneFloor,
     long receiptFloor,
-    int minWriteQuorum,
+    int initialMinimum,
     long leaseNanos,
     LeaderHealth health,
     QuorumMarks marks) {
@@ -48,7 +48,7 @@ public record Heartbeat(
       long confirmedVersion,
       long tombstoneFloor,
       long receiptFloor,
-      int minWriteQuorum,
+      int initialMinimum,
       long leaseNanos) {
     this(
         leadership,
@@ -60,7 +60,7 @@ public record Heartbeat(
         confirmedVersion,
         tombstoneFloor,
         receiptFloor,
-        minWriteQuorum,
+        initialMinimum,
         leaseNanos,
         LeaderHealth.UNREPORTED,
         QuorumMarks.NONE);
@@ -81,7 +81,7 @@ public record Heartbeat(
         confirmedVersion,
         tombstoneFloor,
         receiptFloor,
-        minWriteQuorum,
+        initialMinimum,
         leaseNanos,
         reported,
         reached);
@@ -95,7 +95,7 @@ public record Heartbeat(
   /**
    * Requests the state of the receiver and changes nothing there: a pre-vote, or a first contact.
    */
-  public static Heartbeat probe(int minWriteQuorum, long leaseNanos) {
+  public static Heartbeat probe(int initialMinimum, long leaseNanos) {
     return new Heartbeat(
         Leadership.NONE,
         ProcessIdentity.NONE,
@@ -106,7 +106,7 @@ public record Heartbeat(
         0,
         0,
         0,
-        minWriteQuorum,
+        initialMinimum,
         leaseNanos);
   }
 }

@@ -11,7 +11,7 @@ import io.quorate.core.data.Leadership;
  * @param resigned a leadership whose own leader has already voted for the candidate, which voids
  *     its leases; else {@link Leadership#NONE}
  * @param force whether to ignore leases, at the risk of losing confirmed writes
- * @param minWriteQuorum the minimum write quorum with which the cluster was created
+ * @param initialMinimum the minimum write quorum with which the cluster was created
  * @param leaseNanos the cluster's lease duration
  * @param membersEpoch the {@link JointConfig#epoch} of the candidate's membership
  */
@@ -19,6 +19,6 @@ public record VoteRequest(
     Leadership proposed,
     Leadership resigned,
     boolean force,
-    int minWriteQuorum,
+    int initialMinimum,
     long leaseNanos,
     long membersEpoch) {}

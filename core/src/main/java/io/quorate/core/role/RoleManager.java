@@ -94,10 +94,10 @@ public final class RoleManager {
     electionTimer.start(nowNanos);
     monitor.reset(nowNanos);
     schedule.start(members.readdressed(), nowNanos);
-    boolean ledLast = stored != null ? state.epochState().ledBySelf() : configured != null;
+    boolean wasLeader = stored != null ? state.epochState().ledBySelf() : configured != null;
     if (configured != null && !settings.durable()) {
       transitionTo(new LeaderRole(factory.inMemory(configured, nowNanos), nowNanos));
-    } else if (ledLast) {
+    } else if (wasLeader) {
       if (configured != null) {
         state.storeMembership(configured);
       }
@@ -149,8 +149,8 @@ public final class RoleManager {
 
   private void startElectionIfNeeded(long nowNanos) {
     Membership members = state.membership();
-    if ((schedule.ledLast() && isVoter()) || electionTimedOut(nowNanos)) {
-      startElection(schedule.ledLast() ? Cause.LED_LAST : Cause.TIMEOUT, false, nowNanos);
+    if ((schedule.seeksReelection() && isVoter()) || electionTimedOut(nowNanos)) {
+      startElection(schedule.seeksReelection() ? Cause.REELECTION : Cause.TIMEOUT, false, nowNanos);
     } else if (electionTimer.hasExpired(nowNanos) && members != null && members.isLeaving()) {
       // A node that is being removed may miss the heartbeat that completes its removal, and later
       // leaders do not contact it. The responses to a pre-vote have the current membership.
@@ -334,12 +334,12 @@ public final class RoleManager {
     }
   }
 
-  /** This node stepped down for a switchover. It runs again if the target has not taken over. */
+  /** This node stepped down for a switchover. It runs again if the target was not elected. */
   public void reclaimLeadership(boolean switchoverTimedOut, long nowNanos) {
     boolean abandoned =
         settings.durable() ? electionTimer.hasExpired(nowNanos) : switchoverTimedOut;
     if (role instanceof FollowerRole && abandoned && !schedule.hasJustLost(nowNanos)) {
-      startElection(Cause.LED_LAST, false, nowNanos);
+      startElection(Cause.REELECTION, false, nowNanos);
     }
   }
 
@@ -490,7 +490,7 @@ public final class RoleManager {
    * Whether this node is a new leader that does not serve yet, or whose followers for a write with
    * this quorum may still be connecting.
    */
-  boolean isTakingOver(int writeQuorum, long nowNanos) {
+  boolean isBecomingLeader(int writeQuorum, long nowNanos) {
     if (stopped || !(role instanceof LeaderRole leading) || !leading.leader().hasEpoch()) {
       return false;
     }
@@ -513,7 +513,7 @@ public final class RoleManager {
         || (role.isCandidate()
             && !isElectionFor(Cause.PROMOTION_OR_TRANSFER)
             && !isProbingTakeover())
-        || schedule.ledLast();
+        || schedule.seeksReelection();
   }
 
   public ServingState servingState() {

@@ -18,14 +18,15 @@ import org.jspecify.annotations.Nullable;
 public final class WriteGate {
 
   private final RoleManager roles;
-  private final TransitionSlot slot;
+  private final ClusterChangeSlot slot;
   private final Follower follower;
   private final HeldWrites held;
 
   /** Whether held writes are being released. Writes that arrive meanwhile queue behind them. */
   private boolean releasing;
 
-  public WriteGate(RoleManager roles, TransitionSlot slot, Follower follower, LeaderLimits limits) {
+  public WriteGate(
+      RoleManager roles, ClusterChangeSlot slot, Follower follower, LeaderLimits limits) {
     this.roles = roles;
     this.slot = slot;
     this.follower = follower;
@@ -57,7 +58,7 @@ public final class WriteGate {
   }
 
   private boolean mustWait(int writeQuorum, long nowNanos) {
-    return slot.isOccupied() || roles.isTakingOver(writeQuorum, nowNanos) || awaitsElection();
+    return slot.isOccupied() || roles.isBecomingLeader(writeQuorum, nowNanos) || awaitsElection();
   }
 
   /** Whether this node does not lead, knows of no leader, and the nodes are electing one. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param startQuorum without disks: how many followers must have responded before the node leads
  * @param durable whether the nodes have disks
  * @param automatic whether automatic failover is currently enabled; applies only with disks
- * @param minWriteQuorum the minimum write quorum with which the cluster was created, the same on
+ * @param initialMinimum the minimum write quorum with which the cluster was created, the same on
  *     all nodes. A {@code QuorumPolicy} overrides it
  * @param leaseNanos the longest time that a reply to a heartbeat allows confirmed reads, the same
  *     on all nodes; 0 without disks
@@ -29,7 +29,7 @@ public record NodeSettings(
     int startQuorum,
     boolean durable,
     BooleanSupplier automatic,
-    int minWriteQuorum,
+    int initialMinimum,
     long leaseNanos,
     long priorLeaseNanos,
     AvailabilitySettings availability,

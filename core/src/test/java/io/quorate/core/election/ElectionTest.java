@@ -120,7 +120,7 @@ final class ElectionTest {
 
   @Test
   void lastLeaderWaitsUntilLeasesGivenToItExpire() {
-    Election election = election(ElectionSettings.Cause.LED_LAST, false);
+    Election election = election(ElectionSettings.Cause.REELECTION, false);
     election.tick(0);
     bothReportLeases(election, 1);
     for (long now = 10; now < 50 * TIMEOUT_NANOS; now += 10) {

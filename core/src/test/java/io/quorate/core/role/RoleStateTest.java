@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.core.Cores;
+import io.quorate.core.role.ClusterChangeSlot.Kind;
 import io.quorate.core.role.RoleState.FollowerRole;
 import io.quorate.core.role.RoleState.LeaderRole;
-import io.quorate.core.role.TransitionSlot.Transition;
 import io.quorate.core.state.TestLimits;
 import org.junit.jupiter.api.Test;
 
@@ -22,12 +22,12 @@ final class RoleStateTest {
 
   @Test
   void switchoverAndMembershipChangeExcludeEachOther() {
-    TransitionSlot slot = new TransitionSlot();
-    slot.occupy(Transition.SWITCHOVER);
+    ClusterChangeSlot slot = new ClusterChangeSlot();
+    slot.occupy(Kind.SWITCHOVER);
     assertThat(slot.rejection()).contains("switchover");
-    assertThatThrownBy(() -> slot.occupy(Transition.MEMBERSHIP_CHANGE))
+    assertThatThrownBy(() -> slot.occupy(Kind.MEMBERSHIP_CHANGE))
         .isInstanceOf(IllegalStateException.class);
-    slot.release(Transition.SWITCHOVER);
+    slot.release(Kind.SWITCHOVER);
     assertThat(slot.rejection()).isNull();
   }
 }

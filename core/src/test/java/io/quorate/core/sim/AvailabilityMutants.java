@@ -99,7 +99,7 @@ final class AvailabilityMutants {
             Invariant.LEASE,
             "MinimumQuorum.java",
             "ElectionQuorum.blocking(followers.size(), enforced())",
-            "ElectionQuorum.blocking(followers.size(), settings.minWriteQuorum())"),
+            "ElectionQuorum.blocking(followers.size(), settings.initialMinimum())"),
         Mutant.of(
             "the leader relies on the full lease after requesting a short one",
             Invariant.LEASE,
@@ -122,8 +122,8 @@ final class AvailabilityMutants {
             "an election ignores a higher minimum",
             Invariant.AVAILABLE,
             "ElectionSettings.java",
-            "? 0 : policy.minimumOr(minWriteQuorum);",
-            "? 0 : Math.min(minWriteQuorum, policy.minimumOr(minWriteQuorum));"),
+            "? 0 : policy.minimumOr(initialMinimum);",
+            "? 0 : Math.min(initialMinimum, policy.minimumOr(initialMinimum));"),
         Mutant.of(
             "no follower takes over from a leader that reaches too few",
             Invariant.AVAILABLE,

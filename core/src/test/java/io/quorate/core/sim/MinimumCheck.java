@@ -2,8 +2,8 @@ package io.quorate.core.sim;
 
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.leader.MinimumQuorum;
+import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.NodeState;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ final class MinimumCheck {
       }
       if (policy.epoch() <= ledger.leadership.epoch()
           && adopters >= world.plan.votesNeeded(ledger.members.config().size(), policy)) {
-        usable = Math.max(usable, policy.minimumOr(world.plan.minWriteQuorum()));
+        usable = Math.max(usable, policy.minimumOr(world.plan.initialMinimum()));
       }
     }
     return usable;
@@ -134,8 +134,8 @@ final class MinimumCheck {
    */
   void observe(SimNode leader, Ledger ledger) {
     QuorumPolicy policy = leader.node().state().policy();
-    int before = ledger.policy.minimumOr(world.plan.minWriteQuorum());
-    int minimum = policy.minimumOr(world.plan.minWriteQuorum());
+    int before = ledger.policy.minimumOr(world.plan.initialMinimum());
+    int minimum = policy.minimumOr(world.plan.initialMinimum());
     ledger.policy = policy;
     if (minimum != before) {
       world.trace(() -> leader + " issues " + policy);
@@ -170,7 +170,7 @@ final class MinimumCheck {
    * Checks the outcome of an operator's request. After a success, no majority may be unaware of the
    * new minimum, or that the default has become automatic.
    */
-  void onChanged(SimNode leader, QuorumChange change, TransitionOutcome outcome) {
+  void onChanged(SimNode leader, QuorumChange change, ClusterChangeOutcome outcome) {
     world.events.record(
         switch (outcome.kind()) {
           case DONE -> SimEvent.MINIMUM_CHANGED;
@@ -178,13 +178,13 @@ final class MinimumCheck {
           case UNKNOWN -> SimEvent.MINIMUM_UNCERTAIN;
         });
     Ledger ledger = world.oracle.ledgerOf(leader);
-    if (outcome.kind() != TransitionOutcome.Kind.DONE || ledger == null || ledger.unclean) {
+    if (outcome.kind() != ClusterChangeOutcome.Kind.DONE || ledger == null || ledger.unclean) {
       return;
     }
     Integer minimum = change.minimum();
     if (minimum != null && minimum != MinimumQuorum.AUTOMATIC) {
       requireSettled(
-          ledger, change, policy -> policy.minimumOr(world.plan.minWriteQuorum()) == minimum);
+          ledger, change, policy -> policy.minimumOr(world.plan.initialMinimum()) == minimum);
     }
     if (Boolean.TRUE.equals(change.automaticDefault())) {
       requireSettled(ledger, change, QuorumPolicy::automaticDefault);

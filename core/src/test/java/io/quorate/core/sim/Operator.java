@@ -5,9 +5,9 @@ import io.quorate.core.data.Membership;
 import io.quorate.core.data.QuorumPolicy;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Leader;
+import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.MembershipChangeRequest;
 import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.sim.InvariantViolation.Invariant;
 import io.quorate.core.state.NodeState;
@@ -203,7 +203,7 @@ final class Operator {
                     outcome -> {
                       world.trace(() -> from + ": switchover " + outcome);
                       world.events.record(
-                          outcome.kind() == TransitionOutcome.Kind.DONE
+                          outcome.kind() == ClusterChangeOutcome.Kind.DONE
                               ? SimEvent.SWITCHED_OVER
                               : SimEvent.SWITCHOVER_REFUSED);
                     },

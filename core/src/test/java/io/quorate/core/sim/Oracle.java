@@ -204,7 +204,7 @@ final class Oracle {
           && others
               < Math.min(
                   world.plan.followers(),
-                  ledger.members.policy().minimumOr(world.plan.minWriteQuorum()))) {
+                  ledger.members.policy().minimumOr(world.plan.initialMinimum()))) {
         throw new InvariantViolation(
             Invariant.ENTERED_BEFORE_SERVICE,
             ledger.leadership + " serves, entered by " + ledger.entered);

@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
  * The parameters of one seed: the size of the cluster, its limits and the faults of its network.
  *
  * @param durable whether the nodes have disks
- * @param minWriteQuorum the minimum write quorum with which the cluster is created
+ * @param initialMinimum the minimum write quorum with which the cluster is created
  * @param keys few, so that writes often hit the same key
  * @param persistNanos longest time that a disk takes to persist a write
  * @param leaseNanos lease for confirmed reads
@@ -28,7 +28,7 @@ import java.util.SplittableRandom;
 record Plan(
     int followers,
     boolean durable,
-    int minWriteQuorum,
+    int initialMinimum,
     int keys,
     int startQuorum,
     LeaderLimits limits,
@@ -160,7 +160,7 @@ record Plan(
 
   /** The election quorum, as docs/design/leadership.md defines it. */
   int votesNeeded(int voters, QuorumPolicy policy) {
-    return Math.max(voters - policy.minimumOr(minWriteQuorum), voters / 2 + 1);
+    return Math.max(voters - policy.minimumOr(initialMinimum), voters / 2 + 1);
   }
 
   /** The fewest votes that any election can need, while the minimum may change. */

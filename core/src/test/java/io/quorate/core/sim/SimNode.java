@@ -227,7 +227,7 @@ final class SimNode implements Outbox {
             world.plan.startQuorum(),
             world.plan.durable(),
             world.plan::automatic,
-            world.plan.minWriteQuorum(),
+            world.plan.initialMinimum(),
             world.plan.durable() ? world.plan.leaseNanos() : 0,
             world.plan.durable() ? world.plan.leaseNanos() : 0,
             world.plan.availability(),

@@ -11,9 +11,9 @@ import io.quorate.core.leader.Leader;
 import io.quorate.core.leader.Waiter;
 import io.quorate.core.leader.Write;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.MembershipChangeRequest;
 import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.role.PromotionOutcome;
 import io.quorate.core.state.LeaderLimits;
 import io.quorate.core.state.NodeSettings;
@@ -205,9 +205,9 @@ final class StoryNode implements Waiter {
                     new QuorumChange(minimum, null), deadlineNanos, this::minimumChanged, now));
   }
 
-  private void minimumChanged(TransitionOutcome outcome) {
+  private void minimumChanged(ClusterChangeOutcome outcome) {
     print(
-        outcome.kind() == TransitionOutcome.Kind.DONE
+        outcome.kind() == ClusterChangeOutcome.Kind.DONE
             ? "minimum changed"
             : "minimum not changed, " + outcome.reason());
   }
@@ -241,16 +241,16 @@ final class StoryNode implements Waiter {
     print(Wording.of(Objects.requireNonNull(node().state().membership())));
   }
 
-  private void membershipChanged(TransitionOutcome outcome) {
+  private void membershipChanged(ClusterChangeOutcome outcome) {
     print(
-        outcome.kind() == TransitionOutcome.Kind.DONE
+        outcome.kind() == ClusterChangeOutcome.Kind.DONE
             ? "membership changed in epoch " + outcome.epoch()
             : "membership not changed, " + outcome.reason());
   }
 
-  private void transferred(TransitionOutcome outcome) {
+  private void transferred(ClusterChangeOutcome outcome) {
     print(
-        outcome.kind() == TransitionOutcome.Kind.DONE
+        outcome.kind() == ClusterChangeOutcome.Kind.DONE
             ? "leadership transferred in epoch " + outcome.epoch()
             : "leadership not transferred, " + outcome.reason());
   }

@@ -3,8 +3,8 @@ package io.quorate.http.admin;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.core.leader.MinimumQuorum;
+import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.http.exchange.AsyncResponse;
 import io.quorate.http.exchange.Exchange;
 import io.quorate.http.exchange.Problem;
@@ -47,7 +47,7 @@ public final class ConfigActions {
     }
   }
 
-  private void onQuorumsChanged(Exchange exchange, byte[] patch, TransitionOutcome outcome) {
+  private void onQuorumsChanged(Exchange exchange, byte[] patch, ClusterChangeOutcome outcome) {
     switch (outcome.kind()) {
       case DONE -> changeSettings(exchange, patch, Problem.Outcome.UNKNOWN);
       case REFUSED -> exchange.refuse(Problem.of(HttpResponseStatus.CONFLICT, outcome.reason()));

@@ -8,10 +8,10 @@ import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.ValidationErrors;
+import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.HttpUrl;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.LeaderReplica.Members;
-import io.quorate.replication.api.Transition;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -75,8 +75,8 @@ public final class MembersActions {
     }
   }
 
-  private static Response toResponse(Exchange exchange, String remove, Transition result) {
-    if (result instanceof Transition.Reconfigured reformed) {
+  private static Response toResponse(Exchange exchange, String remove, ClusterChangeResult result) {
+    if (result instanceof ClusterChangeResult.Reconfigured reformed) {
       return Response.json(
           JsonText.object(
               json -> {
@@ -84,13 +84,13 @@ public final class MembersActions {
                 JsonText.millis(json, "paused_ms", reformed.pausedNanos());
               }));
     }
-    if (result instanceof Transition.Refused refused) {
+    if (result instanceof ClusterChangeResult.Refused refused) {
       return exchange.refusal(PromoteAction.refusal(refused));
     }
-    if (result instanceof Transition.TimedOut timedOut) {
+    if (result instanceof ClusterChangeResult.TimedOut timedOut) {
       return Problem.unavailable(timedOut.reason()).outcome(Problem.Outcome.UNKNOWN).toResponse();
     }
-    if (result instanceof Transition.UnknownTarget unknown) {
+    if (result instanceof ClusterChangeResult.UnknownTarget unknown) {
       return exchange.refusal(
           Problem.badRequest(
               "remove=" + PercentEncoding.excerpt(remove) + ": " + unknown.reason()));

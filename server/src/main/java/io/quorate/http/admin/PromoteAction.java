@@ -9,8 +9,8 @@ import io.quorate.http.exchange.Response;
 import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.ValidationErrors;
+import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.Replica;
-import io.quorate.replication.api.Transition;
 import java.util.concurrent.TimeUnit;
 
 /** Makes this node the leader. */
@@ -40,14 +40,14 @@ public final class PromoteAction implements Action {
     }
   }
 
-  private static Response toResponse(Exchange exchange, Transition result) {
-    if (result instanceof Transition.Promoted done) {
+  private static Response toResponse(Exchange exchange, ClusterChangeResult result) {
+    if (result instanceof ClusterChangeResult.Promoted done) {
       return Response.json(json(done));
     }
-    if (result instanceof Transition.Refused refused) {
+    if (result instanceof ClusterChangeResult.Refused refused) {
       return exchange.refusal(refusal(refused));
     }
-    if (result instanceof Transition.TimedOut timedOut) {
+    if (result instanceof ClusterChangeResult.TimedOut timedOut) {
       // The promotion may still complete.
       return Problem.unavailable(timedOut.reason()).outcome(Problem.Outcome.UNKNOWN).toResponse();
     }
@@ -55,14 +55,14 @@ public final class PromoteAction implements Action {
   }
 
   /** Maps a rejected promotion, switchover or membership change to a 409. */
-  static Problem refusal(Transition.Refused refused) {
+  static Problem refusal(ClusterChangeResult.Refused refused) {
     Problem problem = Problem.of(HttpResponseStatus.CONFLICT, refused.reason());
     return refused.needed() == 0
         ? problem
         : problem.number("grants", refused.votes()).number("needed", refused.needed());
   }
 
-  private static byte[] json(Transition.Promoted done) {
+  private static byte[] json(ClusterChangeResult.Promoted done) {
     return JsonText.object(
         json -> {
           json.writeStringField("id", done.id());

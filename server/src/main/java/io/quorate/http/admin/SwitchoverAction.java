@@ -9,8 +9,8 @@ import io.quorate.http.text.JsonText;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.ValidationErrors;
+import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.LeaderReplica;
-import io.quorate.replication.api.Transition;
 import java.util.concurrent.TimeUnit;
 
 /** Transfers leadership to a follower. */
@@ -43,24 +43,24 @@ public final class SwitchoverAction implements Action {
     }
   }
 
-  private static Response toResponse(Exchange exchange, String to, Transition result) {
-    if (result instanceof Transition.Transferred moved) {
+  private static Response toResponse(Exchange exchange, String to, ClusterChangeResult result) {
+    if (result instanceof ClusterChangeResult.Transferred moved) {
       return Response.json(json(moved));
     }
-    if (result instanceof Transition.Refused refused) {
+    if (result instanceof ClusterChangeResult.Refused refused) {
       return exchange.refusal(PromoteAction.refusal(refused));
     }
-    if (result instanceof Transition.TimedOut timedOut) {
+    if (result instanceof ClusterChangeResult.TimedOut timedOut) {
       return Problem.unavailable(timedOut.reason()).outcome(Problem.Outcome.UNKNOWN).toResponse();
     }
-    if (result instanceof Transition.UnknownTarget unknown) {
+    if (result instanceof ClusterChangeResult.UnknownTarget unknown) {
       return exchange.refusal(
           Problem.badRequest("to=" + PercentEncoding.excerpt(to) + ": " + unknown.reason()));
     }
     throw new IllegalStateException("unexpected result of a switchover: " + result);
   }
 
-  private static byte[] json(Transition.Transferred moved) {
+  private static byte[] json(ClusterChangeResult.Transferred moved) {
     return JsonText.object(
         json -> {
           json.writeStringField("from", moved.from());

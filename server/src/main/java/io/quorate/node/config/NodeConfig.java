@@ -31,7 +31,7 @@ import java.util.concurrent.TimeUnit;
  * @param spareFor nodes of the cluster for which this node is a spare; may be empty
  * @param expectsPeers whether a variable says that this node is one of several
  * @param transfersLeadershipOnStop whether this node transfers leadership before it stops
- * @param settings for a leader of {@code followerUrls}; a promoted follower takes over those of the
+ * @param settings for a leader of {@code followerUrls}; a promoted follower inherits those of the
  *     previous leader
  * @param leaseNanos the longest time that a follower's response lets its leader serve confirmed
  *     reads

@@ -3,8 +3,8 @@ package io.quorate.replication.api;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.WriteRequest;
+import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.core.state.ServingState;
 import io.quorate.core.view.ArrivalCounts;
 import java.util.List;
@@ -103,7 +103,7 @@ public interface LeaderReplica extends Replica {
   boolean hasAutomaticQuorum();
 
   /** Changes the quorum policy, and completes once the change is settled or has failed. */
-  CompletionStage<TransitionOutcome> changeQuorums(QuorumChange change, long timeoutNanos);
+  CompletionStage<ClusterChangeOutcome> changeQuorums(QuorumChange change, long timeoutNanos);
 
   /**
    * Puts or deletes. The leader's loop calls the waiter. The deadline is a {@link System#nanoTime}.
@@ -137,11 +137,11 @@ public interface LeaderReplica extends Replica {
    * Transfers the leadership to another node. New writes wait meanwhile.
    *
    * @param to id or URL of a follower
-   * @return {@link Transition.Transferred} once the target leads, {@link Transition.UnknownTarget},
-   *     or {@link Transition.Refused} or {@link Transition.TimedOut}, after which this node still
-   *     leads
+   * @return {@link ClusterChangeResult.Transferred} once the target leads, {@link
+   *     ClusterChangeResult.UnknownTarget}, or {@link ClusterChangeResult.Refused} or {@link
+   *     ClusterChangeResult.TimedOut}, after which this node still leads
    */
-  CompletionStage<Transition> switchOver(String to, long timeoutNanos);
+  CompletionStage<ClusterChangeResult> switchOver(String to, long timeoutNanos);
 
   /** The cluster's members. */
   CompletionStage<Members> members();
@@ -152,11 +152,11 @@ public interface LeaderReplica extends Replica {
    *
    * @param add where other nodes reach the new node; null to add none
    * @param remove id or URL of the node to remove; null to remove none
-   * @return {@link Transition.Reconfigured} once the change is complete, {@link
-   *     Transition.UnknownTarget}, {@link Transition.Refused}, or {@link Transition.TimedOut} if
-   *     the change may still complete
+   * @return {@link ClusterChangeResult.Reconfigured} once the change is complete, {@link
+   *     ClusterChangeResult.UnknownTarget}, {@link ClusterChangeResult.Refused}, or {@link
+   *     ClusterChangeResult.TimedOut} if the change may still complete
    */
-  CompletionStage<Transition> changeMembers(
+  CompletionStage<ClusterChangeResult> changeMembers(
       @Nullable HttpUrl add, @Nullable String remove, long timeoutNanos);
 
   /**

@@ -73,10 +73,11 @@ public interface NodeServices {
    * Makes this node the leader.
    *
    * @param force whether to proceed with too few votes, so that confirmed writes may be lost
-   * @return {@link Transition.Promoted} once it serves, {@link Transition.Refused}, also if it
-   *     leads already, or {@link Transition.TimedOut}
+   * @return {@link ClusterChangeResult.Promoted} once it serves, {@link
+   *     ClusterChangeResult.Refused}, also if it leads already, or {@link
+   *     ClusterChangeResult.TimedOut}
    */
-  CompletionStage<Transition> promote(boolean force, long timeoutNanos);
+  CompletionStage<ClusterChangeResult> promote(boolean force, long timeoutNanos);
 
   /** A snapshot file of all that this node holds at one version. The stream has not begun yet. */
   SnapshotStream snapshot();

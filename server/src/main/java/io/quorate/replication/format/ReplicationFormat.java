@@ -96,7 +96,7 @@ public final class ReplicationFormat {
     out.writeByte(flags(heartbeat.elected(), heartbeat.unclean()));
     out.writeLong(heartbeat.lastVersion()).writeLong(heartbeat.confirmedVersion());
     out.writeLong(heartbeat.tombstoneFloor()).writeLong(heartbeat.receiptFloor());
-    out.writeInt(heartbeat.minWriteQuorum());
+    out.writeInt(heartbeat.initialMinimum());
     out.writeLong(heartbeat.leaseNanos());
     Bytes.writeText(out, leaderInfo.id());
     Bytes.writeText(out, leaderInfo.url());
@@ -247,7 +247,7 @@ public final class ReplicationFormat {
     out.writeByte(format);
     Bytes.writeLeadership(out, request.proposed());
     Bytes.writeLeadership(out, request.resigned());
-    out.writeByte(request.force() ? 1 : 0).writeInt(request.minWriteQuorum());
+    out.writeByte(request.force() ? 1 : 0).writeInt(request.initialMinimum());
     out.writeLong(request.leaseNanos());
     if (Formats.supportsMembershipChanges(format)) {
       out.writeLong(request.membersEpoch());

@@ -6,8 +6,8 @@ import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
+import io.quorate.replication.api.ClusterChangeResult;
 import io.quorate.replication.api.LeaderReplica.Members;
-import io.quorate.replication.api.Transition;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +34,7 @@ final class MembersTest {
                 new Members.Member("n2:80", "http://n2:80", Members.MemberRole.LEARNER)));
   }
 
-  private ReceivedResponse change(String query, Transition result) {
+  private ReceivedResponse change(String query, ClusterChangeResult result) {
     leader.change = CompletableFuture.completedFuture(result);
     return wire.call("POST", PATH + query);
   }
@@ -63,11 +63,11 @@ final class MembersTest {
 
   @Test
   void responseIsSentOnceTheChangeCompletes() {
-    CompletableFuture<Transition> change = new CompletableFuture<>();
+    CompletableFuture<ClusterChangeResult> change = new CompletableFuture<>();
     leader.change = change;
     wire.send(Wire.request("POST", PATH + "?add=http://n3:81&remove=n1&timeout=5s", ""));
     assertThat(wire.received()).isEmpty();
-    change.complete(new Transition.Reconfigured(9, 12_500_000));
+    change.complete(new ClusterChangeResult.Reconfigured(9, 12_500_000));
     ReceivedResponse response = wire.response();
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.text()).isEqualTo("{\"epoch\":9,\"paused_ms\":12.5}");
@@ -84,13 +84,14 @@ final class MembersTest {
     "?remove=a%20b, null for a b 60000000000",
   })
   void timeoutDefaultsToOneMinute(String query, String expectedCall) {
-    assertThat(change(query, new Transition.Reconfigured(9, 0)).status()).isEqualTo(200);
+    assertThat(change(query, new ClusterChangeResult.Reconfigured(9, 0)).status()).isEqualTo(200);
     assertThat(leader.changes).containsExactly(expectedCall);
   }
 
   @Test
   void refusedChangeLeavesTheNodesAsTheyAre() {
-    ReceivedResponse refused = change("?remove=n1", new Transition.Refused("n1 is needed"));
+    ReceivedResponse refused =
+        change("?remove=n1", new ClusterChangeResult.Refused("n1 is needed"));
     refused.assertNotApplied(409);
     assertThat(refused.text()).contains("\"detail\":\"n1 is needed\"").doesNotContain("needed\":");
   }
@@ -98,7 +99,7 @@ final class MembersTest {
   @Test
   void unfinishedChangeIsReportedAsUnknown() {
     ReceivedResponse late =
-        change("?add=http://n3", new Transition.TimedOut("n3 has not caught up yet"));
+        change("?add=http://n3", new ClusterChangeResult.TimedOut("n3 has not caught up yet"));
     assertThat(late.status()).isEqualTo(503);
     assertThat(late.header("Retry-After")).isEqualTo("1");
     assertThat(late.text())
@@ -109,7 +110,7 @@ final class MembersTest {
   @Test
   void unknownNodeIsNamed() {
     ReceivedResponse refused =
-        change("?remove=n%0a7", new Transition.UnknownTarget("choose n1 or n2"));
+        change("?remove=n%0a7", new ClusterChangeResult.UnknownTarget("choose n1 or n2"));
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("\"detail\":\"remove=n?7: choose n1 or n2\"");
   }

@@ -2,8 +2,8 @@ package io.quorate.http.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.core.membership.ClusterChangeOutcome;
 import io.quorate.core.membership.QuorumChange;
-import io.quorate.core.membership.TransitionOutcome;
 import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
@@ -79,8 +79,9 @@ final class QuorumPatchTest {
 
   @ParameterizedTest
   @CsvSource({"REFUSED, 409, not_applied", "UNKNOWN, 503, unknown"})
-  void failedChangeLeavesTheOtherSettings(TransitionOutcome.Kind kind, int status, String outcome) {
-    leader.quorumOutcome = new TransitionOutcome(kind, "why", 0, 0);
+  void failedChangeLeavesTheOtherSettings(
+      ClusterChangeOutcome.Kind kind, int status, String outcome) {
+    leader.quorumOutcome = new ClusterChangeOutcome(kind, "why", 0, 0);
     ReceivedResponse failed = patch("{'min_write_quorum':2,'max_delay_ms':1}");
     assertThat(failed.status()).isEqualTo(status);
     assertThat(failed.text()).contains("why", outcome);

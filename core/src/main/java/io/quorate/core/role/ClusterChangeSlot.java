@@ -6,40 +6,40 @@ import org.jspecify.annotations.Nullable;
  * The one pending change of leadership that this node has begun. Clients' writes wait while the
  * slot is occupied.
  */
-public final class TransitionSlot {
+public final class ClusterChangeSlot {
 
-  public enum Transition {
+  public enum Kind {
     NONE,
     SWITCHOVER,
     MEMBERSHIP_CHANGE
   }
 
-  private Transition pending = Transition.NONE;
+  private Kind pending = Kind.NONE;
 
-  public Transition pending() {
+  public Kind pending() {
     return pending;
   }
 
   public boolean isOccupied() {
-    return pending != Transition.NONE;
+    return pending != Kind.NONE;
   }
 
-  public void occupy(Transition transition) {
-    replace(Transition.NONE, transition);
+  public void occupy(Kind change) {
+    replace(Kind.NONE, change);
   }
 
-  public void release(Transition transition) {
-    replace(transition, Transition.NONE);
+  public void release(Kind change) {
+    replace(change, Kind.NONE);
   }
 
-  private void replace(Transition expected, Transition next) {
+  private void replace(Kind expected, Kind next) {
     if (pending != expected) {
       throw new IllegalStateException(pending + " is pending, not " + expected);
     }
     pending = next;
   }
 
-  /** Why no other transition can begin; null if the slot is free. */
+  /** Why no other change can begin; null if the slot is free. */
   public @Nullable String rejection() {
     return switch (pending) {
       case NONE -> null;

@@ -1,7 +1,7 @@
 package io.quorate.replication.api;
 
 /** The outcome of a requested leadership change or membership change. */
-public sealed interface Transition {
+public sealed interface ClusterChangeResult {
 
   /**
    * This node leads and serves.
@@ -10,7 +10,8 @@ public sealed interface Transition {
    * @param baseVersion the version at which the epoch begins
    * @param unclean whether this was a forced promotion, so that confirmed writes may be missing
    */
-  record Promoted(String id, long epoch, long baseVersion, boolean unclean) implements Transition {}
+  record Promoted(String id, long epoch, long baseVersion, boolean unclean)
+      implements ClusterChangeResult {}
 
   /**
    * Another node leads in place of this one.
@@ -20,7 +21,8 @@ public sealed interface Transition {
    * @param epoch the new leader's
    * @param pausedNanos how long no write was assigned a version
    */
-  record Transferred(String from, String to, long epoch, long pausedNanos) implements Transition {}
+  record Transferred(String from, String to, long epoch, long pausedNanos)
+      implements ClusterChangeResult {}
 
   /**
    * The membership change is complete.
@@ -28,7 +30,7 @@ public sealed interface Transition {
    * @param epoch of the leadership that began with the new members
    * @param pausedNanos how long no write was assigned a version
    */
-  record Reconfigured(long epoch, long pausedNanos) implements Transition {}
+  record Reconfigured(long epoch, long pausedNanos) implements ClusterChangeResult {}
 
   /**
    * The change was refused without lasting harm: a later attempt can still succeed.
@@ -37,7 +39,7 @@ public sealed interface Transition {
    * @param votes nodes that voted or would vote for the epoch, the candidate included
    * @param needed the votes required; 0 when the refusal has another cause
    */
-  record Refused(String reason, int votes, int needed) implements Transition {
+  record Refused(String reason, int votes, int needed) implements ClusterChangeResult {
 
     /** A refusal that is not about votes. */
     public Refused(String reason) {
@@ -50,8 +52,8 @@ public sealed interface Transition {
    *
    * @param reason how far the change got, and who leads now
    */
-  record TimedOut(String reason) implements Transition {}
+  record TimedOut(String reason) implements ClusterChangeResult {}
 
   /** The named node is not one of this leader's followers. */
-  record UnknownTarget(String reason) implements Transition {}
+  record UnknownTarget(String reason) implements ClusterChangeResult {}
 }

@@ -8,37 +8,37 @@ import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
-import io.quorate.replication.api.Transition;
+import io.quorate.replication.api.ClusterChangeResult;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Promotions and switchovers, and how a leader change affects clients. */
-final class TransitionTest {
+final class ClusterChangeTest {
 
   private final TestFollower follower = new TestFollower();
   private final TestLeader leader = new TestLeader(5);
   private final Wire toFollower = new Wire(follower);
   private final Wire toLeader = new Wire(leader);
 
-  private ReceivedResponse promote(Transition result) {
+  private ReceivedResponse promote(ClusterChangeResult result) {
     follower.node.promotion = CompletableFuture.completedFuture(result);
     return toFollower.call("POST", "/v1/promote");
   }
 
-  private ReceivedResponse switchOver(Transition result) {
+  private ReceivedResponse switchOver(ClusterChangeResult result) {
     leader.switchover = CompletableFuture.completedFuture(result);
     return toLeader.call("POST", "/v1/switchover?to=f1");
   }
 
   @Test
   void promotionRespondsOnceTheNodeServes() {
-    CompletableFuture<Transition> promotion = new CompletableFuture<>();
+    CompletableFuture<ClusterChangeResult> promotion = new CompletableFuture<>();
     follower.node.promotion = promotion;
     toFollower.send(Wire.request("POST", "/v1/promote?force=true&timeout=2s", ""));
     assertThat(toFollower.received()).isEmpty();
-    promotion.complete(new Transition.Promoted("f0", 4, 1000, true));
+    promotion.complete(new ClusterChangeResult.Promoted("f0", 4, 1000, true));
     ReceivedResponse done = toFollower.response();
     assertThat(done.status()).isEqualTo(200);
     assertThat(done.text())
@@ -48,7 +48,7 @@ final class TransitionTest {
 
   @Test
   void promotionIsUnforcedAndHasThirtySecondsByDefault() {
-    assertThat(promote(new Transition.Promoted("f0", 4, 1000, false)).text())
+    assertThat(promote(new ClusterChangeResult.Promoted("f0", 4, 1000, false)).text())
         .contains("\"unclean\":false");
     toFollower.call("POST", "/v1/promote?force=false");
     assertThat(follower.node.promotions).containsExactly("false 30000000000", "false 30000000000");
@@ -56,7 +56,8 @@ final class TransitionTest {
 
   @Test
   void promotionWithTooFewVotesReportsTheirNumber() {
-    ReceivedResponse refused = promote(new Transition.Refused("2 of 4 nodes can be reached", 2, 4));
+    ReceivedResponse refused =
+        promote(new ClusterChangeResult.Refused("2 of 4 nodes can be reached", 2, 4));
     refused.assertNotApplied(409);
     assertThat(refused.text())
         .contains("\"detail\":\"2 of 4 nodes can be reached\"")
@@ -73,7 +74,7 @@ final class TransitionTest {
   @Test
   void timedOutPromotionIsReportedAsUnknown() {
     ReceivedResponse late =
-        promote(new Transition.TimedOut("elected, and 0 of 1 followers have entered"));
+        promote(new ClusterChangeResult.TimedOut("elected, and 0 of 1 followers have entered"));
     assertThat(late.status()).isEqualTo(503);
     assertThat(late.header("Retry-After")).isEqualTo("1");
     assertThat(late.text())
@@ -83,7 +84,8 @@ final class TransitionTest {
 
   @Test
   void switchoverResponseReportsThePause() {
-    ReceivedResponse moved = switchOver(new Transition.Transferred("n0", "f1", 5, 12_500_000));
+    ReceivedResponse moved =
+        switchOver(new ClusterChangeResult.Transferred("n0", "f1", 5, 12_500_000));
     assertThat(moved.status()).isEqualTo(200);
     assertThat(moved.text())
         .isEqualTo("{\"from\":\"n0\",\"to\":\"f1\",\"epoch\":5,\"paused_ms\":12.5}");
@@ -94,14 +96,14 @@ final class TransitionTest {
   @Test
   void refusedSwitchoverLeavesTheLeaderLeading() {
     ReceivedResponse refused =
-        switchOver(new Transition.Refused("f1 is out of reach; this node leads on"));
+        switchOver(new ClusterChangeResult.Refused("f1 is out of reach; this node leads on"));
     refused.assertNotApplied(409);
     assertThat(refused.text()).contains("this node leads on");
   }
 
   @Test
   void undecidedSwitchoverIsReportedAsUnknown() {
-    ReceivedResponse unknown = switchOver(new Transition.TimedOut("f1 may take over yet"));
+    ReceivedResponse unknown = switchOver(new ClusterChangeResult.TimedOut("f1 may take over yet"));
     assertThat(unknown.status()).isEqualTo(503);
     assertThat(unknown.text()).contains("\"outcome\":\"unknown\"").contains("f1 may take over yet");
   }
@@ -109,7 +111,7 @@ final class TransitionTest {
   @Test
   void unknownTargetOfASwitchoverIsNamed() {
     ReceivedResponse refused =
-        switchOver(new Transition.UnknownTarget("no follower has this id or URL"));
+        switchOver(new ClusterChangeResult.UnknownTarget("no follower has this id or URL"));
     refused.assertNotApplied(400);
     assertThat(refused.text()).contains("\"detail\":\"to=f1: no follower has this id or URL\"");
   }

@@ -6,7 +6,7 @@ import io.quorate.http.ReceivedResponse;
 import io.quorate.http.TestFollower;
 import io.quorate.http.TestLeader;
 import io.quorate.http.Wire;
-import io.quorate.replication.api.Transition;
+import io.quorate.replication.api.ClusterChangeResult;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which parameters promotions and switchovers accept, and which they refuse. */
-final class TransitionParametersTest {
+final class ClusterChangeParametersTest {
 
   private final TestFollower follower = new TestFollower();
   private final TestLeader leader = new TestLeader(5);
@@ -107,7 +107,7 @@ final class TransitionParametersTest {
     follower.node.leaderSearch.found = Optional.empty();
     assertThat(toFollower.call("POST", "/v1/switchover?to=f1").status()).isEqualTo(503);
     follower.node.promotion =
-        CompletableFuture.completedFuture(new Transition.Promoted("f0", 4, 1000, false));
+        CompletableFuture.completedFuture(new ClusterChangeResult.Promoted("f0", 4, 1000, false));
     assertThat(toFollower.call("POST", "/v1/promote").status()).isEqualTo(200);
   }
 }
