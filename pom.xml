@@ -16,8 +16,6 @@
     <module>charts</module>
     <module>loadgen</module>
     <module>cli</module>
-    <module>jmh</module>
-    <module>bench</module>
     <module>it</module>
   </modules>
 
@@ -40,6 +38,8 @@
     <test.jvm>-Xmx1g -ea -XX:+UseSerialGC ${test.jit} --add-opens=java.base/java.lang=ALL-UNNAMED</test.jvm>
     <!-- Unit tests with this tag are left to the ci and soak tiers. -->
     <test.excludedTags>slow</test.excludedTags>
+    <!-- With -DskipArchives, a build makes only the jars that run. -->
+    <skipArchives>false</skipArchives>
     <foreign.machine>-Duser.timezone=Asia/Kathmandu -Dfile.encoding=ISO-8859-1</foreign.machine>
   </properties>
 
@@ -349,6 +349,23 @@
                 </excludes>
               </filter>
             </filters>
+            <transformers>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/io.netty.versions.properties</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                <mainClass>${main.class}</mainClass>
+                <manifestEntries>
+                  <Multi-Release>true</Multi-Release>
+                  <!-- Netty loads native transports: JDK 24 and newer warn about that unless the manifest allows it. -->
+                  <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                  <Implementation-Version>${project.version}</Implementation-Version>
+                </manifestEntries>
+              </transformer>
+            </transformers>
           </configuration>
         </plugin>
         <plugin>
@@ -435,6 +452,19 @@
 
   <profiles>
     <profile>
+      <!-- The benchmarks, which a plain build leaves out. An integration test that is selected by name may need them. -->
+      <id>bench</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <modules>
+        <module>jmh</module>
+        <module>bench</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- Formatter and lints. They take three times as long as compiling, so CI runs them and a plain build does not. -->
       <id>lint</id>
       <build>
@@ -487,6 +517,10 @@
         unusual time zone and character set, with Turkish letter case and Arabic digits.
       -->
       <id>ci</id>
+      <modules>
+        <module>jmh</module>
+        <module>bench</module>
+      </modules>
       <properties>
         <test.excludedTags/>
       </properties>
@@ -541,6 +575,10 @@
     <profile>
       <!-- Runs for hours: every test and mutant, with more seeds and rounds. Values set with -D take precedence. -->
       <id>soak</id>
+      <modules>
+        <module>jmh</module>
+        <module>bench</module>
+      </modules>
       <properties>
         <test.excludedTags/>
         <test.jit>-XX:TieredStopAtLevel=4</test.jit>

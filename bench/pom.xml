@@ -12,6 +12,10 @@
   <name>Quorate bench</name>
   <description>Benchmarks Quorate side by side with alternative systems.</description>
 
+  <properties>
+    <main.class>io.quorate.bench.Main</main.class>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -68,23 +72,6 @@
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
           <finalName>bench</finalName>
-          <transformers>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-              <resource>META-INF/io.netty.versions.properties</resource>
-            </transformer>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-              <mainClass>io.quorate.bench.Main</mainClass>
-              <manifestEntries>
-                <Multi-Release>true</Multi-Release>
-                <!-- Netty loads native transports: JDK 24 and newer warn about that unless the manifest allows it. -->
-                <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                <Implementation-Version>${project.version}</Implementation-Version>
-              </manifestEntries>
-            </transformer>
-          </transformers>
         </configuration>
       </plugin>
     </plugins>

@@ -13,6 +13,7 @@
   <description>The quorate command, and the archives that install it.</description>
 
   <properties>
+    <main.class>io.quorate.cli.Main</main.class>
     <!-- Stays if the sources are not a Git checkout. -->
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
   </properties>
@@ -89,23 +90,6 @@
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
           <finalName>quorate</finalName>
-          <transformers>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-              <resource>META-INF/io.netty.versions.properties</resource>
-            </transformer>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-              <mainClass>io.quorate.cli.Main</mainClass>
-              <manifestEntries>
-                <Multi-Release>true</Multi-Release>
-                <!-- Netty loads native transports: JDK 24 and newer warn about that unless the manifest allows it. -->
-                <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                <Implementation-Version>${project.version}</Implementation-Version>
-              </manifestEntries>
-            </transformer>
-          </transformers>
         </configuration>
       </plugin>
       <plugin>
@@ -122,6 +106,7 @@
         </executions>
         <configuration>
           <finalName>quorate-${project.version}</finalName>
+          <skipAssembly>${skipArchives}</skipAssembly>
           <appendAssemblyId>false</appendAssemblyId>
           <attach>false</attach>
           <tarLongFileMode>posix</tarLongFileMode>

@@ -50,11 +50,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>bench</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <!-- Issues the certificates of secured clusters. -->
       <groupId>io.netty</groupId>
       <artifactId>netty-pkitesting</artifactId>
@@ -230,6 +225,13 @@
   <profiles>
     <profile>
       <id>ci</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>bench</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <properties>
         <tags.plain>smoke | !(soak | tls-only)</tags.plain>
         <skipTls>false</skipTls>
@@ -243,6 +245,13 @@
           <name>it.test</name>
         </property>
       </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.quorate</groupId>
+          <artifactId>bench</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <properties>
         <tags.plain>!tls-only</tags.plain>
         <tags.tls>tls | (containers &amp; !swarm)</tags.tls>

@@ -11,7 +11,11 @@
   <!-- Benchmarks are in the packages of the code that they measure, to reach what is package-private. -->
   <artifactId>jmh</artifactId>
   <name>Quorate benchmarks</name>
-  <description>JMH benchmarks of a node's hot code. Built with the rest, run by hand.</description>
+  <description>JMH benchmarks of a node's hot code. Built with -Pbench, run by hand.</description>
+
+  <properties>
+    <main.class>org.openjdk.jmh.Main</main.class>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -47,22 +51,6 @@
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
           <finalName>benchmarks</finalName>
-          <transformers>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-              <resource>META-INF/io.netty.versions.properties</resource>
-            </transformer>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-              <mainClass>org.openjdk.jmh.Main</mainClass>
-              <manifestEntries>
-                <Multi-Release>true</Multi-Release>
-                <!-- Netty and JMH use native code: JDK 24 and newer warn unless the jar enables it. -->
-                <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-              </manifestEntries>
-            </transformer>
-          </transformers>
         </configuration>
       </plugin>
     </plugins>

@@ -12,6 +12,10 @@
   <name>Quorate load generator</name>
   <description>A black-box HTTP client: it puts load on a cluster, measures it, and verifies that its replicas agree.</description>
 
+  <properties>
+    <main.class>io.quorate.loadgen.Main</main.class>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -69,23 +73,6 @@
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
           <finalName>loadgen</finalName>
-          <transformers>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-              <resource>META-INF/io.netty.versions.properties</resource>
-            </transformer>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-              <mainClass>io.quorate.loadgen.Main</mainClass>
-              <manifestEntries>
-                <Multi-Release>true</Multi-Release>
-                <!-- Netty loads native transports: JDK 24 and newer warn about that unless the manifest allows it. -->
-                <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                <Implementation-Version>${project.version}</Implementation-Version>
-              </manifestEntries>
-            </transformer>
-          </transformers>
         </configuration>
       </plugin>
     </plugins>

@@ -12,6 +12,10 @@
   <name>Quorate server</name>
   <description>A node, leader or follower: the log, the Netty shell around the core, and the HTTP pipeline.</description>
 
+  <properties>
+    <main.class>io.quorate.node.Main</main.class>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -103,23 +107,6 @@
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
           <finalName>server</finalName>
-          <transformers>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-              <resource>META-INF/io.netty.versions.properties</resource>
-            </transformer>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-              <mainClass>io.quorate.node.Main</mainClass>
-              <manifestEntries>
-                <Multi-Release>true</Multi-Release>
-                <!-- Netty loads native transports: JDK 24 and newer warn about that unless the manifest allows it. -->
-                <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                <Implementation-Version>${project.version}</Implementation-Version>
-              </manifestEntries>
-            </transformer>
-          </transformers>
         </configuration>
       </plugin>
     </plugins>
