@@ -9,6 +9,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +25,10 @@ public final class AllowedOrigins {
   public static final AllowedOrigins NONE = new AllowedOrigins(false, Map.of(), List.of());
 
   private static final int MAX_ORIGINS = 64;
+
+  /** The origin of a browser extension or a web view, such as {@code tauri://localhost}. */
+  private static final Pattern APPLICATION_ORIGIN =
+      Pattern.compile("((?!https?:)[a-z][a-z0-9+.-]*://[a-z0-9._-]+(:[0-9]{1,5})?)/?");
 
   /** Response headers that scripts need and that browsers hide unless they are listed here. */
   private static final AsciiString EXPOSED =
@@ -83,10 +89,7 @@ public final class AllowedOrigins {
     }
     Map<String, AsciiString> named = new LinkedHashMap<>();
     for (String part : text.split(",", -1)) {
-      Optional<String> origin =
-          HttpUrl.parse(part.strip())
-              .filter(url -> url.path().isEmpty())
-              .map(AllowedOrigins::serialize);
+      Optional<String> origin = parseOrigin(part.strip());
       if (origin.isEmpty()) {
         return Optional.empty();
       }
@@ -95,6 +98,13 @@ public final class AllowedOrigins {
     return named.size() > MAX_ORIGINS
         ? Optional.empty()
         : Optional.of(new AllowedOrigins(false, named, List.of()));
+  }
+
+  private static Optional<String> parseOrigin(String text) {
+    Matcher application = APPLICATION_ORIGIN.matcher(text.toLowerCase(Locale.ROOT));
+    return application.matches()
+        ? Optional.of(application.group(1))
+        : HttpUrl.parse(text).filter(url -> url.path().isEmpty()).map(AllowedOrigins::serialize);
   }
 
   /** Serializes an origin as browsers do: in lower case and without the default port. */

@@ -102,6 +102,8 @@ final class AllowedOriginsTest {
     "HTTP://Page.Example:80/, http://page.example",
     "https://page.example:443, https://page.example",
     "https://page.example:80, https://page.example:80",
+    "moz-extension://0A1B-2c3d/, moz-extension://0a1b-2c3d",
+    "tauri://localhost, tauri://localhost",
     "http://[::1]:3000, http://[::1]:3000"
   })
   void originIsComparedAsBrowsersSendIt(String written, String sent) {
@@ -109,7 +111,17 @@ final class AllowedOriginsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "page", "http://a/b", "http://a,,http://b", "*,http://a", "null"})
+  @ValueSource(
+      strings = {
+        "",
+        "page",
+        "http://a/b",
+        "http://a,,http://b",
+        "*,http://a",
+        "null",
+        "app://*",
+        "file://"
+      })
   void invalidOriginIsRefused(String text) {
     assertThat(AllowedOrigins.parse(text)).isEmpty();
   }
