@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Logs votes and step-downs, and that the node leads and how many nodes may fail, or why it does
@@ -114,7 +115,10 @@ final class RoleLog {
         return;
       }
       loggedNanos = nowNanos;
-      LOG.warn("not leading: {}", state.describe());
+      boolean founding =
+          core.role() instanceof RoleState.CandidateRole candidate
+              && candidate.election().isFounding();
+      LOG.atLevel(founding ? Level.INFO : Level.WARN).log("not leading: {}", state.describe());
     }
     last = state;
   }

@@ -129,6 +129,11 @@ public final class Election {
     return isPreVote() && cause() == ElectionSettings.Cause.TAKEOVER;
   }
 
+  /** Whether this election begins a new cluster, as far as this node can tell. */
+  public boolean isFounding() {
+    return preVote.isFounding();
+  }
+
   public ElectionSettings.Cause cause() {
     return settings.cause();
   }

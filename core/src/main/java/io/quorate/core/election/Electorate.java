@@ -189,6 +189,21 @@ final class Electorate {
     return state.isUninitialised() && peers.stream().allMatch(Peer::isUninitialised);
   }
 
+  /** Whether this node and all that have responded are empty. */
+  boolean mayBeNewCluster() {
+    return state.isUninitialised()
+        && peers.stream().allMatch(peer -> peer.preVoteReply == null || peer.isUninitialised());
+  }
+
+  /** The names of the peers that have not replied to the pre-vote. */
+  String silentNames() {
+    return names(peer -> peer.preVoteReply == null);
+  }
+
+  private String names(Predicate<Peer> filter) {
+    return peers.stream().filter(filter).map(peer -> peer.name).collect(Collectors.joining(", "));
+  }
+
   /** Why these nodes must not found a cluster, worded to follow this node's name; else null. */
   @Nullable String foundingConflict(long nowNanos) {
     return state.clusterIdentity().existingCluster().conflictWith(members, nowNanos);
@@ -248,10 +263,7 @@ final class Electorate {
 
   /** The names of the peers from which a leader still holds a lease. */
   String leasedNames() {
-    return peers.stream()
-        .filter(peer -> peer.preVoteReply != null && peer.preVoteReply.leaseLeftNanos() > 0)
-        .map(peer -> peer.name)
-        .collect(Collectors.joining(", "));
+    return names(peer -> peer.preVoteReply != null && peer.preVoteReply.leaseLeftNanos() > 0);
   }
 
   /** The current leader, if it responds; else null. */

@@ -44,6 +44,7 @@ final class PreVote {
   private long winnableSinceNanos = Long.MAX_VALUE;
 
   private Tally votes;
+  private boolean founding;
   private String reason = "starting the pre-vote";
 
   PreVote(
@@ -61,6 +62,7 @@ final class PreVote {
     this.limits = limits;
     this.outbox = outbox;
     this.sinceNanos = nowNanos;
+    this.founding = mayFound(nowNanos);
     this.votes = new Tally(0, electorate.reachable().needed());
   }
 
@@ -87,6 +89,18 @@ final class PreVote {
     }
   }
 
+  /** Whether nothing suggests that a cluster has existed, as of the latest decision. */
+  boolean isFounding() {
+    return founding;
+  }
+
+  /** An operator who promotes an empty node is still told what could be lost. */
+  private boolean mayFound(long nowNanos) {
+    return settings.retriesUnattended()
+        && electorate.mayBeNewCluster()
+        && electorate.foundingConflict(nowNanos) == null;
+  }
+
   private boolean isTakeover() {
     return settings.cause() == ElectionSettings.Cause.TAKEOVER;
   }
@@ -111,7 +125,12 @@ final class PreVote {
       return Verdict.PENDING;
     }
     Tally reachable = electorate.reachable();
-    reason = electorate.describeShortfall(reachable, "can reach", peer -> peer.preVoteReply);
+    founding = mayFound(nowNanos);
+    reason =
+        founding
+            ? "a new cluster starts once all of its nodes respond; waiting for "
+                + electorate.silentNames()
+            : electorate.describeShortfall(reachable, "can reach", peer -> peer.preVoteReply);
     boolean enough = reachable.isEnough() && (!isTakeover() || electorate.canTakeOver());
     Tally free = electorate.freeToVote(settings.resigned(), localVoter.leaseLeftNanos(nowNanos));
     boolean winnable = enough && free.isEnough();

@@ -49,6 +49,10 @@ final class ElectionTest {
 
   private Election election(ElectionSettings.Cause cause, boolean force) {
     state.enterEpoch(new EpochState(HELD, 0, false, false, List.of()));
+    return start(cause, force);
+  }
+
+  private Election start(ElectionSettings.Cause cause, boolean force) {
     return new Election(
         new ElectionSettings(
             cause,
@@ -196,6 +200,18 @@ final class ElectionTest {
     replyToPreVote(election, 0, 0, 20);
     assertThat(election.stage()).isEqualTo(Election.Stage.VOTING);
     assertThat(state.votedFor().epoch()).isEqualTo(2);
+  }
+
+  @Test
+  void emptyNodeReportsLostDataOnlyOnceAnotherHasSome() {
+    Election election = start(ElectionSettings.Cause.REELECTION, false);
+    election.tick(0);
+    assertThat(election.isFounding()).isTrue();
+    assertThat(election.reason()).endsWith("waiting for b, c").doesNotContain("lost");
+
+    replyToPreVote(election, 0, 0, 1);
+    assertThat(election.isFounding()).isFalse();
+    assertThat(election.reason()).contains("this node has lost its data");
   }
 
   @Test
