@@ -38,8 +38,6 @@
     <test.jvm>-Xmx1g -ea -XX:+UseSerialGC ${test.jit} --add-opens=java.base/java.lang=ALL-UNNAMED</test.jvm>
     <!-- Unit tests with this tag are left to the ci and soak tiers. -->
     <test.excludedTags>slow</test.excludedTags>
-    <!-- With -DskipArchives, a build makes only the jars that run. -->
-    <skipArchives>false</skipArchives>
     <foreign.machine>-Duser.timezone=Asia/Kathmandu -Dfile.encoding=ISO-8859-1</foreign.machine>
   </properties>
 
