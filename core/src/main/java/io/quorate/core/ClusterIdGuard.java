@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rejects messages from other clusters and from disks at the wrong address, and runs the agreement
  * on the {@link ClusterIdentity}. Links pass every message through the guard before the rest of the
- * core sees it. A null header means that the sender runs release b189245 or c5182e6. Owned by
- * {@link Node}.
+ * core sees it. A null header means that the sender runs release 0.1 or 0.2. Owned by {@link Node}.
  */
 public final class ClusterIdGuard {
 
@@ -261,7 +260,7 @@ public final class ClusterIdGuard {
 
   /**
    * Runs after each step. A serving leader makes its proposal binding once enough followers have
-   * stored it. Followers that run release b189245 or c5182e6 replicate, but store no identity.
+   * stored it. Followers that run release 0.1 or 0.2 replicate, but store no identity.
    */
   void advance() {
     if (stored.get().isBinding()

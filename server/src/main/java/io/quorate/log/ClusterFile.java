@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 /**
  * The file {@code cluster} of a data directory: one ASCII line with the identity as {@link
  * ClusterHeader} writes it, a space, and the CRC32C of that text in eight hexadecimal digits.
- * Releases b189245 and c5182e6 ignore the file.
+ * Releases 0.1 and 0.2 ignore the file.
  */
 final class ClusterFile {
 

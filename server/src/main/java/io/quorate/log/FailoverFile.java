@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster's failover mode: the file {@code failover} of a data directory, which contains {@code
- * automatic} or {@code manual}. A directory of release b189245 has no such file, and its cluster
- * uses manual failover.
+ * automatic} or {@code manual}. A directory of release 0.1 has no such file, and its cluster uses
+ * manual failover.
  */
 final class FailoverFile {
 

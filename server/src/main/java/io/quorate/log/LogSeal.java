@@ -66,7 +66,7 @@ final class LogSeal {
     }
   }
 
-  /** With localized file names, release b189245 may have begun the log's positions anew. */
+  /** With localized file names, release 0.1 may have begun the log's positions anew. */
   private static boolean isStale(StoredFiles files) throws IOException {
     return LocalizedNames.logs(files).stream().anyMatch(LocalizedNames.LogView::localized);
   }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record ClusterIdentity(
     long id, long proposedEpoch, @Nullable Backup backup, long firstEpoch) {
 
-  /** The identity of a new node, and of data that release b189245 or c5182e6 stored. */
+  /** The identity of a new node, and of data that release 0.1 or 0.2 stored. */
   public static final ClusterIdentity NONE = new ClusterIdentity(0, 0, null, 0);
 
   /** Identifies a backup by its contents: the state of one leadership through one revision. */

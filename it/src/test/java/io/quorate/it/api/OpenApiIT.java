@@ -71,7 +71,7 @@ final class OpenApiIT {
           "HEAD /livez 503",
           // a promotion that times out at just that moment
           "POST /v1/promote 503",
-          // only nodes of release b189245 refuse HTTP/1.0 there
+          // only nodes of release 0.1 refuse HTTP/1.0 there
           "GET /v1/snapshot 505",
           "HEAD /v1/snapshot 505",
           "GET /v1/watch 505",

@@ -1,47 +1,59 @@
 package io.quorate.it.upgrade;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.quorate.it.support.container.EngineCondition;
+import io.quorate.it.support.util.Command;
 import io.quorate.it.upgrade.Releases.Release;
+import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.ConditionEvaluationResult;
-import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * The server jars of earlier releases. If one is missing, the tests that need them are skipped with
- * a message. With {@code -Dit.docker=required}, as in {@code .ci/run}, those tests fail instead.
+ * The server jars of earlier releases: from the folder in {@code -Dquorate.releases}, or else built
+ * from Git history. Without either, tests are skipped, or fail with {@code -Dit.docker=required}.
  */
-final class ReleasedJars implements ExecutionCondition {
+final class ReleasedJars implements BeforeAllCallback {
 
-  private static final Path FOLDER =
-      Path.of(System.getProperty("quorate.releases", "../../shared/released")).toAbsolutePath();
+  private static final Path BUILDS = Path.of("target", "releases").toAbsolutePath();
 
   static Path of(String commit) {
-    return FOLDER.resolve(commit).resolve("server.jar");
+    Path given =
+        Path.of(System.getProperty("quorate.releases", BUILDS.toString()), commit, "server.jar");
+    return Files.exists(given) ? given.toAbsolutePath() : BUILDS.resolve(commit + "/server.jar");
   }
 
   @Override
-  public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-    Optional<String> unavailable =
-        Stream.of(Release.values())
-            .map(Release::jar)
-            .filter(jar -> !Files.isRegularFile(jar))
-            .findFirst()
-            .map(
-                jar ->
-                    jar
-                        + " does not exist; set -Dquorate.releases to the folder of the released jars");
-    return switch (EngineCondition.verdict(unavailable, EngineCondition.isRequired())) {
-      case RUN -> ConditionEvaluationResult.enabled("the released jars exist");
-      case FAIL -> throw new AssertionError(unavailable.orElseThrow());
-      case SKIP -> {
-        String line = "tests with earlier releases are skipped: " + unavailable.orElseThrow();
-        System.out.println(line);
-        yield ConditionEvaluationResult.disabled(line);
+  public void beforeAll(ExtensionContext context) throws IOException {
+    for (Release release : Release.values()) {
+      if (release != Release.THIS && !Files.exists(release.jar())) {
+        build(release.commit);
       }
-    };
+    }
+  }
+
+  private static void build(String commit) throws IOException {
+    Path sources = Files.createDirectories(BUILDS.resolve(commit));
+    ProcessBuilder export =
+        new ProcessBuilder("git", "archive", "-o", sources + "/sources.tar", commit);
+    boolean exported = Command.succeeds(export.directory(new File("..")));
+    String remedy =
+        "found no commit " + commit + ": run git fetch --unshallow, or set -Dquorate.releases";
+    assumeTrue(exported || EngineCondition.isRequired(), remedy);
+    assertThat(exported).as(remedy).isTrue();
+
+    System.out.println("building the release " + commit);
+    String script =
+        "tar -xf sources.tar && sh mvnw -B -q -Dmaven.test.skip=true -pl server -am package";
+    ProcessBuilder maven = new ProcessBuilder("sh", "-c", script).directory(sources.toFile());
+    // The running build exports its own directory.
+    maven.environment().remove("MAVEN_PROJECTBASEDIR");
+    Command build = Command.run(maven.redirectErrorStream(true));
+    assertThat(build.status()).as("%s", build.printed()).isZero();
+    Files.move(sources.resolve("server/target/server.jar"), of(commit));
   }
 }

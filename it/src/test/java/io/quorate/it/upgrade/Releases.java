@@ -23,12 +23,12 @@ final class Releases {
   /** Which jar a node is run from. */
   enum Release {
     /** Has neither elections nor membership changes. */
-    B189245("b189245"),
-    C5182E6("c5182e6"),
-    R5DEFEF1("5defef1"),
+    V0_1("b189245"),
+    V0_2("c5182e6"),
+    V1_0("5defef1"),
     THIS("");
 
-    private final String commit;
+    final String commit;
 
     Release(String commit) {
       this.commit = commit;

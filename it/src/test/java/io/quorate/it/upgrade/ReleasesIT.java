@@ -39,7 +39,7 @@ final class ReleasesIT {
   @RegisterExtension private final Nodes nodes = new Nodes();
 
   @ParameterizedTest
-  @CsvSource({"B189245, manual", "C5182E6, automatic"})
+  @CsvSource({"V0_1, manual", "V0_2, automatic"})
   void rollingUpgradeAndDowngradeUnderLoadLoseNoConfirmedWrite(Release earlier, String failover) {
     Cluster cluster = Releases.start(nodes, earlier, earlier);
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4, 1, 2).withDeletes(20);
@@ -80,15 +80,15 @@ final class ReleasesIT {
 
   /** Default settings give the cluster a quorum policy and an ID, which both releases must keep. */
   @Test
-  void clusterOf5defef1WithDefaultSettingsIsUpgradedAndDowngradedUnderLoad() {
-    Cluster current = Releases.start(nodes, Release.R5DEFEF1, Release.R5DEFEF1, ClusterPlan.of(2));
+  void clusterOfTheLastReleaseWithDefaultSettingsIsUpgradedAndDowngradedUnderLoad() {
+    Cluster current = Releases.start(nodes, Release.V1_0, Release.V1_0, ClusterPlan.of(2));
     WriteLoad.Shape shape = WriteLoad.Shape.of("key-", 100, 4).withDeletes(20);
     History history = new History();
     try (WriteLoad load = WriteLoad.start(ClusterClient.of(current), shape, history);
         ReadLoad readers = ReadLoad.ofAnyLeader(current, shape, history)) {
       load.awaitConfirmed(200);
       JsonNode before = current.awaitSettled().leader().client().status();
-      for (Release release : List.of(Release.THIS, Release.R5DEFEF1)) {
+      for (Release release : List.of(Release.THIS, Release.V1_0)) {
         current = Releases.changeAll(current, release);
         load.awaitConfirmed(200);
         current = current.awaitSettled();
@@ -117,8 +117,7 @@ final class ReleasesIT {
   @Test
   void upgradedClusterKeepsItsQuorumsUntilAnOperatorMakesThemAutomatic() {
     Cluster cluster =
-        Releases.start(
-            nodes, Release.C5182E6, Release.C5182E6, Releases.PLAN.with("WRITE_QUORUM", ""));
+        Releases.start(nodes, Release.V0_2, Release.V0_2, Releases.PLAN.with("WRITE_QUORUM", ""));
     String automatic = "{\"write_quorum\":\"auto\",\"min_write_quorum\":\"auto\"}";
     Releases.change(cluster, cluster.follower(1), Release.THIS);
     Cluster mixed = Leadership.promote(cluster, cluster.follower(1));
@@ -134,33 +133,26 @@ final class ReleasesIT {
         .isEqualTo(200);
   }
 
-  /** The nodes persist their failover mode, which release b189245 does not know. */
+  /** The nodes persist their failover mode, which release 0.1 does not know. */
   @Test
-  void clusterCreatedWithFixedQuorumsCanBeDowngradedToB189245() {
+  void clusterCreatedWithFixedQuorumsCanBeDowngradedToTheFirstRelease() {
     Cluster cluster =
         Releases.start(
             nodes, Release.THIS, Release.THIS, Releases.PLAN.everywhere("MIN_WRITE_QUORUM", "1"));
     assertThat(Leadership.status(cluster.leader()).path("failover").asText())
         .isEqualTo("automatic");
     assertThat(cluster.leader().client().put("key", "value", "w=2").status()).isEqualTo(200);
-    NodeHandle old = Releases.node(nodes, "old", Release.B189245, Map.of());
+    NodeHandle old = Releases.node(nodes, "old", Release.V0_1, Map.of());
     Response added = cluster.leader().client().changeMembers("add=" + old.url());
     assertThat(added.status()).isEqualTo(409);
     assertThat(added.detail()).contains("is of an earlier release");
-    Cluster current = Releases.changeAll(cluster, Release.B189245);
+    Cluster current = Releases.changeAll(cluster, Release.V0_1);
     assertThat(current.leader().client().get("key", "").map(VersionedValue::value))
         .contains("value");
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "B189245, THIS",
-    "THIS, B189245",
-    "C5182E6, THIS",
-    "THIS, C5182E6",
-    "R5DEFEF1, THIS",
-    "THIS, R5DEFEF1"
-  })
+  @CsvSource({"V0_1, THIS", "THIS, V0_1", "V0_2, THIS", "THIS, V0_2", "V1_0, THIS", "THIS, V1_0"})
   void mixedClusterSupportsAllOperationsWhicheverReleaseLeads(Release leading, Release following) {
     Cluster cluster = Releases.start(nodes, leading, following);
     NodeClient leader = cluster.leader().client();

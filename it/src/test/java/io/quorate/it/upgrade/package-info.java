@@ -1,4 +1,4 @@
-/** Tests of rolling upgrades, downgrades and mixed clusters with releases b189245 and c5182e6. */
+/** Tests of rolling upgrades, downgrades and mixed clusters with earlier releases. */
 @NullMarked
 package io.quorate.it.upgrade;
 

@@ -44,7 +44,7 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
 
   /**
    * How often to wait for a leader's peer URL before the client is redirected. The first heartbeat
-   * may lack that URL, and release b189245 may never send it.
+   * may lack that URL, and release 0.1 may never send it.
    */
   private static final int MAX_WAITS_FOR_URL = 8;
 

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 
 /**
  * Repairs segment and snapshot names with localized digits, such as {@code segment-٠٠٠٠٠٠٠٠٠١}.
- * Release b189245 formats names in the default locale, and then does not find those files at its
- * next start. If the locale has changed by then, that release starts another log beside them.
+ * Release 0.1 formats names in the default locale, and then does not find those files at its next
+ * start. If the locale has changed by then, that release starts another log beside them.
  */
 public final class LocalizedNames {
 
@@ -85,7 +85,7 @@ public final class LocalizedNames {
    * A view of some files of a directory, under their canonical names.
    *
    * @param names actual name of each file, by its canonical name
-   * @param localized whether the actual names have localized digits, which release b189245 does not
+   * @param localized whether the actual names have localized digits, which release 0.1 does not
    *     find
    */
   public record LogView(StoredFiles files, Map<String, String> names, boolean localized)

@@ -1,6 +1,6 @@
 /**
- * Repairs data directories of release b189245 whose file names have localized digits, and merges
- * their logs.
+ * Repairs data directories of release 0.1 whose file names have localized digits, and merges their
+ * logs.
  */
 @NullMarked
 package io.quorate.log.legacy;

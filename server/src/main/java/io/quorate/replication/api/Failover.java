@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * Whether failover is automatic, that is, whether the nodes elect a new leader without an operator.
  * A node without an explicit setting adopts its cluster's: from the leader, or from any other node
  * while it has none. The first leader of a new cluster with disks turns automatic failover on. In a
- * cluster that release b189245 created, no node has a setting, and all wait for an operator. Any
- * thread may read; the node's loop writes.
+ * cluster that release 0.1 created, no node has a setting, and all wait for an operator. Any thread
+ * may read; the node's loop writes.
  */
 public final class Failover {
 

@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
  *  sender    starts with its oldest format, and continues in the format of the reply
  * </pre>
  *
- * <p>Release b189245 sends no such header, and supports only format 6. If a request lists the
- * sender's formats, but is in one that the receiver does not support, the receiver responds with
- * 415 and its own formats, the same way in every release:
+ * <p>Release 0.1 sends no such header, and supports only format 6. If a request lists the sender's
+ * formats, but is in one that the receiver does not support, the receiver responds with 415 and its
+ * own formats, the same way in every release:
  *
  * <pre>
  *  formats   u8 0 | u8 oldest | u8 newest

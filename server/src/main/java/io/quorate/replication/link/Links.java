@@ -249,7 +249,7 @@ public final class Links implements Outbox {
             credentials,
             new ClusterHeaders(core(), url.toString()),
             timeoutNanos);
-    // Use this node's own index as the receiver's: release b189245 rejects a heartbeat without
+    // Use this node's own index as the receiver's: release 0.1 rejects a heartbeat without
     // one, and no node keeps the leader info of a pre-vote.
     LeaderInfo own = leaderInfo(members().urls().get(members().self()));
     HeartbeatMessage probe = new HeartbeatMessage(heartbeat, own, 0);

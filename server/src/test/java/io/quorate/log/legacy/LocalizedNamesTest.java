@@ -126,7 +126,7 @@ final class LocalizedNamesTest {
     byte[] bytes = canonical.bytes(segments.get(1));
     bytes[SegmentFormat.HEADER_BYTES + GroupFormat.HEADER_BYTES + 9]++;
     canonical.replace(segments.get(1), bytes);
-    canonical.delete("seal"); // release b189245 writes none
+    canonical.delete("seal"); // release 0.1 writes none
     for (char zero : new char[] {'0', '٠'}) {
       MemoryStorage storage = named(canonical, zero);
       assertThatThrownBy(() -> start(storage))

@@ -72,7 +72,7 @@ final class FormatsTest {
     return out;
   }
 
-  /** The same messages as release b189245 wrote them. */
+  /** The same messages as release 0.1 wrote them. */
   private static Map<String, String> released() throws IOException {
     try (InputStream file = FormatsTest.class.getResourceAsStream("messages-of-format-6.txt")) {
       byte[] bytes = Objects.requireNonNull(file).readAllBytes();
