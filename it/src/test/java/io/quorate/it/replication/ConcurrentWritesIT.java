@@ -48,7 +48,9 @@ final class ConcurrentWritesIT {
       load.awaitCompletion();
       readers.stop();
 
-      assertThat(load.failures()).isEmpty();
+      assertThat(load.failures())
+          .as(() -> "the leader's log:\n" + cluster.leader().printed())
+          .isEmpty();
       List<Long> oneToAll = LongStream.rangeClosed(1, WRITES).boxed().toList();
       assertThat(load.versions()).containsExactlyInAnyOrderElementsOf(oneToAll);
       assertThat(Replicas.assertConverged(cluster).path("version").asLong()).isEqualTo(WRITES);

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param outcome outcome of a failed write; empty for a confirmed one
  * @param location the {@code Location} header: a redirect target or the report on a failed write;
  *     empty if absent
+ * @param detail why the write failed
  */
 public record WriteResult(
     int status,
@@ -20,11 +21,12 @@ public record WriteResult(
     int acknowledged,
     int required,
     String outcome,
-    String location) {
+    String location,
+    String detail) {
 
-  private static final WriteResult NO_RESPONSE = new WriteResult(0, 0, 0, 0, 0, "unknown", "");
+  private static final WriteResult NO_RESPONSE = new WriteResult(0, 0, 0, 0, 0, "unknown", "", "");
 
-  private static final WriteResult UNSENT = new WriteResult(0, 0, 0, 0, 0, "not_applied", "");
+  private static final WriteResult UNSENT = new WriteResult(0, 0, 0, 0, 0, "not_applied", "", "");
 
   /** No node accepted the connection. */
   public static WriteResult unsent() {
@@ -44,7 +46,8 @@ public record WriteResult(
         json.path(response.status() == 200 ? "acks" : "acked").asInt(),
         json.path("required").asInt(),
         json.path("outcome").asText(),
-        response.header("Location"));
+        response.header("Location"),
+        json.path("detail").asText());
   }
 
   /** {@code epoch.version}. */
