@@ -12,7 +12,7 @@
 # this one.
 #
 # Each node keeps its data on its own volume. Confirmed writes survive when any node, or all of them, are killed. The
-# others replace a failed leader. If release b189245 created the volumes, set FAILOVER=automatic once to enable that.
+# others replace a failed leader. If release 0.1 created the volumes, set FAILOVER=automatic once to enable that.
 # docker compose down keeps the volumes, down --volumes removes them.
 #
 # Variables: WRITE_QUORUM, MIN_DELAY_MS, MAX_DELAY_MS; LOG_FORMAT, FAILOVER and FOLLOWER_WRITES of the nodes;

@@ -18,9 +18,9 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated operator who follows docs/operations.md and knows only what the nodes report. If a
- * leader without a disk restarts empty, the operator restarts each follower that the leader names.
- * With disks, the operator promotes a node when there has been no leader for a while.
+ * A simulated operator who follows docs/repair.md and knows only what the nodes report. If a leader
+ * without a disk restarts empty, the operator restarts each follower that the leader names. With
+ * disks, the operator promotes a node when there has been no leader for a while.
  */
 final class Operator {
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Mixed-up disks and addresses, and the recovery steps of docs/operations.md. */
+/** Mixed-up disks and addresses, and the recovery steps of docs/repair.md. */
 @Tag("soak")
 final class ClusterIdentityIT {
 
