@@ -58,6 +58,11 @@ public final class FencedLock implements AutoCloseable {
     return lease.isValid();
   }
 
+  /** How long {@link #isHeld} stays true without another renewal; zero once it is false. */
+  public Duration remaining() {
+    return Duration.ofNanos(isHeld() ? Math.max(0, lease.remainingNanos()) : 0);
+  }
+
   /** Completes when the lock is lost or released. */
   public CompletableFuture<Void> ended() {
     return lease.ended();
