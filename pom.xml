@@ -13,6 +13,7 @@
     <module>core</module>
     <module>server</module>
     <module>client</module>
+    <module>command</module>
     <module>charts</module>
     <module>loadgen</module>
     <module>cli</module>
@@ -77,6 +78,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>command</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -40,8 +40,8 @@
       <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
+      <groupId>io.quorate</groupId>
+      <artifactId>command</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

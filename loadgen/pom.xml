@@ -47,8 +47,8 @@
       <artifactId>HdrHistogram</artifactId>
     </dependency>
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
+      <groupId>io.quorate</groupId>
+      <artifactId>command</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -55,8 +55,8 @@
       <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
     </dependency>
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
+      <groupId>io.quorate</groupId>
+      <artifactId>command</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

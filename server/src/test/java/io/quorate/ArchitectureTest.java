@@ -21,6 +21,10 @@ final class ArchitectureTest {
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
           .withImportOption(location -> !location.contains("-tests.jar"))
+          .withImportOption(
+              location ->
+                  !location.contains("/io/quorate/client/")
+                      && !location.contains("/io/quorate/command/"))
           .importPackages("io.quorate");
 
   /** The packages of each layer, from the top down. */

@@ -8,8 +8,10 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.charts.AtomicFile;
-import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
+import io.quorate.loadgen.LoadCommand;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.load.Flags;
 import java.io.IOException;
@@ -19,23 +21,18 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Measures the rows of the table. */
 @Command(
-    name = "bench",
     description = {
       "Measures Quorate side by side with bare Netty, nginx, Redis, Valkey, etcd and PostgreSQL on this"
           + " machine, and by itself, and compares every figure with its target. Uses wrk,"
@@ -46,12 +43,8 @@ import picocli.CommandLine.Spec;
           + " verdicts; 1 when a measurement failed or was stopped, 2 for bad input.",
       ""
     })
-final class BenchCommand implements Callable<Integer> {
+final class BenchCommand extends LoadCommand {
   private static final int MAX_ROUNDS = 100;
-
-  private final CommandContext context;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--rounds",
@@ -90,12 +83,8 @@ final class BenchCommand implements Callable<Integer> {
               + " end")
   private @Nullable String out;
 
-  BenchCommand(CommandContext context) {
-    this.context = context;
-  }
-
   @Override
-  public Integer call() throws CommandException {
+  protected int call(Terminal terminal) throws CommandException {
     int defaultRounds = quick ? Plan.QUICK_ROUNDS : Plan.DEFAULT_ROUNDS;
     int roundCount =
         rounds == null ? defaultRounds : Flags.integer("--rounds", rounds, 1, MAX_ROUNDS);
@@ -104,7 +93,7 @@ final class BenchCommand implements Callable<Integer> {
       throw CommandException.flag("--only", only, "nothing together with --scaling");
     }
     if (scaling && rounds != null) {
-      throw CommandException.badInput("--scaling takes one turn a point and no --rounds");
+      throw CommandException.badUsage("--scaling takes one turn a point and no --rounds");
     }
     Plan plan = quick ? Plan.quick(roundCount) : Plan.full(roundCount);
     Path directory = out == null ? Flags.defaultOut("bench") : Path.of(out);
@@ -115,7 +104,7 @@ final class BenchCommand implements Callable<Integer> {
     createDirectory(directory);
     try (Scratch scratch = Scratch.create();
         HttpClient client = new HttpClient()) {
-      Bench bench = new Bench(plan, client, context, scratch.directory(), directory);
+      Bench bench = new Bench(plan, client, context(), scratch.directory(), directory);
       return scaling ? curves(bench, directory, date) : table(bench, requested, directory, date);
     }
   }
@@ -123,11 +112,11 @@ final class BenchCommand implements Callable<Integer> {
   private int table(Bench bench, Set<Row> requested, Path directory, String date)
       throws CommandException {
     Map<String, String> tools = Versions.of(bench);
-    Results results = new Results(context.out());
+    Results results = new Results(context().out());
     Table.measure(Table.experiments(sources()), bench, requested, results);
     Run run =
         new Run(
-            commandLine(),
+            String.join(" ", commandLine()),
             date,
             bench.plan().rounds(),
             bench.plan().turn().toSeconds(),
@@ -137,19 +126,19 @@ final class BenchCommand implements Callable<Integer> {
     String markdown = MarkdownReport.of(run);
     write(directory.resolve("bench.json"), JsonReport.of(run));
     write(directory.resolve("bench.md"), markdown);
-    context.out().println();
-    context.out().print(markdown);
-    context.out().println();
-    context.out().println("written to " + directory.resolve("bench.{json,md}"));
-    boolean stopped = context.stop().isRequested();
-    return stopped || results.anyFailed() ? CommandException.FAILED : 0;
+    context().out().println();
+    context().out().print(markdown);
+    context().out().println();
+    context().out().println("written to " + directory.resolve("bench.{json,md}"));
+    boolean stopped = context().stop().isRequested();
+    return stopped || results.anyFailed() ? ExitStatus.FAILED : 0;
   }
 
   private int curves(Bench bench, Path directory, String date) throws CommandException {
     List<ScalingCurve> measured = new Scaling(bench).measure();
     String markdown =
         "`"
-            + commandLine()
+            + String.join(" ", commandLine())
             + "`, "
             + date
             + "\n\n"
@@ -159,11 +148,11 @@ final class BenchCommand implements Callable<Integer> {
     write(directory.resolve("scaling.json"), ScalingReport.json(measured));
     write(directory.resolve("scaling.md"), markdown);
     ScalingReport.draw(measured, directory);
-    context.out().println();
-    context.out().print(markdown);
-    context.out().println("written to " + directory);
+    context().out().println();
+    context().out().print(markdown);
+    context().out().println("written to " + directory);
     boolean broken = measured.stream().anyMatch(ScalingCurve::isBroken);
-    return context.stop().isRequested() || broken ? CommandException.FAILED : 0;
+    return context().stop().isRequested() || broken ? ExitStatus.FAILED : 0;
   }
 
   static Set<Row> rows(String got) throws CommandException {
@@ -189,18 +178,12 @@ final class BenchCommand implements Callable<Integer> {
     return jar.resolve("../../..").normalize();
   }
 
-  private String commandLine() {
-    List<String> arguments = new ArrayList<>(List.of(spec.root().name()));
-    arguments.addAll(spec.root().commandLine().getParseResult().originalArgs());
-    return String.join(" ", arguments);
-  }
-
   /** Runs first, so that no hours are spent on results that cannot be written. */
   private static void createDirectory(Path directory) throws CommandException {
     try {
       AtomicFile.createDirectories(directory);
     } catch (IOException failed) {
-      throw CommandException.badInput(
+      throw CommandException.badUsage(
           "--out: cannot create the directory " + directory + ": " + failed);
     }
   }

@@ -7,7 +7,7 @@ import io.quorate.bench.tools.WarmUp;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.bench.tools.WrkReport;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.util.ArrayList;
 import java.util.List;

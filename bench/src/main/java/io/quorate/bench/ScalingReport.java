@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import io.quorate.bench.tools.WrkReport;
 import io.quorate.charts.plot.GrowthPicture;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

@@ -31,7 +31,7 @@ import io.quorate.bench.rows.WriteRows;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
 import io.quorate.bench.tools.ToolOutput;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.StopSignal;
 import java.nio.file.Path;
 import java.util.EnumSet;

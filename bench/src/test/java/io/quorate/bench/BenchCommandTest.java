@@ -11,17 +11,22 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
 import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.Tool;
+import io.quorate.command.CommandException;
+import io.quorate.command.CommandRunner;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.StopSignal;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,7 +57,7 @@ final class BenchCommandTest {
       })
   void errorNamesTheInvalidArgumentInOneLine(String flags) {
     String[] arguments = flags.split(" ");
-    assertThat(run(arguments)).isEqualTo(CommandException.BAD_INPUT);
+    assertThat(run(arguments)).isEqualTo(ExitStatus.BAD_USAGE);
     String error = err.toString(StandardCharsets.UTF_8);
     assertThat(error.lines()).hasSize(1);
     assertThat(error).contains(arguments[0]);
@@ -60,7 +65,7 @@ final class BenchCommandTest {
 
   @Test
   void errorForAnUnknownRowListsAllRows() {
-    assertThat(run("--only", "gets")).isEqualTo(CommandException.BAD_INPUT);
+    assertThat(run("--only", "gets")).isEqualTo(ExitStatus.BAD_USAGE);
     String error = err.toString(StandardCharsets.UTF_8);
     for (Row row : Row.values()) {
       assertThat(error).contains(row.id());
@@ -70,8 +75,7 @@ final class BenchCommandTest {
   @Test
   void benchRefusesAnUnusableOutputDirectoryBeforeMeasuring() throws Exception {
     Path file = Files.createFile(directory.resolve("file"));
-    assertThat(run("--out", file.resolve("below").toString()))
-        .isEqualTo(CommandException.BAD_INPUT);
+    assertThat(run("--out", file.resolve("below").toString())).isEqualTo(ExitStatus.BAD_USAGE);
     assertThat(err.toString(StandardCharsets.UTF_8)).startsWith("--out: cannot create");
   }
 
@@ -162,6 +166,13 @@ final class BenchCommandTest {
   }
 
   private int run(String... args) {
-    return Main.run(args, context, new PrintStream(err, true, StandardCharsets.UTF_8));
+    return CommandRunner.run(
+        "bench",
+        new Terminal(
+            InputStream.nullInputStream(),
+            out,
+            new PrintStream(err, true, StandardCharsets.UTF_8),
+            Map.of()),
+        args);
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.bench.rows.DelayRows;
 import io.quorate.bench.tools.WrkReport;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.NodeStatus.DelayError;
 import java.nio.file.Path;
 import java.util.List;

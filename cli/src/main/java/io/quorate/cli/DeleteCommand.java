@@ -3,6 +3,9 @@ package io.quorate.cli;
 import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Revision;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -24,17 +27,19 @@ final class DeleteCommand extends WriteCommand {
   private @Nullable Revision match;
 
   @Override
-  int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+  protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
     if (!prefix) {
       Operation delete = Operation.delete(key);
       return print(
-          terminal, key, client.write(match == null ? delete : delete.ifMatch(match), quorum));
+          terminal,
+          key,
+          client.write(match == null ? delete : delete.ifMatch(match), quorum.get()));
     }
     if (match != null) {
       throw CommandException.badUsage("--if-match is for one key; leave it out with --prefix");
     }
-    long deleted = client.deletePrefix(key, quorum);
-    if (json) {
+    long deleted = client.deletePrefix(key, quorum.get());
+    if (json.isSet()) {
       terminal.printJson(out -> out.writeNumberField("deleted", deleted));
     } else {
       terminal.println("deleted " + deleted + (deleted == 1 ? " key" : " keys"));

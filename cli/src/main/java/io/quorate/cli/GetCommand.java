@@ -2,6 +2,10 @@ package io.quorate.cli;
 
 import io.quorate.client.KeyValue;
 import io.quorate.client.QuorateClient;
+import io.quorate.command.ClientCommand;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -12,7 +16,7 @@ final class GetCommand extends ClientCommand {
   private String key = "";
 
   @Override
-  int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+  protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
     KeyValue entry =
         client
             .get(key)
@@ -20,7 +24,7 @@ final class GetCommand extends ClientCommand {
                 () ->
                     new CommandException(
                         ExitStatus.NOT_FOUND, "there is no key " + Formats.escaped(key)));
-    if (json) {
+    if (json.isSet()) {
       terminal.printJson(out -> Formats.writeEntry(out, entry, true));
     } else {
       terminal.out().write(entry.value());

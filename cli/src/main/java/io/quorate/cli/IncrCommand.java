@@ -1,6 +1,9 @@
 package io.quorate.cli;
 
 import io.quorate.client.QuorateClient;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -20,10 +23,10 @@ final class IncrCommand extends WriteCommand {
   private long amount = 1;
 
   @Override
-  int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+  protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
     long sum;
     try {
-      sum = client.increment(key, amount, quorum);
+      sum = client.increment(key, amount, quorum.get());
     } catch (NumberFormatException | ArithmeticException notAnInteger) {
       throw new CommandException(
           ExitStatus.FAILED,
@@ -31,7 +34,7 @@ final class IncrCommand extends WriteCommand {
               + Formats.escaped(key)
               + ", or the sum, is not a 64-bit integer; put one, or use another key");
     }
-    if (json) {
+    if (json.isSet()) {
       terminal.printJson(
           out -> {
             out.writeStringField("key", key);

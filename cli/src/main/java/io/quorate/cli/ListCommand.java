@@ -2,6 +2,9 @@ package io.quorate.cli;
 
 import io.quorate.client.KeyValue;
 import io.quorate.client.QuorateClient;
+import io.quorate.command.ClientCommand;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,9 +23,9 @@ final class ListCommand extends ClientCommand {
   private boolean values;
 
   @Override
-  int run(QuorateClient client, Terminal terminal) throws IOException {
+  protected int run(QuorateClient client, Terminal terminal) throws IOException {
     for (KeyValue entry : values ? client.list(prefix) : client.listKeys(prefix)) {
-      if (json) {
+      if (json.isSet()) {
         terminal.printJson(out -> Formats.writeEntry(out, entry, values));
       } else {
         terminal.println(

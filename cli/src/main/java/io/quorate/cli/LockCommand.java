@@ -2,6 +2,9 @@ package io.quorate.cli;
 
 import io.quorate.client.FencedLock;
 import io.quorate.client.QuorateClient;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,9 +53,10 @@ final class LockCommand extends WriteCommand {
   private Duration wait = Duration.ofDays(Integer.MAX_VALUE);
 
   @Override
-  int run(QuorateClient client, Terminal terminal) throws CommandException, InterruptedException {
+  protected int run(QuorateClient client, Terminal terminal)
+      throws CommandException, InterruptedException {
     String shown = Formats.escaped(name);
-    Optional<FencedLock> acquired = client.tryLock(name, ttl, wait, quorum);
+    Optional<FencedLock> acquired = client.tryLock(name, ttl, wait, quorum.get());
     if (acquired.isEmpty()) {
       throw new CommandException(
           ExitStatus.CONDITION_FAILED,

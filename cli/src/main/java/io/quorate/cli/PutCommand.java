@@ -3,6 +3,9 @@ package io.quorate.cli;
 import io.quorate.client.Operation;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Revision;
+import io.quorate.command.CommandException;
+import io.quorate.command.Durations;
+import io.quorate.command.Terminal;
 import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +45,12 @@ final class PutCommand extends WriteCommand {
   private boolean absent;
 
   @Override
-  int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+  protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
     if (match != null && absent) {
       throw CommandException.badUsage(
           "--if-match and --if-absent exclude each other; give one of them");
     }
-    Duration time = ttl == null || ttl.equals("keep") ? null : Arguments.duration(ttl);
+    Duration time = ttl == null || ttl.equals("keep") ? null : Durations.parse(ttl);
     Operation put =
         value == null ? Operation.put(key, readInput(terminal)) : Operation.put(key, value);
     if (ttl != null) {
@@ -56,7 +59,7 @@ final class PutCommand extends WriteCommand {
     if (match != null) {
       put = put.ifMatch(match);
     }
-    return print(terminal, key, client.write(absent ? put.ifAbsent() : put, quorum));
+    return print(terminal, key, client.write(absent ? put.ifAbsent() : put, quorum.get()));
   }
 
   private static byte[] readInput(Terminal terminal) throws CommandException {

@@ -3,6 +3,10 @@ package io.quorate.cli;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.quorate.client.ClusterStatus;
 import io.quorate.client.QuorateClient;
+import io.quorate.command.ClientCommand;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,9 +19,9 @@ import picocli.CommandLine.Command;
         "Prints the nodes, their roles and their lag in writes, and how many may fail. The status is 1 without a leader.")
 final class StatusCommand extends ClientCommand {
   @Override
-  int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+  protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
     ClusterStatus status = client.status();
-    if (json) {
+    if (json.isSet()) {
       terminal.printJson(out -> writeJson(out, status));
     } else {
       printTable(status, terminal);

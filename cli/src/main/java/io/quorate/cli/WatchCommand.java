@@ -6,6 +6,9 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.QuorateException;
 import io.quorate.client.Revision;
 import io.quorate.client.Watch;
+import io.quorate.command.ClientCommand;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -37,7 +40,8 @@ final class WatchCommand extends ClientCommand {
   private @Nullable Revision after;
 
   @Override
-  int run(QuorateClient client, Terminal terminal) throws IOException, InterruptedException {
+  protected int run(QuorateClient client, Terminal terminal)
+      throws IOException, InterruptedException {
     try (Watch watch = open(client, events -> print(events, terminal))) {
       watch.done().get();
       return ExitStatus.OK;
@@ -73,7 +77,7 @@ final class WatchCommand extends ClientCommand {
     KeyValue entry = event.entry();
     String type = event.type().name().toLowerCase(Locale.ROOT);
     boolean put = event.type() == Event.Type.PUT;
-    if (json) {
+    if (json.isSet()) {
       terminal.printJson(
           out -> {
             out.writeStringField("event", type);

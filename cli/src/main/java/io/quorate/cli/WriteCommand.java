@@ -1,22 +1,26 @@
 package io.quorate.cli;
 
-import io.quorate.client.Quorum;
 import io.quorate.client.WriteResult;
+import io.quorate.command.ClientCommand;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.QuorumOption;
+import io.quorate.command.Terminal;
 import java.io.IOException;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** A command that writes. */
 abstract class WriteCommand extends ClientCommand {
-  @Option(
-      names = {"-w", "--w"},
-      paramLabel = "W",
-      description =
-          "how many followers must have the write: a number, majority or all (default: the cluster's)")
-  Quorum quorum = Quorum.DEFAULT;
+  @Mixin QuorumOption quorum = new QuorumOption();
+
+  /** A write is applied before its result is printed. */
+  @Override
+  public int statusWithoutOutput(boolean brokenPipe) {
+    return brokenPipe ? ExitStatus.OK : ExitStatus.UNKNOWN_OUTCOME;
+  }
 
   /** Prints the revision of a write. */
   final int print(Terminal terminal, String key, WriteResult result) throws IOException {
-    if (json) {
+    if (json.isSet()) {
       terminal.printJson(
           out -> {
             out.writeStringField("key", key);

@@ -2,12 +2,14 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.command.CommandRunner;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +28,7 @@ final class UsageTest {
             out,
             new PrintStream(err, true, StandardCharsets.UTF_8),
             Map.of("QUORATE_URL", "http://127.0.0.1:1"));
-    return Main.run(words[0], Arrays.copyOfRange(words, 1, words.length), terminal);
+    return CommandRunner.run("help", terminal, words);
   }
 
   @ParameterizedTest
@@ -45,7 +47,7 @@ final class UsageTest {
         "delete k --prefix --if-match 1.1 | one key",
         "lock name | CMD",
         "lock name --ttl 1ms true | a second",
-        "get k --timeout 1h | 5 minutes",
+        "get k --timeout 1h | 300s",
         "get k --ca missing.pem | no file",
         "backup missing/file | directory"
       })

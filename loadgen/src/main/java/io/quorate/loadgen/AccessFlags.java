@@ -1,7 +1,7 @@
 package io.quorate.loadgen;
 
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.ClientAccess;
-import io.quorate.loadgen.client.CommandException;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

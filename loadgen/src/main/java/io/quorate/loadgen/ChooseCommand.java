@@ -4,13 +4,14 @@ import io.quorate.charts.Sweep;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.file.UnusableSweepException;
 import io.quorate.charts.summary.QuorumAdvisor;
-import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
 import io.quorate.loadgen.cluster.Topologies;
 import io.quorate.loadgen.load.Flags;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -18,17 +19,14 @@ import picocli.CommandLine.Option;
 
 /** Recommends settings for an application from the results of a sweep. */
 @Command(
-    name = "choose",
     description = {
       "Recommends a write quorum, MIN_WRITE_QUORUM and read consistency for these requirements, or"
           + " reports which one cannot be met, with the supporting measurements.",
       ""
     })
-final class ChooseCommand implements Callable<Integer> {
+final class ChooseCommand extends LoadCommand {
   private static final int MAX_NODES = 31;
   private static final double MICROS_PER_MILLI = 1e3;
-
-  private final CommandContext context;
 
   @Option(
       names = "--p99",
@@ -63,12 +61,8 @@ final class ChooseCommand implements Callable<Integer> {
       description = "the links of that short sweep, as for sweep")
   private @Nullable String topology;
 
-  ChooseCommand(CommandContext context) {
-    this.context = context;
-  }
-
   @Override
-  public Integer call() throws CommandException {
+  protected int call(Terminal terminal) throws CommandException, IOException {
     QuorumAdvisor.Requirements requirements =
         new QuorumAdvisor.Requirements(
             p99 == null
@@ -81,8 +75,8 @@ final class ChooseCommand implements Callable<Integer> {
     } else if (topology != null) {
       Topologies.parse(topology, TopologyFlags.MAX_FOLLOWERS);
     }
-    Path directory = from == null ? sweepNow() : from;
-    QuorumAdvisor.lines(read(directory), requirements).forEach(context.out()::println);
+    Path directory = from == null ? sweepNow(terminal) : from;
+    QuorumAdvisor.lines(read(directory), requirements).forEach(context().out()::println);
     return 0;
   }
 
@@ -94,16 +88,17 @@ final class ChooseCommand implements Callable<Integer> {
     return percent ? value / 100 : value;
   }
 
-  private Path sweepNow() throws CommandException {
+  private Path sweepNow(Terminal terminal) throws CommandException, IOException {
     Path directory = Flags.defaultOut("choose");
-    int status =
-        new CommandLine(new SweepCommand(context))
-            .execute(
-                topology == null ? "--writes=2000" : Topologies.FLAG + "=" + topology,
-                "--no-baseline",
-                "--staleness",
-                "--out=" + directory);
-    if (status != 0) {
+    SweepCommand sweep = new SweepCommand();
+    new CommandLine(sweep)
+        .setCommandName("sweep")
+        .parseArgs(
+            topology == null ? "--writes=2000" : Topologies.FLAG + "=" + topology,
+            "--no-baseline",
+            "--staleness",
+            "--out=" + directory);
+    if (sweep.run(terminal, context().stop(), context().nodeCommand()) != ExitStatus.OK) {
       throw CommandException.failed(
           "the sweep failed, so there are no results to base a choice on");
     }
@@ -114,7 +109,7 @@ final class ChooseCommand implements Callable<Integer> {
     try {
       return SweepFile.read(Files.isDirectory(given) ? given.resolve(SweepFile.NAME) : given);
     } catch (UnusableSweepException unusable) {
-      throw CommandException.badInput(String.valueOf(unusable.getMessage()));
+      throw CommandException.badUsage(String.valueOf(unusable.getMessage()));
     }
   }
 }

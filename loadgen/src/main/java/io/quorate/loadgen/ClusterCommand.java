@@ -4,8 +4,9 @@ import io.quorate.charts.Topology;
 import io.quorate.charts.json.JsonValue;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
-import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderSearch;
 import io.quorate.loadgen.client.Response;
@@ -27,7 +28,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,13 +36,12 @@ import picocli.CommandLine.Option;
 
 /** Runs a cluster until the user stops it. */
 @Command(
-    name = "cluster",
     description = {
       "Runs a leader and its followers on loopback until Ctrl-C, each a process of its own. The"
           + " leader listens on --port, the followers on the ports after it.",
       ""
     })
-final class ClusterCommand implements Callable<Integer> {
+final class ClusterCommand extends LoadCommand {
   private static final Duration POLL = Duration.ofMillis(200);
   private static final Duration STOP_GRACE = Duration.ofMillis(300);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
@@ -51,8 +50,6 @@ final class ClusterCommand implements Callable<Integer> {
   private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
 
   private static final int MAX_PORT = 65_535;
-
-  private final CommandContext context;
 
   @Mixin private final TopologyFlags links = new TopologyFlags();
 
@@ -86,22 +83,18 @@ final class ClusterCommand implements Callable<Integer> {
               + " (default always)")
   private @Nullable String fsync;
 
-  ClusterCommand(CommandContext context) {
-    this.context = context;
-  }
-
   @Override
-  public Integer call() throws CommandException {
+  protected int call(Terminal terminal) throws CommandException {
     Topology topology = links.read(DelayRange.DEFAULT);
     LocalCluster.Config config = config(topology);
     requireFreePorts(config);
     try (HttpClient client = new HttpClient();
-        LocalCluster cluster = LocalCluster.start(config, client, context)) {
+        LocalCluster cluster = LocalCluster.start(config, client, context())) {
       List<NodeUrl> urls =
           Stream.concat(Stream.of(cluster.leader()), cluster.followers().stream()).toList();
-      TopologyKeeper.apply(cluster, topology, client, context.stop()).keep(() -> urls);
+      TopologyKeeper.apply(cluster, topology, client, context().stop()).keep(() -> urls);
       printSummary(cluster, config, topology, isAutomatic(client, cluster.leader()));
-      return runUntilStopped(cluster, client);
+      return runUntilStopped(cluster, client, terminal.program());
     }
   }
 
@@ -184,7 +177,7 @@ final class ClusterCommand implements Callable<Integer> {
 
   private void printSummary(
       LocalCluster cluster, LocalCluster.Config config, Topology topology, boolean automatic) {
-    PrintStream out = context.out();
+    PrintStream out = context().out();
     out.println("leader      " + cluster.leader());
     for (int follower = 0; follower < cluster.followers().size(); follower++) {
       out.printf(Locale.ROOT, "follower-%d  %s%n", follower + 1, cluster.followers().get(follower));
@@ -207,23 +200,24 @@ final class ClusterCommand implements Callable<Integer> {
    * Reports each node that exits and keeps running while any is alive: users may kill one to see
    * what happens.
    */
-  private int runUntilStopped(LocalCluster cluster, HttpClient client) {
-    ClusterAdvice advice = new ClusterAdvice(Invocation.launcher(), cluster.nodes().size());
+  private int runUntilStopped(LocalCluster cluster, HttpClient client, String program) {
+    String launcher = program.matches("(.*[/ '])?quorate'?") ? program : null;
+    ClusterAdvice advice = new ClusterAdvice(launcher, cluster.nodes().size());
     Set<NodeProcess> ended = new HashSet<>();
-    while (!context.stop().await(POLL)) {
+    while (!context().stop().await(POLL)) {
       for (NodeProcess node : cluster.nodes()) {
         String exitMessage = node.exitMessage();
         if (exitMessage != null && ended.add(node)) {
-          context.out().println(exitMessage);
+          context().out().println(exitMessage);
           // Ctrl-C on a terminal also stops the nodes, possibly before the stop signal arrives
           // here.
-          if (!context.stop().await(STOP_GRACE)) {
+          if (!context().stop().await(STOP_GRACE)) {
             advise(cluster, node, client, advice);
           }
         }
       }
       if (ended.size() == cluster.nodes().size()) {
-        return CommandException.FAILED;
+        return ExitStatus.FAILED;
       }
     }
     return 0;
@@ -231,14 +225,14 @@ final class ClusterCommand implements Callable<Integer> {
 
   /** Finds the leader among the remaining nodes, waiting a bounded time for an election. */
   private LeaderSearch.@Nullable Found findLeader(HttpClient client, List<NodeUrl> nodes) {
-    LeaderSearch search = new LeaderSearch(client, context.stop());
+    LeaderSearch search = new LeaderSearch(client, context().stop());
     LeaderSearch.Found leader = search.findOnce(nodes);
     if (leader != null || !isAutomatic(client, nodes.get(0))) {
       return leader;
     }
-    context.out().println("  the other nodes are electing a new leader");
+    context().out().println("  the other nodes are electing a new leader");
     long deadlineNanos = System.nanoTime() + ELECTION_TIMEOUT.toNanos();
-    while (leader == null && System.nanoTime() < deadlineNanos && !context.stop().await(POLL)) {
+    while (leader == null && System.nanoTime() < deadlineNanos && !context().stop().await(POLL)) {
       leader = search.findOnce(nodes);
     }
     return leader;
@@ -267,12 +261,12 @@ final class ClusterCommand implements Callable<Integer> {
               .filter(node -> "leader".equals(cluster.variables(node).get("ROLE")))
               .findFirst()
               .orElse(exitedNode);
-      advice.withoutLeader(reachable, cluster.variables(ended)).forEach(context.out()::println);
+      advice.withoutLeader(reachable, cluster.variables(ended)).forEach(context().out()::println);
       return;
     }
     long followers = reachable.stream().filter(node -> !node.equals(leader.url())).count();
     advice
         .withoutFollower(leader.url(), followers, cluster.variables(exitedNode))
-        .forEach(context.out()::println);
+        .forEach(context().out()::println);
   }
 }

@@ -4,8 +4,8 @@ import io.quorate.charts.Sweep;
 import io.quorate.charts.compare.Comparison;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.file.UnusableSweepException;
-import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
+import io.quorate.command.Terminal;
 import io.quorate.loadgen.load.Flags;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,14 +20,13 @@ import picocli.CommandLine.Parameters;
 
 /** Compares the results of one sweep with those of an earlier one. */
 @Command(
-    name = "compare",
     description = {
       "Prints two sweeps side by side, with the ratio of B to A, and draws them over each other.",
       "Exit status: 0; 3 if B is worse than --fail-over allows; 2 for files that"
           + " cannot be read or have no result in common.",
       ""
     })
-final class CompareCommand implements Callable<Integer> {
+final class CompareCommand extends LoadCommand {
   /** Exit status when B is worse than allowed. */
   static final int REGRESSED = 3;
 
@@ -37,8 +35,6 @@ final class CompareCommand implements Callable<Integer> {
 
   private static final String SWEEP_PATH_HELP =
       "the directory that a sweep prints at the end, or the " + SweepFile.NAME + " in it";
-
-  private final CommandContext context;
 
   @Parameters(index = "0", paramLabel = "A", description = "the earlier sweep: " + SWEEP_PATH_HELP)
   private Path before = Path.of("");
@@ -60,12 +56,8 @@ final class CompareCommand implements Callable<Integer> {
       description = "where the charts go (default out/compare-<timestamp>)")
   private @Nullable Path out;
 
-  CompareCommand(CommandContext context) {
-    this.context = context;
-  }
-
   @Override
-  public Integer call() throws CommandException {
+  protected int call(Terminal terminal) throws CommandException {
     Double factor =
         failOver == null
             ? null
@@ -73,7 +65,7 @@ final class CompareCommand implements Callable<Integer> {
     Sweep a = read(before);
     Sweep b = read(after);
     if (Collections.disjoint(names(a), names(b))) {
-      throw CommandException.badInput(
+      throw CommandException.badUsage(
           after
               + ": has no result in common with "
               + before
@@ -83,7 +75,7 @@ final class CompareCommand implements Callable<Integer> {
               + names(a));
     }
     Comparison comparison = Comparison.of(a, b);
-    PrintStream stdout = context.out();
+    PrintStream stdout = context().out();
     stdout.println("A " + before);
     stdout.println("B " + after);
     comparison.differences().forEach(stdout::println);
@@ -102,14 +94,14 @@ final class CompareCommand implements Callable<Integer> {
     try {
       return SweepFile.read(Files.isDirectory(given) ? given.resolve(SweepFile.NAME) : given);
     } catch (UnusableSweepException unusable) {
-      throw CommandException.badInput(String.valueOf(unusable.getMessage()));
+      throw CommandException.badUsage(String.valueOf(unusable.getMessage()));
     }
   }
 
   private void draw(Comparison comparison, Path directory) throws CommandException {
     try {
       List<String> names = comparison.write(directory);
-      context.out().println(names.size() + " charts in " + directory);
+      context().out().println(names.size() + " charts in " + directory);
     } catch (IOException failed) {
       throw CommandException.failed("cannot write " + directory + ": " + failed);
     }

@@ -1,8 +1,9 @@
 package io.quorate.loadgen;
 
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.NodeStatus;
 import io.quorate.loadgen.client.StatusReader;
@@ -24,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -34,14 +34,13 @@ import picocli.CommandLine.Option;
 
 /** Measures the accuracy of the leader's injected delay. */
 @Command(
-    name = "delays",
     description = {
       "Measures how much later than the injected delay writes are sent to the followers, at"
           + " 0.1, 0.3 and 1 ms, idle (one connection) and loaded (20 connections), on a cluster of"
           + " its own.",
       ""
     })
-final class DelaysCommand implements Callable<Integer> {
+final class DelaysCommand extends LoadCommand {
   private static final List<Double> DELAYS_MS = List.of(0.1, 0.3, 1.0);
   private static final int WARMUP_SHARE = 4;
 
@@ -60,8 +59,6 @@ final class DelaysCommand implements Callable<Integer> {
 
   private record Load(String name, int connections) {}
 
-  private final CommandContext context;
-
   @Option(
       names = "--followers",
       paramLabel = "N",
@@ -74,12 +71,8 @@ final class DelaysCommand implements Callable<Integer> {
       description = "writes of each measurement (default ${DEFAULT-VALUE})")
   private String writes = "10000";
 
-  DelaysCommand(CommandContext context) {
-    this.context = context;
-  }
-
   @Override
-  public Integer call() throws CommandException {
+  protected int call(Terminal terminal) throws CommandException {
     int count = Flags.integer("--followers", followers, 1, TopologyFlags.MAX_FOLLOWERS);
     int writesEach = Flags.integer("--writes", writes, 1, 1_000_000);
     DelayRange first = new DelayRange(DELAYS_MS.get(0), DELAYS_MS.get(0));
@@ -88,15 +81,15 @@ final class DelaysCommand implements Callable<Integer> {
     WriteLog log =
         new WriteLog(Workload.uniform(ThreadLocalRandom.current().nextLong(), KEYS, VALUE_BYTES));
     try (HttpClient client = new HttpClient();
-        LocalCluster cluster = LocalCluster.start(config, client, context)) {
-      context.out().println("microseconds from (version assigned + delay drawn) to the socket;");
-      context.out().println("p50: median of the followers, p99 and max: worst of them");
-      context
+        LocalCluster cluster = LocalCluster.start(config, client, context())) {
+      context().out().println("microseconds from (version assigned + delay drawn) to the socket;");
+      context().out().println("p50: median of the followers, p99 and max: worst of them");
+      context()
           .out()
           .printf(
               Locale.ROOT, ROW, "delay ms", "load", "sent", "links", "p50 us", "p99 us", "max us");
       measureAll(client, cluster, log, writesEach);
-      return log.unconfirmedWrites() == 0 ? 0 : CommandException.FAILED;
+      return log.unconfirmedWrites() == 0 ? 0 : ExitStatus.FAILED;
     }
   }
 
@@ -157,7 +150,7 @@ final class DelaysCommand implements Callable<Integer> {
         return;
       } catch (TimeoutException notYet) {
         String ended = cluster.exitMessage();
-        if (context.stop().isRequested()) {
+        if (context().stop().isRequested()) {
           throw CommandException.failed("stopped by the user");
         }
         if (ended != null) {
@@ -182,7 +175,7 @@ final class DelaysCommand implements Callable<Integer> {
       errors.add(follower.delayError());
     }
     double[] medians = errors.stream().mapToDouble(NodeStatus.DelayError::p50).sorted().toArray();
-    context
+    context()
         .out()
         .printf(
             Locale.ROOT,

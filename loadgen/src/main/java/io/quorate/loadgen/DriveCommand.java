@@ -2,8 +2,9 @@ package io.quorate.loadgen;
 
 import io.quorate.charts.Sweep;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderChangeDetector;
 import io.quorate.loadgen.client.LeaderSearch;
@@ -27,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,14 +39,13 @@ import picocli.CommandLine.Option;
  * generators.
  */
 @Command(
-    name = "drive",
     description = {
       "Reads or writes keys of one node as fast as it responds: a closed loop, for capacity. Prints"
           + " requests per second and latency; does not check the data.",
       "Exit status: 0 if every request got the expected response, 1 if not, 2 for bad input.",
       ""
     })
-final class DriveCommand implements Callable<Integer> {
+final class DriveCommand extends LoadCommand {
   private static final int MAX_CONNECTIONS = 1_000;
   private static final int MAX_KEYS = 100_000;
   private static final int MAX_VALUE_BYTES = 1 << 20;
@@ -55,8 +54,6 @@ final class DriveCommand implements Callable<Integer> {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
   private static final long SEED = 1;
-
-  private final CommandContext context;
 
   @Option(
       names = "--url",
@@ -108,12 +105,8 @@ final class DriveCommand implements Callable<Integer> {
 
   @Mixin private final AccessFlags access = new AccessFlags();
 
-  DriveCommand(CommandContext context) {
-    this.context = context;
-  }
-
   @Override
-  public Integer call() throws CommandException {
+  protected int call(Terminal terminal) throws CommandException {
     List<NodeUrl> nodes = Flags.urls("--url", url);
     int workers = Flags.integer("--connections", connections, 1, MAX_CONNECTIONS);
     Duration measured = Flags.duration("--duration", duration, MAX_DURATION);
@@ -126,14 +119,14 @@ final class DriveCommand implements Callable<Integer> {
     Workload workload =
         new Workload(SEED, KeyChooser.uniform(keyCount), length, length, put ? 0 : keyCount);
     try (HttpClient client = new HttpClient(access.read())) {
-      LeaderSearch.Found leader = new LeaderSearch(client, context.stop()).find("--url", nodes);
-      context.out().println("leader " + leader.url());
-      WriteLog log = new WriteLog(FreeKeys.choose(workload, client, leader.url(), context));
+      LeaderSearch.Found leader = new LeaderSearch(client, context().stop()).find("--url", nodes);
+      context().out().println("leader " + leader.url());
+      WriteLog log = new WriteLog(FreeKeys.choose(workload, client, leader.url(), context()));
       try {
         return drive(client, leader, workers, w, log, warmupDuration, measured);
       } finally {
-        LoweredMinimum.raise(client, leader, context);
-        Optional.ofNullable(FreeKeys.remaining(log)).ifPresent(context.out()::println);
+        LoweredMinimum.raise(client, leader, context());
+        Optional.ofNullable(FreeKeys.remaining(log)).ifPresent(context().out()::println);
       }
     }
   }
@@ -149,7 +142,7 @@ final class DriveCommand implements Callable<Integer> {
       throws CommandException {
     NodeUrl node = leader.url();
     LeaderChangeDetector leaderWatch =
-        new LeaderChangeDetector(new LeaderSearch(client, context.stop()), leader);
+        new LeaderChangeDetector(new LeaderSearch(client, context().stop()), leader);
     if (!put) {
       Traffic.Config writing = new Traffic.Config(node, List.of(), 1, Mix.WRITES, w, TIMEOUT);
       try (Traffic traffic = new Traffic(client, writing, log)) {
@@ -169,9 +162,9 @@ final class DriveCommand implements Callable<Integer> {
   private PassRecording run(Traffic traffic, Quota quota, LeaderChangeDetector leader)
       throws CommandException {
     PassRecording recording = new PassRecording();
-    ProgressLine progress = new ProgressLine(context.out(), context.terminal());
+    ProgressLine progress = new ProgressLine(context().out(), context().terminal());
     RunMonitor watch =
-        new RunMonitor(context.stop(), progress, () -> null, leader::change, STALL_TIMEOUT);
+        new RunMonitor(context().stop(), progress, () -> null, leader::change, STALL_TIMEOUT);
     String label = put ? "PUT" : "GET";
     String cutShort =
         watch.await(
@@ -186,7 +179,7 @@ final class DriveCommand implements Callable<Integer> {
   }
 
   private int print(PassRecording recording, Duration length) {
-    PrintStream out = context.out();
+    PrintStream out = context().out();
     Histogram nanos = (put ? recording.writes() : recording.reads()).histogram();
     boolean few = Figures.hasFewSamples(nanos, 50) || Figures.hasFewSamples(nanos, 99);
     out.printf(
@@ -202,6 +195,6 @@ final class DriveCommand implements Callable<Integer> {
       out.println(ResultTable.FEW);
     }
     recording.failures().forEach(line -> out.println("failed: " + line));
-    return recording.failed() == 0 ? 0 : CommandException.FAILED;
+    return recording.failed() == 0 ? 0 : ExitStatus.FAILED;
   }
 }

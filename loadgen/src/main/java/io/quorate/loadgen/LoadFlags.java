@@ -1,7 +1,7 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.Sweep;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.load.Flags;
 import io.quorate.loadgen.load.KeyChooser;
 import io.quorate.loadgen.load.Mix;

@@ -2,8 +2,9 @@ package io.quorate.loadgen;
 
 import io.quorate.charts.Topology;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LeaderSearch;
 import io.quorate.loadgen.client.NodeStatus;
@@ -21,20 +22,15 @@ import io.quorate.loadgen.sweep.SweepRun;
 import io.quorate.loadgen.sweep.SweepSettings;
 import io.quorate.loadgen.sweep.SweepTarget;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Measures latency and throughput at each write quorum, then verifies that the replicas agree. */
 @Command(
-    name = "sweep",
     description = {
       "Writes at each write quorum from 1 to the number of followers, prints and draws the latency"
           + " of each, and proves that every follower holds exactly what the leader holds.",
@@ -48,19 +44,12 @@ import picocli.CommandLine.Spec;
           + " 2 for bad input.",
       ""
     })
-final class SweepCommand implements Callable<Integer> {
-  private final CommandContext context;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
+final class SweepCommand extends LoadCommand {
 
   @Mixin private final SweepFlags flags = new SweepFlags();
 
-  SweepCommand(CommandContext context) {
-    this.context = context;
-  }
-
   @Override
-  public Integer call() throws CommandException {
+  protected int call(Terminal terminal) throws CommandException {
     SweepSettings settings = flags.settings();
     try (SweepDirectory directory = SweepDirectory.at(settings.out());
         HttpClient client = new HttpClient(flags.access())) {
@@ -69,7 +58,7 @@ final class SweepCommand implements Callable<Integer> {
           nodes == null
               ? sweepOwnCluster(settings, directory, client)
               : sweepRunningCluster(nodes, settings, directory, client);
-      return succeeded ? 0 : CommandException.FAILED;
+      return succeeded ? 0 : ExitStatus.FAILED;
     }
   }
 
@@ -77,11 +66,11 @@ final class SweepCommand implements Callable<Integer> {
       List<NodeUrl> nodes, SweepSettings settings, SweepDirectory directory, HttpClient client)
       throws CommandException {
     LeaderSearch.Found leader =
-        new LeaderSearch(client, context.stop()).find(SweepFlags.LEADER, nodes);
+        new LeaderSearch(client, context().stop()).find(SweepFlags.LEADER, nodes);
     NodeStatus status = leader.status();
     int followers = status.followers().size();
     if (followers == 0) {
-      throw CommandException.badInput(
+      throw CommandException.badUsage(
           SweepFlags.LEADER
               + ": "
               + leader.url()
@@ -100,7 +89,7 @@ final class SweepCommand implements Callable<Integer> {
     SweepPlan plan = new SweepPlan(settings, topology, quorums, "always".equals(status.fsync()));
     directory.create();
     if (leavesOut) {
-      context
+      context()
           .out()
           .println(
               "only "
@@ -109,8 +98,8 @@ final class SweepCommand implements Callable<Integer> {
                   + followers
                   + " followers are streaming; the results describe a cluster without the others");
     }
-    context.out().println(plan.describeDuration());
-    Workload workload = FreeKeys.choose(settings.workload(), client, leader.url(), context);
+    context().out().println(plan.describeDuration());
+    Workload workload = FreeKeys.choose(settings.workload(), client, leader.url(), context());
     return new SweepRun(
             client,
             new SweepTarget(leader, delays, null),
@@ -118,7 +107,7 @@ final class SweepCommand implements Callable<Integer> {
             workload,
             directory,
             commandLine(),
-            context)
+            context())
         .run();
   }
 
@@ -130,8 +119,8 @@ final class SweepCommand implements Callable<Integer> {
     try (ScratchDirectory data =
         parent == null ? null : ScratchDirectory.in(parent, SweepFlags.DATA_DIR, "sweep-")) {
       directory.create();
-      context.out().println(plan.describeDuration());
-      context
+      context().out().println(plan.describeDuration());
+      context()
           .out()
           .println("starting a leader and " + topology.followers() + " followers on loopback");
       LocalCluster.Config config =
@@ -143,23 +132,16 @@ final class SweepCommand implements Callable<Integer> {
               directory.nodeLogs(),
               Map.of(),
               data == null ? null : data.path());
-      try (LocalCluster cluster = LocalCluster.start(config, client, context)) {
-        TopologyKeeper.apply(cluster, topology, client, context.stop());
+      try (LocalCluster cluster = LocalCluster.start(config, client, context())) {
+        TopologyKeeper.apply(cluster, topology, client, context().stop());
         LeaderSearch.Found leader =
             new LeaderSearch.Found(
                 cluster.leader(), new StatusReader(client).leaderStatus(cluster.leader()));
         SweepTarget target = new SweepTarget(leader, LinkDelays.read(client, leader), cluster);
         return new SweepRun(
-                client, target, plan, settings.workload(), directory, commandLine(), context)
+                client, target, plan, settings.workload(), directory, commandLine(), context())
             .run();
       }
     }
-  }
-
-  /** The command line that this command was invoked with. */
-  private List<String> commandLine() {
-    List<String> arguments = new ArrayList<>(List.of(spec.root().name()));
-    arguments.addAll(spec.root().commandLine().getParseResult().originalArgs());
-    return arguments;
   }
 }

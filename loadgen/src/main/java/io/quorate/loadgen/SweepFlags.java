@@ -2,8 +2,8 @@ package io.quorate.loadgen;
 
 import io.quorate.charts.Topology;
 import io.quorate.client.http.NodeUrl;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.ClientAccess;
-import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.load.Flags;
 import io.quorate.loadgen.load.Quota;
@@ -129,7 +129,7 @@ final class SweepFlags {
       TopologyFlags.reject(DATA_DIR, dataDir, OWN_CLUSTER_ONLY);
     }
     if (baseline && (noBaseline || quick)) {
-      throw CommandException.badInput(
+      throw CommandException.badUsage(
           "--baseline: got it together with "
               + (quick ? "--quick" : "--no-baseline")
               + ", takes one of the two");

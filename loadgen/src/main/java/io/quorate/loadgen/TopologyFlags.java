@@ -1,7 +1,7 @@
 package io.quorate.loadgen;
 
 import io.quorate.charts.Topology;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.DelayRange;
 import io.quorate.loadgen.cluster.Topologies;
 import io.quorate.loadgen.load.Flags;

@@ -2,8 +2,8 @@ package io.quorate.loadgen;
 
 import io.quorate.charts.Sweep;
 import io.quorate.client.http.NodeUrl;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.load.ArrivalSchedule;
 import io.quorate.loadgen.load.Mix;

@@ -1,13 +1,18 @@
 package io.quorate.loadgen;
 
-import io.quorate.loadgen.client.CommandContext;
+import io.quorate.command.CommandRunner;
+import io.quorate.command.Subcommand;
+import io.quorate.command.Terminal;
 import io.quorate.loadgen.client.StopSignal;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Runs commands as {@code main} does, against a fake leader with two fake followers. */
 public final class Commands implements AutoCloseable {
@@ -39,12 +44,25 @@ public final class Commands implements AutoCloseable {
 
   /** Runs a command, and returns its exit status. */
   public int run(List<String> arguments) {
-    PrintStream printing = new PrintStream(out, true, StandardCharsets.UTF_8);
-    CommandContext context = new CommandContext(printing, false, stop, List.of("false"));
-    return Main.run(
-        arguments.toArray(String[]::new),
-        context,
-        new PrintStream(err, true, StandardCharsets.UTF_8));
+    return run(arguments, out, err, stop, List.of("false"));
+  }
+
+  static int run(
+      List<String> arguments,
+      OutputStream out,
+      OutputStream err,
+      StopSignal stop,
+      List<String> nodeCommand) {
+    var terminal =
+        new Terminal(
+            InputStream.nullInputStream(),
+            out,
+            new PrintStream(err, true, StandardCharsets.UTF_8),
+            Map.of("QUORATE_COMMAND", "java -jar loadgen.jar"));
+    Subcommand command = CommandRunner.parse("sweep", terminal, arguments.toArray(String[]::new));
+    return CommandRunner.execute(
+        command instanceof LoadCommand load ? same -> load.run(same, stop, nodeCommand) : command,
+        terminal);
   }
 
   /** What the commands printed. */

@@ -3,16 +3,15 @@ package io.quorate.loadgen;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.loadgen.client.CommandContext;
 import io.quorate.loadgen.client.StopSignal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -138,11 +137,8 @@ final class OwnClusterTest {
   }
 
   private int run(String... arguments) {
-    PrintStream printing = new PrintStream(out, true, StandardCharsets.UTF_8);
-    return Main.run(
-        arguments,
-        new CommandContext(printing, false, stop, NodeCommand.of(FakeNodeMain.class.getName())),
-        printing);
+    return Commands.run(
+        List.of(arguments), out, out, stop, NodeCommand.of(FakeNodeMain.class.getName()));
   }
 
   private String printed() {

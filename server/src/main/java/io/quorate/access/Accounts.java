@@ -2,6 +2,7 @@ package io.quorate.access;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.quorate.access.Secrets.Hash;
+import io.quorate.command.credentials.UnusableFileException;
 import io.quorate.core.data.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

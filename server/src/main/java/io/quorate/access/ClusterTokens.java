@@ -1,6 +1,7 @@
 package io.quorate.access;
 
 import io.quorate.access.Secrets.Hash;
+import io.quorate.command.credentials.UnusableFileException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.quorate.access.Secrets.Hash;
+import io.quorate.command.credentials.UnusableFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -10,6 +10,8 @@ import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.quorate.command.credentials.CertifiedKey;
+import io.quorate.command.credentials.UnusableFileException;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;

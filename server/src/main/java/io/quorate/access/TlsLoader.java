@@ -1,5 +1,7 @@
 package io.quorate.access;
 
+import io.quorate.command.credentials.CertifiedKey;
+import io.quorate.command.credentials.UnusableFileException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,5 +1,7 @@
 package io.quorate.access;
 
+import io.quorate.command.credentials.FileText;
+import io.quorate.command.credentials.UnusableFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

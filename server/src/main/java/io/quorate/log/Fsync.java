@@ -1,5 +1,6 @@
 package io.quorate.log;
 
+import io.quorate.command.Durations;
 import java.util.Optional;
 
 /**
@@ -35,8 +36,8 @@ public record Fsync(Kind kind, long intervalNanos) {
   }
 
   /**
-   * Parses {@code always}, {@code never} or {@code interval:50ms} (1 ms to a minute; units ms and
-   * s); empty for any other text.
+   * Parses {@code always}, {@code never} or {@code interval:50ms} (1 ms to a minute); empty for any
+   * other text.
    */
   public static Optional<Fsync> parse(String text) {
     if (text.equals("always")) {
@@ -45,14 +46,10 @@ public record Fsync(Kind kind, long intervalNanos) {
     if (text.equals("never")) {
       return Optional.of(NEVER);
     }
-    if (!text.matches("interval:[0-9]{1,6}(ms|s)")) {
-      return Optional.empty();
-    }
-    boolean inMillis = text.endsWith("ms");
-    long number =
-        Long.parseLong(
-            text, INTERVAL_PREFIX.length(), text.length() - (inMillis ? 2 : 1), /* radix= */ 10);
-    long millis = inMillis ? number : number * 1_000;
+    long millis =
+        text.startsWith(INTERVAL_PREFIX)
+            ? Durations.millis(text.substring(INTERVAL_PREFIX.length()))
+            : -1;
     return millis < 1 || millis > MAX_INTERVAL_MILLIS
         ? Optional.empty()
         : Optional.of(interval(millis * 1_000_000));

@@ -3,10 +3,14 @@ package io.quorate.node;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.quorate.access.CommandCredentials;
 import io.quorate.access.TlsFailure;
-import io.quorate.access.UnusableFileException;
-import io.quorate.http.text.DurationParser;
+import io.quorate.command.ClusterOptions;
+import io.quorate.command.CommandException;
+import io.quorate.command.Durations;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
+import io.quorate.command.TimeoutOption;
+import io.quorate.command.credentials.CommandCredentials;
 import io.quorate.http.text.Parameters;
 import io.quorate.node.config.OneLine;
 import io.quorate.replication.api.HttpUrl;
@@ -21,9 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
-import picocli.CommandLine.ParameterException;
 
 /** An HTTP request from the command line to a running node. */
 final class AdminRequest {
@@ -57,20 +58,9 @@ final class AdminRequest {
     return this;
   }
 
-  /**
-   * Adds the timeout, if there is one.
-   *
-   * @throws ParameterException if the text is not a valid timeout
-   */
-  AdminRequest timeout(@Nullable String text, CommandLine line) {
-    if (text == null) {
-      return this;
-    }
-    if (DurationParser.timeoutNanos(text).isEmpty()) {
-      throw new ParameterException(
-          line, "--timeout: got \"" + text + "\"; takes " + DurationParser.TIMEOUT);
-    }
-    return with("timeout", text);
+  /** Adds the timeout, if there is one. */
+  AdminRequest timeout(TimeoutOption timeout) throws CommandException {
+    return timeout.isGiven() ? with("timeout", Durations.format(timeout.get())) : this;
   }
 
   /**
@@ -80,46 +70,47 @@ final class AdminRequest {
    * @param access the credentials to present to the node
    * @return the exit status: 0 on success, 1 if refused or without a response, 2 for invalid input
    */
-  int post(String label, ConnectionOptions access, CommandLine line) {
-    return send("POST", label, access, line);
+  int post(String label, ClusterOptions access, Terminal terminal) throws CommandException {
+    return send("POST", label, access, terminal);
   }
 
   /** Like {@link #post}, for a GET request. */
-  int get(String label, ConnectionOptions access, CommandLine line) {
-    return send("GET", label, access, line);
+  int get(String label, ClusterOptions access, Terminal terminal) throws CommandException {
+    return send("GET", label, access, terminal);
   }
 
-  private int send(String method, String label, ConnectionOptions access, CommandLine line) {
+  private int send(String method, String label, ClusterOptions access, Terminal terminal)
+      throws CommandException {
     Optional<HttpUrl> node = HttpUrl.parse(url);
     if (node.isEmpty()) {
-      line.getErr()
+      terminal
+          .err()
           .println(
               label + ": got \"" + OneLine.of(url) + "\"; takes a URL such as http://host:8080");
-      return NodeLauncher.EXIT_BAD_INPUT;
+      return ExitStatus.BAD_USAGE;
     }
     try {
-      CommandCredentials credentials = access.read(System.getenv());
+      CommandCredentials credentials = access.credentials(terminal);
       return print(
-          execute(method, new URL(node.get() + target.toString()), credentials), method, line);
-    } catch (UnusableFileException unusable) {
-      line.getErr().println(unusable.getMessage());
-      return NodeLauncher.EXIT_BAD_INPUT;
+          execute(method, new URL(node.get() + target.toString()), credentials), method, terminal);
     } catch (SSLException failed) {
-      line.getErr()
+      terminal
+          .err()
           .println(
               url
                   + ": "
                   + TlsFailure.of(failed).getMessage()
                   + "; --ca takes the CA of the node's certificate");
-      return NodeLauncher.EXIT_FAILED;
+      return ExitStatus.FAILED;
     } catch (IOException failed) {
       String reason = failed.getMessage();
-      line.getErr()
+      terminal
+          .err()
           .println(
               url
                   + " does not respond"
                   + (reason == null || reason.isBlank() ? "" : ": " + reason));
-      return NodeLauncher.EXIT_FAILED;
+      return ExitStatus.FAILED;
     }
   }
 
@@ -173,27 +164,26 @@ final class AdminRequest {
     }
   }
 
-  private int print(Response response, String method, CommandLine line) {
+  private int print(Response response, String method, Terminal terminal) {
     String body = response.body();
     Map<String, String> fields = fields(body);
     // Every administrative result names its epoch.
     if (response.status() == OK && Parameters.number(fields.getOrDefault("epoch", "")) >= 0) {
-      line.getOut().println(body);
+      terminal.printer().println(body);
       return 0;
     }
     boolean changes = method.equals("POST");
     if (response.status() != OK
         && fields.containsKey("detail")
         && (!changes || fields.containsKey("outcome"))) {
-      line.getErr().println(fields.get("detail"));
-      return response.status() == BAD_REQUEST
-          ? NodeLauncher.EXIT_BAD_INPUT
-          : NodeLauncher.EXIT_FAILED;
+      terminal.err().println(fields.get("detail"));
+      return response.status() == BAD_REQUEST ? ExitStatus.BAD_USAGE : ExitStatus.FAILED;
     }
     String excerpt =
         body.substring(0, Math.min(MAX_PRINTED_CHARS, body.length()))
             .replaceAll("[\\s\\p{Cntrl}]+", " ");
-    line.getErr()
+    terminal
+        .err()
         .println(
             url
                 + " responded with status "
@@ -203,7 +193,7 @@ final class AdminRequest {
                 + "; that is not a node's response"
                 + (changes ? ", so the outcome is unknown" : "")
                 + ": check the URL and any proxy");
-    return NodeLauncher.EXIT_FAILED;
+    return ExitStatus.FAILED;
   }
 
   /** The top-level fields of a JSON object, as text; none if the body is anything else. */

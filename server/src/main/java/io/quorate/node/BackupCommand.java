@@ -1,100 +1,117 @@
 package io.quorate.node;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
-
-import io.quorate.log.OfflineBackup;
-import io.quorate.log.snapshot.SnapshotFile;
-import io.quorate.log.storage.CorruptionException;
-import io.quorate.log.storage.OwnerOnly;
-import io.quorate.log.storage.RefusedException;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.http.Transport;
+import io.quorate.command.ClientCommand;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Terminal;
+import io.quorate.log.Verify;
 import io.quorate.log.storage.SavedFile;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
-/** Creates a snapshot file from the data directory of a stopped node. */
 @Command(
-    name = "backup",
-    mixinStandardHelpOptions = true,
     description = {
-      "Creates a snapshot file from the data directory of a stopped node.",
-      "The snapshot lacks any writes that this node had not received."
+      "Downloads a snapshot of a running cluster, and verifies it.",
+      "With --data-dir, or with DATA_DIR and no URL, makes it from the directory of a stopped node instead."
     })
-final class BackupCommand implements Callable<Integer> {
-
-  @Spec private CommandSpec spec = CommandSpec.create();
-
+final class BackupCommand extends ClientCommand {
   @Parameters(paramLabel = "FILE", description = "the file to create, or - for standard output")
   private Path file = Path.of("");
 
-  @Option(
-      names = "--data-dir",
-      paramLabel = "DIR",
-      description = "the node's directory. Default: DATA_DIR, if it is set")
+  @Option(names = "--data-dir", paramLabel = "DIR", description = "the directory of a stopped node")
   private @Nullable Path directory;
 
   @Override
-  public Integer call() {
-    CommandLine line = spec.commandLine();
-    Path from = directory != null ? directory : RestoreCommand.configuredDataDirectory();
-    if (from == null || !Files.isDirectory(from)) {
-      String got = from == null ? "nothing, and DATA_DIR is not set" : "\"" + from + "\"";
-      line.getErr().println("--data-dir: got " + got + "; takes a node's data directory");
-      return NodeLauncher.EXIT_BAD_INPUT;
-    }
-    boolean piped = file.equals(RestoreCommand.STANDARD_STREAM);
+  public int statusWithoutOutput(boolean brokenPipe) {
+    return ExitStatus.FAILED;
+  }
+
+  @Override
+  public int run(Terminal terminal) throws CommandException, IOException, InterruptedException {
+    return directory != null || (terminal.variable("DATA_DIR") != null && !cluster.hasUrl(terminal))
+        ? new DirectoryBackup(file, directory).run(terminal)
+        : super.run(terminal);
+  }
+
+  @Override
+  protected int run(QuorateClient client, Terminal terminal) throws CommandException, IOException {
+    boolean piped = file.toString().equals("-");
     if (!piped && Files.exists(file)) {
-      line.getErr().println("FILE: \"" + file + "\" exists; takes a file that does not exist yet");
-      return NodeLauncher.EXIT_BAD_INPUT;
+      throw CommandException.badUsage(
+          "FILE: \"" + file + "\" exists; takes a file that does not exist yet");
     }
+    Path partial = createTemporary(piped);
     try {
-      OfflineBackup backup = OfflineBackup.read(from);
-      SnapshotFile.Summary summary = piped ? stream(backup) : save(backup);
-      (piped ? line.getErr() : line.getOut())
-          .println("saved " + RestoreCommand.describe(summary) + (piped ? "" : " to " + file));
-      return 0;
-    } catch (RefusedException | CorruptionException refused) {
-      line.getErr().println("no backup was made: " + refused.getMessage());
-    } catch (IOException failed) {
-      line.getErr().println("no backup was made: " + FileFailure.describe(failed));
-    }
-    return NodeLauncher.EXIT_FAILED;
-  }
-
-  private static SnapshotFile.Summary stream(OfflineBackup backup) throws IOException {
-    SnapshotFile.Summary summary =
-        backup.writeTo(new FileOutputStream(FileDescriptor.out).getChannel());
-    SavedFile.fsyncStandardOutput();
-    return summary;
-  }
-
-  /** Writes a temporary file, fsyncs it and renames it, so that the target is never partial. */
-  private SnapshotFile.Summary save(OfflineBackup backup) throws IOException {
-    Path partial = file.resolveSibling(file.getFileName() + ".unfinished");
-    try {
-      SnapshotFile.Summary summary;
-      try (FileChannel out = OwnerOnly.open(partial, CREATE, TRUNCATE_EXISTING, WRITE)) {
-        summary = backup.writeTo(out);
-        out.force(true);
+      download(client, partial, terminal);
+      long bytes = Files.size(partial);
+      if (piped) {
+        Files.copy(partial, terminal.out());
+        terminal.out().flush();
+        SavedFile.fsyncStandardOutput();
+        return ExitStatus.OK;
       }
       Files.move(partial, file);
       SavedFile.fsync(file);
-      return summary;
+      if (json.isSet()) {
+        terminal.printJson(
+            out -> {
+              out.writeStringField("file", file.toString());
+              out.writeNumberField("bytes", bytes);
+            });
+      } else {
+        terminal.println("saved and verified a snapshot of " + bytes + " bytes in " + file);
+      }
+      return ExitStatus.OK;
     } finally {
       Files.deleteIfExists(partial);
+    }
+  }
+
+  /** Only its owner can read a temporary file. */
+  private Path createTemporary(boolean piped) throws CommandException {
+    Path folder =
+        piped
+            ? Path.of(System.getProperty("java.io.tmpdir"))
+            : Objects.requireNonNull(file.toAbsolutePath().getParent());
+    try {
+      Path partial = Files.createTempFile(folder, "quorate-", ".unfinished");
+      partial.toFile().deleteOnExit();
+      return partial;
+    } catch (IOException unwritable) {
+      throw CommandException.badUsage(
+          "FILE: cannot create a file in \""
+              + folder
+              + "\"; takes a directory that exists and is writable");
+    }
+  }
+
+  private static void download(QuorateClient client, Path partial, Terminal terminal)
+      throws CommandException, IOException {
+    try (FileChannel out = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+      if (!client.snapshot(Channels.newOutputStream(out))) {
+        terminal.err().println("the node knows of no leader, so other nodes may have newer writes");
+      }
+      out.force(true);
+    } catch (IOException failed) {
+      throw new CommandException(
+          ExitStatus.FAILED, "no backup was made, try again: " + Transport.reason(failed));
+    }
+    Verify.Finding finding = Verify.of(partial);
+    if (!finding.valid()) {
+      throw new CommandException(
+          ExitStatus.FAILED,
+          "no backup was made, because the download is damaged: " + finding.text());
     }
   }
 }

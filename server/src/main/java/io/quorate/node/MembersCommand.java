@@ -1,28 +1,25 @@
 package io.quorate.node;
 
-import java.util.concurrent.Callable;
+import io.quorate.command.ClusterOptions;
+import io.quorate.command.CommandException;
+import io.quorate.command.Subcommand;
+import io.quorate.command.Terminal;
+import io.quorate.command.TimeoutOption;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Lists or changes the members of a cluster. */
 @Command(
-    name = "members",
-    mixinStandardHelpOptions = true,
     description = {
       "Lists or changes the members of the cluster that the node at URL belongs to.",
       "With --add and --remove, the new node replaces the old one.",
       "Exit status: 0 on success, 1 if the change was refused or timed out."
     })
-final class MembersCommand implements Callable<Integer> {
-
-  @Spec private CommandSpec spec = CommandSpec.create();
+final class MembersCommand implements Subcommand {
 
   @Parameters(paramLabel = "URL", description = "any node of the cluster")
   private String url = "";
@@ -36,23 +33,18 @@ final class MembersCommand implements Callable<Integer> {
   @Option(names = "--remove", paramLabel = "NODE", description = "id or URL of the node to remove")
   private @Nullable String remove;
 
-  @Option(
-      names = "--timeout",
-      paramLabel = "TIME",
-      description = "how long the change may take, such as 300s (default 60s)")
-  private @Nullable String timeout;
+  @Mixin private TimeoutOption timeout = new TimeoutOption("60s", Duration.ofHours(1));
 
-  @Mixin private ConnectionOptions access = new ConnectionOptions();
+  @Mixin private ClusterOptions access = new ClusterOptions();
 
   @Override
-  public Integer call() {
-    CommandLine line = spec.commandLine();
+  public int run(Terminal terminal) throws CommandException {
     AdminRequest request = new AdminRequest(url, "/v1/members");
-    if (add == null && remove == null && timeout != null) {
-      throw new ParameterException(line, "--timeout is for --add and --remove");
+    if (add == null && remove == null && timeout.isGiven()) {
+      throw CommandException.badUsage("--timeout is for --add and --remove");
     }
     if (add == null && remove == null) {
-      return request.get("URL", access, line);
+      return request.get("URL", access, terminal);
     }
     if (add != null) {
       request.with("add", add);
@@ -60,6 +52,6 @@ final class MembersCommand implements Callable<Integer> {
     if (remove != null) {
       request.with("remove", remove);
     }
-    return request.timeout(timeout, line).post("URL", access, line);
+    return request.timeout(timeout).post("URL", access, terminal);
   }
 }

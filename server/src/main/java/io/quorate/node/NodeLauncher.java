@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.command.ExitStatus;
 import io.quorate.logging.StandardError;
 import io.quorate.node.config.DescriptorBudget;
 import io.quorate.node.config.DiskVariables;
@@ -16,11 +17,6 @@ import org.slf4j.LoggerFactory;
 final class NodeLauncher {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeLauncher.class);
-
-  static final int EXIT_BAD_INPUT = 2;
-
-  /** The input was valid, but the request failed. */
-  static final int EXIT_FAILED = 1;
 
   private static final long ANNOUNCE_MILLIS = 1_000;
 
@@ -51,11 +47,11 @@ final class NodeLauncher {
     } catch (InvalidVariableException invalid) {
       StandardError.INSTANCE.drain();
       System.err.println(invalid.getMessage());
-      return EXIT_BAD_INPUT;
+      return ExitStatus.BAD_USAGE;
     } catch (CannotStartException failure) {
       StandardError.INSTANCE.drain();
       System.err.println(failure.getMessage());
-      return EXIT_FAILED;
+      return ExitStatus.FAILED;
     } finally {
       stop.uninstall();
     }

@@ -7,7 +7,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
 import io.quorate.access.Credentials;
 import io.quorate.access.OwnName;
-import io.quorate.access.UnusableFileException;
+import io.quorate.command.credentials.UnusableFileException;
 import io.quorate.core.data.Membership;
 import io.quorate.core.data.SettingsOverride;
 import io.quorate.core.state.NodeState;

@@ -1,5 +1,9 @@
 package io.quorate.node;
 
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Subcommand;
+import io.quorate.command.Terminal;
 import io.quorate.core.state.StateHead;
 import io.quorate.log.Restore;
 import io.quorate.log.snapshot.SnapshotFile;
@@ -13,28 +17,20 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Creates a data directory from a snapshot file. */
 @Command(
-    name = "restore",
-    mixinStandardHelpOptions = true,
     description = {
       "Creates a data directory from a snapshot file, as GET /v1/snapshot returns it.",
       "Nodes restored from the same file form a new cluster."
     })
-final class RestoreCommand implements Callable<Integer> {
+final class RestoreCommand implements Subcommand {
 
   static final Path STANDARD_STREAM = Path.of("-");
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(
       paramLabel = "FILE",
@@ -50,31 +46,30 @@ final class RestoreCommand implements Callable<Integer> {
   private @Nullable Path directory;
 
   @Override
-  public Integer call() {
-    CommandLine line = spec.commandLine();
+  public int run(Terminal terminal) throws CommandException {
     Path to = directory != null ? directory : configuredDataDirectory();
     if (!file.equals(STANDARD_STREAM) && (!Files.isReadable(file) || Files.isDirectory(file))) {
-      line.getErr().println("FILE: got \"" + file + "\"; takes a snapshot file that can be read");
-      return NodeLauncher.EXIT_BAD_INPUT;
+      terminal.err().println("FILE: got \"" + file + "\"; takes a snapshot file that can be read");
+      return ExitStatus.BAD_USAGE;
     }
     if (to == null) {
-      line.getErr().println("--data-dir: got nothing, and DATA_DIR is not set; takes a directory");
-      return NodeLauncher.EXIT_BAD_INPUT;
+      terminal.err().println("--data-dir: got nothing, and DATA_DIR is not set; takes a directory");
+      return ExitStatus.BAD_USAGE;
     }
     if (Environment.isUnexpanded(to)) {
-      line.getErr().println("--data-dir: got \"" + to + "\"; takes " + Environment.EXPANDED_PATH);
-      return NodeLauncher.EXIT_BAD_INPUT;
+      terminal.err().println("--data-dir: got \"" + to + "\"; takes " + Environment.EXPANDED_PATH);
+      return ExitStatus.BAD_USAGE;
     }
     try {
       SnapshotFile.Summary summary = restore(to, new SecureRandom().nextLong());
-      line.getOut().println("restored " + describe(summary) + " to " + to);
+      terminal.printer().println("restored " + describe(summary) + " to " + to);
       return 0;
     } catch (RefusedException | CorruptionException refused) {
-      line.getErr().println("nothing was restored: " + refused.getMessage());
-      return NodeLauncher.EXIT_FAILED;
+      terminal.err().println("nothing was restored: " + refused.getMessage());
+      return ExitStatus.FAILED;
     } catch (IOException failed) {
-      line.getErr().println("nothing was restored: " + FileFailure.describe(failed));
-      return NodeLauncher.EXIT_FAILED;
+      terminal.err().println("nothing was restored: " + FileFailure.describe(failed));
+      return ExitStatus.FAILED;
     }
   }
 

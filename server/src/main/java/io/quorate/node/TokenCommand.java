@@ -1,35 +1,31 @@
 package io.quorate.node;
 
 import io.quorate.access.Accounts;
-import io.quorate.access.FileText;
 import io.quorate.access.Role;
 import io.quorate.access.Secrets;
-import io.quorate.access.UnusableFileException;
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
+import io.quorate.command.Subcommand;
+import io.quorate.command.Terminal;
+import io.quorate.command.credentials.FileText;
+import io.quorate.command.credentials.UnusableFileException;
 import io.quorate.log.storage.SavedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Generates a token for a client. */
 @Command(
-    name = "token",
-    mixinStandardHelpOptions = true,
     description = {
       "Generates a token for a client, and the AUTH_FILE line that authorizes it.",
       "Without NAME and ROLE, generates only a token, such as one for CLUSTER_TOKEN."
     })
-final class TokenCommand implements Callable<Integer> {
-
-  @Spec private CommandSpec spec = CommandSpec.create();
+final class TokenCommand implements Subcommand {
 
   @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "the account name")
   private @Nullable String name;
@@ -55,35 +51,39 @@ final class TokenCommand implements Callable<Integer> {
   private @Nullable Path file;
 
   @Override
-  public Integer call() {
-    CommandLine line = spec.commandLine();
+  public int statusWithoutOutput(boolean brokenPipe) {
+    return ExitStatus.FAILED;
+  }
+
+  @Override
+  public int run(Terminal terminal) throws CommandException {
     String token = Secrets.newToken();
     if (name == null) {
-      line.getOut().println(token);
+      terminal.printer().println(token);
       return 0;
     }
     if (role == null) {
-      line.getErr().println("ROLE: got nothing, takes " + roles());
-      return NodeLauncher.EXIT_BAD_INPUT;
+      terminal.err().println("ROLE: got nothing, takes " + roles());
+      return ExitStatus.BAD_USAGE;
     }
     String account = (name + " " + Secrets.hashed(token) + " " + role + " " + prefix).strip();
     try {
       Accounts.check(account);
       if (file == null) {
-        line.getOut().println("token, for the client only:  " + token);
-        line.getOut().println("line for AUTH_FILE:          " + account);
+        terminal.printer().println("token, for the client only:  " + token);
+        terminal.printer().println("line for AUTH_FILE:          " + account);
       } else {
         FileText.appendLine(file, account);
         SavedFile.fsync(file);
-        line.getOut().println(token);
+        terminal.printer().println(token);
       }
       return 0;
     } catch (UnusableFileException invalid) {
-      line.getErr().println(invalid.getMessage());
-      return NodeLauncher.EXIT_BAD_INPUT;
+      terminal.err().println(invalid.getMessage());
+      return ExitStatus.BAD_USAGE;
     } catch (IOException failed) {
-      line.getErr().println("--file: " + FileFailure.describe(failed));
-      return NodeLauncher.EXIT_FAILED;
+      terminal.err().println("--file: " + FileFailure.describe(failed));
+      return ExitStatus.FAILED;
     }
   }
 

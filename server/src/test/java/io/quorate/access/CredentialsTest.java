@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.access.Credentials.Settings;
 import io.quorate.access.Credentials.Tls;
+import io.quorate.command.credentials.UnusableFileException;
 import io.quorate.core.data.Key;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
+import io.quorate.command.credentials.CertifiedKey;
+import io.quorate.command.credentials.FileText;
+import io.quorate.command.credentials.Pem;
+import io.quorate.command.credentials.UnusableFileException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

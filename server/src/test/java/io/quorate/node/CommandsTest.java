@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.command.CommandRunner;
+import io.quorate.command.Terminal;
 import io.quorate.core.data.EpochState;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Leadership;
@@ -13,8 +15,8 @@ import io.quorate.core.state.StateHead;
 import io.quorate.log.snapshot.SnapshotFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -32,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
 /** The commands other than running a node: each prints one line and returns an exit status. */
 final class CommandsTest {
@@ -43,8 +44,8 @@ final class CommandsTest {
   /** A mock node: records requests and sends a canned response. */
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream err = new ByteArrayOutputStream();
   private HttpServer node = create();
   private volatile int status = 200;
   private volatile String body = "{\"id\":\"f0\",\"epoch\":4}";
@@ -88,24 +89,25 @@ final class CommandsTest {
   }
 
   private int run(String... arguments) {
-    CommandLine line = RootCommand.commandLine();
-    line.setOut(new PrintWriter(out, true));
-    line.setErr(new PrintWriter(err, true));
-    return line.execute(arguments);
+    return CommandRunner.run(
+        "node",
+        new Terminal(
+            InputStream.nullInputStream(), out, new PrintStream(err, true, UTF_8), Map.of()),
+        arguments);
   }
 
   private void assertRefused(String... parts) {
-    assertThat(out.toString()).isEmpty();
-    assertThat(err.toString().lines()).hasSize(1);
-    assertThat(err.toString()).contains(parts);
+    assertThat(out.toString(UTF_8)).isEmpty();
+    assertThat(err.toString(UTF_8).lines()).hasSize(1);
+    assertThat(err.toString(UTF_8)).contains(parts);
   }
 
   @Test
   void promoteSendsTheRequestAndPrintsTheResponse() {
     assertThat(run("promote", url() + "/", "--force", "--timeout", "5s")).isZero();
     assertThat(requests).containsExactly("POST /v1/promote?force=true&timeout=5s");
-    assertThat(out.toString()).isEqualTo(body + System.lineSeparator());
-    assertThat(err.toString()).isEmpty();
+    assertThat(out.toString(UTF_8)).isEqualTo(body + System.lineSeparator());
+    assertThat(err.toString(UTF_8)).isEmpty();
     assertThat(run("promote", url())).isZero();
     assertThat(requests).last().isEqualTo("POST /v1/promote");
   }
@@ -129,8 +131,8 @@ final class CommandsTest {
     String[] arguments = ("members " + url() + " " + options).split(" ");
     assertThat(run(arguments)).isZero();
     assertThat(requests).containsExactly(request);
-    assertThat(out.toString()).isEqualTo(body + System.lineSeparator());
-    assertThat(err.toString()).isEmpty();
+    assertThat(out.toString(UTF_8)).isEqualTo(body + System.lineSeparator());
+    assertThat(err.toString(UTF_8)).isEmpty();
   }
 
   @Test
@@ -173,7 +175,7 @@ final class CommandsTest {
     body = PROBLEM;
     assertThat(run((command + " " + url()).split(" "))).isEqualTo(exit);
     assertRefused("2 of 4 votes");
-    assertThat(err.toString()).doesNotContain("{", "not this");
+    assertThat(err.toString(UTF_8)).doesNotContain("{", "not this");
   }
 
   @ParameterizedTest
@@ -212,20 +214,19 @@ final class CommandsTest {
         "promote http://a:1/?x | URL: got \"http://a:1/?x\"; takes",
         "promote http://a:1 --froce | --froce",
         "switchover http://a:1 | TO",
-        "promote http://a:1 --timeout x | --timeout: got \"x\"; takes a number with its unit",
-        "promote http://a:1 --timeout= | --timeout: got \"\"; takes a number with its unit",
-        "promote http://a:1 --timeout 0s | --timeout: got \"0s\"; takes",
-        "promote http://a:1 --timeout 30 | --timeout: got \"30\"; takes",
-        "promote http://a:1 --timeout 3601s | --timeout: got \"3601s\"; takes",
-        "switchover http://a:1 b --timeout 1.5s | --timeout: got \"1.5s\"; takes",
+        "promote http://a:1 --timeout x | --timeout: got 'x', takes a time",
+        "promote http://a:1 --timeout= | --timeout: got '', takes a time",
+        "promote http://a:1 --timeout 0s | --timeout: got '0s', takes a time",
+        "promote http://a:1 --timeout 30 | --timeout: got '30', takes a time",
+        "promote http://a:1 --timeout 3601s | --timeout: got '3601s', takes a time",
+        "switchover http://a:1 b --timeout 1.5s | --timeout: got '1.5s', takes a time",
         "switchover http://a:1 b --timeout | --timeout",
         "switchover a b | LEADER_URL: got \"a\"; takes a URL",
         "members | URL",
         "members n0:80 | URL: got \"n0:80\"; takes a URL such as http://host:8080",
         "members http://a:1 --add | --add",
         "members http://a:1 --add b --add c | --add",
-        "members http://a:1 --remove b --timeout 5w | --timeout: got \"5w\"; takes a number with"
-            + " its",
+        "members http://a:1 --remove b --timeout 5w | --timeout: got '5w', takes a time",
         "members http://a:1 n1 | n1",
         "verify | PATH",
         "verify no/such/file | PATH: got \"no/such/file\"; takes a data directory or a snapshot",
@@ -256,13 +257,13 @@ final class CommandsTest {
   @Test
   void errorStaysOnOneLineWhateverTheInput() {
     assertThat(run("promote", url(), "--timeout", "1\n2")).isEqualTo(2);
-    assertRefused("--timeout: got \"1?2\"");
+    assertRefused("--timeout: got '1 2'");
   }
 
   @Test
   void commandWithAnInvalidTimeoutIsNotSent() {
     assertThat(run("promote", url(), "--timeout", "5")).isEqualTo(2);
-    assertRefused("--timeout: got \"5\"");
+    assertRefused("--timeout: got '5'");
     assertThat(requests).isEmpty();
   }
 
@@ -278,21 +279,21 @@ final class CommandsTest {
                 "token", "AUTH_FILE")
             .entrySet()) {
       assertThat(run(command.getKey(), "--help")).isZero();
-      assertThat(out.toString()).contains(command.getValue());
+      assertThat(out.toString(UTF_8)).contains(command.getValue());
     }
     assertThat(run("--help")).isZero();
-    assertThat(out.toString()).contains("DATA_DIR", "restore", "switchover");
+    assertThat(out.toString(UTF_8)).contains("DATA_DIR", "restore", "switchover");
   }
 
   @Test
   void tokenIsGeneratedAndItsLineAppendedToTheFile() throws IOException {
     Path file = Files.writeString(directory.resolve("clients"), "# no end of line");
     assertThat(run("token", "alice", "write", "orders%2F", "--file", "" + file)).isZero();
-    String token = out.toString().strip();
+    String token = out.toString(UTF_8).strip();
     assertThat(Files.readString(file)).startsWith("# no end of line\nalice sha256:");
     assertThat(Files.readString(file)).endsWith(" write orders%2F\n").doesNotContain(token);
     assertThat(run("token")).isZero();
-    assertThat(out.toString().lines()).hasSize(2).doesNotHaveDuplicates();
+    assertThat(out.toString(UTF_8).lines()).hasSize(2).doesNotHaveDuplicates();
   }
 
   @Test
@@ -302,9 +303,9 @@ final class CommandsTest {
     assertThat(run("verify", "" + file)).isZero();
     assertThat(run("restore", "" + file, "--data-dir", "" + restored)).isZero();
     assertThat(run("verify", "" + restored)).isZero();
-    assertThat(err.toString()).isEmpty();
-    assertThat(out.toString().lines()).hasSize(3);
-    assertThat(out.toString())
+    assertThat(err.toString(UTF_8)).isEmpty();
+    assertThat(out.toString(UTF_8).lines()).hasSize(3);
+    assertThat(out.toString(UTF_8))
         .contains("restored 2 entries, through version 8 of epoch 4 to " + restored);
   }
 
@@ -316,7 +317,7 @@ final class CommandsTest {
     assertThat(run("restore", "" + file, "--data-dir", data)).isZero();
     assertThat(run("backup", "--data-dir", data, backup)).isZero();
     assertThat(run("restore", backup, "--data-dir", data + "2")).isZero();
-    assertThat(out.toString())
+    assertThat(out.toString(UTF_8))
         .contains("restored 2 entries, through version 8 of epoch 4 to " + data + "2");
     assertThat(run("backup", "--data-dir", data, backup)).isEqualTo(2);
   }
@@ -350,7 +351,7 @@ final class CommandsTest {
     assertThat(restored).doesNotExist();
     assertThat(run("verify", "" + file)).isEqualTo(1);
     assertThat(run("verify", "" + directory)).isEqualTo(1);
-    assertThat(err.toString().lines()).hasSize(3);
+    assertThat(err.toString(UTF_8).lines()).hasSize(3);
   }
 
   private static byte[] snapshot() throws IOException {

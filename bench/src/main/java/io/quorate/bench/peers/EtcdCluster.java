@@ -7,7 +7,7 @@ import io.quorate.bench.tools.Wrk;
 import io.quorate.charts.json.JsonValue;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.LoadRequest;
 import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.cluster.LocalCluster;

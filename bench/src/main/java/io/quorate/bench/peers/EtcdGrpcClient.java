@@ -16,7 +16,7 @@ import io.netty.handler.codec.http2.Http2EventAdapter;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.ToolOutput;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.quorate.bench.peers;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.time.Duration;
 
 /** Fills a node with keys. */

@@ -1,7 +1,7 @@
 package io.quorate.bench.peers;
 
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.LoadRequest;
 import java.util.List;
 

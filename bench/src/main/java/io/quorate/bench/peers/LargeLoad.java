@@ -1,7 +1,7 @@
 package io.quorate.bench.peers;
 
 import io.quorate.bench.tools.Bench;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Command;
 import io.quorate.bench.tools.PgbenchReport;
 import io.quorate.bench.tools.Ports;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import io.quorate.bench.results.Result;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.results.Series;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

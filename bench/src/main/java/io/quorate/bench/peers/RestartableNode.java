@@ -3,7 +3,7 @@ package io.quorate.bench.peers;
 import io.quorate.bench.tools.Bench;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.Response;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;

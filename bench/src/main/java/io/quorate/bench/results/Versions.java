@@ -3,7 +3,7 @@ package io.quorate.bench.results;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Command;
 import io.quorate.bench.tools.Tool;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;

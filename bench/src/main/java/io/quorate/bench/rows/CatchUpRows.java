@@ -11,7 +11,7 @@ import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.charts.json.JsonValue;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.quorate.bench.rows;
 
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.StopSignal;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,7 +3,7 @@ package io.quorate.bench.rows;
 import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.tools.Bench;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.util.Set;
 
 /** Measures rows that share the same servers. */

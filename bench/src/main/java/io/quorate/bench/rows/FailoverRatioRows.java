@@ -10,7 +10,7 @@ import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Plan;
 import io.quorate.bench.tools.Scratch;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;

@@ -5,7 +5,7 @@ import io.quorate.bench.peers.Fault;
 import io.quorate.bench.peers.KillableCluster;
 import io.quorate.bench.results.Series;
 import io.quorate.bench.tools.Bench;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.time.Duration;
 import java.util.List;
 

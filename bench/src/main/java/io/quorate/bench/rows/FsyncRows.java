@@ -9,7 +9,7 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.bench.tools.WrkReport;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.nio.file.Path;
 import java.time.Duration;

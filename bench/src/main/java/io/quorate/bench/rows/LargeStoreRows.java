@@ -15,7 +15,7 @@ import io.quorate.bench.tools.ProcFile;
 import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.util.List;
 import java.util.Locale;

@@ -5,7 +5,7 @@ import io.quorate.bench.results.Results;
 import io.quorate.bench.results.Row;
 import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -10,7 +10,7 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Tool;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;

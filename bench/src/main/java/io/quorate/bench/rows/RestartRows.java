@@ -11,7 +11,7 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Ports;
 import io.quorate.bench.tools.Samples;
 import io.quorate.bench.tools.Scratch;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;

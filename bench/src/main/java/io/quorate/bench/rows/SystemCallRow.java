@@ -12,7 +12,7 @@ import io.quorate.bench.tools.ToolOutput;
 import io.quorate.bench.tools.Wrk;
 import io.quorate.bench.tools.WrkReport;
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.io.IOException;

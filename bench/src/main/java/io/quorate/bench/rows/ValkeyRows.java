@@ -10,7 +10,7 @@ import io.quorate.bench.tools.Bench;
 import io.quorate.bench.tools.Scratch;
 import io.quorate.bench.tools.WarmUp;
 import io.quorate.bench.tools.Wrk;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.Set;

@@ -12,7 +12,7 @@ import io.quorate.bench.tools.ProcFile;
 import io.quorate.bench.tools.Tool;
 import io.quorate.bench.tools.WarmUp;
 import io.quorate.bench.tools.Wrk;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.EnumMap;

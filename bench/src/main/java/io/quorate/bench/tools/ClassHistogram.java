@@ -1,6 +1,6 @@
 package io.quorate.bench.tools;
 
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.util.regex.Pattern;
 
 /** What {@code jcmd PID GC.class_histogram} prints, after a full collection of its own. */

@@ -1,6 +1,6 @@
 package io.quorate.bench.tools;
 
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.process.Launcher;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.quorate.bench.tools;
 
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.NodeCommand;
 import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.cluster.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.quorate.bench.tools;
 
 import io.quorate.charts.json.JsonValue;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;

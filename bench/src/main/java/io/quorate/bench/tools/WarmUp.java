@@ -1,6 +1,6 @@
 package io.quorate.bench.tools;
 
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorate.bench.tools;
 
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.quorate.bench.tools;
 
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

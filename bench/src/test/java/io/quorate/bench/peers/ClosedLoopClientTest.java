@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.bench.tools.Ports;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.StopSignal;
 import java.io.IOException;
 import java.io.InputStream;

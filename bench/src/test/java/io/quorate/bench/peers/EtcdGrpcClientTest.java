@@ -20,7 +20,7 @@ import io.netty.handler.codec.http2.Http2DataFrame;
 import io.netty.handler.codec.http2.Http2Frame;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
 import io.quorate.bench.tools.Ports;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.cluster.LocalCluster;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

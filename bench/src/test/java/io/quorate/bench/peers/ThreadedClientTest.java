@@ -4,7 +4,7 @@ import static io.quorate.bench.peers.ClosedLoopClientTest.stubServer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

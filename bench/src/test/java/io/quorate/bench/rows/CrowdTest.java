@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.bench.tools.Ports;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;

@@ -6,6 +6,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.Transport;
+import io.quorate.command.CommandException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +85,7 @@ public final class ClientAccess {
       throw CommandException.flag("--token-file", file + "", "a file that can be read");
     }
     if (!token.matches("[!-~]*")) {
-      throw CommandException.badInput("--token-file: takes one line of visible ASCII characters");
+      throw CommandException.badUsage("--token-file: takes one line of visible ASCII characters");
     }
     return token;
   }
@@ -101,7 +102,7 @@ public final class ClientAccess {
       }
       return builder.build();
     } catch (SSLException | IllegalArgumentException unusable) {
-      throw CommandException.badInput(
+      throw CommandException.badUsage(
           "--ca, --cert, --key: "
               + Transport.reason(unusable)
               + "; use PEM files, and a key that begins with -----BEGIN PRIVATE KEY-----");

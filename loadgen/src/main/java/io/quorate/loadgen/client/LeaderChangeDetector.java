@@ -1,6 +1,7 @@
 package io.quorate.loadgen.client;
 
 import io.quorate.client.http.NodeUrl;
+import io.quorate.command.CommandException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

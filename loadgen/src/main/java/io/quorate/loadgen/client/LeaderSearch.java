@@ -4,6 +4,7 @@ import io.quorate.client.cluster.LeaderSearch.Failure;
 import io.quorate.client.cluster.LeaderSearch.Result;
 import io.quorate.client.cluster.NodeReport;
 import io.quorate.client.http.NodeUrl;
+import io.quorate.command.CommandException;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ public final class LeaderSearch {
         return found;
       }
       if (!isLeaderPending(result) || System.nanoTime() > deadlineNanos || stop.await(POLL)) {
-        throw CommandException.badInput(flag + ": " + result.describe());
+        throw CommandException.badUsage(flag + ": " + result.describe());
       }
     }
   }

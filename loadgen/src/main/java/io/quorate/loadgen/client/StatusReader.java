@@ -2,6 +2,7 @@ package io.quorate.loadgen.client;
 
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
+import io.quorate.command.CommandException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.quorate.loadgen.cluster;
 
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.process.Launcher;
 import java.io.BufferedReader;

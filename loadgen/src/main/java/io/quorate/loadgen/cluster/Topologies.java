@@ -1,7 +1,7 @@
 package io.quorate.loadgen.cluster;
 
 import io.quorate.charts.Topology;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorate.loadgen.load;
 
 import io.quorate.client.http.NodeUrl;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDateTime;

@@ -1,8 +1,8 @@
 package io.quorate.loadgen.load;
 
 import io.quorate.client.http.NodeUrl;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.HttpConnection;
 import io.quorate.loadgen.client.LoadRequest;

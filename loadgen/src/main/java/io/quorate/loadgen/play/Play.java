@@ -1,8 +1,8 @@
 package io.quorate.loadgen.play;
 
 import io.quorate.charts.Topology;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.cluster.DelayRange;

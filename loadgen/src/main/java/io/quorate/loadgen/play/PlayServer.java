@@ -10,7 +10,7 @@ import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.StreamedResponse;
 import io.quorate.client.http.Transport;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.history.Operation;
 import io.quorate.loadgen.history.Revision;
 import io.quorate.loadgen.history.Violation;

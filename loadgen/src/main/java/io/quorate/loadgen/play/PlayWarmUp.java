@@ -3,7 +3,7 @@ package io.quorate.loadgen.play;
 import io.quorate.charts.Sweep;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.StopSignal;
 import io.quorate.loadgen.cluster.DelayRange;

@@ -2,7 +2,7 @@ package io.quorate.loadgen.play;
 
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.cluster.LocalCluster;
 import io.quorate.loadgen.cluster.NodeProcess;

@@ -1,7 +1,7 @@
 package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Sweep;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.load.Pass;
 import io.quorate.loadgen.load.PassRecording;
 import io.quorate.loadgen.load.Quota;

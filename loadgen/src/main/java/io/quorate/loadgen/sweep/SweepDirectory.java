@@ -4,7 +4,7 @@ import io.quorate.charts.AtomicFile;
 import io.quorate.charts.Sweep;
 import io.quorate.charts.file.SweepFile;
 import io.quorate.charts.report.Report;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -8,7 +8,7 @@ import io.quorate.charts.summary.Overlaps;
 import io.quorate.charts.summary.ReorderingTable;
 import io.quorate.charts.summary.ResidualTable;
 import io.quorate.charts.summary.StalenessTable;
-import io.quorate.loadgen.client.CommandException;
+import io.quorate.command.CommandException;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -2,8 +2,8 @@ package io.quorate.loadgen.sweep;
 
 import io.quorate.charts.Staleness;
 import io.quorate.charts.Sweep;
+import io.quorate.command.CommandException;
 import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.LoweredMinimum;
 import io.quorate.loadgen.client.StopSignal;

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.command.CommandException;
+import io.quorate.command.ExitStatus;
 import io.quorate.loadgen.FakeNodeMain;
 import io.quorate.loadgen.NodeCommand;
 import io.quorate.loadgen.client.CommandContext;
-import io.quorate.loadgen.client.CommandException;
 import io.quorate.loadgen.client.HttpClient;
 import io.quorate.loadgen.client.StatusReader;
 import io.quorate.loadgen.client.StopSignal;
@@ -81,8 +82,8 @@ final class LocalClusterTest {
     assertThatThrownBy(() -> start(FakeNodeMain.SILENT))
         .hasMessageContaining(" does not respond: ")
         .asInstanceOf(InstanceOfAssertFactories.type(CommandException.class))
-        .extracting(CommandException::exitStatus)
-        .isEqualTo(CommandException.FAILED);
+        .extracting(CommandException::status)
+        .isEqualTo(ExitStatus.FAILED);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.quorate.http.text;
 
+import io.quorate.command.Durations;
 import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.leader.Change;
@@ -64,14 +65,14 @@ public final class Parameters {
     if (text.isEmpty()) {
       return defaultNanos;
     }
-    OptionalLong nanos = DurationParser.timeoutNanos(text);
+    OptionalLong nanos = parseTimeout(text);
     return nanos.isPresent()
         ? nanos.getAsLong()
         : errors.badRequest(
             "timeout="
                 + PercentEncoding.excerpt(text)
                 + ": timeout takes "
-                + DurationParser.TIMEOUT,
+                + "a number with its unit, such as 250ms or 2s, above 0 and up to 3600s",
             defaultNanos);
   }
 
@@ -86,7 +87,7 @@ public final class Parameters {
     if (text.equals("keep")) {
       return Change.KEEP_TTL;
     }
-    long millis = DurationParser.millis(text);
+    long millis = Durations.millis(text);
     return millis > 0 && millis <= MAX_TTL_MILLIS
         ? millis
         : errors.badRequest(
@@ -204,5 +205,13 @@ public final class Parameters {
       number = number * 10 + digit;
     }
     return number;
+  }
+
+  /** Parses a timeout, in nanoseconds. Empty if the text is invalid or out of range. */
+  public static OptionalLong parseTimeout(String text) {
+    long millis = Durations.millis(text);
+    return millis <= 0 || millis > TimeUnit.HOURS.toMillis(1)
+        ? OptionalLong.empty()
+        : OptionalLong.of(TimeUnit.MILLISECONDS.toNanos(millis));
   }
 }

@@ -4,7 +4,6 @@ import io.quorate.core.data.Key;
 import io.quorate.core.data.Revision;
 import io.quorate.core.feed.WatchedKeys;
 import io.quorate.http.exchange.Exchange;
-import io.quorate.http.text.DurationParser;
 import io.quorate.http.text.Parameters;
 import io.quorate.http.text.PercentEncoding;
 import io.quorate.http.text.Query;
@@ -51,7 +50,7 @@ record WatchRequest(WatchedKeys keys, Optional<Revision> after, long heartbeatNa
 
   private static long heartbeatNanos(Query query, ValidationErrors errors) {
     String text = query.parameter("heartbeat", errors);
-    long nanos = text.isEmpty() ? Long.MAX_VALUE : DurationParser.timeoutNanos(text).orElse(0);
+    long nanos = text.isEmpty() ? Long.MAX_VALUE : Parameters.parseTimeout(text).orElse(0);
     return nanos >= MIN_HEARTBEAT_NANOS
         ? nanos
         : errors.badRequest(

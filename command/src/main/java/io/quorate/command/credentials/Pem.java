@@ -1,4 +1,4 @@
-package io.quorate.access;
+package io.quorate.command.credentials;
 
 import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  *  -----END CERTIFICATE-----          EC PRIVATE KEY         SEC 1
  * </pre>
  */
-final class Pem {
+public final class Pem {
 
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
@@ -65,7 +65,7 @@ final class Pem {
   }
 
   /** The first private key. An exception's message is phrased to follow "the file". */
-  static PrivateKey privateKey(String text) throws GeneralSecurityException {
+  public static PrivateKey privateKey(String text) throws GeneralSecurityException {
     if (text.contains("Proc-Type: 4,ENCRYPTED")) {
       throw encrypted();
     }

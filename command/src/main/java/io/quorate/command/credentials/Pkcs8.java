@@ -1,4 +1,4 @@
-package io.quorate.access;
+package io.quorate.command.credentials;
 
 import java.io.ByteArrayOutputStream;
 import java.security.GeneralSecurityException;

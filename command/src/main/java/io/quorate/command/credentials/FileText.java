@@ -1,4 +1,4 @@
-package io.quorate.access;
+package io.quorate.command.credentials;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -22,7 +22,7 @@ public final class FileText {
    *
    * @param variable the variable or flag that names the file, for error messages
    */
-  static String read(String variable, Path file) throws UnusableFileException {
+  public static String read(String variable, Path file) throws UnusableFileException {
     try {
       if (Files.size(file) > MAX_BYTES) {
         throw new UnusableFileException(

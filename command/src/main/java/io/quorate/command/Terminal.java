@@ -1,4 +1,4 @@
-package io.quorate.cli;
+package io.quorate.command;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -16,18 +16,29 @@ import org.jspecify.annotations.Nullable;
  * The streams and the variables of a command. Text is always written as UTF-8, which is how it is
  * stored.
  */
-record Terminal(InputStream in, OutputStream out, PrintStream err, Map<String, String> variables) {
+public record Terminal(
+    InputStream in, OutputStream out, PrintStream err, Map<String, String> variables) {
+  static final String PROGRAM_VARIABLE = "QUORATE_COMMAND";
+
   /** Writes the fields of a JSON object. */
-  interface Fields {
+  public interface Fields {
     void write(JsonGenerator json) throws IOException;
   }
 
-  void println(String line) throws IOException {
+  public void println(String line) throws IOException {
     out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
+  /**
+   * Standard output for a command that must go on if a write fails. The runner reports the failure
+   * at the end.
+   */
+  public PrintStream printer() {
+    return new PrintStream(out, true, StandardCharsets.UTF_8);
+  }
+
   /** Prints an object on one line. */
-  void printJson(Fields fields) throws IOException {
+  public void printJson(Fields fields) throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     try (JsonGenerator json = new JsonFactory().createGenerator(line)) {
       json.writeStartObject();
@@ -39,13 +50,13 @@ record Terminal(InputStream in, OutputStream out, PrintStream err, Map<String, S
   }
 
   /** The variable's value; null if it is not set, or blank. */
-  @Nullable String variable(String name) {
+  public @Nullable String variable(String name) {
     String value = variables.get(name);
     return value == null || value.isBlank() ? null : value;
   }
 
   /** What the user has typed to run this program. */
-  String program() {
-    return Objects.requireNonNullElse(variable("QUORATE_COMMAND"), "quorate");
+  public String program() {
+    return Objects.requireNonNullElse(variable(PROGRAM_VARIABLE), "quorate");
   }
 }

@@ -1,4 +1,4 @@
-package io.quorate.cli;
+package io.quorate.command;
 
 import io.quorate.client.ConditionFailedException;
 import io.quorate.client.QuorateException;
@@ -6,25 +6,25 @@ import io.quorate.client.RejectedException;
 import io.quorate.client.UnknownOutcomeException;
 import java.util.Set;
 
-/** The exit statuses of the commands that use the client. */
-final class ExitStatus {
-  static final int OK = 0;
+/** The exit statuses of all commands. */
+public final class ExitStatus {
+  public static final int OK = 0;
 
-  /** The command has failed, and has changed nothing. */
-  static final int FAILED = 1;
+  /** The command has failed. A write with this status has changed nothing. */
+  public static final int FAILED = 1;
 
-  static final int BAD_USAGE = 2;
-  static final int NOT_FOUND = 3;
-  static final int CONDITION_FAILED = 4;
-  static final int UNKNOWN_OUTCOME = 5;
-  static final int LOCK_LOST = 6;
+  public static final int BAD_USAGE = 2;
+  public static final int NOT_FOUND = 3;
+  public static final int CONDITION_FAILED = 4;
+  public static final int UNKNOWN_OUTCOME = 5;
+  public static final int LOCK_LOST = 6;
 
   /** As in a shell. */
-  static final int CANNOT_RUN = 127;
+  public static final int CANNOT_RUN = 127;
 
   private ExitStatus() {}
 
-  static int of(QuorateException failure) {
+  public static int of(QuorateException failure) {
     if (failure instanceof UnknownOutcomeException) {
       return UNKNOWN_OUTCOME;
     }

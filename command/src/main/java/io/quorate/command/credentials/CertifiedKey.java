@@ -1,4 +1,4 @@
-package io.quorate.access;
+package io.quorate.command.credentials;
 
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -18,14 +18,14 @@ import java.util.List;
  *
  * @param chain the leaf certificate, followed by its issuers
  */
-record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
+public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
 
   /**
    * The message that shows whether a key matches. Java 17 fails to verify an empty one with EdDSA.
    */
   private static final byte PROBE = 1;
 
-  CertifiedKey {
+  public CertifiedKey {
     chain = List.copyOf(chain);
   }
 
@@ -35,7 +35,7 @@ record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
    *
    * @param certificateName the variable or flag that names the file, for error messages
    */
-  static CertifiedKey read(
+  public static CertifiedKey read(
       String certificateName, String certificateText, String keyName, String keyText)
       throws UnusableFileException {
     List<X509Certificate> certificates = certificates(certificateName, certificateText);
@@ -65,7 +65,7 @@ record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
     return new CertifiedKey(chain, key);
   }
 
-  static List<X509Certificate> certificates(String variable, String text)
+  public static List<X509Certificate> certificates(String variable, String text)
       throws UnusableFileException {
     try {
       List<X509Certificate> certificates = Pem.certificates(text);
@@ -97,12 +97,12 @@ record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
     }
   }
 
-  static String name(X509Certificate certificate) {
+  public static String name(X509Certificate certificate) {
     return "the certificate of " + certificate.getSubjectX500Principal().getName();
   }
 
   /** The refusal of a key, which names its type. */
-  static UnusableFileException unusable(String variable, PrivateKey key, String reason) {
+  public static UnusableFileException unusable(String variable, PrivateKey key, String reason) {
     String type = key.getAlgorithm();
     if (key instanceof RSAKey rsa) {
       type += " " + rsa.getModulus().bitLength();
@@ -158,7 +158,7 @@ record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
    *
    * @param authorities further issuers, which need not be on the path
    */
-  Instant expires(List<X509Certificate> authorities) {
+  public Instant expires(List<X509Certificate> authorities) {
     List<X509Certificate> unused = new ArrayList<>(chain);
     unused.addAll(authorities);
     Instant earliest = Instant.MAX;

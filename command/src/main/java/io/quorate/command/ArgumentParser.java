@@ -1,0 +1,100 @@
+package io.quorate.command;
+
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/**
+ * Parses the arguments of one command, and refuses those that could be either data or a request for
+ * help.
+ */
+final class ArgumentParser {
+  private static final String DELIMITER_ADVICE = "; put -- before an argument that begins with -";
+
+  private ArgumentParser() {}
+
+  /**
+   * Fills in the command's fields. Returns the command, or one that prints the requested help or
+   * version.
+   *
+   * @param named false if the command runs as the default of its jar
+   */
+  static Subcommand parse(
+      CommandTable.Entry entry,
+      Subcommand command,
+      boolean named,
+      List<String> arguments,
+      String program)
+      throws CommandException {
+    String typed = named ? String.join(" ", program, entry.name()) : program;
+    CommandLine line = CommandTree.leaf(entry, command, typed);
+    line.setExpandAtFiles(hasArgumentFile(line.getCommandSpec(), arguments));
+    try {
+      ParseResult parsed = line.parseArgs(arguments.toArray(new String[0]));
+      if (!parsed.isUsageHelpRequested() && !parsed.isVersionHelpRequested()) {
+        return command;
+      }
+      requireOnlyFlags(line, parsed);
+    } catch (ParameterException invalid) {
+      throw CommandException.badUsage(
+          describe(invalid, named, arguments) + "; see " + typed + " --help");
+    }
+    String text =
+        line.isUsageHelpRequested()
+            ? HelpCommand.usage(line) + (named ? "" : "\n" + HelpCommand.summaries())
+            : VersionCommand.release();
+    return terminal -> {
+      terminal.println(text);
+      return ExitStatus.OK;
+    };
+  }
+
+  /** Whether an argument such as {@code @flags.txt} is in a place where it cannot be data. */
+  private static boolean hasArgumentFile(CommandSpec spec, List<String> arguments) {
+    for (int i = 0; i < arguments.size(); i++) {
+      if (arguments.get(i).startsWith("@")) {
+        OptionSpec before = i == 0 ? null : spec.optionsMap().get(arguments.get(i - 1));
+        return spec.positionalParameters().isEmpty()
+            && (before == null || before.arity().max() == 0);
+      }
+    }
+    return false;
+  }
+
+  /** Picocli ignores all mistakes once it has seen -h, even as the start of -hello. */
+  private static void requireOnlyFlags(CommandLine line, ParseResult parsed) {
+    if (!parsed.unmatched().isEmpty() || !parsed.matchedPositionals().isEmpty()) {
+      String flag = parsed.isUsageHelpRequested() ? "-h (--help)" : "-V (--version)";
+      throw new ParameterException(
+          line,
+          "nothing was done, because " + flag + " came with other arguments" + DELIMITER_ADVICE);
+    }
+  }
+
+  private static String describe(
+      ParameterException invalid, boolean named, List<String> arguments) {
+    List<String> unmatched =
+        invalid instanceof UnmatchedArgumentException unknown
+            ? unknown.getUnmatched()
+            : invalid.getCommandLine().getUnmatchedArguments();
+    for (String word : unmatched) {
+      if (!named && CommandTable.find(word) != null) {
+        return arguments.get(0) + ": got it before '" + word + "'; put it after the command";
+      }
+    }
+    if (unmatched.isEmpty() || !unmatched.get(0).startsWith("-")) {
+      return String.valueOf(invalid.getMessage());
+    }
+    CommandSpec spec = invalid.getCommandLine().getCommandSpec();
+    String suggestion = Spelling.suggestion(unmatched.get(0), spec.optionsMap().keySet());
+    boolean mayBeData = suggestion.isEmpty() && !spec.positionalParameters().isEmpty();
+    return "Unknown option: '"
+        + unmatched.get(0)
+        + "'"
+        + (mayBeData ? DELIMITER_ADVICE : suggestion);
+  }
+}

@@ -1,0 +1,45 @@
+package io.quorate.command;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.client.QuorateException;
+import io.quorate.client.UnavailableException;
+import io.quorate.client.http.NodeUrl;
+import java.io.IOException;
+import java.time.Duration;
+import picocli.CommandLine.Mixin;
+
+/** A command that uses a cluster through the client. */
+public abstract class ClientCommand implements Subcommand {
+  @Mixin protected ClusterOptions cluster = new ClusterOptions();
+  @Mixin protected JsonOption json = new JsonOption();
+  @Mixin private TimeoutOption timeout = new TimeoutOption("10s", Duration.ofMinutes(5));
+
+  /** Runs the command, and returns its exit status. */
+  protected abstract int run(QuorateClient client, Terminal terminal)
+      throws CommandException, IOException, InterruptedException;
+
+  @Override
+  public int run(Terminal terminal) throws CommandException, IOException, InterruptedException {
+    String[] urls = cluster.urls(terminal).stream().map(NodeUrl::toString).toArray(String[]::new);
+    try (QuorateClient client =
+        QuorateClient.builder(urls)
+            .timeout(timeout.get())
+            .credentials(cluster.credentials(terminal).forClient())
+            .build()) {
+      return run(client, terminal);
+    } catch (IllegalArgumentException invalid) {
+      throw CommandException.badUsage(String.valueOf(invalid.getMessage()));
+    } catch (QuorateException failure) {
+      throw new CommandException(
+          ExitStatus.of(failure), failure.getMessage() + advice(failure, terminal));
+    }
+  }
+
+  private static String advice(QuorateException failure, Terminal terminal) {
+    return failure instanceof UnavailableException
+        ? "; check --url, --ca and --token-file, and that a cluster runs, such as "
+            + terminal.program()
+            + " cluster"
+        : "";
+  }
+}

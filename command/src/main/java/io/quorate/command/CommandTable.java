@@ -1,0 +1,96 @@
+package io.quorate.command;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads {@code commands.txt}, which describes its own format. Loads a command's class only on
+ * demand.
+ */
+final class CommandTable {
+  record Entry(String heading, String name, String module, String profile, String className) {
+    /** Whether this jar has the command. */
+    boolean isAvailable() {
+      return Entry.class.getClassLoader().getResource(className.replace('.', '/').concat(".class"))
+          != null;
+    }
+
+    boolean isNode() {
+      return profile.equals("node");
+    }
+
+    Subcommand create() {
+      try {
+        var constructor =
+            Class.forName(className).asSubclass(Subcommand.class).getDeclaredConstructor();
+        constructor.setAccessible(true);
+        return constructor.newInstance();
+      } catch (ReflectiveOperationException broken) {
+        throw new LinkageError(className, broken);
+      }
+    }
+  }
+
+  private static final List<Entry> ENTRIES = read();
+
+  private CommandTable() {}
+
+  private static List<Entry> read() {
+    List<Entry> entries = new ArrayList<>();
+    String heading = "";
+    for (String line : Objects.requireNonNull(resource("commands.txt")).split("\n", -1)) {
+      if (line.startsWith("[")) {
+        heading = line.substring(1, line.indexOf(']'));
+      } else if (!line.isBlank() && !line.startsWith("#")) {
+        String[] fields = line.strip().split(" ", -1);
+        entries.add(new Entry(heading, fields[0], fields[1], fields[2], fields[3]));
+      }
+    }
+    return List.copyOf(entries);
+  }
+
+  /** The text of a resource of this package; null if this jar lacks it. */
+  static @Nullable String resource(String name) {
+    try (InputStream text = CommandTable.class.getResourceAsStream(name)) {
+      return text == null ? null : new String(text.readAllBytes(), StandardCharsets.UTF_8).strip();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  static List<Entry> available() {
+    return ENTRIES.stream().filter(Entry::isAvailable).toList();
+  }
+
+  static @Nullable Entry find(String name) {
+    for (Entry entry : ENTRIES) {
+      if (entry.name().equals(name)) {
+        return entry;
+      }
+    }
+    return null;
+  }
+
+  /** The command with this name, which this jar must have. */
+  static Entry require(String name, Terminal terminal) throws CommandException {
+    Entry entry = find(name);
+    if (entry != null && entry.isAvailable()) {
+      return entry;
+    }
+    String cause =
+        entry == null
+            ? "unknown command \""
+                + name
+                + "\""
+                + Spelling.suggestion(name, ENTRIES.stream().map(Entry::name).toList())
+            : name + " is not in this jar, but ./quorate in a checkout runs it";
+    throw CommandException.badUsage(
+        "quorate: " + cause + "; " + terminal.program() + " help lists the commands");
+  }
+}

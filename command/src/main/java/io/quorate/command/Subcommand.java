@@ -1,0 +1,29 @@
+package io.quorate.command;
+
+import java.io.IOException;
+import picocli.CommandLine;
+
+/**
+ * A command in {@code commands.txt}. Its class has picocli's annotations and a constructor without
+ * parameters. The first sentence of its description is its summary in the help.
+ */
+public interface Subcommand {
+  /**
+   * Runs the command, and returns its exit status.
+   *
+   * @throws IOException if the output cannot be written
+   */
+  int run(Terminal terminal) throws CommandException, IOException, InterruptedException;
+
+  /** Adjusts the parser or the help, where annotations cannot. */
+  default void configure(CommandLine line) {}
+
+  /**
+   * The exit status if the output cannot be written.
+   *
+   * @param brokenPipe whether a reader such as {@code head} has had enough
+   */
+  default int statusWithoutOutput(boolean brokenPipe) {
+    return brokenPipe ? ExitStatus.OK : ExitStatus.FAILED;
+  }
+}
