@@ -40,7 +40,7 @@ public final class OfflineBackup {
    */
   public static OfflineBackup read(Path directory)
       throws RefusedException, CorruptionException, IOException {
-    Storage storage = FileSystemStorage.of(directory);
+    Storage storage = FileSystemStorage.forOwner(directory);
     try {
       DirectoryIdentity identity = DataDirectory.identity(storage);
       if (identity == null) {

@@ -58,7 +58,7 @@ public final class Restore {
     if (Files.exists(directory) && snapshot.toRealPath().startsWith(directory.toRealPath())) {
       throw new RefusedException(snapshot + " is in the directory that is to be made");
     }
-    into(FileSystemStorage.createDirectory(directory), snapshot, newIncarnation);
+    into(FileSystemStorage.createForOwner(directory), snapshot, newIncarnation);
     return summary;
   }
 
@@ -70,7 +70,7 @@ public final class Restore {
       String name, ReadableByteChannel snapshot, Path directory, long newIncarnation)
       throws RefusedException, CorruptionException, IOException {
     checkDirectory(directory);
-    return into(FileSystemStorage.createDirectory(directory), name, snapshot, newIncarnation);
+    return into(FileSystemStorage.createForOwner(directory), name, snapshot, newIncarnation);
   }
 
   private static void checkStandalone(String name, SnapshotFile.Summary summary)

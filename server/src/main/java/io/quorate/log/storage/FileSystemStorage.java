@@ -10,6 +10,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -47,38 +48,58 @@ public final class FileSystemStorage implements Storage {
   private static final long MIN_FREE_BYTES = 4096;
 
   private final Path directory;
+
+  /** Whether new files go to the {@link DirectoryOwner}. */
+  private final boolean forOwner;
+
   private final ExpectedFiles expected = new ExpectedFiles();
   private @Nullable FileLock lock;
 
   /** Kept, because finding it takes a file descriptor. */
   private volatile @Nullable FileStore fileStore;
 
-  private FileSystemStorage(Path directory) {
+  private FileSystemStorage(Path directory, boolean forOwner) {
+    this.forOwner = forOwner;
     this.directory = directory;
   }
 
   /** Opens the directory, and creates it and its parents if necessary. */
   public static FileSystemStorage createDirectory(Path directory) throws IOException {
-    createDurably(directory.toAbsolutePath(), true);
-    return new FileSystemStorage(directory);
+    createDurably(directory.toAbsolutePath(), true, false);
+    return of(directory);
+  }
+
+  /** As {@link #createDirectory}, for a command that root may run on behalf of a node's user. */
+  public static FileSystemStorage createForOwner(Path directory) throws IOException {
+    createDurably(directory.toAbsolutePath(), true, true);
+    return forOwner(directory);
+  }
+
+  /** As {@link #createForOwner}, for an existing directory. */
+  public static FileSystemStorage forOwner(Path directory) {
+    return new FileSystemStorage(directory, true);
   }
 
   /**
    * Creates missing directories from the top down, and fsyncs each parent before creating the next
    * level.
    */
-  private static void createDurably(Path directory, boolean ownerOnly) throws IOException {
+  private static void createDurably(Path directory, boolean ownerOnly, boolean forOwner)
+      throws IOException {
     Path parent = directory.getParent();
     if (parent == null) {
       return;
     }
     boolean exists = Files.isDirectory(directory);
     if (!exists) {
-      createDurably(parent, false);
+      createDurably(parent, false, forOwner);
       if (ownerOnly) {
         OwnerOnly.createDirectory(directory);
       } else {
         Files.createDirectories(directory);
+      }
+      if (forOwner) {
+        DirectoryOwner.adopt(directory);
       }
     }
     // The process that created the directory may have exited before it fsynced the parent.
@@ -89,7 +110,7 @@ public final class FileSystemStorage implements Storage {
 
   /** Opens an existing directory. */
   public static FileSystemStorage of(Path directory) {
-    return new FileSystemStorage(directory);
+    return new FileSystemStorage(directory, false);
   }
 
   @Override
@@ -145,12 +166,23 @@ public final class FileSystemStorage implements Storage {
     }
     if (lock == null) {
       file.close();
+    } else if (forOwner) {
+      DirectoryOwner.adopt(directory.resolve(LOCK_FILE));
     }
     return lock != null;
   }
 
   @Override
   public StorageFile create(String file) throws IOException {
+    if (forOwner) {
+      OwnerOnly.open(
+              path(file),
+              StandardOpenOption.CREATE,
+              StandardOpenOption.WRITE,
+              LinkOption.NOFOLLOW_LINKS)
+          .close();
+      DirectoryOwner.adopt(path(file));
+    }
     return open(
         file,
         StandardOpenOption.CREATE,
