@@ -22,6 +22,7 @@ import io.quorate.http.exchange.Routes;
 import io.quorate.http.forward.ForwardOrRedirect;
 import io.quorate.http.forward.ForwardToLeader;
 import io.quorate.http.forward.Forwarding;
+import io.quorate.http.forward.LocalOrLeader;
 import io.quorate.http.keys.BatchWrite;
 import io.quorate.http.keys.FollowerKeyList;
 import io.quorate.http.keys.FollowerRead;
@@ -38,6 +39,7 @@ import io.quorate.http.watch.WatchAction;
 import io.quorate.replication.api.FollowerReplica;
 import io.quorate.replication.api.LeaderReplica;
 import io.quorate.replication.api.Replica;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The routes of each role. */
@@ -64,7 +66,7 @@ final class RouteTable {
     BatchWrite batch =
         new BatchWrite(leader, budgets.counts(), options.maxValueBytes(), currentRole);
     BodyBudget bodies = budgets.clientBodies();
-    return commonRoutes(leader, options, credentials, budgets)
+    return commonRoutes(leader, options, credentials, budgets, null)
         .get(Paths.KEYS, Permission.READ_KEY, new LeaderRead(leader))
         .get(Paths.KEY_LIST, Permission.READ_KEYS, new LeaderKeyList(leader))
         .withBody(
@@ -128,7 +130,7 @@ final class RouteTable {
     RedirectToLeader redirect = new RedirectToLeader(follower);
     Action toLeader = redirect;
     Action changeConfig = redirect;
-    Action figures = redirect;
+    Action alwaysForward = redirect;
     // During a membership change this node remains the effective leader, so requests wait for its
     // next epoch instead of being redirected.
     boolean reconfiguring = follower.isReconfiguring();
@@ -140,11 +142,11 @@ final class RouteTable {
       boolean always = forwarding.always() || reconfiguring;
       toLeader = always ? forward : new ForwardOrRedirect(redirect, forward);
       changeConfig = always ? forwardConfig : new ForwardOrRedirect(redirect, forwardConfig);
-      figures = forward; // EventSource cannot set the opt-in header or follow the redirect
+      alwaysForward = forward;
     }
     int maxBodyBytes = options.maxValueBytes();
     BodyBudget bodies = forwarding == null ? null : budgets.clientBodies();
-    return commonRoutes(follower, options, credentials, budgets)
+    return commonRoutes(follower, options, credentials, budgets, alwaysForward)
         .get(
             Paths.KEYS,
             Permission.READ_KEY,
@@ -178,11 +180,21 @@ final class RouteTable {
         .on(HttpMethod.POST, Paths.SWITCHOVER, Permission.ADMIN, toLeader)
         .get(Paths.MEMBERS, Permission.METRICS, toLeader)
         .on(HttpMethod.POST, Paths.MEMBERS, Permission.ADMIN, toLeader)
-        .get(Paths.FIGURES, Permission.METRICS, figures);
+        // EventSource cannot set the opt-in header or follow the redirect.
+        .get(Paths.FIGURES, Permission.METRICS, alwaysForward);
   }
 
+  /**
+   * @param toLeader null on the leader
+   */
   private static Routes commonRoutes(
-      Replica replica, HttpOptions options, Credentials credentials, Budgets budgets) {
+      Replica replica,
+      HttpOptions options,
+      Credentials credentials,
+      Budgets budgets,
+      @Nullable Action toLeader) {
+    UnaryOperator<Action> orLeader =
+        local -> new LocalOrLeader(local, toLeader == null ? local : toLeader);
     NodeActions node = new NodeActions(replica, credentials);
     Routes routes =
         new Routes(options.maxValueBytes(), budgets.counts())
@@ -193,7 +205,7 @@ final class RouteTable {
                 new ReplicationAction(replica),
                 options.maxReplicationBytes(),
                 budgets.replicationBodies())
-            .get(Paths.STATUS, Permission.METRICS, node::status)
+            .get(Paths.STATUS, Permission.METRICS, orLeader.apply(node::status))
             .get("/v1/digest", Permission.READ_ALL, node::digest)
             .get(Paths.LIVE, Permission.NOTHING, NodeActions::live)
             .get(Paths.READY, Permission.NOTHING, node::ready)
@@ -209,7 +221,10 @@ final class RouteTable {
                 Paths.PROMOTE,
                 Permission.ADMIN,
                 UnsupportedConditions.refusedBefore(new PromoteAction(replica)))
-            .get(Paths.SNAPSHOT, Permission.ADMIN, new SnapshotAction(replica, budgets.snapshots()))
+            .get(
+                Paths.SNAPSHOT,
+                Permission.ADMIN,
+                orLeader.apply(new SnapshotAction(replica, budgets.snapshots())))
             .get(
                 Paths.WATCH,
                 Permission.READ_FOUND_KEY,

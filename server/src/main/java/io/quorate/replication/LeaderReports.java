@@ -23,6 +23,7 @@ import io.quorate.replication.link.FollowerLink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderReports {
 
+  /** A disconnected follower is down after this much silence, even if no request has failed yet. */
+  private static final long MAX_SILENCE_MILLIS = 1_500;
+
+  private final long startNanos = System.nanoTime();
   private final NodeDriver driver;
   private final Identity identity;
   private final Leader leader;
@@ -152,6 +157,7 @@ final class LeaderReports {
               view.lag(),
               view.inFlight(),
               contactNanos == null ? null : TimeUnit.NANOSECONDS.toMillis(nowNanos - contactNanos),
+              downMillis(view, link, nowNanos),
               problem(view, link),
               link.delay().error(),
               link.roundTrip(),
@@ -160,6 +166,13 @@ final class LeaderReports {
               view.learner()));
     }
     return followers;
+  }
+
+  private @Nullable Long downMillis(FollowerView view, FollowerLink link, long nowNanos) {
+    long sinceNanos = Objects.requireNonNullElse(view.lastContactNanos(), startNanos);
+    long millis = TimeUnit.NANOSECONDS.toMillis(Math.max(0, nowNanos - sinceNanos));
+    boolean silent = link.failure() != null || millis > MAX_SILENCE_MILLIS;
+    return silent && !view.connected() && view.problem() == null ? millis : null;
   }
 
   private @Nullable String problem(FollowerView view, FollowerLink link) {

@@ -520,6 +520,7 @@ public final class TestLeader extends NoOpOutbox implements LeaderReplica {
                   1,
                   1,
                   null,
+                  null,
                   "is out of reach",
                   new NodeStatus.DelayError(2, 10.5, 20.0, 30.0),
                   new NodeStatus.RoundTrip(3, 40.5, 50.0, 60.0, 70.0),

@@ -66,6 +66,8 @@ final class AddressesTest {
         .untilAsserted(
             () ->
                 assertThat(get(leader + "/v1/status").body())
-                    .contains("\"url\":\"" + follower + "\"", "\"problem\":\"is unreachable: "));
+                    .contains(
+                        "\"url\":\"" + follower + "\"",
+                        "\"problem\":\"is unreachable: its host name is unknown"));
   }
 }

@@ -180,6 +180,7 @@ public final class StatusJson {
     json.writeNumberField("lag", follower.lag());
     json.writeNumberField("in_flight", follower.inFlight());
     JsonText.field(json, "last_contact_ms", follower.lastContactMillis());
+    JsonText.field(json, "down_ms", follower.downMillis());
     JsonText.field(json, "problem", follower.problem());
     DelayError error = follower.delayError();
     json.writeObjectFieldStart("injected_delay_error_us");

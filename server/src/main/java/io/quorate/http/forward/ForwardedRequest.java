@@ -176,7 +176,8 @@ final class ForwardedRequest implements LeaderConnectionHandler.Receiver {
   }
 
   private LeaderConnections.Lane lane() {
-    if (exchange.target().path().equals(Paths.FIGURES)) {
+    String path = exchange.target().path();
+    if (path.equals(Paths.FIGURES) || path.equals(Paths.SNAPSHOT)) {
       return LeaderConnections.Lane.STREAM;
     }
     Permission permission = exchange.match().permission();

@@ -16,10 +16,10 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.quorate.access.TlsFailure;
 import io.quorate.http.exchange.EmptyBodyParts;
 import io.quorate.http.exchange.Response;
 import io.quorate.replication.api.BodyParts;
+import io.quorate.replication.api.ConnectionFailure;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -102,7 +102,7 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
             (ChannelFutureListener)
                 written -> {
                   if (!written.isSuccess()) {
-                    fail(String.valueOf(written.cause().getMessage()));
+                    fail(ConnectionFailure.describe(written.cause()));
                   }
                 });
   }
@@ -241,7 +241,7 @@ final class LeaderConnectionHandler extends SimpleChannelInboundHandler<HttpObje
 
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-    fail(TlsFailure.describe(cause).orElse(String.valueOf(cause.getMessage())));
+    fail(ConnectionFailure.describe(cause));
     ctx.close();
   }
 }

@@ -41,7 +41,7 @@ public final class LeaderConnections {
   /** Each kind of request has its own pools, so that it cannot block the others. */
   enum Lane {
     DATA,
-    /** Unbounded streams. */
+    /** Unbounded streams, and snapshots. */
     STREAM,
     /** The requests of administrators and of this node itself. */
     CONTROL

@@ -128,6 +128,8 @@ public record NodeStatus(
    * @param state {@code probing}, {@code catching_up} or {@code streaming}
    * @param lastContactMillis how long ago the follower last responded; null before its first
    *     response
+   * @param downMillis how long the follower has been unreachable during this leadership; null if it
+   *     is not
    * @param problem why the follower is unavailable for quorums, such as data of another leadership;
    *     null when it is available
    * @param delayError how exact the injected delay was since the settings last changed
@@ -145,6 +147,7 @@ public record NodeStatus(
       long lag,
       long inFlight,
       @Nullable Long lastContactMillis,
+      @Nullable Long downMillis,
       @Nullable String problem,
       DelayError delayError,
       RoundTrip roundTrip,

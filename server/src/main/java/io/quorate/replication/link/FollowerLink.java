@@ -16,6 +16,7 @@ import io.quorate.core.message.Reply;
 import io.quorate.core.message.SnapshotChunk;
 import io.quorate.core.message.VoteRequest;
 import io.quorate.metrics.DurationCounts;
+import io.quorate.replication.api.ConnectionFailure;
 import io.quorate.replication.api.Failover;
 import io.quorate.replication.api.Fatal;
 import io.quorate.replication.api.HttpUrl;
@@ -279,7 +280,7 @@ public final class FollowerLink {
       return;
     }
     Optional<String> tls = TlsFailure.describe(cause).map(failure -> "is unreachable: " + failure);
-    String message = tls.orElse(String.valueOf(cause.getMessage()));
+    String message = tls.orElse(ConnectionFailure.describe(cause));
     foreign = cause instanceof ForeignNodeException || tls.isPresent();
     boolean incompatible = foreign || cause instanceof Formats.NoCommonFormatException;
     String problem = incompatible ? message : "is unreachable: " + message;

@@ -13,7 +13,6 @@ import io.netty.handler.ssl.SslHandler;
 import io.quorate.access.Credentials;
 import io.quorate.access.TlsFailure;
 import io.quorate.replication.api.HttpUrl;
-import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -74,7 +73,7 @@ final class LinkPool {
     assert loop.inEventLoop();
     if (cut) {
       body.release();
-      loop.execute(() -> exchange.failed(new ConnectException("the link is cut")));
+      loop.execute(() -> exchange.failed(new IllegalStateException("the link is cut")));
       return;
     }
     LinkConnectionHandler connection = idle.poll();

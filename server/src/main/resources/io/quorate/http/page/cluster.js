@@ -12,7 +12,7 @@ const CUT_MARGIN = 22;
 
 function stateOf(follower) {
   if (follower.state === 'streaming') return follower.lag > 1000 ? `${follower.lag} behind` : 'up to date';
-  return follower.last_contact_ms > 1500 || follower.problem ? 'unreachable' : follower.state.replace('_', ' ');
+  return follower.last_contact_ms > 1500 || follower.problem ? 'unreachable' : follower.state.replace('probing', 'connecting').replace('_', ' ');
 }
 
 /** A group of shapes that works like a button. */

@@ -53,7 +53,7 @@ final class NodeResourcesTest {
                 + "[{\"id\":\"f0\",\"count\":4},{\"id\":\"f1\",\"count\":3}]}],"
                 + "\"followers\":[{\"id\":\"f0\",\"url\":\"http://f0:8080\","
                 + "\"state\":\"streaming\",\"learner\":false,\"acknowledged_version\":8,\"lag\":1,"
-                + "\"in_flight\":1,\"last_contact_ms\":null,\"problem\":\"is out of reach\","
+                + "\"in_flight\":1,\"last_contact_ms\":null,\"down_ms\":null,\"problem\":\"is out of reach\","
                 + "\"injected_delay_error_us\":"
                 + "{\"count\":2,\"p50\":10.5,\"p99\":20.0,\"max\":30.0},"
                 + "\"round_trip\":{\"count\":3,\"p50_us\":40.5,\"p90_us\":50.0,"
