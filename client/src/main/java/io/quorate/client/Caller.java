@@ -1,8 +1,8 @@
 package io.quorate.client;
 
-import io.quorate.client.cluster.LeaderSearch;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.cluster.Router.Route;
+import io.quorate.client.http.Diagnosis;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.Response;
 import io.quorate.client.http.StreamedResponse;
@@ -86,6 +86,10 @@ final class Caller {
       }
     }
 
+    boolean isAtLeader() {
+      return route.leader();
+    }
+
     long epoch() {
       return route.epoch();
     }
@@ -109,7 +113,9 @@ final class Caller {
   <T> T call(Duration timeout, Sender<T> sender) {
     Retries retries = new Retries(timeout);
     String problem = "no node has responded in time";
+    Diagnosis diagnosis = Diagnosis.TIMEOUT;
     boolean redirected = false;
+    boolean first = true;
     do {
       if (closed) {
         throw new UnavailableException("the client is closed");
@@ -127,6 +133,7 @@ final class Caller {
         }
         DecodedResponse failure = Objects.requireNonNull(attempt.failure);
         problem = route.url() + ": " + failure.describe();
+        diagnosis = diagnose(route, failure);
         redirected |= failure.status() == 307;
         if (failure.status() == 504) {
           retries.onTimeout();
@@ -135,16 +142,21 @@ final class Caller {
           router.invalidate(route);
         }
       } catch (Router.NoRouteException none) {
+        // An attempt that the deadline has cut short says less than the one before.
+        if (!first && retries.isOver()) {
+          break;
+        }
         problem = String.valueOf(none.getMessage());
-        if (none.failure() == LeaderSearch.Failure.UNAUTHORIZED) {
+        diagnosis = none.diagnosis();
+        if (diagnosis == Diagnosis.UNAUTHORIZED) {
           throw new RejectedException(401, problem);
         }
-        if (none.failure() == LeaderSearch.Failure.PERMANENT) {
+        if (none.isPermanent()) {
           break;
         }
       } catch (IOException failed) {
-        problem =
-            Objects.requireNonNull(route).url() + " does not respond: " + Transport.reason(failed);
+        problem = Diagnosis.describe(Objects.requireNonNull(route).url(), failed);
+        diagnosis = Diagnosis.of(failed);
         router.invalidate(route);
         if (failed instanceof SocketTimeoutException) {
           retries.onTimeout();
@@ -152,9 +164,18 @@ final class Caller {
       } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
       }
+      first = false;
     } while (retries.pause());
-    throw new UnavailableException(
-        Thread.currentThread().isInterrupted() ? "the call was interrupted" : problem);
+    throw Thread.currentThread().isInterrupted()
+        ? new UnavailableException("the call was interrupted")
+        : new UnavailableException(problem, diagnosis);
+  }
+
+  private static Diagnosis diagnose(Route route, DecodedResponse failure) {
+    if (!failure.fromNode()) {
+      return Diagnosis.NOT_A_NODE;
+    }
+    return failure.status() == 503 && !route.leader() ? Diagnosis.NO_LEADER : Diagnosis.OTHER;
   }
 
   /** Makes one attempt at a follower. Null if it has no result. */

@@ -23,7 +23,7 @@ public final class ClientBuilder {
   }
 
   private static NodeUrl parse(String text) {
-    NodeUrl url = NodeUrl.parse(text.strip());
+    NodeUrl url = NodeUrl.parseWithPath(text.strip());
     if (url == null) {
       throw new IllegalArgumentException("'" + text + "' is not " + NodeUrl.EXPECTED_FORMAT);
     }

@@ -1,10 +1,11 @@
 package io.quorate.client;
 
 import io.quorate.client.cluster.LeaderSearch;
-import io.quorate.client.cluster.NodeReport;
 import io.quorate.client.http.JsonObject;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
@@ -18,6 +19,9 @@ import java.util.OptionalLong;
  */
 public record ClusterStatus(
     List<Node> nodes, long epoch, OptionalInt failuresTolerated, String reason) {
+  /** For leaders that do not report downtime: a probed follower is down after this much silence. */
+  private static final long MAX_SILENCE_MILLIS = 1_500;
+
   /**
    * One node.
    *
@@ -26,9 +30,29 @@ public record ClusterStatus(
    *     probing} for others, or {@code unknown}
    * @param lag how many writes it has not acknowledged; empty if that is not known
    * @param problem why it is excluded from write quorums; empty if it is not
+   * @param downtime empty unless the leader cannot reach it
    */
   public record Node(
-      String id, String url, String role, String state, OptionalLong lag, String problem) {}
+      String id,
+      String url,
+      String role,
+      String state,
+      OptionalLong lag,
+      String problem,
+      Optional<Downtime> downtime) {
+    /** A node that is not known to be down. */
+    public Node(
+        String id, String url, String role, String state, OptionalLong lag, String problem) {
+      this(id, url, role, state, lag, problem, Optional.empty());
+    }
+  }
+
+  /**
+   * How long a node has not responded to the leader.
+   *
+   * @param lowerBound whether the node was already down when the leader's epoch began
+   */
+  public record Downtime(Duration duration, boolean lowerBound) {}
 
   public ClusterStatus {
     nodes = List.copyOf(nodes);
@@ -39,33 +63,31 @@ public record ClusterStatus(
     return nodes.stream().anyMatch(node -> node.state().equals("serving"));
   }
 
-  static ClusterStatus of(LeaderSearch.Result found) {
-    NodeReport leader = found.leader();
-    if (leader == null) {
-      List<Node> responding =
-          found.others().stream()
-              .map(
-                  node ->
-                      new Node(
-                          node.id(),
-                          node.url().toString(),
-                          node.status().getString("role", ""),
-                          "unknown",
-                          OptionalLong.empty(),
-                          ""))
-              .toList();
-      long epoch =
-          found.others().stream()
-              .mapToLong(node -> node.status().getLong("epoch", 0))
-              .max()
-              .orElse(0);
-      return new ClusterStatus(responding, epoch, OptionalInt.empty(), found.describe());
-    }
-    JsonObject status = leader.status();
+  static ClusterStatus withoutLeader(LeaderSearch.Result found, String reason) {
+    List<Node> responding =
+        found.others().stream()
+            .map(
+                node ->
+                    new Node(
+                        node.id(),
+                        node.url().toString(),
+                        node.status().getString("role", ""),
+                        "unknown",
+                        OptionalLong.empty(),
+                        ""))
+            .toList();
+    long epoch =
+        found.others().stream()
+            .mapToLong(node -> node.status().getLong("epoch", 0))
+            .max()
+            .orElse(0);
+    return new ClusterStatus(responding, epoch, OptionalInt.empty(), reason);
+  }
+
+  static ClusterStatus ofLeader(JsonObject status, String url) {
     List<Node> nodes = new ArrayList<>();
     nodes.add(
-        new Node(
-            leader.id(), leader.url().toString(), "leader", "serving", OptionalLong.of(0), ""));
+        new Node(status.getString("id", ""), url, "leader", "serving", OptionalLong.of(0), ""));
     status.getObjects("followers").forEach(follower -> nodes.add(follower(follower)));
     int tolerated = (int) status.getLong("failures_tolerated", -1);
     return new ClusterStatus(
@@ -82,6 +104,18 @@ public record ClusterStatus(
         json.getBoolean("learner", false) ? "learner" : "follower",
         json.getString("state", "unknown"),
         json.has("lag") ? OptionalLong.of(json.getLong("lag", 0)) : OptionalLong.empty(),
-        json.getString("problem", ""));
+        json.getString("problem", ""),
+        downtime(json));
+  }
+
+  private static Optional<Downtime> downtime(JsonObject follower) {
+    boolean neverSeen = !follower.has("last_contact_ms");
+    long millis = follower.getLong("down_ms", follower.getLong("last_contact_ms", 0));
+    boolean silent =
+        follower.getString("state", "").equals("probing")
+            && (neverSeen || millis > MAX_SILENCE_MILLIS);
+    return follower.has("down_ms") || (silent && !follower.isNull("down_ms"))
+        ? Optional.of(new Downtime(Duration.ofMillis(millis), neverSeen))
+        : Optional.empty();
   }
 }

@@ -1,11 +1,13 @@
 package io.quorate.client;
 
 import io.quorate.client.cluster.LeaderSearch;
+import io.quorate.client.cluster.NodeReport;
 import io.quorate.client.cluster.Router;
 import io.quorate.client.http.Credentials;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
+import io.quorate.client.http.Response;
 import io.quorate.client.http.StreamedResponse;
 import io.quorate.client.http.Transport;
 import java.io.IOException;
@@ -43,9 +45,13 @@ public final class QuorateClient implements AutoCloseable {
 
   private static final Duration FOLLOWER_TIMEOUT = Duration.ofSeconds(1);
 
+  /** Makes a follower forward a request that it could serve itself. Release 1.0 ignores this. */
+  private static final String FROM_LEADER = "?leader=true&timeout=1s";
+
   /** The first bytes of a snapshot in every format. */
   private static final String SNAPSHOT_MAGIC = "QUORSNAP";
 
+  private final Transport transport;
   private final Router router;
   private final Caller caller;
   private final Duration timeout;
@@ -62,7 +68,7 @@ public final class QuorateClient implements AutoCloseable {
 
   QuorateClient(
       List<NodeUrl> nodes, Credentials credentials, Duration timeout, boolean idempotent) {
-    Transport transport = new Transport(credentials);
+    this.transport = new Transport(credentials);
     this.router = new Router(transport, nodes);
     this.caller = new Caller(transport, router);
     this.timeout = timeout;
@@ -382,11 +388,7 @@ public final class QuorateClient implements AutoCloseable {
    * @throws IOException if the download breaks off, or {@code out} fails
    */
   public boolean snapshot(OutputStream out) throws IOException {
-    try (StreamedResponse response =
-        caller.call(
-            timeout,
-            attempt ->
-                attempt.open(Request.get("/v1/snapshot"), "application/octet-stream", timeout))) {
+    try (StreamedResponse response = caller.call(timeout, this::openSnapshot)) {
       byte[] start = response.body().readNBytes(SNAPSHOT_MAGIC.length());
       if (!new String(start, StandardCharsets.US_ASCII).equals(SNAPSHOT_MAGIC)) {
         throw new UnavailableException("not a node's response: the download is not a snapshot");
@@ -397,18 +399,58 @@ public final class QuorateClient implements AutoCloseable {
     }
   }
 
+  /** Prefers the leader's snapshot, because a follower's may lack confirmed writes. */
+  private @Nullable StreamedResponse openSnapshot(Caller.Attempt attempt) throws IOException {
+    String type = "application/octet-stream";
+    StreamedResponse forwarded = null;
+    if (!attempt.isAtLeader()) {
+      try {
+        forwarded = attempt.open(Request.get("/v1/snapshot" + FROM_LEADER), type, timeout);
+      } catch (RejectedException notForwarded) {
+        // The rights of a client certificate hold only on the node that has seen it.
+      }
+    }
+    return forwarded != null ? forwarded : attempt.open(Request.get("/v1/snapshot"), type, timeout);
+  }
+
   /** The nodes of the cluster. Does not wait for a leader. */
   public ClusterStatus status() {
     try {
       LeaderSearch.Result found = router.search(timeout);
-      if (found.best() == null) {
-        throw new UnavailableException(found.describe());
+      NodeReport best = found.best();
+      if (best == null) {
+        throw new UnavailableException(found.describe(), found.diagnosis());
       }
-      return ClusterStatus.of(found);
+      if (best.isServingLeader()) {
+        return ClusterStatus.ofLeader(best.status(), best.url().toString());
+      }
+      return best.knowsLeader()
+          ? statusThrough(best.url(), found)
+          : ClusterStatus.withoutLeader(found, found.describe());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new UnavailableException("the call was interrupted");
     }
+  }
+
+  /** Requests the status of a leader that only its follower may be able to reach. */
+  private ClusterStatus statusThrough(NodeUrl follower, LeaderSearch.Result found) {
+    String reason;
+    try {
+      Response response =
+          transport.send(follower, Request.get("/v1/status" + FROM_LEADER), timeout);
+      JsonObject status = response.json();
+      if (new NodeReport(follower, response, status).isServingLeader()) {
+        return ClusterStatus.ofLeader(status, status.getString("leader_url", ""));
+      }
+      reason =
+          response.isProblem()
+              ? follower + " cannot get its leader's status: " + response.describe()
+              : found.describe();
+    } catch (IOException failed) {
+      reason = found.describe();
+    }
+    return ClusterStatus.withoutLeader(found, reason);
   }
 
   /**

@@ -1,10 +1,24 @@
 package io.quorate.client;
 
+import io.quorate.client.http.Diagnosis;
+
 /** The cluster could not be reached, or could not serve the call before its deadline. */
 public final class UnavailableException extends NotAppliedException {
   private static final long serialVersionUID = 1;
 
+  private final Diagnosis diagnosis;
+
   UnavailableException(String message) {
+    this(message, Diagnosis.OTHER);
+  }
+
+  UnavailableException(String message, Diagnosis diagnosis) {
     super(message);
+    this.diagnosis = diagnosis;
+  }
+
+  /** The likely cause. */
+  public Diagnosis diagnosis() {
+    return diagnosis;
   }
 }

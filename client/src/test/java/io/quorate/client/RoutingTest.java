@@ -3,6 +3,9 @@ package io.quorate.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.client.http.Credentials;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +50,28 @@ final class RoutingTest {
     assertThat(other.all)
         .isNotEmpty()
         .allMatch(request -> request.header("Authorization").isEmpty());
+  }
+
+  @Test
+  void statusComesThroughAFollowerIfItsLeaderIsOutOfReach() {
+    seedFollowsOther();
+    other.close();
+    seed.then(200, "{'role':'leader','followers':[{'state':'probing','down_ms':12000}]}")
+        .then(200, "{'role':'follower'}");
+    assertThat(client.status().nodes().get(1).downtime())
+        .contains(new ClusterStatus.Downtime(Duration.ofSeconds(12), true));
+    assertThat(client.status().hasLeader()).as("if the follower does not forward").isFalse();
+  }
+
+  @Test
+  void followerSendsItsOwnSnapshotOnlyIfItCannotGetTheLeaders() throws IOException {
+    seedFollowsOther();
+    other.close();
+    seed.thenProblem(401, "").then(200, "application/octet-stream", "QUORSNAP");
+    client.snapshot(OutputStream.nullOutputStream());
+    assertThat(seed.requests())
+        .extracting(FakeNode.Received::target)
+        .containsExactly("/v1/snapshot?leader=true&timeout=1s", "/v1/snapshot");
   }
 
   @Test

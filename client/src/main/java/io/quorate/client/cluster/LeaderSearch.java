@@ -1,10 +1,13 @@
 package io.quorate.client.cluster;
 
+import io.quorate.client.http.Diagnosis;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Threads;
 import io.quorate.client.http.Transport;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,31 +24,26 @@ public final class LeaderSearch {
   /** How long to wait for other nodes once one has responded that does not lead. */
   private static final Duration AFTER_FIRST_RESPONSE = Duration.ofMillis(750);
 
-  /** Why no node has responded. */
-  public enum Failure {
-    TRANSIENT,
-    /** No address can work with the client's settings. */
-    PERMANENT,
-    /** A node does not accept the token. */
-    UNAUTHORIZED
-  }
-
   /**
    * What a search has found.
    *
    * @param leader null if no serving leader has responded
    * @param others the other nodes that had responded by then, the fastest first
    * @param problems why each address has not led to the leader
-   * @param failure what the problems amount to
+   * @param diagnosis the most informative cause among the problems
+   * @param permanent whether no address can work with the client's settings
    */
   public record Result(
       @Nullable NodeReport leader,
       List<NodeReport> others,
       List<String> problems,
-      Failure failure) {
-    /** The leader, or else any node that has responded. */
+      Diagnosis diagnosis,
+      boolean permanent) {
+    /** The leader, or else a node that has responded, preferably one that knows a leader. */
     public @Nullable NodeReport best() {
-      return leader != null || others.isEmpty() ? leader : others.get(0);
+      return leader != null || others.isEmpty()
+          ? leader
+          : others.stream().filter(NodeReport::knowsLeader).findFirst().orElse(others.get(0));
     }
 
     public String describe() {
@@ -88,7 +86,7 @@ public final class LeaderSearch {
     List<NodeReport> others = new ArrayList<>();
     List<String> problems = new ArrayList<>();
     boolean permanent = true;
-    boolean unauthorized = false;
+    EnumSet<Diagnosis> diagnoses = EnumSet.of(Diagnosis.OTHER);
     // Looking up a host name is the only step without a timeout of its own.
     long deadlineNanos = System.nanoTime() + timeout.plusMillis(100).toNanos();
     while (problems.size() < probed.size()) {
@@ -96,26 +94,28 @@ public final class LeaderSearch {
       if (outcome instanceof Probe.Reached reached) {
         NodeReport report = reached.report();
         if (report.isServingLeader()) {
-          return new Result(report, others, problems, Failure.TRANSIENT);
+          return new Result(report, others, problems, Diagnosis.OTHER, false);
         }
         if (others.isEmpty()) {
           deadlineNanos = System.nanoTime() + afterFirstResponse.toNanos();
         }
         others.add(report);
+        diagnoses.add(Diagnosis.NO_LEADER);
         problems.add(report.describeNonLeader());
         report.leaderCandidates().forEach(this::start);
       } else if (outcome instanceof Probe.Failed failed) {
         problems.add(failed.problem());
         permanent &= failed.permanent();
-        unauthorized |= failed.unauthorized();
+        diagnoses.add(failed.diagnosis());
       } else {
         problems.add(
             "no response in time from " + (probed.size() - problems.size()) + " of " + probed);
         permanent = false;
+        diagnoses.add(Diagnosis.UNREACHABLE);
         break;
       }
     }
-    Failure failure = permanent && others.isEmpty() ? Failure.PERMANENT : Failure.TRANSIENT;
-    return new Result(null, others, problems, unauthorized ? Failure.UNAUTHORIZED : failure);
+    return new Result(
+        null, others, problems, Collections.max(diagnoses), permanent && others.isEmpty());
   }
 }

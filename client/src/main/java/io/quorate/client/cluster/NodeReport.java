@@ -18,6 +18,11 @@ public record NodeReport(NodeUrl url, Response response, JsonObject status) {
     return status.getString("role", "").equals("leader") && status.getBoolean("serving", true);
   }
 
+  /** Whether the node names a leader, which may have failed since. */
+  public boolean knowsLeader() {
+    return status.has("leader");
+  }
+
   /**
    * Where this node's leader may be reachable. An id is a host and port unless the operator has
    * chosen another.

@@ -1,12 +1,12 @@
 package io.quorate.client.cluster;
 
+import io.quorate.client.http.Diagnosis;
 import io.quorate.client.http.JsonObject;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Request;
 import io.quorate.client.http.Response;
 import io.quorate.client.http.Transport;
 import java.io.IOException;
-import java.security.cert.CertificateException;
 import java.time.Duration;
 
 /** The outcome of requesting the status at one address. */
@@ -18,13 +18,8 @@ sealed interface Probe {
    * The address is of no use.
    *
    * @param permanent whether retrying cannot help, because the client's settings are wrong
-   * @param unauthorized whether a node that the user has named does not accept the token
    */
-  record Failed(String problem, boolean permanent, boolean unauthorized) implements Probe {
-    Failed(String problem, boolean permanent) {
-      this(problem, permanent, false);
-    }
-  }
+  record Failed(String problem, Diagnosis diagnosis, boolean permanent) implements Probe {}
 
   static Probe of(Candidate candidate, Transport transport, Duration timeout) {
     NodeUrl url = candidate.url();
@@ -42,13 +37,13 @@ sealed interface Probe {
       }
       return of(candidate, response);
     } catch (IOException failed) {
-      return isUntrusted(failed)
-          ? new Failed(
-              url
-                  + " has a certificate that this client does not accept: "
-                  + Transport.reason(failed),
-              true)
-          : new Failed(url + " does not respond: " + Transport.reason(failed), false);
+      Diagnosis diagnosis = Diagnosis.of(failed);
+      boolean permanent =
+          switch (diagnosis) {
+            case TLS_UNSUPPORTED, UNTRUSTED_CA, WRONG_HOST, EXPIRED_CERTIFICATE -> true;
+            default -> false;
+          };
+      return new Failed(Diagnosis.describe(url, failed), diagnosis, permanent);
     }
   }
 
@@ -59,22 +54,21 @@ sealed interface Probe {
       NodeReport report = new NodeReport(url, response, status);
       return candidate.accepts(report)
           ? new Reached(report)
-          : new Failed(url + " belongs to another cluster", false);
+          : new Failed(url + " belongs to another cluster", Diagnosis.OTHER, false);
     }
     boolean permanent =
         response.status() < 500 && response.status() != 429 && response.status() != 408;
+    Diagnosis diagnosis =
+        switch (response.status()) {
+          case 401 -> candidate.isGiven() ? Diagnosis.UNAUTHORIZED : Diagnosis.OTHER;
+          case 404 -> Diagnosis.NOT_A_NODE;
+          case 426 -> Diagnosis.TLS_REQUIRED;
+          default -> response.isProblem() ? Diagnosis.OTHER : Diagnosis.NOT_A_NODE;
+        };
     String what =
         response.isProblem()
             ? " refuses the request: "
             : " is not a Quorate node: GET /v1/status returned ";
-    return new Failed(
-        url + what + response.describe(),
-        permanent,
-        candidate.isGiven() && response.status() == 401);
-  }
-
-  private static boolean isUntrusted(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CertificateException || (cause != null && isUntrusted(cause));
+    return new Failed(url + what + response.describe(), diagnosis, permanent);
   }
 }

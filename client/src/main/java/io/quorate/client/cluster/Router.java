@@ -1,5 +1,6 @@
 package io.quorate.client.cluster;
 
+import io.quorate.client.http.Diagnosis;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.client.http.Threads;
 import io.quorate.client.http.Transport;
@@ -34,15 +35,22 @@ public final class Router {
   /** No node of the cluster has responded. */
   public static final class NoRouteException extends IOException {
     private static final long serialVersionUID = 1;
-    private final LeaderSearch.Failure failure;
+    private final Diagnosis diagnosis;
+    private final boolean permanent;
 
-    private NoRouteException(String message, LeaderSearch.Failure failure) {
+    private NoRouteException(String message, Diagnosis diagnosis, boolean permanent) {
       super(message);
-      this.failure = failure;
+      this.diagnosis = diagnosis;
+      this.permanent = permanent;
     }
 
-    public LeaderSearch.Failure failure() {
-      return failure;
+    public Diagnosis diagnosis() {
+      return diagnosis;
+    }
+
+    /** Whether no address can work with the client's settings. */
+    public boolean isPermanent() {
+      return permanent;
     }
   }
 
@@ -71,7 +79,7 @@ public final class Router {
       return route;
     }
     if (!searching.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-      throw new NoRouteException("no node has responded in time", LeaderSearch.Failure.TRANSIENT);
+      throw new NoRouteException("no node has responded in time", Diagnosis.TIMEOUT, false);
     }
     try {
       route = toLeader.get();
@@ -81,7 +89,7 @@ public final class Router {
       LeaderSearch.Result result = search(timeout);
       NodeReport best = result.best();
       if (best == null) {
-        throw new NoRouteException(result.describe(), result.failure());
+        throw new NoRouteException(result.describe(), result.diagnosis(), result.permanent());
       }
       return remember(best);
     } finally {
@@ -117,7 +125,7 @@ public final class Router {
                           if (Probe.of(candidate, transport, PROBE_TIMEOUT)
                                   instanceof Probe.Reached reached
                               && !reached.report().isServingLeader()
-                              && reached.report().status().has("leader")) {
+                              && reached.report().knowsLeader()) {
                             first.complete(candidate.url());
                           }
                         },

@@ -75,7 +75,7 @@ final class Connection implements Closeable {
   /** Sends the request, and reads the head of its response. */
   StreamedResponse exchange(Request request, String token) throws IOException {
     ClassicHttpRequest message =
-        new BasicClassicHttpRequest(request.method(), null, null, request.target());
+        new BasicClassicHttpRequest(request.method(), null, null, node.path() + request.target());
     message.addHeader("Host", node.authority());
     request.headers().forEach(message::addHeader);
     if (!token.isEmpty()) {

@@ -9,11 +9,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node listens: {@code http://host:port}, without a path.
+ * Where a node listens: {@code http://host:port}.
  *
  * @param encrypted whether the scheme is {@code https}
+ * @param path the prefix under which a proxy serves the node, without a final slash; usually empty
  */
-public record NodeUrl(String host, int port, boolean encrypted) {
+public record NodeUrl(String host, int port, boolean encrypted, String path) {
   /** Describes a valid value in the message of a flag that takes a URL. */
   public static final String EXPECTED_FORMAT = "a URL like http://127.0.0.1:8080";
 
@@ -23,12 +24,18 @@ public record NodeUrl(String host, int port, boolean encrypted) {
   /** Not {@link java.net.URI}: it rejects names with an underscore, which compose projects have. */
   private static final Pattern URL =
       Pattern.compile(
-          "(?i:http(?<tls>s)?)://(?<host>\\[[^\\]]+]|[\\p{L}\\p{M}\\p{N}._-]+)(:(?<port>[0-9]{1,5})?)?/?");
+          "(?i:http(?<tls>s)?)://(?<host>\\[[^\\]]+]|[\\p{L}\\p{M}\\p{N}._-]+)(:(?<port>[0-9]{1,5})?)?"
+              + "(?<path>(/([\\w.~!$&'()*+,;=:@/-]|%\\p{XDigit}{2})*+)?)");
 
   private static final Pattern ENDS_IN_NUMBER = Pattern.compile("(.*\\.)?[0-9]+\\.?");
 
   private static final Pattern IPV4 =
       Pattern.compile("((25[0-5]|2[0-4][0-9]|[01]?[0-9]?[0-9])(\\.(?=.)|$)){4}");
+
+  /** A URL without a path. */
+  public NodeUrl(String host, int port, boolean encrypted) {
+    this(host, port, encrypted, "");
+  }
 
   /** Where a node listens without TLS. */
   public NodeUrl(String host, int port) {
@@ -37,6 +44,12 @@ public record NodeUrl(String host, int port, boolean encrypted) {
 
   /** Parses a URL; null if {@code text} is none, or has more than host and port. */
   public static @Nullable NodeUrl parse(String text) {
+    NodeUrl url = parseWithPath(text);
+    return url != null && url.path.isEmpty() ? url : null;
+  }
+
+  /** As {@link #parse}, but also accepts a path. */
+  public static @Nullable NodeUrl parseWithPath(String text) {
     Matcher url = URL.matcher(text);
     if (!url.matches() || !isHost(url.group("host"))) {
       return null;
@@ -46,10 +59,12 @@ public record NodeUrl(String host, int port, boolean encrypted) {
     int defaultPort = encrypted ? HTTPS_PORT : HTTP_PORT;
     int port = digits == null ? defaultPort : Integer.parseInt(digits);
     try {
-      String host = url.group("host");
+      // The percent sign before an IPv6 zone may be encoded (RFC 6874).
+      String host = url.group("host").replaceFirst("%25(?=[a-zA-Z])", "%");
+      String path = url.group("path").replaceFirst("/+$", "");
       return port == 0 || port > 65_535
           ? null
-          : new NodeUrl(host.startsWith("[") ? host : IDN.toASCII(host), port, encrypted);
+          : new NodeUrl(host.startsWith("[") ? host : IDN.toASCII(host), port, encrypted, path);
     } catch (IllegalArgumentException noName) {
       return null;
     }
@@ -86,6 +101,6 @@ public record NodeUrl(String host, int port, boolean encrypted) {
 
   @Override
   public String toString() {
-    return scheme() + host + ":" + port;
+    return scheme() + host + ":" + port + path;
   }
 }

@@ -134,14 +134,15 @@ public final class Transport implements AutoCloseable {
 
   /** Why a request failed, in one line: the message of the root cause. */
   public static String reason(Throwable failure) {
-    Throwable cause = failure;
-    while (cause.getCause() != null) {
-      cause = cause.getCause();
-    }
-    String message = cause.getMessage();
+    String message = rootCause(failure).getMessage();
     return message == null
-        ? cause.getClass().getSimpleName()
+        ? rootCause(failure).getClass().getSimpleName()
         : message.replaceAll("[\\s\\p{Cntrl}]+", " ");
+  }
+
+  static Throwable rootCause(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return cause == null ? failure : rootCause(cause);
   }
 
   /** Closes the idle connections. The others close when their request ends. */

@@ -1,8 +1,8 @@
 package io.quorate.loadgen.client;
 
-import io.quorate.client.cluster.LeaderSearch.Failure;
 import io.quorate.client.cluster.LeaderSearch.Result;
 import io.quorate.client.cluster.NodeReport;
+import io.quorate.client.http.Diagnosis;
 import io.quorate.client.http.NodeUrl;
 import io.quorate.command.CommandException;
 import java.time.Duration;
@@ -61,7 +61,7 @@ public final class LeaderSearch {
           client.transport(), nodes, RESPONSE_TIMEOUT);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      return new Result(null, List.of(), List.of(StopSignal.STOPPED), Failure.PERMANENT);
+      return new Result(null, List.of(), List.of(StopSignal.STOPPED), Diagnosis.OTHER, true);
     }
   }
 
