@@ -3,81 +3,85 @@
 
 FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /build
-# Caches the dependencies: this layer has only the poms and one source file per module.
+# Caches the dependencies: this layer has only the poms and one source file, for which Maven fetches its compiler.
 COPY .mvn .mvn/
 COPY pom.xml ./
 COPY it/pom.xml it/
-COPY jmh/pom.xml jmh/
-COPY bench/pom.xml bench/
-COPY cli/pom.xml cli/
+COPY core/pom.xml core/
 COPY client/pom.xml client/
-COPY client/src/main/java/io/quorate/client/package-info.java client/src/main/java/io/quorate/client/
+COPY command/pom.xml command/
 COPY server/pom.xml server/
-COPY server/src/main/java/io/quorate/core/package-info.java server/src/main/java/io/quorate/core/
 COPY charts/pom.xml charts/
-COPY charts/src/main/java/io/quorate/charts/package-info.java charts/src/main/java/io/quorate/charts/
 COPY loadgen/pom.xml loadgen/
-COPY loadgen/src/main/java/io/quorate/loadgen/package-info.java loadgen/src/main/java/io/quorate/loadgen/
+COPY cli/pom.xml cli/
+COPY core/src/main/java/io/quorate/core/package-info.java core/src/main/java/io/quorate/core/
 RUN echo "fetching the libraries: a minute or two" && \
-    mvn -B -ntp -Dmaven.test.skip=true -pl loadgen -am package && rm -r */target
-COPY server/src/main server/src/main
+    mvn -B -ntp -Dmaven.test.skip=true -DskipArchives -pl cli -am package && rm -r */target
+COPY core/src/main core/src/main
 COPY client/src/main client/src/main
+COPY command/src/main command/src/main
+COPY server/src/main server/src/main
 COPY charts/src/main charts/src/main
 COPY loadgen/src/main loadgen/src/main
-RUN mvn -B -ntp --offline -Dmaven.test.skip=true -pl loadgen -am package
+COPY cli/src/main cli/src/main
+RUN mvn -B -ntp --offline -Dmaven.test.skip=true -DskipArchives -pl cli -am package
 LABEL io.quorate.stage=build
 
 
-# Extracts the JVM options and Netty's native libraries for epoll and TLS from the jar, because a running node has no
-# directory in which it can unpack and execute them.
-FROM eclipse-temurin:25-jdk AS natives
-WORKDIR /natives
-COPY --from=build /build/server/target/server.jar ./
-RUN jar --extract --file server.jar META-INF/native io/quorate/node/java.options && chmod 755 META-INF/native/*
-LABEL io.quorate.stage=natives
+# Lays out /opt/quorate like the archive. Netty's libraries for epoll and TLS are extracted, because a running node has no
+# directory in which it can unpack and execute them. server.jar and loadgen.jar are manifests that refer to the one jar.
+# The modes are set, because a checkout may have been made with any umask, or unpacked without execute bits.
+FROM eclipse-temurin:25-jdk AS layout
+WORKDIR /opt/quorate
+COPY docker/certificates docker/credentials docker/entrypoint docker/for-host-user docker/livez docker/quorate ./
+COPY cli/src/main/archive/bin/quorate bin/
+COPY cli/src/main/archive/lib lib/
+COPY --from=build /build/cli/target/quorate.jar lib/
+RUN chmod -R u=rwX,go=rX . && chmod 755 * bin/quorate && \
+    jar --extract --file lib/quorate.jar META-INF/native io/quorate/node/java.options io/quorate/command/commands.txt && \
+    install META-INF/native/libnetty_transport_native_epoll_*.so META-INF/native/libnetty_tcnative_linux_*.so lib/ && \
+    install -m 644 io/quorate/command/commands.txt lib/ && \
+    install -m 644 io/quorate/node/java.options lib/node.options && ln -s lib/node.options java.options && \
+    printf 'Class-Path: lib/quorate.jar\nEnable-Native-Access: ALL-UNNAMED\n' >manifest && \
+    jar --create --file server.jar --manifest manifest --main-class io.quorate.node.Main && \
+    jar --create --file loadgen.jar --manifest manifest --main-class io.quorate.loadgen.Main && \
+    chmod 644 *.jar && rm -r META-INF io manifest
+LABEL io.quorate.stage=layout
 
 
 FROM eclipse-temurin:25-jre AS base
+# /usr/java/packages/lib is on the default java.library.path.
 RUN groupadd --system --gid 10001 quorate && \
-    useradd --system --uid 10001 --gid quorate --no-create-home --home-dir / --shell /usr/sbin/nologin quorate
-COPY --from=natives /natives/META-INF/native/libnetty_transport_native_epoll_*.so \
-    /natives/META-INF/native/libnetty_tcnative_linux_*.so /opt/quorate/lib/
-COPY --from=natives /natives/io/quorate/node/java.options /opt/quorate/
+    useradd --system --uid 10001 --gid quorate --no-create-home --home-dir / --shell /usr/sbin/nologin quorate && \
+    mkdir -p /usr/java/packages && ln -s /opt/quorate/lib /usr/java/packages/lib
+COPY --from=layout /opt/quorate /opt/quorate
 LABEL io.quorate.stage=base
 
 
 FROM base AS loadgen
 # Where reports go: out/ of the working directory.
-RUN install --directory --owner quorate --group quorate /out
+RUN install --directory --owner quorate --group quorate /out && ln -s /opt/quorate/bin/quorate /usr/local/bin/
 WORKDIR /
-# A checkout may have been made with any umask, or unpacked without execute bits.
-COPY docker/for-host-user /opt/quorate/
-RUN chmod 755 /opt/quorate/for-host-user
-COPY --from=build /build/loadgen/target/loadgen.jar /opt/quorate/
 USER quorate
-ARG VERSION=1.0.0
+ARG VERSION=1.1.0
 ARG REVISION=unknown
 LABEL io.quorate.stage=loadgen \
       org.opencontainers.image.title="Quorate load generator" \
       org.opencontainers.image.description="Sweeps the write quorum of a Quorate cluster and proves that its replicas agree." \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.revision="${REVISION}"
-ENTRYPOINT ["/opt/quorate/for-host-user", "java", "@/opt/quorate/java.options", "-XX:+UseSerialGC", "-Djava.library.path=/opt/quorate/lib", "-jar", "/opt/quorate/loadgen.jar"]
+ENTRYPOINT ["/opt/quorate/for-host-user", "/opt/quorate/entrypoint", "sweep"]
 
 
 FROM base AS node
 # The mount point for DATA_DIR. A new volume inherits its owner.
-RUN install --directory --owner quorate --group quorate /var/lib/quorate
-COPY docker/livez docker/train docker/certificates docker/credentials docker/with-collector /opt/quorate/
-COPY --from=build /build/server/target/server.jar /opt/quorate/
+RUN install --directory --owner quorate --group quorate /var/lib/quorate && ln -s /opt/quorate/quorate /usr/local/bin/
 # A cache from a heap above 32 GB, the default on a large build machine, could not be used with a smaller heap.
-RUN chmod 755 /opt/quorate/livez /opt/quorate/train /opt/quorate/certificates /opt/quorate/credentials \
-        /opt/quorate/with-collector && \
-    TRANSPORT=epoll /opt/quorate/train /opt/quorate/node.aot java @/opt/quorate/java.options -Xmx512m \
-        -Djava.library.path=/opt/quorate/lib -jar /opt/quorate/server.jar && rm /opt/quorate/train
+RUN TRANSPORT=epoll bash /opt/quorate/lib/train /opt/quorate/lib/node.aot java @/opt/quorate/lib/node.options -Xmx512m \
+        -jar /opt/quorate/lib/quorate.jar node
 USER quorate
 EXPOSE 8080
-ARG VERSION=1.0.0
+ARG VERSION=1.1.0
 ARG REVISION=unknown
 LABEL io.quorate.stage=node \
       org.opencontainers.image.title="Quorate" \
@@ -85,4 +89,4 @@ LABEL io.quorate.stage=node \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.revision="${REVISION}"
 HEALTHCHECK --interval=10s --timeout=3s --start-period=20s --retries=3 CMD ["/opt/quorate/livez"]
-ENTRYPOINT ["/opt/quorate/with-collector", "java", "@/opt/quorate/java.options", "-Djava.library.path=/opt/quorate/lib", "-XX:AOTCache=/opt/quorate/node.aot", "-jar", "/opt/quorate/server.jar"]
+ENTRYPOINT ["/opt/quorate/entrypoint", "node"]

@@ -15,6 +15,31 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <!-- The manual, with what its links and pictures need. -->
+    <fileSet>
+      <directory>${project.basedir}/..</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes>
+        <include>README.md</include>
+        <include>CHANGELOG.md</include>
+        <include>CONTRIBUTING.md</include>
+        <include>docs/**</include>
+        <include>charts/README.md</include>
+        <include>charts/published/**</include>
+        <include>bench/published/**</include>
+      </includes>
+      <excludes>
+        <exclude>**/target/**</exclude>
+      </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.build.directory}/licences</directory>
+      <outputDirectory>.</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
   </fileSets>
   <files>
     <file>
@@ -30,9 +55,9 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>src/main/resources/io/quorate/cli/java.options</source>
+      <source>../command/src/main/resources/io/quorate/command/commands.txt</source>
       <outputDirectory>lib</outputDirectory>
-      <destName>command.options</destName>
+      <destName>commands.txt</destName>
       <fileMode>0644</fileMode>
     </file>
     <file>

@@ -10,10 +10,16 @@ exit /b 2
 
 :run
 set "QUORATE_COMMAND=quorate"
-if "%~1"=="node" set "QUORATE_COMMAND=quorate node"
-set "QUORATE_OPTIONS=command.options"
-for %%c in (node cluster play sweep choose compare drive delays) do if "%~1"=="%%c" set "QUORATE_OPTIONS=node.options"
-set "QUORATE_GC=-XX:+UseSerialGC"
-if "%~1"=="node" set "QUORATE_GC="
-"%QUORATE_JAVA%" "@%~dp0..\lib\%QUORATE_OPTIONS%" %QUORATE_GC% -jar "%~dp0..\lib\quorate.jar" %*
+set "QUORATE_LIB=%~dp0..\lib"
+set "QUORATE_PROFILE=short"
+for /f "usebackq eol=# tokens=1,3" %%a in ("%QUORATE_LIB%\commands.txt") do if "%%a"=="%~1" set "QUORATE_PROFILE=%%b"
+set "QUORATE_OPTIONS=%QUORATE_LIB%\%QUORATE_PROFILE%.options"
+if not exist "%QUORATE_OPTIONS%" set "QUORATE_OPTIONS=%QUORATE_LIB%\node.options"
+set QUORATE_COMMON="@%QUORATE_LIB%\command.options"
+set _JAVA_OPTIONS 2>nul | findstr /r "+Use[A-Za-z1]*GC\>" >nul && set QUORATE_COMMON=%QUORATE_COMMON% -XX:-UseSerialGC
+if "%QUORATE_PROFILE%"=="node" set "QUORATE_COMMON="
+if "%QUORATE_PROFILE%"=="node" for %%v in (%MAX_VALUE_BYTES%) do if %%v gtr 1048576 (
+  set | findstr /r "JAVA.*_OPTIONS=.*+Use[A-Za-z1]*GC\>" >nul || set "QUORATE_COMMON=-XX:+UseSerialGC"
+)
+"%QUORATE_JAVA%" %QUORATE_COMMON% "@%QUORATE_LIB%\output.options" "@%QUORATE_OPTIONS%" -jar "%QUORATE_LIB%\quorate.jar" %*
 exit /b %ERRORLEVEL%

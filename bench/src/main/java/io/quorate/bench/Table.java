@@ -54,7 +54,7 @@ public final class Table {
         new AccessRows(root.resolve("docker/certificates")),
         new LoopsRow(),
         new WriteRows(),
-        new FreshRows(root.resolve("docker/train")),
+        new FreshRows(root.resolve("cli/src/main/archive/lib/train")),
         new DelayedPutRow(),
         new OpenLoopRow(),
         new CrowdRows(),

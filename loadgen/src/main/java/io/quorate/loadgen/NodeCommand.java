@@ -1,7 +1,6 @@
 package io.quorate.loadgen;
 
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -23,11 +22,8 @@ public final class NodeCommand {
   /** The resource with the JVM options of every node, also referenced by name only. */
   private static final String OPTIONS = "/io/quorate/node/java.options";
 
-  /**
-   * Suffix of the file next to the jar in which {@code ./quorate} stores options for a faster
-   * start.
-   */
-  private static final String START_OPTIONS = ".options";
+  /** The property in which the launcher passes the JVM option that uses its class cache. */
+  private static final String CLASS_CACHE = "quorate.classCache";
 
   /**
    * Six nodes share a machine, so they get a small heap and no GC threads that compete for CPUs.
@@ -48,19 +44,18 @@ public final class NodeCommand {
    *     machine
    */
   public static List<String> withHeap(String mainClass, List<String> heap) {
-    return of(mainClass, System.getProperty("java.class.path"), heap);
+    return of(mainClass, System.getProperty(CLASS_CACHE, ""), heap);
   }
 
-  static List<String> of(String mainClass, String classPath, List<String> heap) {
+  static List<String> of(String mainClass, String classCache, List<String> heap) {
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     List<String> command = new ArrayList<>();
     command.add(java.toString());
     command.addAll(options(heap));
-    String startOptions = classPath + START_OPTIONS;
-    if (new File(startOptions).canRead()) {
-      command.add("@" + startOptions);
+    if (!classCache.isEmpty()) {
+      command.add(classCache);
     }
-    command.addAll(List.of("-cp", classPath, mainClass));
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
     return command;
   }
 

@@ -3,13 +3,10 @@ package io.quorate.loadgen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.loadgen.cluster.NodeProcess;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 final class NodeCommandTest {
 
@@ -29,11 +26,10 @@ final class NodeCommandTest {
   }
 
   @Test
-  void nodesUseTheOptionsFileBesideTheJar(@TempDir Path directory) throws Exception {
-    String jar = directory.resolve("some.jar").toString();
-    assertThat(NodeCommand.of("Node", jar, List.of())).noneMatch(option -> option.startsWith("@"));
-    Files.createFile(directory.resolve("some.jar.options"));
-    assertThat(NodeCommand.of("Node", jar, List.of())).contains("@" + jar + ".options");
+  void nodesUseTheLaunchersClassCache() {
+    assertThat(NodeCommand.of("Node", "", List.of())).doesNotContain("");
+    assertThat(NodeCommand.of("Node", "-XX:AOTCache=a b", List.of()))
+        .containsSequence("-XX:AOTCache=a b", "-cp");
   }
 
   @Test
@@ -42,6 +38,7 @@ final class NodeCommandTest {
         Map.of("LC_CTYPE", "de_DE.UTF-8", "LANG", "C", "LC_ALL", "", "LOCPATH", "/locales");
     Map<String, String> environment = new HashMap<>(locale);
     environment.put("DATA_DIR", "/data");
+    environment.put("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC");
     assertThat(NodeProcess.inheritedVariables(environment)).isEqualTo(locale);
   }
 }

@@ -74,7 +74,11 @@ public final class AllocationRows implements Experiment {
   private List<String> command(Path file) {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String which = "^" + BENCHMARK.replace(".", "\\.") + "\\.(get|put)$";
-    List<String> command = new ArrayList<>(List.of(java, "-jar", jar.toString(), which));
+    // A collector in the environment would conflict with that of a node.
+    List<String> command =
+        new ArrayList<>(
+            List.of("env", "-uJAVA_TOOL_OPTIONS", "-uJDK_JAVA_OPTIONS", "-u_JAVA_OPTIONS"));
+    command.addAll(List.of(java, "-jar", jar.toString(), which));
     command.addAll(List.of("-jvmArgs", String.join(" ", NodeCommand.options())));
     command.addAll(List.of("-f", "1", "-wi", "5", "-w", "1s", "-i", "5", "-r", "1s"));
     command.addAll(List.of("-foe", "true", "-prof", "gc", "-rf", "json", "-rff", file.toString()));

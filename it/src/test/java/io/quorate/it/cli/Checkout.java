@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  */
 final class Checkout {
 
-  private static final Path LAUNCHER = Path.of("..", "quorate");
+  private static final String LAUNCHER =
+      "quorate cli/src/main/archive command/src/main/resources server/src/main/resources";
   private static final long LIMIT_SECONDS = 60;
 
   private final Path root;
@@ -27,13 +28,15 @@ final class Checkout {
   Checkout(Path root, Path java) throws IOException {
     this.root = root;
     this.java = java;
-    Files.createDirectories(root.resolve("server/src/main"));
+    Files.createDirectories(root.resolve("server"));
     Files.writeString(root.resolve("pom.xml"), "");
     Files.writeString(root.resolve("server/pom.xml"), "");
-    Files.copy(LAUNCHER, root.resolve("quorate"));
-    Files.copy(
-        LAUNCHER.resolveSibling("docker/with-collector"),
-        Files.createDirectory(root.resolve("docker")).resolve("with-collector"));
+    Command.output(
+        new ProcessBuilder(
+            "sh",
+            "-c",
+            "tar -cf - -C .. " + LAUNCHER + " | (cd \"$0\" && tar -xmf -)",
+            root.toString()));
 
     script(
         root.resolve("mvnw"),

@@ -36,6 +36,12 @@ final class ImageIT {
       if (Access.isSecured()) {
         assertThat(node.printed()).contains("TLS is REQUIRED, provided by BoringSSL");
       }
+      // The node's initial heap would not fit twice, nor could its agent start again.
+      Container.ExecResult status =
+          node.run("env", "JAVA_TOOL_OPTIONS=-Xms1t -javaagent:none", "quorate", "status");
+      assertThat(status.getStdout()).as(status.getStderr()).contains(cluster.leader().id());
+      assertThat(node.run("java", "-jar", "/opt/quorate/server.jar", "--help").getStdout())
+          .contains("DATA_DIR");
       assertThat(node.run("id", "-u").getStdout().strip()).isNotEqualTo("0");
       assertThat(node.run("cat", "/proc/1/status").getStdout())
           .containsPattern("CapEff:\\s+0000000000000000\n")
@@ -51,8 +57,8 @@ final class ImageIT {
   @Test
   void nodesStartFromAClassCacheThatHoldsNoMachineCode() {
     ContainerCluster cluster = nodes.containers(ClusterPlan.of(1), 1);
-    String entry = String.join(" ", cluster.leader().inspect().getConfig().getEntrypoint());
-    assertThat(entry).contains(" java ", "-XX:AOTCache=");
+    String entry = cluster.leader().run("cat", "/proc/1/cmdline").getStdout().replace('\0', ' ');
+    assertThat(entry).contains("java ", "-XX:AOTCache=");
 
     // Adapter caching is turned back on, so that Java would report any code in the cache.
     String options =
@@ -63,7 +69,7 @@ final class ImageIT {
     assertThat(strict.getExitCode()).as("%s", strict.getStderr()).isZero();
     assertThat(strict.getStderr()).isEmpty();
     assertThat(strict.getStdout().lines())
-        .anyMatch(line -> line.endsWith("io.quorate.node.Main source: shared objects file"))
+        .anyMatch(line -> line.endsWith("io.quorate.cli.Main source: shared objects file"))
         .noneMatch(line -> line.contains("AOT code entries"));
   }
 

@@ -53,8 +53,7 @@ final class ContainerEngineIT {
             ARG JRE=25
             FROM scratch AS build
             LABEL run=1
-            COPY server.jar /build/server/target/server.jar
-            COPY loadgen.jar /build/loadgen/target/loadgen.jar
+            COPY quorate.jar /build/cli/target/quorate.jar
             FROM temurin:${JRE} AS node
             LABEL run=1
             COPY --from=build /build/server/target/server.jar ./

@@ -1,6 +1,5 @@
 package io.quorate.it.support.container;
 
-import io.quorate.it.support.util.Jars;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,12 +10,13 @@ import java.util.regex.Pattern;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 
 /**
- * The image of a node, built once per run of the tests from the shipped Dockerfile. The jars just
- * built replace its build stage, and all other stages stay as they are.
+ * The image of a node, built once per run of the tests from the shipped Dockerfile. The jar just
+ * built replaces its build stage, and all other stages stay as they are.
  */
 public final class NodeImage {
 
   private static final Path DOCKERFILE = Path.of("..", "Dockerfile");
+  private static final String ARCHIVE = "cli/src/main/archive";
   private static final String TARGET = "node";
   private static final Pattern STAGE = Pattern.compile("(?i)FROM\\s+\\S.*");
   private static final Pattern BUILD_STAGE = Pattern.compile("(?i)FROM\\s+\\S+\\s+AS\\s+build\\s*");
@@ -39,8 +39,8 @@ public final class NodeImage {
         new ImageFromDockerfile("quorate-it:" + ContainerEngine.RUN, false)
             .withFileFromString("Dockerfile", dockerfile)
             .withFileFromPath("docker", DOCKERFILE.resolveSibling("docker"))
-            .withFileFromPath("server.jar", Jars.SERVER)
-            .withFileFromPath("loadgen.jar", Jars.LOADGEN)
+            .withFileFromPath(ARCHIVE, DOCKERFILE.resolveSibling(ARCHIVE))
+            .withFileFromPath("quorate.jar", DOCKERFILE.resolveSibling("cli/target/quorate.jar"))
             .withTarget(TARGET)
             .withBuildImageCmdModifier(build -> build.withForcerm(true));
     return ContainerEngine.create(image::get);
@@ -79,10 +79,7 @@ public final class NodeImage {
         }
         lines.addAll(
             List.of(
-                "FROM scratch AS build",
-                label,
-                "COPY server.jar /build/server/target/server.jar",
-                "COPY loadgen.jar /build/loadgen/target/loadgen.jar"));
+                "FROM scratch AS build", label, "COPY quorate.jar /build/cli/target/quorate.jar"));
       } else if (opensStage) {
         lines.add(line);
         lines.add(label);
