@@ -3,6 +3,7 @@ package io.quorate.loadgen.cluster;
 import io.quorate.charts.Topology;
 import io.quorate.command.CommandException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -20,6 +21,12 @@ public final class Topologies {
   private static final String NUMBER = "(\\d{1,5}(?:\\.\\d{1,6})?)";
   private static final Pattern RANGE =
       Pattern.compile("(?:([1-9]\\d?)x)?" + NUMBER + "(?:-" + NUMBER + ")?(?:ms)?");
+
+  /** A comma that can only separate followers: beside a space, or after the unit. */
+  private static final Pattern SEPARATOR = Pattern.compile("\\s,|,\\s|(?<=ms),");
+
+  /** No delay is typed with a leading zero, so the commas in 0,05 and 1,000 are inside a number. */
+  private static final Pattern COMMA_BEFORE_ZERO = Pattern.compile("\\d,0\\d");
 
   private Topologies() {}
 
@@ -53,7 +60,23 @@ public final class Topologies {
         IntStream.range(0, 5).mapToObj(follower -> follower < nearFollowers ? near : far).toList());
   }
 
+  /** Whether the text has two kinds of commas, as {@code 0,5, 80} does, or digits such as 0,05. */
+  private static boolean hasCommaInNumber(String text) {
+    String[] parts = SEPARATOR.split(text, -1);
+    return COMMA_BEFORE_ZERO.matcher(text).find()
+        || (parts.length > 1
+            && Arrays.stream(parts)
+                .filter(part -> part.contains(","))
+                .anyMatch(part -> RANGE.matcher(part.strip().replace(',', '.')).matches()));
+  }
+
   private static Topology ranges(String text, int maxFollowers) throws CommandException {
+    if (hasCommaInNumber(text)) {
+      throw CommandException.flag(
+          FLAG,
+          text,
+          "decimal points, and commas only between followers, all spaced alike, such as 0.5,80");
+    }
     List<Topology.Link> links = new ArrayList<>();
     for (String part : text.split(",", -1)) {
       Matcher range = RANGE.matcher(part.strip());
@@ -72,7 +95,7 @@ public final class Topologies {
             text,
             "ranges from the shorter delay to the longer one, up to "
                 + (long) DelayRange.MAX_MS
-                + " ms");
+                + " ms, with decimal points, such as 0.5-1.5");
       }
       links.addAll(
           Collections.nCopies(

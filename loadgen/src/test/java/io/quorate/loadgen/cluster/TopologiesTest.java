@@ -26,6 +26,18 @@ final class TopologiesTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"0,5,80", "0, 5, 80", "0.5,0.5, 80", "1,1,80ms", "2x1, 80"})
+  void unambiguousCommasSeparateFollowers(String text) throws CommandException {
+    assertThat(Topologies.parse(text, 5).links()).hasSize(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0,5, 80", "80 ,2x0,5-7,5", "0,5ms,80ms", "0,05", "1,000", "0,5-1,5"})
+  void commaInsideANumberIsRefused(String text) {
+    assertThatThrownBy(() -> Topologies.parse(text, 5)).hasMessageContaining("decimal points");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"", "two-oceans", "1,,2", "5-1", "-1", "0x1", "6x1", "10001", "1e3"})
   void invalidTopologyIsRefusedInOneLine(String text) {
     assertThatThrownBy(() -> Topologies.parse(text, 5))
